@@ -111,7 +111,8 @@ def start(
     command: Sequence[str], *, coverage: Path | None = None, output: IO[bytes] | int | None = None
 ) -> subprocess.Popen[bytes]:
     """In its own session, so that an interrupt reaches it once, from this process."""
-    environment = dict(os.environ)
+    # Tests start hundreds of processes. Without byte code each would compile the project again.
+    environment = {**os.environ, "PYTHONDONTWRITEBYTECODE": ""}
     if coverage is not None:
         command = [*command, *MEASURED]
         environment["COVERAGE_FILE"] = str(coverage)

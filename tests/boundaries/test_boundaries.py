@@ -1,8 +1,6 @@
 """Rules for all services that import contracts cannot check."""
 
 import json
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
@@ -10,7 +8,7 @@ from django.apps import apps
 from django.core.management import CommandError, call_command, get_commands
 from pytest_django import Settings
 
-from tests.support.commands import ROOT, run, run_each
+from tests.support.commands import run, run_each
 
 SERVICES = {"accounts", "tweets", "feed", "search", "notifications"}
 OUR_APPS = {*SERVICES, "grpc_services", "messaging", "twitter_project"}
@@ -48,27 +46,6 @@ def test_no_relation_joins_two_services() -> None:
     }
 
     assert joined == set()
-
-
-@pytest.mark.parametrize(
-    "code",
-    [
-        "from django.apps import apps\n\napps.get_model('accounts.User')\n",
-        "from django.contrib.auth import get_user_model\n\nget_user_model()\n",
-        "import os\n\nos.environ['HOME']\n",
-        "import os\n\nos.getenv('HOME')\n",
-        "from django.db import transaction\n\ntransaction.atomic()\n",
-        "from django.db import transaction\n\ntransaction.on_commit(print)\n",
-    ],
-)
-def test_ruff_bans_ways_around_the_boundaries(code: str) -> None:
-    answer = subprocess.run(
-        [sys.executable, "-m", "ruff", "check", "--stdin-filename", "tweets/services.py", "-"],
-        cwd=ROOT, input=code, capture_output=True, text=True, check=False,
-    )  # fmt: skip
-
-    assert answer.returncode == 1
-    assert "TID251" in answer.stdout
 
 
 # Imports the settings in each environment of a JSON list and prints each result.

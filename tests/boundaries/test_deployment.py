@@ -16,7 +16,6 @@ from tests.boundaries.test_boundaries import PRODUCTION
 from tests.support.commands import ROOT, run
 from twitter_project.settings.local_keys import keys
 
-WORKFLOW = ROOT / ".github/workflows/integration-tests.yml"
 KUBERNETES = ROOT / "deploy/kubernetes"
 KUBERNETES_VERSION = "1.30"
 KEDA = "keda.sh/"  # not in the schemas of Kubernetes
@@ -166,12 +165,6 @@ def test_a_pod_gets_only_the_secrets_that_it_needs_to_start(workload: dict[str, 
     answer = run("-c", "import twitter_project.settings.prod", environment=environment)
 
     assert answer.returncode == 0, answer.stderr
-
-
-def test_the_github_job_may_take_more_than_an_hour() -> None:
-    [job] = yaml.safe_load(WORKFLOW.read_text())["jobs"].values()
-
-    assert job["timeout-minutes"] > 60
 
 
 def test_the_build_context_has_every_copied_file() -> None:

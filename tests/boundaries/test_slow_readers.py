@@ -11,8 +11,8 @@ import pytest
 import websocket
 
 from deploy.local.conditions import wait_until
+from tests.support.factories import RegistrationFactory
 from tests.support.metrics import Metrics
-from tests.support.people import Identity
 from tests.support.serving import Server, start
 
 MESSAGES = 2000
@@ -32,7 +32,7 @@ def server(tmp_path: Path) -> Iterator[Server]:
 
 def register(server: Server) -> dict[str, str]:
     """The header that authenticates someone for whom no event of the demo data is."""
-    session = httpx.post(f"{server.address}/users/register", json=Identity().body, timeout=30)
+    session = httpx.post(f"{server.address}/users/register", json=RegistrationFactory(), timeout=30)
     return {"Authorization": f"Bearer {session.json()['token']}"}
 
 

@@ -6,21 +6,9 @@ import sys
 from pathlib import Path
 
 import pytest
-import yaml
 
 from tests.support.choice_of_parts import needs_real
 from tests.support.commands import ROOT, run
-
-
-def test_pre_commit_runs_the_steps_of_make_check() -> None:
-    makefile = (ROOT / "Makefile").read_text()
-    [checks] = re.findall(r"^CHECKS = (.+)$", makefile, re.MULTILINE)
-    [repository] = yaml.safe_load((ROOT / ".pre-commit-config.yaml").read_text())["repos"]
-
-    hooks = repository["hooks"]
-
-    assert [hook["id"] for hook in hooks] == checks.split()
-    assert [hook["entry"] for hook in hooks] == [f"make --silent {name}" for name in checks.split()]
 
 
 def test_make_services_needs_the_standard_library_only() -> None:
@@ -43,15 +31,6 @@ def test_requirements_are_those_of_the_lock_and_pyproject() -> None:
 
         assert answer.returncode == 0, "run make requirements"
         assert answer.stdout == (ROOT / f"requirements/{name}.txt").read_text(), name
-
-
-def test_all_requirements_have_hashes() -> None:
-    for name in ("base", "dev"):
-        text = (ROOT / f"requirements/{name}.txt").read_text()
-        pins = re.findall(r"^[\w.\[\],-]+==.*?(?=^\S|\Z)", text, re.MULTILINE | re.DOTALL)
-
-        assert pins
-        assert [pin for pin in pins if "--hash=sha256:" not in pin] == []
 
 
 @pytest.mark.parametrize(

@@ -5,8 +5,8 @@ from elasticsearch import Elasticsearch
 from httpx import AsyncClient
 
 from tests.support.conditions import eventually
+from tests.support.factories import RegistrationFactory
 from tests.support.people import (
-    Identity,
     Member,
     expect,
     follow,
@@ -70,13 +70,13 @@ async def test_tweet_indexed_for_search(
 async def test_user_signup_to_first_tweet(
     users_client: AsyncClient, tweets_client: AsyncClient, feed_client: AsyncClient
 ) -> None:
-    identity = Identity()
-    await register(users_client, identity)
-    body = {"email": identity.email, "password": identity.password}
+    identity = RegistrationFactory()
+    await register(users_client, **identity)
+    body = {"email": identity["email"], "password": identity["password"]}
     session = expect(200, await users_client.post("/users/login", json=body))
     alice = Member(session["user"]["id"], session["user"]["username"], session["token"])
     hello = expect(200, await users_client.get("/hello", headers=alice.headers))
-    assert hello == {"message": f"Hello, {identity.username}"}
+    assert hello == {"message": f"Hello, {identity['username']}"}
 
     tweet = await post_tweet(tweets_client, alice, "My first tweet.")
 

@@ -19,7 +19,7 @@ from deploy.local.redis_cluster import RedisClusterServers
 from feed import keys
 from tests.chaos.load import Person
 from tests.support.clients import Query
-from tests.support.people import Identity
+from tests.support.factories import RegistrationFactory
 from tests.support.redis_cluster import owner
 from tests.support.system import RUNSERVER
 from twitter_project.seeding import PASSWORD
@@ -38,8 +38,8 @@ class Client(httpx.Client):
 
     def __init__(self, web: str) -> None:
         super().__init__(base_url=web, timeout=25)
-        self.identity = Identity(password=PASSWORD)
-        user = self._expect(self.post("/users/register", json=self.identity.body))
+        self.identity = RegistrationFactory(password=PASSWORD)
+        user = self._expect(self.post("/users/register", json=self.identity))
         self.id = int(user["user"]["id"])
         self.headers["Authorization"] = f"Bearer {user['token']}"
 
@@ -162,7 +162,7 @@ def test_a_cluster_fails_over_grows_and_shrinks_under_load(
 
     stop = threading.Event()
     people = [
-        Person(number, client.identity.username, [web], stop, word="Cluster", seed=1)
+        Person(number, client.identity["username"], [web], stop, word="Cluster", seed=1)
         for number, client in enumerate(posters)
     ]
     for person in people:

@@ -94,7 +94,7 @@ async def test_get_tweet_by_id(http: AsyncClient, alice: Member, bob: Member) ->
 async def test_delete_tweet_removes_from_db(
     http: AsyncClient, alice: Member, bob: Member, tweets_db: Query
 ) -> None:
-    tweet = await post_tweet(http, alice, "The first snow.")
+    tweet = await post_tweet(http, alice)
     path = f"/tweet/{tweet['id']}"
     expect(403, await http.delete(path, headers=bob.headers))
 
@@ -108,7 +108,7 @@ async def test_delete_tweet_removes_from_db(
 async def test_like_tweet_increments_count(
     http: AsyncClient, alice: Member, bob: Member, tweets_db: Query
 ) -> None:
-    tweet = await post_tweet(http, alice, "The first snow.")
+    tweet = await post_tweet(http, alice)
     path = f"/tweet/{tweet['id']}/like"
     expect(200, await http.post(path, headers=bob.headers))
 
@@ -122,7 +122,7 @@ async def test_like_tweet_increments_count(
 async def test_unlike_tweet_decrements_count(
     http: AsyncClient, alice: Member, bob: Member, tweets_db: Query
 ) -> None:
-    tweet = await post_tweet(http, alice, "The first snow.")
+    tweet = await post_tweet(http, alice)
     path = f"/tweet/{tweet['id']}/like"
     expect(200, await http.post(path, headers=alice.headers))
     expect(200, await http.post(path, headers=bob.headers))
@@ -145,7 +145,7 @@ def _likes(tweets_db: Query, tweet_id: str) -> tuple[int, list[int]]:
 async def test_repost_tweet_creates_record(
     http: AsyncClient, alice: Member, bob: Member, tweets_db: Query
 ) -> None:
-    tweet = await post_tweet(http, alice, "The first snow.")
+    tweet = await post_tweet(http, alice)
 
     answer = expect(200, await http.post(f"/tweet/{tweet['id']}/repost", headers=bob.headers))
 
@@ -162,7 +162,7 @@ async def test_repost_tweet_creates_record(
 async def test_reply_links_to_parent(
     http: AsyncClient, alice: Member, bob: Member, tweets_db: Query
 ) -> None:
-    tweet = await post_tweet(http, alice, "The first snow.")
+    tweet = await post_tweet(http, alice)
 
     answer = expect(
         200,

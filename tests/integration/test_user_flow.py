@@ -9,49 +9,50 @@ from django.conf import settings
 from httpx import AsyncClient
 
 from tests.support.clients import Query
-from tests.support.people import Identity, Member, expect, follow, register
+from tests.support.factories import RegistrationFactory
+from tests.support.people import Member, expect, follow, register
 
 pytestmark = pytest.mark.integration
 
 
 async def test_user_registration_persists_to_db(http: AsyncClient, accounts_db: Query) -> None:
-    identity = Identity()
+    identity = RegistrationFactory()
 
-    response = expect(200, await http.post("/users/register", json=identity.body))
+    response = expect(200, await http.post("/users/register", json=identity))
 
     rows = accounts_db(
         "SELECT id, username, email, num_tweets, num_followers, num_following"
         " FROM accounts_user WHERE email = %s",
-        identity.email,
+        identity["email"],
     )
-    assert rows == [(int(response["user"]["id"]), identity.username, identity.email, 0, 0, 0)]
+    assert rows == [(int(response["user"]["id"]), identity["username"], identity["email"], 0, 0, 0)]
 
 
 async def test_user_login_with_registered_user(http: AsyncClient) -> None:
-    identity = Identity()
-    registered = await register(http, identity)
+    identity = RegistrationFactory()
+    registered = await register(http, **identity)
 
     response = expect(
         200,
         await http.post(
-            "/users/login", json={"email": identity.email, "password": identity.password}
+            "/users/login", json={"email": identity["email"], "password": identity["password"]}
         ),
     )
 
     assert response["user"]["id"] == registered.id
     headers = {"Authorization": f"Bearer {response['token']}"}
     hello = expect(200, await http.get("/hello", headers=headers))
-    assert hello == {"message": f"Hello, {identity.username}"}
+    assert hello == {"message": f"Hello, {identity['username']}"}
 
 
 async def test_login_returns_valid_jwt(http: AsyncClient) -> None:
-    identity = Identity()
-    registered = await register(http, identity)
+    identity = RegistrationFactory()
+    registered = await register(http, **identity)
 
     response = expect(
         200,
         await http.post(
-            "/users/login", json={"email": identity.email, "password": identity.password}
+            "/users/login", json={"email": identity["email"], "password": identity["password"]}
         ),
     )
 
@@ -59,21 +60,21 @@ async def test_login_returns_valid_jwt(http: AsyncClient) -> None:
         response["token"], settings.SIMPLE_JWT["VERIFYING_KEY"], algorithms=["EdDSA"]
     )
     assert claims["user_id"] == registered.id
-    assert claims["username"] == identity.username
+    assert claims["username"] == identity["username"]
     assert claims["token_type"] == "access"
     assert claims["exp"] - claims["iat"] == 15 * 60
 
 
 async def test_password_hashing_verification(http: AsyncClient, accounts_db: Query) -> None:
-    identity = Identity()
-    member = await register(http, identity)
+    identity = RegistrationFactory()
+    member = await register(http, **identity)
 
     [(stored,)] = accounts_db("SELECT password FROM accounts_user WHERE id = %s", member.id)
 
     algorithm, _, digest = stored.partition("$")
     assert algorithm == "bcrypt_sha256"
-    assert identity.password not in stored
-    assert bcrypt.checkpw(_sha256(identity.password), digest.encode())
+    assert identity["password"] not in stored
+    assert bcrypt.checkpw(_sha256(identity["password"]), digest.encode())
     assert not bcrypt.checkpw(_sha256("another password"), digest.encode())
 
 
@@ -83,32 +84,34 @@ def _sha256(password: str) -> bytes:
 
 
 async def test_duplicate_email_rejected(http: AsyncClient, accounts_db: Query) -> None:
-    identity = Identity()
-    member = await register(http, identity)
+    identity = RegistrationFactory()
+    member = await register(http, **identity)
 
     response = await http.post(
-        "/users/register", json=Identity().body | {"email": identity.email.upper()}
+        "/users/register", json=RegistrationFactory(email=identity["email"].upper())
     )
 
     error = expect(409, response)["error"]
     assert error["code"] == "conflict"
     assert list(error["fields"]) == ["email"]
-    rows = accounts_db("SELECT id FROM accounts_user WHERE lower(email) = %s", identity.email)
+    rows = accounts_db("SELECT id FROM accounts_user WHERE lower(email) = %s", identity["email"])
     assert rows == [(int(member.id),)]
 
 
 async def test_duplicate_username_rejected(http: AsyncClient, accounts_db: Query) -> None:
-    identity = Identity()
-    member = await register(http, identity)
+    identity = RegistrationFactory()
+    member = await register(http, **identity)
 
     response = await http.post(
-        "/users/register", json=Identity().body | {"username": identity.username.upper()}
+        "/users/register", json=RegistrationFactory(username=identity["username"].upper())
     )
 
     error = expect(409, response)["error"]
     assert error["code"] == "conflict"
     assert list(error["fields"]) == ["username"]
-    rows = accounts_db("SELECT id FROM accounts_user WHERE lower(username) = %s", identity.username)
+    rows = accounts_db(
+        "SELECT id FROM accounts_user WHERE lower(username) = %s", identity["username"]
+    )
     assert rows == [(int(member.id),)]
 
 

@@ -17,9 +17,8 @@ from deploy.stack.topology import choose_ports, list_programs
 from tests.stack.conftest import NAME, PORTS, REDIS_DB, Stack, read_feed
 from tests.support.commands import run
 from tests.support.conditions import eventually
-from tests.support.factories import PASSWORD
+from tests.support.factories import PASSWORD, RegistrationFactory
 from tests.support.people import (
-    Identity,
     Member,
     expect,
     follow,
@@ -36,15 +35,15 @@ RUNNING = lifecycle.Stack(NAME, REDIS_DB)
 
 
 async def test_the_user_flow(http: httpx.AsyncClient) -> None:
-    identity = Identity()
-    await register(http, identity)
-    expect(409, await http.post("/users/register", json=identity.body))
-    body = {"email": identity.email, "password": identity.password}
+    identity = RegistrationFactory()
+    await register(http, **identity)
+    expect(409, await http.post("/users/register", json=identity))
+    body = {"email": identity["email"], "password": identity["password"]}
     session = expect(200, await http.post("/users/login", json=body))
-    alice = Member(session["user"]["id"], identity.username, session["token"])
+    alice = Member(session["user"]["id"], identity["username"], session["token"])
     bob = await register(http)
     hello = expect(200, await http.get("/hello", headers=alice.headers))
-    assert hello == {"message": f"Hello, {identity.username}"}
+    assert hello == {"message": f"Hello, {identity['username']}"}
 
     await follow(http, bob, alice)
     assert await follow_counts(http, alice) == (1, 0)
@@ -128,8 +127,8 @@ def test_a_gateway_acts_for_people(stack: Stack) -> None:
     web = "web_1" if stack.topology == "one" else "web_pages_1"
     programs = list_programs(stack.topology, choose_ports(*PORTS), "")
     [environment] = [program.environment for program in programs if program.name == web]
-    identity = Identity()
-    person = (identity.email, identity.username, identity.password)
+    identity = RegistrationFactory()
+    person = (identity["email"], identity["username"], identity["password"])
 
     answer = run("-c", _GATEWAY, *person, environment=RUNNING.read_environment() | environment)
 

@@ -1,5 +1,6 @@
-"""Rows for tests, as the services write them."""
+"""People and tweets for tests: bodies of requests, and rows as the services write them."""
 
+import secrets
 from functools import cache
 from typing import Any
 
@@ -11,6 +12,20 @@ from common.ids import created_at, new_id
 from tweets.models import Tweet
 
 PASSWORD = "pass123"
+
+
+class RegistrationFactory(factory.DictFactory):
+    """The body of `POST /users/register`. Names are random, because servers outlive a test."""
+
+    username = factory.LazyFunction(lambda: f"user-{secrets.token_hex(4)}")
+    email = factory.LazyAttribute(lambda person: f"{person.username}@example.com")
+    password = PASSWORD
+
+
+class PostFactory(factory.DictFactory):
+    """The body of `POST /tweet`."""
+
+    content = factory.Sequence(lambda n: f"tweet number {n}")
 
 
 @cache

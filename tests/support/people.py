@@ -1,28 +1,12 @@
 """Users for tests over HTTP: registered, signed in, with names of their own."""
 
 import secrets
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from typing import Any
 
 import httpx
 
-from tests.support.factories import PASSWORD
-
-
-@dataclass(frozen=True)
-class Identity:
-    """The fields of a registration."""
-
-    username: str = field(default_factory=lambda: f"user-{secrets.token_hex(4)}")
-    password: str = PASSWORD
-
-    @property
-    def email(self) -> str:
-        return f"{self.username}@example.com"
-
-    @property
-    def body(self) -> dict[str, str]:
-        return {"email": self.email, "username": self.username, "password": self.password}
+from tests.support.factories import PostFactory, RegistrationFactory
 
 
 @dataclass(frozen=True)
@@ -38,14 +22,16 @@ class Member:
         return {"Authorization": f"Bearer {self.token}"}
 
 
-async def register(client: httpx.AsyncClient, identity: Identity | None = None) -> Member:
-    identity = identity or Identity()
-    answer = expect(200, await client.post("/users/register", json=identity.body))
+async def register(client: httpx.AsyncClient, **fields: str) -> Member:
+    answer = expect(200, await client.post("/users/register", json=RegistrationFactory(**fields)))
     return Member(answer["user"]["id"], answer["user"]["username"], answer["token"])
 
 
-async def post_tweet(client: httpx.AsyncClient, author: Member, content: str) -> dict[str, Any]:
-    answer = await client.post("/tweet", json={"content": content}, headers=author.headers)
+async def post_tweet(
+    client: httpx.AsyncClient, author: Member, content: str = ""
+) -> dict[str, Any]:
+    body = PostFactory(content=content) if content else PostFactory()
+    answer = await client.post("/tweet", json=body, headers=author.headers)
     tweet: dict[str, Any] = expect(200, answer)["tweet"]
     return tweet
 
