@@ -14,9 +14,11 @@ COPY hydration hydration
 COPY live live
 COPY messaging messaging
 COPY notifications notifications
+COPY operations operations
 COPY search search
 COPY tweets tweets
 COPY twitter_project twitter_project
+COPY upkeep upkeep
 COPY web web
 # collectstatic with the development settings, which need no secret, into production's STATIC_ROOT.
 RUN DATA_DIR=/data /venv/bin/python -m compileall -q . \

@@ -15,12 +15,12 @@ from accounts.models import Follow, User
 from common.ids import RANDOM_BITS, created_at, first_id_at, new_ids
 from deploy.local.public_data import find_public_data
 from tweets.models import Tweet
-from twitter_project import seed_graph
-from twitter_project.seed_graph import Graph
+from upkeep.seeding import seed_graph
+from upkeep.seeding.seed_graph import Graph
 
 _EDGES = find_public_data("socfb-Reed98/socfb-Reed98.edges")
 _TWEETS = find_public_data("tweets/tweets.txt")
-_DEMO = settings.BASE_DIR / "twitter_project" / "demo.txt"
+_DEMO = settings.BASE_DIR / "upkeep" / "seeding" / "demo.txt"
 
 # Of the generated graph, which replaces the real one if that is missing.
 _USERS = 962

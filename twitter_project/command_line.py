@@ -11,7 +11,7 @@ from django.db import DatabaseError
 from environs import EnvError
 
 from common.errors import OUTAGES, ServiceError
-from twitter_project.program import INSTALLED, PROGRAM
+from upkeep.program import INSTALLED, PROGRAM
 
 _SETTINGS = "DJANGO_SETTINGS_MODULE"
 
@@ -37,7 +37,7 @@ def run(arguments: Sequence[str]) -> None:
 
 
 def _end_for_server(error: Exception) -> None:
-    from twitter_project.unmigrated import REMEDY, is_unmigrated  # needs the settings
+    from upkeep.unmigrated import REMEDY, is_unmigrated  # needs the settings
 
     if is_unmigrated():
         sys.exit(REMEDY)

@@ -18,9 +18,9 @@ from whitenoise.middleware import WhiteNoiseMiddleware
 from common import lifecycle
 from common.http.exceptions import RETRY_AFTER_SECONDS
 from common.http.views import APIView
-from twitter_project import probes
 from twitter_project.errors import not_found
 from twitter_project.pages import page, read_only
+from upkeep import probes
 
 # Nothing from other origins. Swagger UI uses inline styles and images.
 _DOCS_POLICY = (

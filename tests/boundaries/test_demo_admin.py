@@ -9,7 +9,8 @@ from pytest_django import Settings
 from accounts.models import User
 from deploy.local import ports
 from tests.support.commands import run
-from twitter_project import demo, embedded_database
+from upkeep import embedded_database
+from upkeep.seeding import demo
 
 
 @pytest.mark.parametrize("is_public", [True, False])

@@ -19,7 +19,7 @@ from deploy.local.conditions import wait_until
 from deploy.local.probes import answers
 from tests.support.commands import run
 from tests.support.serving import Server, start
-from twitter_project import embedded_database
+from upkeep import embedded_database
 
 CLOSED = {
     "DATABASE_URL": "postgres://test:test@127.0.0.1:1/test",

@@ -9,7 +9,7 @@ from typing import Any
 
 import httpx
 
-from twitter_project.seeding import PASSWORD
+from upkeep.seeding.rows import PASSWORD
 
 _PAUSE_SECONDS = (0.02, 0.2)
 _ATTEMPTS = 50

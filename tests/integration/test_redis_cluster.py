@@ -22,7 +22,7 @@ from tests.support.clients import Query
 from tests.support.factories import RegistrationFactory
 from tests.support.redis_cluster import owner
 from tests.support.system import RUNSERVER
-from twitter_project.seeding import PASSWORD
+from upkeep.seeding.rows import PASSWORD
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 

@@ -45,6 +45,7 @@ INSTALLED_APPS = [
     "live",
     "notifications",
     "web",
+    "upkeep",
     "grpc_services",
     "messaging",
 ]

@@ -27,7 +27,7 @@ WORKERS = {
 # wsgi.py and asgi.py start these background threads.
 BACKGROUND_THREADS = [] if RABBITMQ_URL else ["messaging.background_threads.start"]
 if BACKGROUND_THREADS and env.bool("LIVELY", False):
-    BACKGROUND_THREADS.append("twitter_project.lively.start")
+    BACKGROUND_THREADS.append("upkeep.seeding.lively.start")
 # The relay calls these besides pruning the outbox: each call deletes a batch of old rows and
 # returns their number.
 PRUNES: dict[str, list[str]] = {

@@ -25,13 +25,13 @@ INSTRUMENT_CALLS: bool = bool(MONITOR_LISTEN) or TRACING
 
 def _probe(name: str, url: str | None, *, otherwise: str = "embedded", **options: str) -> Any:
     if url:
-        return {"BACKEND": f"twitter_project.probes.{name}", "url": url, **options}
-    return {"BACKEND": f"twitter_project.probes.{otherwise}"}
+        return {"BACKEND": f"upkeep.probes.{name}", "url": url, **options}
+    return {"BACKEND": f"upkeep.probes.{otherwise}"}
 
 
 # /ready probes these besides the databases.
 PROBES = {
-    "redis": {"BACKEND": "twitter_project.probes.redis_cluster", "urls": REDIS_NODES}
+    "redis": {"BACKEND": "upkeep.probes.redis_cluster", "urls": REDIS_NODES}
     if REDIS_IS_CLUSTER
     else _probe("redis", REDIS_URL, otherwise="embedded_redis"),
     "broker": _probe("rabbitmq", RABBITMQ_URL, otherwise="embedded_broker"),

@@ -16,7 +16,7 @@ from common.http import revocation
 from common.redis.client import redis_client
 from tests.support.responses import assert_refused
 from tests.support.sessions import claims, hello, refresh, sign
-from twitter_project import doctor
+from upkeep import doctor
 
 SKEW = timedelta(seconds=settings.CLOCK_SKEW_SECONDS)
 LEEWAY: timedelta = settings.SIMPLE_JWT["LEEWAY"]

@@ -15,7 +15,7 @@ from common.redis.client import redis_client
 from deploy.local.redis_cluster import RedisClusterServers, Security
 from tests.support.certificates import Authority
 from tests.support.redis_cluster import on_cluster
-from twitter_project import doctor, probes
+from upkeep import doctor, probes
 
 pytestmark = [pytest.mark.real, pytest.mark.slow]
 

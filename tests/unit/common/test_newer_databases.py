@@ -6,7 +6,7 @@ from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 
 from common import newer_databases
-from twitter_project import doctor
+from upkeep import doctor
 
 BREAKING = "0099_breaking_change"
 

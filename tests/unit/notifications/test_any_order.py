@@ -27,7 +27,7 @@ from tests.unit.notifications.facts import implied, stored
 from tweets import services as tweets
 from tweets.handlers import WORKER as TWEETS
 from tweets.models import Like, Tweet
-from twitter_project.auditing.notifications import CHECK as AUDIT
+from upkeep.auditing.notifications import CHECK as AUDIT
 
 WORKERS = (TWEETS, NOTIFICATIONS)
 NAMES = ("alice", "bob", "carol", "dora")  # dora's account is locked

@@ -29,8 +29,8 @@ from tests.support.factories import UserFactory
 from tweets import services as tweets
 from tweets.handlers import WORKER as TWEETS
 from tweets.models import Like, Tweet
-from twitter_project.auditing import cache, counters
-from twitter_project.auditing import index as index_audit
+from upkeep.auditing import cache, counters
+from upkeep.auditing import index as index_audit
 
 WORKERS = (TWEETS, SEARCH)
 PEOPLE = 3

@@ -35,7 +35,7 @@ from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserF
 from tests.support.relays import relay_running
 from tweets import trends
 from tweets.services import post_tweet
-from twitter_project import probes
+from upkeep import probes
 
 DEADLINE_SECONDS = 0.3
 

@@ -28,9 +28,9 @@ from tests.support.commands import run
 from tests.support.live import Client, live_process
 from tests.support.proxy import rabbitmq_proxy
 from tests.support.rabbitmq import BLOCKED, PUBLISH
-from twitter_project import doctor
-from twitter_project.doctor import Finding
 from twitter_project.settings.local_keys import keys
+from upkeep import doctor
+from upkeep.doctor import Finding
 
 
 @contextmanager

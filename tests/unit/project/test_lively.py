@@ -12,7 +12,7 @@ from tests.support.factories import UserFactory
 from tests.support.tweets import write
 from tweets.length import check_content
 from tweets.models import Like, Tweet
-from twitter_project import demo, lively
+from upkeep.seeding import demo, lively
 
 
 def test_every_line_is_a_valid_tweet_of_the_demos_people() -> None:

@@ -17,7 +17,7 @@ from grpc_services.channels import channel
 from grpc_services.servers import Server
 from messaging.broker import broker
 from messaging.models import QueuedMessage
-from twitter_project import probes
+from upkeep import probes
 
 PARTS = {"database", "redis", "broker", "search", "accounts", "tweets"}
 
@@ -111,7 +111,7 @@ def test_a_probe_needs_neither_a_known_host_nor_tls(
 def test_ready_is_degraded_while_another_part_is_down(
     part: str, probe: str, options: dict[str, str], db: None, settings: Settings
 ) -> None:
-    backend = {"BACKEND": f"twitter_project.probes.{probe}", **options}
+    backend = {"BACKEND": f"upkeep.probes.{probe}", **options}
     settings.PROBES = {**settings.PROBES, part: backend}
 
     answer = Client().get("/ready")
@@ -125,8 +125,8 @@ def test_ready_is_degraded_while_another_part_is_down(
 def test_ready_is_degraded_while_an_embedded_part_exists_twice(
     part: str, transactional_db: None, embedded_broker: None, settings: Settings
 ) -> None:
-    backend = {"BACKEND": f"twitter_project.probes.embedded_{part}"}
-    others = {name: {"BACKEND": "twitter_project.probes.embedded"} for name in settings.PROBES}
+    backend = {"BACKEND": f"upkeep.probes.embedded_{part}"}
+    others = {name: {"BACKEND": "upkeep.probes.embedded"} for name in settings.PROBES}
     settings.PROBES = {**others, part: backend}
     assert Client().get("/ready").json()["parts"][part] == "ok"
     probes.forget()
@@ -156,7 +156,7 @@ def test_an_unused_embedded_part_is_not_counted() -> None:
 def test_ready_is_degraded_while_the_embedded_broker_has_dead_letters(
     transactional_db: None, embedded_broker: None, settings: Settings
 ) -> None:
-    backend = {"BACKEND": "twitter_project.probes.embedded_broker"}
+    backend = {"BACKEND": "upkeep.probes.embedded_broker"}
     settings.PROBES = {**settings.PROBES, "broker": backend}
     assert Client().get("/ready").json()["parts"]["broker"] == "ok"
     probes.forget()

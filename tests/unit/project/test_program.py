@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from twitter_project.program import find_program
+from upkeep.program import find_program
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ from common.redis.cluster_state import SLOTS, read_state
 from deploy.local.conditions import wait_until
 from deploy.local.redis_cluster import Node, RedisClusterServers
 from tests.support.redis_cluster import on_cluster
-from twitter_project import doctor, probes
+from upkeep import doctor, probes
 
 pytestmark = [pytest.mark.real, pytest.mark.slow]
 

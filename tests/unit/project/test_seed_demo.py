@@ -18,7 +18,7 @@ from search.index import index
 from tests.support.factories import UserFactory
 from tweets.length import check_content
 from tweets.models import Like, Tweet
-from twitter_project import demo, seed_graph
+from upkeep.seeding import demo, seed_graph
 
 
 @pytest.fixture

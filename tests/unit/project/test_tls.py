@@ -24,7 +24,7 @@ from messaging.broker import Message
 from search.backends.elasticsearch import ElasticsearchIndex
 from tests.support.settings import read_settings
 from tests.support.tls_servers import Servers, serving
-from twitter_project import doctor, probes
+from upkeep import doctor, probes
 
 pytestmark = pytest.mark.django_db
 

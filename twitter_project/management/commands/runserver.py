@@ -9,8 +9,9 @@ from django.db import connections
 from common.addresses import is_loopback
 from common.command_options import MAX_PORT, has_port
 from common.newer_databases import check_databases
-from twitter_project import demo, embedded_database
 from twitter_project.development_server import Server
+from upkeep import embedded_database
+from upkeep.seeding import demo
 
 
 class Command(Runserver):

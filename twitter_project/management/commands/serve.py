@@ -25,7 +25,8 @@ from common import lifecycle
 from common.addresses import is_loopback
 from common.newer_databases import check_databases
 from common.observability import monitor
-from twitter_project import embedded_database, request_bodies
+from twitter_project import request_bodies
+from upkeep import embedded_database
 
 _KILL_AFTER_SECONDS = 15  # how long a worker may take to finish its requests
 _WSGI = "twitter_project.wsgi.application"
@@ -89,7 +90,7 @@ class Command(BaseCommand):
         if options["seed"]:
             embedded_database.seed(is_public=is_public)
         if is_public:
-            from twitter_project import demo  # declares metrics, so not before share_metrics
+            from upkeep.seeding import demo  # declares metrics, so not before share_metrics
 
             demo.refuse_known_admin()
         connections.close_all()
@@ -193,7 +194,7 @@ def _load_application(threads: int | None) -> Callable[..., Any]:
 
 
 def _ready() -> dict[str, bool]:
-    from twitter_project import probes  # declares metrics, so not before share_metrics
+    from upkeep import probes  # declares metrics, so not before share_metrics
 
     return {**probes.ask(probes.databases()), "server": not lifecycle.is_stopping()}
 

@@ -13,7 +13,7 @@ from tests.support.lists import raw
 from tests.support.people_on_cluster import expect_all_current
 from tests.support.redis_cluster import Move, count_errors, node_of
 from tests.support.timelines import Person, deliver, deliver_all, pending
-from twitter_project.auditing import cache as cache_audit
+from upkeep.auditing import cache as cache_audit
 
 # real commits, because the cache is invalidated after them
 pytestmark = [

@@ -11,7 +11,7 @@ from tests.support.audit import Audit, Scenario
 from tests.support.factories import FollowFactory, TweetFactory
 from tests.support.timelines import Person
 from tweets.models import Tweet
-from twitter_project.auditing import counters
+from upkeep.auditing import counters
 
 
 @pytest.fixture

@@ -12,7 +12,7 @@ from messaging.models import OutboxEvent
 from notifications.models import Group, Inbox, Notification, State
 from tests.support.audit import Audit, Scenario
 from tweets.models import Like
-from twitter_project.auditing.notifications import CHECK
+from upkeep.auditing.notifications import CHECK
 
 
 def describe(notification: Notification, problem: str) -> str:

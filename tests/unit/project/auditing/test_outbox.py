@@ -8,7 +8,7 @@ from accounts.models import User
 from messaging.models import OutboxEvent
 from messaging.outbox import KEPT
 from tests.support.audit import Audit, Scenario, differences
-from twitter_project.auditing import outbox
+from upkeep.auditing import outbox
 
 CREATING = {source.event.routing_key for source in outbox._SOURCES}
 

@@ -1,0 +1,1 @@
+"""Audits, examines and seeds an installation, across all services."""

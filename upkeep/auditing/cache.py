@@ -1,0 +1,33 @@
+"""Cached fragments, compared with what the databases would give."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from hydration import audit
+from upkeep.auditing.checks import Check, Checked, Finding
+
+
+def find() -> Iterator[Checked]:
+    for names in audit.iter_cached():
+        yield Checked(len(names), _findings(audit.find_stale(names)))
+
+
+def recheck(findings: Sequence[Finding]) -> list[Finding]:
+    return _findings(audit.find_stale(sorted({finding.subject for finding in findings})))
+
+
+def repair(findings: Sequence[Finding]) -> None:
+    audit.drop_stale((finding.subject, finding.item) for finding in findings)
+
+
+def _findings(stale: Iterable[tuple[str, int]]) -> list[Finding]:
+    return [Finding(name, "is stale", item=field) for name, field in stale]
+
+
+CHECK = Check(
+    name="cache",
+    unit="fragments",
+    count=lambda: None,
+    find=find,
+    recheck=recheck,
+    repair=repair,
+)

@@ -1,0 +1,54 @@
+"""The facts that tweets store about their contents and threads, compared with these."""
+
+from collections.abc import Callable, Collection, Iterator, Sequence
+
+import tweets.selectors
+import tweets.services
+from tweets.models import Tweet
+from upkeep.auditing.checks import Check, Checked, Finding
+
+PAGE = 1000
+
+
+def _check(
+    name: str,
+    problem: str,
+    find_wrong: Callable[[Sequence[Tweet]], Collection[int]],
+) -> Check:
+    """A check of all tweets, reposts aside. `find_wrong` returns the ids of the wrong ones."""
+
+    def compare(page: Sequence[Tweet]) -> list[Finding]:
+        wrong = {tweet.id for tweet in page}.intersection(find_wrong(page))
+        return [Finding(f"tweet {id}", problem, id) for id in sorted(wrong)]
+
+    def find() -> Iterator[Checked]:
+        after_id = 0
+        while page := list(Tweet.objects.tweets().filter(id__gt=after_id).order_by("id")[:PAGE]):
+            yield Checked(len(page), compare(page))
+            after_id = page[-1].id
+
+    return Check(
+        name=name,
+        unit="tweets",
+        count=lambda: Tweet.objects.tweets().count(),
+        find=find,
+        recheck=lambda findings: compare(list(Tweet.objects.filter(id__in=_ids(findings)))),
+        repair=lambda findings: tweets.services.complete(tweet_ids=_ids(findings)),
+        waits_for=lambda _: [],
+    )
+
+
+def _ids(findings: Sequence[Finding]) -> list[int]:
+    return [finding.id for finding in findings]
+
+
+HASHTAGS = _check(
+    "hashtags",
+    "has other hashtags than its content",
+    tweets.selectors.hashtag_drift,
+)
+THREADS = _check(
+    "threads",
+    "has another first tweet than its thread",
+    tweets.selectors.thread_drift,
+)

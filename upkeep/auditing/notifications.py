@@ -1,0 +1,101 @@
+"""Notifications: each needs its reason, and each recent event needs its notifications.
+
+The counters of recipients and groups are compared with the rows.
+"""
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from typing import cast
+
+from common.batches import batched
+from grpc_services.clients.notifications import Kind
+from notifications import audit, services
+from notifications.expected import BATCH, Key
+from notifications.models import Notification
+from upkeep.auditing.checks import Check, Checked, Finding
+
+_MISCOUNTED = "has wrong counters:"
+_LEFT = "belongs to a deleted account"
+
+
+def count() -> int:
+    found: int = Notification.objects.count()
+    return found
+
+
+def find() -> Iterator[Checked]:
+    for keys in audit.iter_stored():
+        yield Checked(len(keys), _compare(keys))
+    for keys in audit.iter_recent():
+        yield Checked(0, _compare(keys))
+    for user_ids in audit.iter_inboxes():
+        yield Checked(0, _compare_inboxes(user_ids))
+
+
+def recheck(findings: Sequence[Finding]) -> list[Finding]:
+    again = [found for keys in batched(_keys(findings), BATCH) for found in _compare(keys)]
+    for user_ids in batched(_recipients(findings), BATCH):
+        again += _compare_inboxes(user_ids)
+    return again
+
+
+def repair(findings: Sequence[Finding]) -> None:
+    services.refresh(_keys(findings))
+    for finding in findings:
+        if finding.problem == _MISCOUNTED:
+            audit.recount(finding.id)
+        elif finding.problem == _LEFT:
+            services.delete_received(finding.id)
+
+
+def waits_for(finding: Finding) -> Collection[str]:
+    """Counters change in the transaction that writes the rows.
+
+    The worker of tweets deletes what deleted accounts and tweets leave.
+    """
+    return [] if finding.problem == _MISCOUNTED else ["tweets", "notifications"]
+
+
+def _compare(keys: Collection[Key]) -> list[Finding]:
+    return [
+        Finding(
+            f"{key.kind} {key.subject_id}",
+            f"has {problem} notification by",
+            key.user_id,
+            key.actor_id,
+            f"to {key.user_id}",
+        )
+        for key, problem in audit.find_wrong(keys).items()
+    ]
+
+
+def _compare_inboxes(user_ids: Collection[int]) -> list[Finding]:
+    miscounted = audit.find_miscounted(user_ids)
+    return [
+        *(
+            Finding(f"inbox {id}", _MISCOUNTED, id, detail="; ".join(problems))
+            for id, problems in miscounted.items()
+        ),
+        *(Finding(f"inbox {id}", _LEFT, id) for id in audit.find_remaining(user_ids)),
+    ]
+
+
+def _keys(findings: Iterable[Finding]) -> Iterator[Key]:
+    for finding in findings:
+        if finding.item:
+            kind, subject_id = finding.subject.split()
+            yield Key(finding.id, cast(Kind, kind), int(subject_id), finding.item)
+
+
+def _recipients(findings: Iterable[Finding]) -> list[int]:
+    return sorted({finding.id for finding in findings if not finding.item})
+
+
+CHECK = Check(
+    name="notifications",
+    unit="notifications",
+    count=count,
+    find=find,
+    recheck=recheck,
+    repair=repair,
+    waits_for=waits_for,
+)

@@ -1,0 +1,44 @@
+"""Revocations of access tokens: Redis must hold each that accounts stores.
+
+The relay writes them again every few seconds, so a missing one shows that it doesn't run or uses
+another Redis. On embedded parts the set is in the serving process and not compared.
+"""
+
+from collections.abc import Collection, Iterator, Sequence
+
+from django.conf import settings
+
+import accounts.selectors
+import accounts.services
+from common.http import revocation
+from upkeep.auditing.checks import Check, Checked, Finding
+
+
+def find() -> Iterator[Checked]:
+    if not settings.REDIS_URL:
+        return
+    for expiries in accounts.selectors.iter_revocations():
+        yield Checked(len(expiries), _findings(expiries))
+
+
+def recheck(findings: Sequence[Finding]) -> list[Finding]:
+    return _findings(accounts.selectors.find_revocations([one.subject for one in findings]))
+
+
+def repair(findings: Sequence[Finding]) -> None:
+    accounts.services.restore_revocations()
+
+
+def _findings(members: Collection[str]) -> list[Finding]:
+    return [Finding(member, "is not in Redis") for member in revocation.find_missing(list(members))]
+
+
+CHECK = Check(
+    name="revocations",
+    unit="revocations",
+    count=lambda: None,
+    find=find,
+    recheck=recheck,
+    repair=repair,
+    waits_for=lambda _: [],
+)

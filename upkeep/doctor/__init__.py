@@ -1,0 +1,72 @@
+"""Checks every part of the system: that it answers, has a supported version, and is in order.
+
+A check yields findings of one line each. A finding with a remedy is a problem.
+"""
+
+from collections.abc import Callable, Iterator
+from functools import partial
+
+from django.db import connections
+from elasticsearch import TransportError
+
+from upkeep.doctor.configuration import check_secrets, check_settings
+from upkeep.doctor.databases import check_database
+from upkeep.doctor.findings import Finding, check_version, compare_clock
+from upkeep.doctor.live import check_live
+from upkeep.doctor.rabbitmq import check_rabbitmq
+from upkeep.doctor.redis import check_redis
+from upkeep.doctor.servers import (
+    ELASTICSEARCH_VERSIONS,
+    check_elasticsearch,
+    check_grpc,
+    check_server,
+)
+
+__all__ = [
+    "ELASTICSEARCH_VERSIONS",
+    "Finding",
+    "check_database",
+    "check_elasticsearch",
+    "check_grpc",
+    "check_live",
+    "check_rabbitmq",
+    "check_redis",
+    "check_secrets",
+    "check_version",
+    "compare_clock",
+    "run_check",
+    "run_checks",
+]
+
+Check = Callable[[], Iterator[Finding]]
+
+
+def run_checks() -> Iterator[Finding]:
+    for using in connections:
+        yield from run_check(f"{using} database", partial(check_database, using))
+    checks: dict[str, Check] = {
+        "redis": check_redis,
+        "live updates": check_live,
+        "rabbitmq": check_rabbitmq,
+        "elasticsearch": check_elasticsearch,
+        "grpc": check_grpc,
+        "server": check_server,
+        "secrets": check_secrets,
+        "settings": check_settings,
+    }
+    for name, check in checks.items():
+        yield from run_check(name, check)
+
+
+def run_check(part: str, check: Check) -> Iterator[Finding]:
+    """The check's findings. An exception becomes one more, so that the other checks still run."""
+    try:
+        yield from check()
+    except Exception as error:
+        # Elasticsearch's client has the reason in the cause.
+        source = error.__cause__ if isinstance(error, TransportError) else error
+        text = " ".join(str(source).split()) or type(error).__name__
+        remedy = "start it, or correct its URL"
+        if "certificate" in text.lower():
+            remedy = "set TLS_CA_FILE to its certificate's authority, or correct its URL's host"
+        yield Finding(part, f"does not answer: {text[:200]}", remedy)

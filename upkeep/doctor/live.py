@@ -1,0 +1,30 @@
+"""Live updates: whether a process serves the users who have a page open."""
+
+import time
+from collections.abc import Iterator
+
+from django.conf import settings
+
+from common.errors import OUTAGES
+from common.live import presence
+from common.live.log import TICK_SECONDS, read_last_time
+from upkeep.doctor.findings import Finding
+
+_PART = "live updates"
+
+
+def check_live() -> Iterator[Finding]:
+    """Reports no outage of Redis, which has a check of its own."""
+    if not settings.REDIS_URL:
+        yield Finding(_PART, "embedded")
+        return
+    try:
+        users, last = presence.count_connected(), read_last_time()
+    except OUTAGES:
+        return
+    is_served = last is not None and time.time() - last < 3 * TICK_SECONDS
+    if users and not is_served:
+        remedy = "start run_live_server, and let the proxy send /live there"
+        yield Finding(_PART, f"{users} users have a page open, and no process serves them", remedy)
+    else:
+        yield Finding(_PART, f"{users} users connected in the last minutes")

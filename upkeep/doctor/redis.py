@@ -1,0 +1,119 @@
+"""Redis: one server, or each node of a cluster and the cluster as a whole."""
+
+from collections.abc import Collection, Iterator, Sequence
+from urllib.parse import urlsplit
+
+import redis
+from django.conf import settings
+
+from common.redis.client import single_use_client
+from common.redis.cluster_state import ClusterState, Node, read_state
+from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding, check_version, compare_clock
+
+MAX_MEMORY_SHARE = 0.9
+MIN_REDIS_VERSION = (6, 2)
+
+
+def check_redis() -> Iterator[Finding]:
+    if settings.REDIS_IS_CLUSTER:
+        yield from check_redis_cluster(settings.REDIS_NODES)
+    elif settings.REDIS_URL:
+        yield from check_redis_server("redis", settings.REDIS_URL)
+    else:
+        yield Finding("redis", "embedded")
+
+
+def check_redis_server(part: str, url: str) -> Iterator[Finding]:
+    with single_use_client(url, timeout=TIMEOUT_SECONDS) as client:
+        version = client.info("server")["redis_version"]
+        yield check_version(part, "Redis", version, MIN_REDIS_VERSION)
+        memory = client.info("memory")
+        limit, used = memory["maxmemory"], memory["used_memory"]
+        if limit and used > MAX_MEMORY_SHARE * limit:
+            text = f"uses {used:,} of {limit:,} bytes"
+            yield Finding(part, text, "raise maxmemory, or use a Redis Cluster with more masters")
+        if limit and memory["maxmemory_policy"] != "noeviction":
+            text = f"evicts keys when it is full ({memory['maxmemory_policy']})"
+            yield Finding(part, text, "set maxmemory-policy to noeviction")
+        persistence = client.info("persistence")
+        if "err" in (persistence["rdb_last_bgsave_status"], persistence["aof_last_write_status"]):
+            text = "can't write to its disk, and may refuse writes because of it"
+            yield Finding(part, text, 'free the disk, or start it with --save "" and no appendonly')
+
+        def read() -> float:
+            seconds, microseconds = client.time()
+            return float(seconds) + float(microseconds) / 1e6
+
+        yield compare_clock(part, read)
+
+
+def check_redis_cluster(urls: Sequence[str]) -> Iterator[Finding]:
+    """Checks every node of the cluster, whether or not `REDIS_URL` lists it."""
+    state = read_state(urls, timeout=TIMEOUT_SECONDS)
+    masters = [node for node in state.nodes if node.is_master and node.slots]
+    replicas = [node for node in state.nodes if not node.is_master]
+    yield Finding("redis", f"a cluster of {len(masters)} masters and {len(replicas)} replicas")
+    yield from _check_slots(state)
+    for node in state.masters_without_replica:
+        remedy = f"redis-cli --cluster add-node NEW {node.address} --cluster-slave"
+        yield Finding("redis", f"{node.address} has no replica", remedy)
+    up = [node for node in state.nodes if node.is_up]
+    for node in up:
+        yield from _check_node(node)
+    for node in state.nodes:
+        if node.is_up:
+            continue
+        forget = f"redis-cli --cluster call {up[0].address} CLUSTER FORGET {node.id}"
+        yield Finding("redis", f"{node.address} is down", f"start it, or {forget}")
+    known = {node.address for node in state.nodes}
+    for url in urls:
+        yield from _check_listed(url, known)
+
+
+def _check_slots(state: ClusterState) -> Iterator[Finding]:
+    if not state.is_ok:
+        remedy = "start most of the masters, or repair the network between the nodes"
+        yield Finding("redis", "the cluster is down: a node cannot reach most masters", remedy)
+    if state.unserved_slots:
+        text = f"{state.unserved_slots:,} of its slots are not served"
+        yield Finding("redis", text, "start their master, or redis-cli --cluster fix")
+
+
+def _check_node(node: Node) -> Iterator[Finding]:
+    part = f"redis {node.address}"
+    try:
+        yield from check_redis_server(part, node.url)
+        yield from _check_membership(part, node)
+    except (redis.ConnectionError, redis.TimeoutError) as error:
+        text = " ".join(str(error).split())[:200]
+        yield Finding(part, f"does not answer: {text}", "open its port to this machine")
+
+
+def _check_membership(part: str, node: Node) -> Iterator[Finding]:
+    option = "cluster-require-full-coverage"
+    with single_use_client(node.url, timeout=TIMEOUT_SECONDS) as client:
+        # Only the two nodes know that a slot moves.
+        if any(known["migrations"] for known in client.cluster("NODES").values()):
+            remedy = "wait; if nobody moves them: redis-cli --cluster fix"
+            yield Finding(part, "slots are being moved from or to it", remedy)
+        try:
+            is_required = client.config_get(option).get(option) == "yes"
+        except redis.ResponseError:  # a hosted Redis hides CONFIG
+            return
+    if is_required:
+        text = "refuses all keys while a slot is not served"
+        yield Finding(part, text, f"set {option} to no")
+
+
+def _check_listed(url: str, known: Collection[str]) -> Iterator[Finding]:
+    """A listed node that is gone is one fewer that a process can ask for the others."""
+    parts = urlsplit(url)
+    address = f"{parts.hostname}:{parts.port or 6379}"
+    if address in known:
+        return
+    try:
+        with single_use_client(url, timeout=TIMEOUT_SECONDS) as client:
+            client.ping()
+    except (redis.ConnectionError, redis.TimeoutError):
+        text = f"REDIS_URL lists {address}, which does not answer"
+        yield Finding("redis", text, "list another node in its place")

@@ -1,0 +1,92 @@
+"""Elasticsearch, the gRPC servers, and the process that serves the embedded database."""
+
+import json
+from collections.abc import Iterator
+from urllib.error import HTTPError
+from urllib.request import urlopen
+
+from django.conf import settings
+from elasticsearch import Elasticsearch, NotFoundError
+
+from search.documents import template
+from upkeep import embedded_database, probes
+from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding, check_version
+from upkeep.program import PROGRAM
+
+ELASTICSEARCH_VERSIONS = ((8, 11), (9, 0))
+
+
+def check_elasticsearch() -> Iterator[Finding]:
+    if not settings.ELASTICSEARCH_URL:
+        yield Finding("elasticsearch", "embedded")
+        return
+    name = settings.ELASTICSEARCH_INDEX
+    with Elasticsearch(
+        settings.ELASTICSEARCH_URL,
+        request_timeout=TIMEOUT_SECONDS,
+        max_retries=0,
+        **settings.ELASTICSEARCH_TLS,
+    ) as client:
+        lowest, below = ELASTICSEARCH_VERSIONS
+        for node in client.nodes.info(metric="_none")["nodes"].values():
+            version = node["version"]
+            yield check_version("elasticsearch", "Elasticsearch", version, lowest, below=below)
+        if client.cluster.health()["status"] == "red":
+            yield Finding("elasticsearch", "the cluster is red", "see its log for lost shards")
+        try:
+            found = client.indices.get_index_template(name=name)["index_templates"]
+            kept = found[0]["index_template"]["template"]["mappings"]["properties"]
+        except NotFoundError:
+            yield Finding(name, "the index template is missing", "start run_search_worker")
+            return
+        fields = set(template()["template"]["mappings"]["properties"])
+        if set(kept) != fields:
+            yield Finding(name, "the index template is outdated", "restart run_search_worker")
+        if not client.indices.exists(index=name):
+            yield Finding(name, "the index is missing", f"{PROGRAM} rebuild_search")
+            return
+        for index in client.indices.get_mapping(index=name).values():
+            if not fields <= set(index["mappings"].get("properties", {})):
+                yield Finding(name, "the index lacks new fields", "start run_search_worker")
+        yield Finding(name, f"{client.count(index=name)['count']} documents")
+
+
+def check_grpc() -> Iterator[Finding]:
+    for service, target in settings.GRPC_TARGETS.items():
+        part = f"{service} by gRPC"
+        if not target:
+            yield Finding(part, "in this process")
+            continue
+        try:
+            probes.grpc(target, service)
+        except Exception:
+            variable = settings.GRPC_VARIABLES[service]
+            remedy = f"start run_grpc_server {service}, or correct {variable}"
+            yield Finding(part, f"{target} does not serve it", remedy)
+        else:
+            yield Finding(part, f"{target} serves it")
+
+
+def check_server() -> Iterator[Finding]:
+    """Asks the process that serves the embedded database for the parts that are in its memory."""
+    address = embedded_database.last_address() if settings.EMBEDDED_DATABASE else None
+    if address is None:
+        return
+    try:
+        parts = _ask_ready(address)
+    except (OSError, ValueError, KeyError):
+        yield Finding("server", f"not running; it last served {address}")
+        return
+    down = ", ".join(name for name, state in parts.items() if state != "ok")
+    text = f"{address} says that {down} is down" if down else f"{address} is ready"
+    yield Finding("server", text, "solve the problems above, then restart it" if down else "")
+
+
+def _ask_ready(address: str) -> dict[str, str]:
+    try:
+        answer = urlopen(f"{address}/ready", timeout=TIMEOUT_SECONDS)  # noqa: S310 always http
+    except HTTPError as error:  # 503
+        answer = error
+    with answer:
+        parts: dict[str, str] = json.load(answer)["parts"]
+    return parts

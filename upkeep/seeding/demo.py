@@ -1,0 +1,289 @@
+"""The demo data: people who follow each other, and their tweets of a week."""
+
+import random
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from pathlib import Path
+from typing import NamedTuple
+
+from django.conf import settings
+from django.contrib.auth.hashers import make_password
+from django.core.management.base import CommandError
+from rich.progress import Progress
+
+from accounts.models import Follow, User
+from common.db import atomic
+from common.ids import created_at
+from common.text.mentions import find_mentions
+from grpc_services.clients.tweets import Mention
+from messaging.events import TweetCreated
+from notifications.expected import NO_SUBJECT, Key, keys_of
+from tweets.entities import dump_mentions
+from tweets.models import Bookmark, Like, Tweet
+from upkeep.program import PROGRAM
+from upkeep.seeding.rows import (
+    PASSWORD,
+    add_follows,
+    add_likes,
+    add_notifications,
+    add_reposts,
+    add_tweets,
+    add_users,
+    id_at,
+)
+
+TEXT = Path(__file__).with_name("demo.txt")
+_SEED = 2020
+_JOINED_AGO = timedelta(days=30)
+_FOLLOWED_AGO = timedelta(days=8)
+_WRITTEN_WITHIN = timedelta(days=7)
+
+# Notifications that each person finds.
+_UNREAD = 3
+
+_PERSON = re.compile(r"@(\w+) \| ([^|]+) \| ([^|]+)(?: \| follows (.+))?")
+_HASHTAG = re.compile(r"#(\w+)")
+_LINE = re.compile(r"(    )?(> )?(\w+): (.+)")
+
+
+@dataclass(frozen=True)
+class Person:
+    username: str
+    display_name: str
+    bio: str
+    follows: list[str]
+
+
+@dataclass(frozen=True)
+class Thread:
+    """A tweet with its replies and quotes, in order."""
+
+    author: str
+    content: str
+    answers: list["Answer"] = field(default_factory=list)
+
+
+class Answer(NamedTuple):
+    author: str
+    content: str
+    is_quote: bool
+
+
+def read() -> tuple[list[Person], list[Thread]]:
+    people: list[Person] = []
+    threads: list[Thread] = []
+    for line in TEXT.read_text("utf-8").splitlines():
+        if person := _PERSON.fullmatch(line):
+            username, display_name, bio, follows = person.groups()
+            people.append(Person(username, display_name, bio, (follows or "").split()))
+        elif written := _LINE.fullmatch(line):
+            is_answer, is_quote, author, content = written.groups()
+            if is_answer:
+                threads[-1].answers.append(Answer(author, content, bool(is_quote)))
+            else:
+                threads.append(Thread(author, content))
+    return people, threads
+
+
+def is_there() -> bool:
+    """Whether the demo data exists. Alice proves it: accounts are committed last."""
+    return bool(User.objects.named("alice").exists())
+
+
+def refuse_known_admin() -> None:
+    """Raises `CommandError` if the demo's public password lets anyone sign in to the admin.
+
+    ADMIN_TWO_FACTOR asks for a code besides the password.
+    """
+    if settings.ADMIN_TWO_FACTOR:
+        return
+    people, _ = read()
+    staff = User.objects.active().filter(is_staff=True, username__in=[p.username for p in people])
+    for user in staff:
+        if user.check_password(PASSWORD):
+            raise CommandError(
+                f"{user.username} may use the admin and has the demo's password, which is "
+                f"public: listen on 127.0.0.1, or run {PROGRAM} changepassword {user.username}"
+            )
+
+
+def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
+    """One transaction for each database, so that an interrupted run leaves nothing behind."""
+    people, threads = read()
+    _refuse_taken(people)
+    draw = random.Random(_SEED)  # noqa: S311 not for security
+    users = _users(people, now - _JOINED_AGO, draw)
+    users["alice"].is_staff = users["alice"].is_superuser = with_admin
+    follows = _follows(people, users, now - _FOLLOWED_AGO, draw)
+    tweets = _tweets(threads, users, now, draw)
+    likes, reposts = _reactions(tweets, list(users.values()), follows, now, draw)
+    bookmarks = _bookmarks(likes, draw)
+
+    task = progress.add_task("demo data", total=6)
+    with atomic("accounts"):
+        add_users(list(users.values()))
+        progress.advance(task)
+        add_follows(follows)
+        progress.advance(task)
+        with atomic("tweets"):
+            posts = add_tweets(tweets)
+            progress.advance(task)
+            add_likes(likes)
+            Bookmark.objects.bulk_create(bookmarks)
+            progress.advance(task)
+            add_reposts(reposts)
+            progress.advance(task)
+            with atomic("notifications"):
+                times = _notifications(follows, posts, likes, reposts)
+                add_notifications(times, draw, unread=_UNREAD)
+                progress.advance(task)
+
+
+def _refuse_taken(people: Iterable[Person]) -> None:
+    for person in people:
+        email = email_of(person.username)
+        if User.objects.named(person.username).exists() or User.objects.with_email(email).exists():
+            raise CommandError(f"{person.username} or {email} is taken: the demo data needs both")
+
+
+def email_of(username: str) -> str:
+    return f"{username}@example.com"
+
+
+def _users(people: Iterable[Person], since: datetime, draw: random.Random) -> dict[str, User]:
+    password = make_password(PASSWORD)  # slow on purpose, so hashed once
+    users: dict[str, User] = {}
+    for person in people:
+        since += timedelta(minutes=draw.uniform(5, 600))
+        users[person.username] = User(
+            id=id_at(since, draw),
+            username=person.username,
+            email=email_of(person.username),
+            password=password,
+            display_name=person.display_name,
+            bio=person.bio,
+            created_at=since,
+        )
+    return users
+
+
+def _follows(
+    people: Iterable[Person], users: dict[str, User], since: datetime, draw: random.Random
+) -> list[Follow]:
+    follows: list[Follow] = []
+    for person in people:
+        for name in person.follows:
+            since += timedelta(minutes=draw.uniform(1, 20))
+            follows.append(
+                Follow(
+                    id=id_at(since, draw),
+                    follower=users[person.username],
+                    following=users[name],
+                    created_at=since,
+                )
+            )
+    return follows
+
+
+def _tweets(
+    threads: Iterable[Thread], users: dict[str, User], now: datetime, draw: random.Random
+) -> list[Tweet]:
+    """Each thread starts at a random time; its answers follow after minutes or hours."""
+    tweets: list[Tweet] = []
+    for thread in threads:
+        at = now - _WRITTEN_WITHIN * draw.uniform(0.01, 1)
+        tweet = _tweet(users, thread.author, thread.content, id_at(at, draw))
+        tweets.append(tweet)
+        for author, content, is_quote in thread.answers:
+            at += (now - at) * draw.uniform(0.002, 0.1)
+            answer = _tweet(users, author, content, id_at(at, draw))
+            tweets.append(answer)
+            if is_quote:
+                answer.quote_of, answer.quote_user_id = tweet.id, tweet.user_id
+                tweet.num_quotes += 1
+            else:
+                answer.parent_id = answer.root_id = tweet.id
+                answer.parent_user_id = tweet.user_id
+                tweet.num_replies += 1
+    return tweets
+
+
+def _tweet(users: Mapping[str, User], author: str, content: str, id: int) -> Tweet:
+    mentions = [
+        Mention(user_id=users[name].id, username=name, start=start, end=end)
+        for start, end in find_mentions(content)
+        if (name := content[start + 1 : end]) in users
+    ]
+    return Tweet(
+        id=id,
+        user_id=users[author].id,
+        content=content,
+        mentions=dump_mentions(mentions),
+        created_at=created_at(id),
+    )
+
+
+def _reactions(
+    tweets: Iterable[Tweet],
+    users: Iterable[User],
+    follows: Iterable[Follow],
+    now: datetime,
+    draw: random.Random,
+) -> tuple[list[Like], list[Tweet]]:
+    """Followers like 30% of an author's tweets and repost 2%; others a tenth of that."""
+    pairs = {(follow.follower_id, follow.following_id) for follow in follows}
+    likes: list[Like] = []
+    reposts: list[Tweet] = []
+    for tweet in tweets:
+        for user in users:
+            if user.id == tweet.user_id:
+                continue
+            is_follower = (user.id, tweet.user_id) in pairs
+            at = tweet.created_at + (now - tweet.created_at) * draw.uniform(0.01, 0.5)
+            if draw.random() < (0.3 if is_follower else 0.03):
+                likes.append(Like(tweet=tweet, user_id=user.id, created_at=at))
+                tweet.num_likes += 1
+            if draw.random() < (0.02 if is_follower else 0.002):
+                id = id_at(at, draw)
+                reposts.append(
+                    Tweet(id=id, user_id=user.id, repost_of=tweet, created_at=created_at(id))
+                )
+                tweet.num_reposts += 1
+    return likes, reposts
+
+
+def _bookmarks(likes: Iterable[Like], draw: random.Random) -> list[Bookmark]:
+    """People keep a third of what they like, in folders named by the tweets' first hashtags."""
+    return [
+        Bookmark(
+            id=id_at(like.created_at, draw),
+            user_id=like.user_id,
+            tweet_id=like.tweet.id,
+            folder=tag[1].capitalize() if (tag := _HASHTAG.search(like.tweet.content)) else "",
+        )
+        for like in likes
+        if draw.random() < 0.3
+    ]
+
+
+def _notifications(
+    follows: Iterable[Follow],
+    posts: Iterable[TweetCreated],
+    likes: Iterable[Like],
+    reposts: Iterable[Tweet],
+) -> dict[Key, datetime]:
+    """The times of the notifications that these events lead to."""
+    times: dict[Key, datetime] = {}
+    for follow in follows:
+        key = Key(follow.following_id, "follow", NO_SUBJECT, follow.follower_id)
+        times[key] = follow.created_at
+    for post in posts:
+        times |= dict.fromkeys(keys_of(post), post.created_at)
+    for like in likes:
+        times[Key(like.tweet.user_id, "like", like.tweet.id, like.user_id)] = like.created_at
+    for repost in reposts:
+        if tweet := repost.repost_of:
+            times[Key(tweet.user_id, "repost", tweet.id, repost.user_id)] = repost.created_at
+    return times

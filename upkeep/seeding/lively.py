@@ -1,0 +1,134 @@
+"""`make run LIVELY=1`: the demo's people keep posting, answering, liking, and welcoming newcomers.
+
+They log in and act through the services' clients, as the pages do for everybody.
+"""
+
+import atexit
+import logging
+import random
+import re
+import threading
+from collections.abc import Callable, Mapping, Sequence
+from functools import cache
+from pathlib import Path
+
+from django.db import close_old_connections
+
+from accounts import operations as accounts
+from accounts.models import User
+from common.errors import OUTAGES, ServiceError, Unauthenticated
+from grpc_services.people import acting
+from hydration.shapes import Json
+from tweets import operations as tweets
+from upkeep.seeding import demo
+from upkeep.seeding.rows import PASSWORD
+
+TEXT = Path(__file__).with_name("lively.txt")
+# Visitors sign in as these, so nobody else speaks for them.
+_VISITORS = {"alice", "bob", "carol"}
+_ANSWER, _WELCOME = "?", "!"
+_ADDRESS = "127.0.0.1"
+_PAUSE = (2.0, 7.0)  # seconds, between two actions
+_NEWEST = 25  # tweets and newcomers that people look at
+_CHOICE = re.compile(r"\[([^]]+)\]")
+
+log = logging.getLogger(__name__)
+
+
+def start() -> None:
+    stop = threading.Event()
+    thread = threading.Thread(target=_run, args=(stop,), name="lively", daemon=True)
+    atexit.register(stop.set)
+    thread.start()
+
+
+def _run(stop: threading.Event) -> None:
+    draw = random.Random()  # noqa: S311 a demo
+    tokens: dict[str, str] = {}
+    while not stop.wait(draw.uniform(*_PAUSE)):
+        close_old_connections()
+        try:
+            act_once(draw, tokens)
+        except (ServiceError, *OUTAGES) as error:
+            log.debug("an action of the live demo failed: %s", error)
+
+
+def act_once(draw: random.Random, tokens: dict[str, str]) -> None:
+    """Somebody does something. `tokens` keeps the access tokens of the people by name."""
+    name = draw.choice([name for name in _read() if name.isalpha()])
+    if name not in tokens:
+        with acting(token=None, address=_ADDRESS):
+            session = accounts.log_in(email=demo.email_of(name), password=PASSWORD)
+        tokens[name] = session["token"]
+    [action] = draw.choices([*_ACTIONS], weights=[*_ACTIONS.values()])
+    try:
+        with acting(token=tokens[name], address=_ADDRESS):
+            action(name, draw)
+    except Unauthenticated:
+        del tokens[name]  # expired: the next time with a new one
+
+
+def _post(name: str, draw: random.Random) -> None:
+    tweets.post(_write(name, draw))
+
+
+def _answer(name: str, draw: random.Random) -> None:
+    if tweet := _find_tweet(name, draw):
+        is_known = tweet["author"]["username"] in _VISITORS | _read().keys()
+        text = _write(_ANSWER if is_known else draw.choice([_ANSWER, _WELCOME]), draw)
+        tweets.reply(tweet["id"], text)
+
+
+def _like(name: str, draw: random.Random) -> None:
+    if tweet := _find_tweet(name, draw):
+        tweets.like(tweet["id"])
+
+
+def _repost(name: str, draw: random.Random) -> None:
+    if tweet := _find_tweet(name, draw):
+        tweets.repost(tweet["id"])
+
+
+def _welcome(name: str, draw: random.Random) -> None:
+    """Follows somebody who is new here."""
+    known = _VISITORS | _read().keys()
+    newest = User.objects.active().order_by("-id").values_list("username", flat=True)[:_NEWEST]
+    if newcomers := [username for username in newest if username not in known]:
+        accounts.follow_user(draw.choice(newcomers))
+
+
+# How often each happens beside the others.
+_ACTIONS: Mapping[Callable[[str, random.Random], None], int] = {
+    _post: 5,
+    _answer: 4,
+    _like: 8,
+    _repost: 1,
+    _welcome: 4,
+}
+
+
+def _find_tweet(name: str, draw: random.Random) -> Json | None:
+    """One of the newest by somebody else, more likely by somebody who is not part of the demo."""
+    others = [
+        tweet
+        for tweet in tweets.list_public(limit=_NEWEST)["tweets"]
+        if tweet["author"] and tweet["author"]["username"] != name
+    ]
+    weights = [1 if tweet["author"]["username"] in _read() else 6 for tweet in others]
+    return draw.choices(others, weights)[0] if others else None
+
+
+def _write(author: str, draw: random.Random) -> str:
+    line = draw.choice(_read()[author])
+    return _CHOICE.sub(lambda found: draw.choice(found[1].split("|")), line)
+
+
+@cache
+def _read() -> Mapping[str, Sequence[str]]:
+    """The lines of each author."""
+    lines: dict[str, list[str]] = {}
+    for line in TEXT.read_text("utf-8").splitlines():
+        if line and line[0] != "#":
+            author, _, text = line.partition(": ")
+            lines.setdefault(author, []).append(text)
+    return lines
