@@ -272,12 +272,12 @@ class FanOutSliced(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class PullEnded(Event):
-    """For feed only: a pulled author is pushed again, and more timelines need the entries."""
+    """Only earlier versions publish it. Queues may still hold some, which feed ignores."""
 
     routing_key = "feed.pull_ended"
     author_id: int
-    number: int  # identifies this end of pulling
-    after_id: int | None  # followers up to this id are done; None in the first message
+    number: int
+    after_id: int | None
     at: datetime
 
 

@@ -22,8 +22,8 @@ _DEADLINE_SECONDS = 60.0
 
 @dataclass(frozen=True)
 class Fanout:
-    """One feed worker with its relay and queues, without a limit above which authors are pulled. A
-    million followers have short timelines; followers of the small authors have full ones.
+    """One feed worker with its relay and queues. A million followers have short timelines;
+    followers of the small authors have full ones.
     """
 
     testbed: Testbed
@@ -67,8 +67,7 @@ def _prepare(testbed: Testbed) -> Iterator[Fanout]:
     timelines.begin(testbed.redis, million.before_id, million.size)
     for followers in million.small.values():
         timelines.fill(testbed.redis, [lists.key(id) for id in followers])
-    unlimited = str(2 * million.size)
-    with testbed.relay(), testbed.worker("feed", FEED_PULL_FOLLOWERS=unlimited) as worker:
+    with testbed.relay(), testbed.worker("feed") as worker:
         yield Fanout(testbed, worker)
     testbed.empty_redis()
 

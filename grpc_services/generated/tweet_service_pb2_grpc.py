@@ -85,8 +85,8 @@ class TweetServicer:
         raise NotImplementedError('Method not implemented!')
 
     def GetAuthorTweets(self, request, context):
-        """The entries of authors and of hashtags, newest first, to build timelines and to read pulled
-        authors. 1,000 authors and a limit of 1,000 at most.
+        """The entries of authors and of hashtags, newest first, to build timelines.
+        1,000 authors and a limit of 1,000 at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')

@@ -38,8 +38,8 @@ class TweetStub:
     the original with entry_id and reposted_by_id.
     """
     GetAuthorTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetAuthorTweetsReq, _tweet_service_pb2.GetAuthorTweetsRes]
-    """The entries of authors and of hashtags, newest first, to build timelines and to read pulled
-    authors. 1,000 authors and a limit of 1,000 at most.
+    """The entries of authors and of hashtags, newest first, to build timelines.
+    1,000 authors and a limit of 1,000 at most.
     """
     ListTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListTweetsReq, _tweet_service_pb2.ListTweetsRes]
     """All tweets in order of id, without reposts; limit is 5,000 at most."""
@@ -66,8 +66,8 @@ class TweetAsyncStub(TweetStub):
     the original with entry_id and reposted_by_id.
     """
     GetAuthorTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetAuthorTweetsReq, _tweet_service_pb2.GetAuthorTweetsRes]  # type: ignore[assignment]
-    """The entries of authors and of hashtags, newest first, to build timelines and to read pulled
-    authors. 1,000 authors and a limit of 1,000 at most.
+    """The entries of authors and of hashtags, newest first, to build timelines.
+    1,000 authors and a limit of 1,000 at most.
     """
     ListTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListTweetsReq, _tweet_service_pb2.ListTweetsRes]  # type: ignore[assignment]
     """All tweets in order of id, without reposts; limit is 5,000 at most."""
@@ -103,8 +103,8 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.GetAuthorTweetsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetAuthorTweetsRes, _abc.Awaitable[_tweet_service_pb2.GetAuthorTweetsRes]]:
-        """The entries of authors and of hashtags, newest first, to build timelines and to read pulled
-        authors. 1,000 authors and a limit of 1,000 at most.
+        """The entries of authors and of hashtags, newest first, to build timelines.
+        1,000 authors and a limit of 1,000 at most.
         """
 
     @_abc_1.abstractmethod

@@ -23,7 +23,7 @@ pytestmark = pytest.mark.chaos
 
 PEOPLE = 6  # concurrent writers and readers
 # The keys in Redis that feed/README.md lists as kept; all others expire.
-KEPT_KEYS = {"pulled", "revoked"}
+KEPT_KEYS = {"revoked"}
 # A longer run has the whole graph and longer pauses.
 SHORT_SECONDS = 120
 QUIET_SECONDS = 30.0
@@ -107,8 +107,8 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     assert answers["200"] > 100
     assert happened.total() >= 5
     compared = dict(re.findall(r"^(\w+): (\d+) ", audit.stdout, re.MULTILINE))
-    # nobody here has enough followers to be pulled
-    assert {name for name, count in compared.items() if count == "0"} == {"pulling"}, audit.stdout
+    assert compared, audit.stdout
+    assert "0" not in compared.values(), audit.stdout
 
 
 def _keys_without_expiry(deployment: Deployment) -> set[str]:

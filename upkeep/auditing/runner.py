@@ -15,7 +15,6 @@ from upkeep.auditing import (
     index,
     notifications,
     outbox,
-    pulling,
     revocations,
     timelines,
 )
@@ -31,7 +30,6 @@ CHECKS: tuple[Check, ...] = (
     derived.THREADS,
     notifications.CHECK,
     timelines.CHECK,
-    pulling.CHECK,
     index.CHECK,
     cache.CHECK,
     revocations.CHECK,

@@ -8,3 +8,4 @@ class Command(WorkerCommand):
         "SIGTERM or Ctrl-C stops it after the messages in progress."
     )
     workers = (WORKER, SLICES)
+    periodic = ("feed.upgrading.drop_incomplete_timelines",)

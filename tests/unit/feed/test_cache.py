@@ -243,7 +243,7 @@ def test_only_the_documented_keys_never_expire(writer, follower, outsider, tweet
     deliver_all()
     follower.feed()
     kept = {name for name, seconds in lifetimes().items() if seconds < 0}
-    assert kept <= {"pulled", "revoked"}
+    assert kept <= {"revoked"}
 
 
 def lifetimes() -> dict[str, int]:

@@ -31,6 +31,7 @@ class Command(BaseCommand):
         parser.add_argument(
             "--only",
             action="append",
+            type=lambda name: "timelines" if name == "pulling" else name,  # a released name
             choices=[check.name for check in runner.CHECKS],
             metavar="PART",
             help="check this part alone; may be repeated. One of: "

@@ -1,0 +1,56 @@
+"""Completes the timelines that commit 6b9abea and earlier left in Redis.
+
+Those versions did not push the entries of the authors in the hash `pulled`: readers merged them
+from lists of their own. So the timelines of their followers lack entries.
+"""
+
+import time
+
+from common.batches import batched
+from common.redis.client import redis_client
+from common.redis.commands import run, run_all
+from feed import writes
+from feed.announcing import announce_changed
+from feed.fanout import slices
+
+_PULLED = "pulled"
+_FIRST_DROP = "dropped:{pulled}"  # its time; in the slot of the hash
+# Old workers may run beside new ones for this long, and still push nothing of these authors.
+OVERLAP_SECONDS = 3600
+
+
+def drop_incomplete_timelines() -> None:
+    """Drops them at the first call, and after `OVERLAP_SECONDS` again, with the old keys.
+
+    Their next readers build them. Idempotent: workers may run it at once, or die in the middle.
+    """
+    fields = run("HKEYS", _PULLED)
+    if not fields:
+        return
+    first_drop = run("GET", _FIRST_DROP)
+    if first_drop and time.time() < float(first_drop) + OVERLAP_SECONDS:
+        return
+    for field in fields:
+        if field.isdigit():  # the hash also has the field `version`
+            _forget_followers(int(field))
+    if first_drop:
+        _delete_old_keys()
+    else:
+        run("SET", _FIRST_DROP, time.time(), "NX")
+
+
+def _forget_followers(author_id: int) -> None:
+    writes.forget(author_id)
+    after_id: int | None = 0
+    while after_id is not None:
+        page = slices.followers(author_id, after_id=after_id)
+        writes.forget_all(page.items)
+        announce_changed(page.items)
+        after_id = page.next
+
+
+def _delete_old_keys() -> None:
+    for pattern in ("authored:*", "pulls:*"):
+        for names in batched(redis_client().scan_iter(match=pattern, count=1000), 1000):
+            run_all([("UNLINK", name) for name in names])
+    run("UNLINK", _PULLED, _FIRST_DROP)

@@ -1,0 +1,68 @@
+"""Redis and queues as an earlier version left them, which did not push popular authors."""
+
+import pytest
+from django.core.management import call_command
+from django.utils import timezone
+
+from common.db import atomic
+from common.redis.client import redis_client
+from feed import reads
+from feed.upgrading import drop_incomplete_timelines
+from messaging.events import PullEnded
+from messaging.outbox import publish
+from tests.support.timelines import Person, deliver, deliver_all, pending
+
+pytestmark = pytest.mark.django_db(transaction=True, databases="__all__")
+
+
+def post_without_pushing(author: Person) -> int:
+    tweet = author.post()
+    pending()
+    redis_client().hset("pulled", mapping={"version": 1, str(author.id): "pulled"})
+    redis_client().lpush(f"authored:{author.id}", tweet)
+    return tweet
+
+
+def test_all_followers_get_the_tweets_that_were_not_pushed(writer, follower, outsider, monkeypatch):
+    monkeypatch.setattr("feed.fanout.slices.SIZE", 1)
+    follower.follow(writer)
+    outsider.follow(writer)
+    deliver_all()
+    tweet = post_without_pushing(writer)
+    assert follower.feed_ids() == outsider.feed_ids() == []
+
+    drop_incomplete_timelines()
+
+    assert follower.feed_ids() == outsider.feed_ids() == [tweet]
+
+
+@pytest.mark.usefixtures("bob_follows_alice")
+def test_timelines_are_dropped_again_after_an_hour(writer, follower, outsider, monkeypatch):
+    outsider.feed()
+    first = post_without_pushing(writer)
+    redis_client().set(f"pulls:{{feed:{follower.id}}}", f"1:{writer.id}")
+    drop_incomplete_timelines()
+    follower.feed()
+    second = post_without_pushing(writer)
+    drop_incomplete_timelines()
+    assert follower.feed_ids() == [first]
+
+    monkeypatch.setattr("feed.upgrading.OVERLAP_SECONDS", 0)
+    drop_incomplete_timelines()
+
+    assert follower.feed_ids() == [second, first]
+    assert redis_client().keys("*pull*") == redis_client().keys("authored:*") == []
+    drop_incomplete_timelines()
+    assert reads.materialised([follower.id, outsider.id]) == [follower.id, outsider.id]
+
+
+def test_a_queued_end_of_pulling_is_acknowledged():
+    with atomic("feed"):
+        publish(PullEnded(author_id=1, number=1, after_id=None, at=timezone.now()), service="feed")
+    [message] = pending()
+    deliver([message])
+
+
+def test_audit_accepts_the_part_pulling(capsys):
+    call_command("audit", "--only", "pulling")
+    assert capsys.readouterr().out == "timelines: 0 timelines checked\nno differences\n"
