@@ -24,31 +24,31 @@ class _Block:
     entries: list[int]  # newest first
 
 
-def entries_below(user_id: int, before_id: int, limit: int) -> list[int]:
+def entries_below(viewer_id: int, before_id: int, limit: int) -> list[int]:
     """The newest `limit` entries of the user's feed that are older than `before_id`."""
-    block = _find(user_id)
+    block = _find(viewer_id)
     if block and before_id <= block.before_id:
         below = [id for id in block.entries if id < before_id]
         if len(below) >= limit or block.is_last:
             return below[:limit]
-    return _read(user_id, before_id).entries[:limit]
+    return _read(viewer_id, before_id).entries[:limit]
 
 
-def _find(user_id: int) -> _Block | None:
+def _find(viewer_id: int) -> _Block | None:
     """The cached block; None if there is none, a lease, or a value of another format."""
     try:
-        found = run("GET", keys.older(user_id))
+        found = run("GET", keys.older(viewer_id))
         before_id, is_last, *entries = map(int, found.split() if isinstance(found, bytes) else [])
     except (redis.ResponseError, ValueError):
         return None
     return _Block(before_id, bool(is_last), entries)
 
 
-def _read(user_id: int, before_id: int) -> _Block:
-    name = keys.older(user_id)
+def _read(viewer_id: int, before_id: int) -> _Block:
+    name = keys.older(viewer_id)
     lease = take_lease([name])
     entries = expected.newest_entries(
-        expected.sources_of(user_id), before_id=before_id, limit=MAX_ENTRIES
+        expected.sources_of(viewer_id), before_id=before_id, limit=MAX_ENTRIES
     )
     block = _Block(before_id, len(entries) < MAX_ENTRIES, entries)
     blob = " ".join(map(str, [block.before_id, int(block.is_last), *block.entries])).encode()

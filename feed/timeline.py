@@ -7,39 +7,15 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from feed import older_entries, pages
-from feed.pages import Part
-from feed.rebuilding import materialise
+from feed import older_entries
+from feed.pages import Skeleton, read_part
 from hydration.assembly import HydratedTweet
-from hydration.codec import CachedValues
 from hydration.read import complete, load
 
 # A page by cursor is filled up after the rules have removed tweets, in this many rounds at most,
 # each of this many entries. A page that is still short has a cursor, too.
 _ROUNDS = 10
 _MOST = 300
-
-
-@dataclass(frozen=True, slots=True)
-class Skeleton:
-    """The entries of a page, before their tweets are read."""
-
-    entries: Sequence[int | str]  # newest first; a str is not an id: another program wrote it
-    has_more: bool
-    cached: CachedValues | None = None  # for `hydration.read.complete`
-
-    @property
-    def cursor(self) -> int | None:
-        """The last entry, below which the next page begins; None on the last page."""
-        if not self.has_more:
-            return None
-        ids = (entry for entry in reversed(self.entries) if isinstance(entry, int))
-        return next(ids, None)
-
-    def up_to(self, entry_id: int) -> "Skeleton":
-        """The part that ends with this entry."""
-        stop = self.entries.index(entry_id) + 1
-        return self if stop == len(self.entries) else Skeleton(self.entries[:stop], has_more=True)
 
 
 @dataclass(slots=True)
@@ -49,22 +25,22 @@ class FeedPage:
     next: int | None = None
 
 
-def read_by_offset(user_id: int, *, offset: int, limit: int) -> FeedPage:
+def read_by_offset(viewer_id: int, *, offset: int, limit: int) -> FeedPage:
     """The list at these positions. Deleted and hidden tweets make the page shorter."""
-    skeleton = skeleton_at(user_id, offset, limit)
-    kept = rules(hydrate(skeleton, user_id), set())
+    skeleton = read_part(viewer_id, offset=offset, limit=limit)
+    kept = rules(hydrate(skeleton, viewer_id), set())
     return FeedPage(len(skeleton.entries), present(kept), skeleton.cursor)
 
 
-def read_by_cursor(user_id: int, *, before_id: int, limit: int) -> FeedPage:
+def read_by_cursor(viewer_id: int, *, before_id: int, limit: int) -> FeedPage:
     """The newest tweets below `before_id`. The last page ends with the oldest tweet."""
     page = FeedPage(next=before_id)
     shown: set[int] = set()
     asked = missing = limit
     for _ in range(_ROUNDS):
         assert page.next is not None
-        skeleton = skeleton_below(user_id, page.next, asked)
-        kept = rules(hydrate(skeleton, user_id), shown)[:missing]
+        skeleton = skeleton_below(viewer_id, page.next, asked)
+        kept = rules(hydrate(skeleton, viewer_id), shown)[:missing]
         if len(kept) == missing:
             skeleton = skeleton.up_to(kept[-1].entry_id)
         page.tweets += present(kept)
@@ -78,28 +54,15 @@ def read_by_cursor(user_id: int, *, before_id: int, limit: int) -> FeedPage:
     return page
 
 
-def skeleton_at(user_id: int, offset: int, limit: int) -> Skeleton:
-    if part := pages.read_part(user_id, offset=offset, limit=limit):
-        return Skeleton(part.entries, part.has_more or not part.is_complete, part.cached)
-    timeline = materialise(user_id)
-    entries = timeline.entries[offset : offset + limit]
-    has_more = offset + limit < len(timeline.entries) or not timeline.is_complete
-    return Skeleton(entries, has_more)
-
-
-def skeleton_below(user_id: int, before_id: int, limit: int) -> Skeleton:
-    """From the lists in Redis, and below the highest of their floors from the database."""
-    part = pages.read_part(user_id, before_id=before_id, limit=limit)
-    if part is None:
-        timeline = materialise(user_id)
-        below = [id for id in timeline.ids if id < before_id]
-        part = Part(below[:limit], len(below) > limit, timeline.is_complete)
-    if len(part.entries) == limit or part.is_complete:
-        return Skeleton(part.entries, part.has_more or not part.is_complete, part.cached)
-    floor = part.entries[-1] if part.entries else before_id
+def skeleton_below(viewer_id: int, before_id: int, limit: int) -> Skeleton:
+    """From the list in Redis, and below its floor from the database."""
+    part = read_part(viewer_id, before_id=before_id, limit=limit)
+    if len(part.entries) == limit or not part.has_more:
+        return part
+    floor = part.cursor or before_id
     joined = [
         *part.entries,
-        *older_entries.entries_below(user_id, floor, limit - len(part.entries) + 1),
+        *older_entries.entries_below(viewer_id, floor, limit - len(part.entries) + 1),
     ]
     return Skeleton(joined[:limit], len(joined) > limit)
 

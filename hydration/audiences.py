@@ -37,34 +37,34 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
     shared = read_parts(list(viewers))
     pairs = list(shared.pairs(list(viewers)))
     marks = tweets.find_marks(
-        {Marked(tweet.tweet_id, viewer) for id, _, tweet in pairs for viewer in viewers[id]}
+        {Marked(tweet.tweet_id, viewer_id) for id, _, tweet in pairs for viewer_id in viewers[id]}
     )
     relations = _read_relations(
         {
-            (viewer, person)
+            (viewer_id, person)
             for id, entry, tweet in pairs
             for person in shared.people_of(entry, tweet)
-            for viewer in viewers[id]
-            if person != viewer
+            for viewer_id in viewers[id]
+            if person != viewer_id
         }
     )
     own: dict[int, Parts] = {}
     loaded = {}
     for id, entry, tweet in pairs:
-        for viewer in viewers[id]:
-            parts = own.get(viewer)
+        for viewer_id in viewers[id]:
+            parts = own.get(viewer_id)
             if parts is None:
-                people = People(viewer, shared.people.users, relations.get(viewer, {}))
-                parts = own[viewer] = Parts(people, shared.entries)
-            found = marks.get(Marked(tweet.tweet_id, viewer), _NO_MARKS)
+                people = People(viewer_id, shared.people.users, relations.get(viewer_id, {}))
+                parts = own[viewer_id] = Parts(people, shared.entries)
+            found = marks.get(Marked(tweet.tweet_id, viewer_id), _NO_MARKS)
             parts.marks[tweet.tweet_id] = mark_of(found)
-            loaded[id, viewer] = parts.assemble(id, entry, tweet)
+            loaded[id, viewer_id] = parts.assemble(id, entry, tweet)
     return loaded
 
 
 def _read_relations(pairs: Collection[Pair]) -> dict[int, dict[int, Relation]]:
     """By viewer and person."""
     relations: dict[int, dict[int, Relation]] = {}
-    for (viewer, person), relation in accounts.find_relations(pairs, facts=_FACTS).items():
-        relations.setdefault(viewer, {})[person] = relation
+    for (viewer_id, person), relation in accounts.find_relations(pairs, facts=_FACTS).items():
+        relations.setdefault(viewer_id, {})[person] = relation
     return relations

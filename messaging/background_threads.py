@@ -5,7 +5,7 @@ import threading
 
 from django.conf import settings
 
-from messaging import relay
+from messaging import periodic, relay
 from messaging.broker import broker
 from messaging.worker import workers
 
@@ -20,3 +20,5 @@ def start() -> None:
             threading.Thread(
                 target=broker().consume, args=(worker, stop), name=worker.queue, daemon=True
             ).start()
+            for path in worker.periodic:
+                threading.Thread(target=periodic.run, args=(path, stop), daemon=True).start()

@@ -89,6 +89,8 @@ class Worker:
     batch: int = BATCH
     # Handles a batch's messages type by type, for handlers that do not depend on their order.
     sorts: bool = False
+    # Paths of functions that are called again and again beside it (`messaging.periodic`).
+    periodic: Sequence[str] = ()
 
     @property
     def bindings(self) -> list[str]:

@@ -35,8 +35,6 @@ class WorkerCommand(BaseCommand):
     """Runs `workers`, each in a thread of its own."""
 
     workers: tuple[Worker, ...]
-    # functions that are called again and again beside them, as the relay calls `settings.PERIODIC`
-    periodic: tuple[str, ...] = ()
     requires_system_checks = ()  # they import the modules of the web process
 
     def handle(self, *args: Any, **options: Any) -> None:
@@ -47,9 +45,10 @@ class WorkerCommand(BaseCommand):
         check_databases()
         stop = stop_on_signals()
         monitor.start(lambda: self._ready(stop))
-        with ThreadPoolExecutor(len(self.workers) + len(self.periodic)) as pool:
+        paths = [path for worker in self.workers for path in worker.periodic]
+        with ThreadPoolExecutor(len(self.workers) + len(paths)) as pool:
             running = [pool.submit(broker().consume, worker, stop) for worker in self.workers]
-            running += [pool.submit(periodic.run, path, stop) for path in self.periodic]
+            running += [pool.submit(periodic.run, path, stop) for path in paths]
             wait(running, return_when=FIRST_EXCEPTION)
             stop.set()
         for ended in running:

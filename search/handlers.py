@@ -131,5 +131,10 @@ HANDLERS: dict[str, Handler] = {
     "user.deleted": show_or_hide,  # tweets also publishes a tweet.deleted for each tweet
 }
 
-WORKER = Worker(queue="search_tweets", handlers=HANDLERS, batch=BATCH)
+WORKER = Worker(
+    queue="search_tweets",
+    handlers=HANDLERS,
+    batch=BATCH,
+    periodic=("search.outdated.rewrite_outdated",),
+)
 SLICES = Worker(queue="search_slices", handlers={"search.sliced": show_or_hide_slice}, batch=1)

@@ -7,7 +7,7 @@ from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.testbed import Testbed
 from common.ids import new_ids
-from feed import lists, writes
+from feed import lists, rebuilding, writes
 from feed.writes import Delivery
 
 TIMELINES = 100
@@ -24,10 +24,10 @@ def prepare(testbed: Testbed) -> Iterator[Comparison]:
         old = new_ids(timelines.SHOWN)[::-1]
         for user_id in user_ids:
             writes.forget(user_id)
-            marker = writes.start_building(user_id)
+            marker = rebuilding.start_building(user_id)
             if marker is None:
                 raise CheckFailed("Redis refused to build a timeline")
-            writes.finish_building(user_id, marker, old, is_complete=False)
+            rebuilding.finish_building(user_id, marker, old, is_complete=False)
         new = new_ids(timelines.TOLERATED - timelines.SHOWN + 1)
         writes.push([Delivery(author_id, new, user_ids)])
         sizes = [_measure(testbed, user_id, new) for user_id in user_ids]

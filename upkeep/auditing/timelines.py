@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from feed import differences, keys, reads, rebuilding, writes
+from feed import differences, keys, reads, rebuilding
 from upkeep.auditing.checks import Check, Checked, Finding
 
 
@@ -17,8 +17,7 @@ def recheck(findings: Sequence[Finding]) -> list[Finding]:
 
 def repair(findings: Sequence[Finding]) -> None:
     for user_id in _owners(findings):
-        writes.forget(user_id)
-        rebuilding.build(user_id)
+        rebuilding.rebuild(user_id)
 
 
 def _compare(user_id: int) -> list[Finding]:

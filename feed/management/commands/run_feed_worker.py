@@ -8,4 +8,3 @@ class Command(WorkerCommand):
         "SIGTERM or Ctrl-C stops it after the messages in progress."
     )
     workers = (WORKER, SLICES)
-    periodic = ("feed.upgrading.drop_incomplete_timelines",)

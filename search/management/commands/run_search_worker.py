@@ -10,7 +10,6 @@ from search.index import index
 class Command(WorkerCommand):
     help = "Indexes tweets until SIGTERM or Ctrl-C. Several processes share the work."
     workers = (WORKER, SLICES)
-    periodic = ("search.outdated.rewrite_outdated",)
 
     def handle(self, *args: Any, **options: Any) -> None:
         require_search()

@@ -7,6 +7,7 @@ from common.redis.client import redis_client
 from feed import expected, lists, pages, reads, timeline, writes
 from feed.serializers import MAX_OFFSET
 from hydration.assembly import HydratedTweet
+from tests.support.lists import raw
 from tests.support.timelines import Person, deliver_all
 from tweets.models import Tweet
 
@@ -28,7 +29,7 @@ class TestPages:
 
     def test_the_largest_offset_is_read_by_the_script(self, follower):
         redis_client().rpush(lists.key(follower.id), "12", "11", "0")
-        part = pages.read_part(follower.id, offset=MAX_OFFSET, limit=20)
+        part = pages.find_part(follower.id, offset=MAX_OFFSET, limit=20)
         assert part is not None
         assert (part.entries, part.has_more) == ([], False)
 
@@ -81,7 +82,7 @@ class TestPages:
         hydrate = timeline.hydrate
         rounds = 0
 
-        def count(skeleton: timeline.Skeleton, viewer_id: int) -> list[HydratedTweet]:
+        def count(skeleton: pages.Skeleton, viewer_id: int) -> list[HydratedTweet]:
             nonlocal rounds
             rounds += 1
             return hydrate(skeleton, viewer_id)
@@ -192,6 +193,12 @@ class TestPages:
         deliver_all()
         redis_client().flushdb()
         assert follower.feed_ids() == tweets
+
+    def test_a_value_of_another_type_is_replaced(self, writer):
+        tweet = writer.post()
+        redis_client().set(lists.key(writer.id), "a string")
+        assert writer.feed_ids() == [tweet]
+        assert raw(writer.id) == [tweet, 0]
 
     @pytest.mark.parametrize(
         ("query", "field"),

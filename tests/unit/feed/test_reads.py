@@ -23,7 +23,7 @@ class TestReading:
         put(BOB, 50, -7)
         assert reads.read(BOB) is None
         assert reads.peek(BOB) is None
-        assert pages.read_part(BOB, limit=10) is None
+        assert pages.find_part(BOB, limit=10) is None
 
     def test_a_sentinel_is_not_shown_and_means_there_are_no_older_entries(self):
         put(BOB, 50, 40, 0)
@@ -31,17 +31,17 @@ class TestReading:
 
     def test_a_list_with_many_duplicates_is_built_again(self):
         put(BOB, *range(2000, 1800, -1), *range(2000, 1800, -1), *range(1800, 1400, -1))
-        assert pages.read_part(BOB, offset=750, limit=10) is None
+        assert pages.find_part(BOB, offset=750, limit=10) is None
         assert not reads.materialised([BOB])
 
     def test_a_page_sorts_the_list_before_it_cuts_it(self, settings):
         settings.FEED_SHOWN = 10
         put(BOB, *range(20, 11, -1), 10, 11, 9)
-        page = pages.read_part(BOB, before_id=14, limit=5)
+        page = pages.find_part(BOB, before_id=14, limit=5)
         assert page
         assert page.entries == [13, 12, 11]
         put(CAROL, *range(20, 11, -1), 10, 11, 9)
-        page = pages.read_part(CAROL, offset=7, limit=5)
+        page = pages.find_part(CAROL, offset=7, limit=5)
         assert page
         assert page.entries == [13, 12, 11]
 
@@ -61,11 +61,6 @@ class TestReading:
         redis_client().rpush(lists.key(BOB), "tweet-3", "10", "tweet-2", "20", "007")
         assert entries(BOB) == ["tweet-3", 20, "tweet-2", 10, "007"]
 
-    def test_a_value_of_another_type_is_deleted(self):
-        redis_client().set(lists.key(BOB), "a string")
-        assert reads.read(BOB) is None
-        assert not redis_client().exists(lists.key(BOB))
-
     def test_no_more_than_800_are_shown(self):
         put(BOB, *range(900, 0, -1))
         timeline = reads.read(BOB)
@@ -74,7 +69,7 @@ class TestReading:
 
     def test_reading_makes_the_list_expire_a_month_later(self):
         put(BOB, 5, 0)
-        reads.read(BOB)
+        pages.read_part(BOB, limit=1)
         assert redis_client().ttl(lists.key(BOB)) > 29 * 24 * 3600
 
 
