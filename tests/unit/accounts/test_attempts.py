@@ -14,9 +14,12 @@ from accounts.models import User
 from common.rates import Rate
 from common.redis.buckets import token_buckets
 from common.redis.client import redis_client
+from tests.support.channels import CLOSED_PORT
 from tests.support.factories import PASSWORD
 from tests.support.responses import assert_refused
 from twitter_project.settings import base
+
+pytestmark = pytest.mark.embedded
 
 SignIn = Callable[[User], APIClient]
 Rates = Callable[..., None]
@@ -208,7 +211,9 @@ def test_guesses_over_many_accounts_are_limited_per_ipv6_network(
 def test_without_redis_each_process_limits_guesses(
     api: APIClient, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("common.redis.client.redis_client", lambda _: redis.Redis(port=1))
+    monkeypatch.setattr(
+        "common.redis.client.redis_client", lambda _: redis.Redis("127.0.0.1", CLOSED_PORT)
+    )
     token_buckets.reset()
     assert statuses(api, 20, password=PASSWORD) == [200] * 20
     assert statuses(api, 4) == [401] * 3 + [429]

@@ -18,6 +18,8 @@ from tests.support.responses import assert_refused
 from tests.support.sessions import claims, hello, refresh, sign
 from upkeep import doctor
 
+pytestmark = pytest.mark.embedded
+
 SKEW = timedelta(seconds=settings.CLOCK_SKEW_SECONDS)
 LEEWAY: timedelta = settings.SIMPLE_JWT["LEEWAY"]
 APART = 2 * SKEW

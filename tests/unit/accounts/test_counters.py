@@ -7,7 +7,7 @@ import pytest
 from django.contrib.sessions.models import Session
 from django.core.management import call_command
 from django.utils import timezone
-from hypothesis import HealthCheck, given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 
 from accounts import selectors, services
@@ -15,6 +15,8 @@ from accounts.models import SpentRefresh, TweetCount, User
 from common.drift import Drift
 from grpc_services.clients.accounts import TweetIncrement
 from tests.support.factories import FollowFactory, UserFactory
+
+pytestmark = pytest.mark.embedded
 
 
 def test_rows_written_by_services_have_no_drift(alice: User, bob: User) -> None:
@@ -96,7 +98,6 @@ def test_a_batch_is_one_statement(alice: User, bob: User, django_assert_num_quer
 numbers = st.integers(0, 11)
 
 
-@settings(deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(batches=st.lists(st.lists(numbers, max_size=8), max_size=8))
 def test_each_key_counts_once_in_any_batches(db: None, batches: list[list[int]]) -> None:
     User.objects.all().delete()

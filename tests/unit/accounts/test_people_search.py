@@ -11,6 +11,8 @@ from accounts.models import User
 from tests.support.factories import FollowFactory, UserFactory
 from tests.support.responses import assert_refused, assert_shaped
 
+pytestmark = pytest.mark.embedded
+
 SignIn = Callable[[User], APIClient]
 
 

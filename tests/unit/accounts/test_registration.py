@@ -12,6 +12,8 @@ from accounts.usernames import RESERVED
 from messaging.models import OutboxEvent
 from tests.support.responses import assert_refused, published
 
+pytestmark = pytest.mark.embedded
+
 ALICE = {"email": "alice@example.com", "username": "alice", "password": "pass123"}
 
 

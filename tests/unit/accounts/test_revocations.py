@@ -16,6 +16,8 @@ from common.redis.client import redis_client
 from tests.support.responses import assert_refused
 from tests.support.sessions import hello, log_in, log_out, refresh
 
+pytestmark = pytest.mark.embedded
+
 Session = dict[str, str]
 LONG_AGO = timezone.now() - timedelta(hours=1)
 

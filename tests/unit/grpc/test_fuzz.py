@@ -8,7 +8,7 @@ from django.db import connection
 from google.protobuf import descriptor_pool, message_factory
 from google.protobuf.descriptor import FieldDescriptor, MethodDescriptor
 from google.protobuf.message import DecodeError, Message
-from hypothesis import HealthCheck, given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 
 from accounts import tokens
@@ -87,7 +87,6 @@ def test_any_message_gets_an_expected_status(db: None, name: str) -> None:
     person = tokens.issue(User.objects.get(id=follow.follower_id)).token
 
     @given(body=messages(method.input_type, known) | st.binary(max_size=200))
-    @settings(max_examples=60, deadline=None, suppress_health_check=list(HealthCheck))
     def ask(body: bytes) -> None:
         with acting(token=person, address="127.0.0.1"):
             status, details = answer(handler, body, name)

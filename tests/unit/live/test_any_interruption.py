@@ -3,15 +3,15 @@
 import time
 from typing import Any
 
-import hypothesis
 from django.test import TestCase
-from hypothesis import HealthCheck, Phase, given
+from hypothesis import Phase, given
 from hypothesis import strategies as st
 
 from accounts.models import User
 from common.redis.client import redis_client
 from live.handlers import WORKER
 from messaging.worker import Delivery
+from tests.support.examples import scaled_examples
 from tests.support.live import SECONDS, Client, LiveProcess
 from tests.support.scenarios import Scenario, some_actions
 
@@ -135,12 +135,7 @@ interruptions = [
 
 
 @given(actions=some_actions(*interruptions))
-@hypothesis.settings(
-    max_examples=25,
-    deadline=None,
-    phases=[Phase.explicit, Phase.reuse, Phase.generate],
-    suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
-)
+@scaled_examples(0.2, phases=[Phase.explicit, Phase.reuse, Phase.generate])
 def test_a_client_ends_with_what_the_api_says(
     transactional_db: None, actions: list[tuple[Any, ...]]
 ) -> None:

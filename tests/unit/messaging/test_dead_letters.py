@@ -9,6 +9,8 @@ from deploy.local.conditions import wait_until
 from messaging.broker import Message, broker, dead_queue
 from messaging.worker import workers
 
+pytestmark = pytest.mark.embedded
+
 JUNK = Message(message_id="m1", routing_key="tweet.deleted", body=b'{"id": "x"}', timestamp=0)
 
 

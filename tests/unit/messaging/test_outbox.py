@@ -19,6 +19,8 @@ from messaging.worker import Worker, workers
 from tests.support.publishing import USING, deleted, publish_all
 from tests.support.rabbitmq import delete_queues_of, policy
 
+pytestmark = pytest.mark.embedded
+
 
 class Recorder:
     """A broker that records the published ids, and refuses all messages while `down`."""

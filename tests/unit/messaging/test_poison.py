@@ -11,12 +11,11 @@ from dataclasses import fields
 from datetime import UTC, datetime
 from typing import Any
 
-import hypothesis
 import pika
 import pytest
 from django.conf import settings
 from django.test import TestCase
-from hypothesis import HealthCheck, given
+from hypothesis import given
 from hypothesis import strategies as st
 from pika import BasicProperties
 
@@ -27,6 +26,7 @@ from messaging.broker import broker, dead_queue
 from messaging.codec import encode
 from messaging.events import EVENTS, Event, FanOutSliced, NotificationsSliced, TweetDeleted
 from messaging.worker import MAX_BODY_BYTES, Delivery, Worker, workers
+from tests.support.examples import scaled_examples
 
 AT = datetime(2026, 11, 23, tzinfo=UTC)
 LONGEST_REASON = 500
@@ -109,15 +109,10 @@ raw = st.one_of(
     ),
 )
 message = st.one_of(shaped(), st.tuples(keys, raw))
-suppressed = [
-    HealthCheck.function_scoped_fixture,
-    HealthCheck.too_slow,
-    HealthCheck.data_too_large,
-]
 
 
 @given(messages=st.lists(message, min_size=1, max_size=6))
-@hypothesis.settings(max_examples=300, deadline=None, suppress_health_check=suppressed)
+@scaled_examples(3)
 def test_unreadable_messages_become_dead_letters_and_others_are_handled(
     caplog: pytest.LogCaptureFixture, messages: list[tuple[str, bytes]]
 ) -> None:
@@ -181,7 +176,6 @@ def readable(draw: Callable[..., Any]) -> Event:
 
 
 @given(events=st.lists(readable(), min_size=1, max_size=5))
-@hypothesis.settings(max_examples=100, deadline=None, suppress_health_check=suppressed)
 def test_events_about_missing_objects_do_not_end_a_worker(db: None, events: list[Event]) -> None:
     # `action` must be one of two words, and `after` two ids
     limited = (FanOutSliced, NotificationsSliced)

@@ -23,6 +23,8 @@ from messaging.worker import workers
 from tests.support.publishing import USING, publish_all
 from tests.support.relays import relay_running
 
+pytestmark = pytest.mark.embedded
+
 
 @pytest.fixture
 def relaying(transactional_db, monkeypatch, empty_queues):

@@ -4,11 +4,10 @@ import random
 from contextlib import suppress
 from typing import Any
 
-import hypothesis
 import pytest
 from django.db.models import Count, Max, Q, QuerySet
 from django.test import TestCase
-from hypothesis import HealthCheck, Phase, given
+from hypothesis import Phase, given
 from hypothesis import strategies as st
 
 from accounts import services as accounts
@@ -20,8 +19,8 @@ from messaging.models import OutboxEvent
 from notifications import services
 from notifications.handlers import WORKER as NOTIFICATIONS
 from notifications.models import Group, Inbox, Notification, State
-from tests.conftest import is_real
 from tests.support.deliveries import Backlog
+from tests.support.examples import scaled_examples
 from tests.support.factories import UserFactory
 from tests.unit.notifications.facts import implied, stored
 from tweets import services as tweets
@@ -187,13 +186,8 @@ def expect_counters() -> None:
         assert inbox.num_unread == unread.count()
 
 
-suppressed = [HealthCheck.function_scoped_fixture, HealthCheck.too_slow]
-
-
 @given(actions=actions, chance=chance)
-@hypothesis.settings(
-    max_examples=10 if is_real() else 30, deadline=None, suppress_health_check=suppressed
-)
+@scaled_examples(0.3)
 def test_handling_in_any_order_ends_with_the_facts(
     db: None, actions: list[tuple[Any, ...]], chance: random.Random
 ) -> None:
@@ -208,12 +202,8 @@ def test_handling_in_any_order_ends_with_the_facts(
 
 @pytest.mark.django_db(transaction=True)
 @given(actions=actions, chances=st.tuples(chance, chance))
-@hypothesis.settings(
-    max_examples=15,
-    deadline=None,
-    phases=[Phase.reuse, Phase.generate],  # no shrinking: a race may not happen again
-    suppress_health_check=suppressed,
-)
+# no shrinking: a race may not happen again
+@scaled_examples(0.2, phases=[Phase.reuse, Phase.generate])
 def test_two_workers_at_once_end_with_the_facts(
     actions: list[tuple[Any, ...]], chances: tuple[random.Random, random.Random]
 ) -> None:

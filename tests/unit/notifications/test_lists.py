@@ -21,6 +21,8 @@ from tests.support.responses import assert_refused
 from tweets import services as tweets
 from tweets.models import Like, Tweet
 
+pytestmark = pytest.mark.embedded
+
 Drain = Callable[[], None]
 SignIn = Callable[[User], APIClient]
 URL = "/users/me/notifications"

@@ -33,6 +33,8 @@ from tests.support.factories import UserFactory
 from tests.support.proxy import Proxy
 from tests.support.search import Write, document, found_ids
 
+pytestmark = pytest.mark.embedded
+
 # Handles events. Returns the tags of those that become dead letters.
 Handle = Callable[..., set[int]]
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from django.utils import timezone
-from hypothesis import HealthCheck, given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 
 from common.errors import Malformed
@@ -17,6 +17,8 @@ from search.index import WINDOW, Position, Tombstone, index, this_hour
 from search.query import parse
 from tests.support.search import Write, document, find, found_ids
 from tests.unit.search.queries import CORPUS, QUERIES
+
+pytestmark = pytest.mark.embedded
 
 ODD_QUERIES = [
     '"', '""', '"""', "'", "a'b", "AND", "OR", "NOT", "AND OR NOT", "a AND", "NEAR(a b, 2)",
@@ -66,9 +68,6 @@ def test_an_odd_query_finds_nothing_and_does_not_fail(write: Write) -> None:
     assert {text: found_ids(text) for text in ODD_QUERIES} == {text: [] for text in ODD_QUERIES}
 
 
-@settings(
-    suppress_health_check=[HealthCheck.function_scoped_fixture], deadline=None, max_examples=40
-)
 @given(text=st.text(max_size=500))
 def test_any_text_can_be_indexed_and_searched(text: str, empty_index: None) -> None:
     index().write([document(1, text)])

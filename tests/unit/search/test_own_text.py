@@ -7,7 +7,7 @@ from datetime import timedelta
 from pathlib import Path
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 
 from common.text.tags import hashtags
@@ -15,8 +15,11 @@ from search import analysis
 from search.backends.sqlite import SqliteIndex
 from search.index import WINDOW, Found, Position, index, this_hour
 from search.query import parse
+from tests.support.examples import scaled_examples
 from tests.support.public_data import read_public_data
 from tests.support.search import Write, document, found_ids
+
+pytestmark = pytest.mark.embedded
 
 PARTS = [
     "a", "word", "Café", "news", "it's", "rock'n'roll", "l'eau", "#", "#tag", "#Arsenal's",
@@ -43,7 +46,7 @@ def read_tweets() -> list[str]:
     return read_public_data("tweets/tweets.txt").splitlines()
 
 
-@settings(max_examples=2_000, deadline=None)
+@scaled_examples(10)
 @given(TEXTS)
 def test_any_text_matches_itself(text: str) -> None:
     assert is_found(text)
@@ -57,9 +60,7 @@ def test_each_real_tweet_matches_itself() -> None:
     assert lost == []
 
 
-@settings(
-    suppress_health_check=[HealthCheck.function_scoped_fixture], deadline=None, max_examples=8
-)
+@scaled_examples(0.2)
 @given(st.lists(TEXTS.filter(parse), min_size=20, max_size=40))
 def test_any_tweet_is_found_by_its_own_text(write: Write, texts: list[str]) -> None:
     index().clear()

@@ -17,10 +17,13 @@ from accounts.services import block, suspend
 from hydration.shapes import FACTS
 from search import cursor as cursors
 from search.index import Position
+from tests.support.channels import CLOSED_PORT
 from tests.support.factories import TweetFactory
 from tests.support.search import Write, document
 from tweets.models import Tweet
 from tweets.services import remove_tweets
+
+pytestmark = pytest.mark.embedded
 
 Ask = Callable[..., dict[str, Any]]
 
@@ -220,7 +223,7 @@ def test_results_are_the_same_while_redis_is_down(
     settings.CACHES = {
         "default": {
             "BACKEND": "django_redis.cache.RedisCache",
-            "LOCATION": "redis://127.0.0.1:1/0",
+            "LOCATION": f"redis://127.0.0.1:{CLOSED_PORT}/0",
         }
     }
 
