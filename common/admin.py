@@ -49,16 +49,16 @@ class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
         return any(lookup == getattr(shown, "parameter_name", None) for shown in self.list_filter)
 
     def has_view_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
-        return self._staff_may("view") and super().has_view_permission(request, obj)
+        return "view" in self.staff_may and super().has_view_permission(request, obj)
 
     def has_add_permission(self, request: HttpRequest) -> bool:
-        return self._staff_may("add") and super().has_add_permission(request)
+        return "add" in self.staff_may and super().has_add_permission(request)
 
     def has_change_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
-        return self._staff_may("change") and super().has_change_permission(request, obj)
+        return "change" in self.staff_may and super().has_change_permission(request, obj)
 
     def has_delete_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
-        return self._staff_may("delete") and super().has_delete_permission(request, obj)
+        return "delete" in self.staff_may and super().has_delete_permission(request, obj)
 
     def response_action(
         self, request: HttpRequest, queryset: QuerySet[Any], *args: Any, **kwargs: Any
@@ -73,6 +73,3 @@ class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
             )
             return HttpResponseRedirect(request.get_full_path())
         return super().response_action(request, queryset, *args, **kwargs)
-
-    def _staff_may(self, action: str) -> bool:
-        return action in self.staff_may

@@ -96,3 +96,8 @@ class NodeDown(redis.exceptions.ConnectionError):
 
 class NodeRefuses(NodeDown, redis.exceptions.ReadOnlyError):
     """A node of a Redis Cluster takes no writes, for example because it is full."""
+
+
+def one_line(error: object) -> str:
+    """The error's text for a command's output: those of drivers have several lines."""
+    return " ".join(str(error).split())

@@ -10,7 +10,7 @@ from django.core.management import execute_from_command_line
 from django.db import DatabaseError
 from environs import EnvError
 
-from common.errors import OUTAGES, ServiceError
+from common.errors import OUTAGES, ServiceError, one_line
 from upkeep.program import INSTALLED, PROGRAM
 
 _SETTINGS = "DJANGO_SETTINGS_MODULE"
@@ -27,7 +27,7 @@ def run(arguments: Sequence[str]) -> None:
     except (DatabaseError, ServiceError, *OUTAGES) as error:
         _end_for_server(error)
     except (EnvError, ImproperlyConfigured, OSError) as error:
-        sys.exit(_line(error))
+        sys.exit(one_line(error))
     except ModuleNotFoundError as error:
         if not f"{os.environ[_SETTINGS]}.".startswith(f"{error.name}."):
             raise
@@ -43,8 +43,4 @@ def _end_for_server(error: Exception) -> None:
         sys.exit(REMEDY)
     if isinstance(error, DatabaseError) and not isinstance(error, OUTAGES):
         raise error
-    sys.exit(f"a server does not answer: {_line(error)}")
-
-
-def _line(error: Exception) -> str:
-    return " ".join(str(error).split())
+    sys.exit(f"a server does not answer: {one_line(error)}")

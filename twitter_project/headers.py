@@ -5,10 +5,12 @@ answered 405.
 """
 
 from collections.abc import Mapping
+from functools import wraps
+from typing import Any
 
 from django.http import HttpRequest, HttpResponseBase
 
-from twitter_project.routes import Decorator, View, marked
+from twitter_project.routes import Decorator, View
 
 API_HEADERS = {
     "X-Content-Type-Options": "nosniff",
@@ -47,7 +49,12 @@ def route_headers(headers: Mapping[str, str]) -> Decorator:
     """
 
     def decorate(view: View) -> View:
-        return marked(view, route_headers={**headers, **getattr(view, "route_headers", {})})
+        @wraps(view)
+        def copy(*args: Any, **kwargs: Any) -> Any:  # other routes may use the view itself
+            return view(*args, **kwargs)
+
+        vars(copy)["route_headers"] = {**headers, **getattr(view, "route_headers", {})}
+        return copy
 
     return decorate
 

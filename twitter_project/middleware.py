@@ -3,7 +3,6 @@
 Django calls each layer through an exception handler, at each request. Decision 18 has the rest.
 """
 
-from collections.abc import Callable
 from typing import Any, cast
 
 from django.core.handlers.exception import convert_exception_to_response
@@ -13,9 +12,8 @@ from django.middleware.security import SecurityMiddleware
 from twitter_project.headers import add_headers
 from twitter_project.request_limits import limit
 from twitter_project.request_telemetry import observe
+from twitter_project.routes import Handler
 from twitter_project.views import HealthView, ReadyView
-
-Handler = Callable[[HttpRequest], HttpResponseBase]
 
 # Allowed Host headers that a process remembers. A pattern in ALLOWED_HOSTS allows any number.
 _MAX_HOSTS = 1000

@@ -38,7 +38,6 @@ class Refused(Exception):
         super().__init__(message)
         self.status = status
         self.code = code
-        self.message = message
 
 
 def expect_unknown_length(environ: dict[str, Any]) -> None:

@@ -1,15 +1,12 @@
 """Limits on requests before a view runs: their rate and their size."""
 
-from collections.abc import Callable
-
 from django.conf import settings
 from django.http import HttpRequest, HttpResponseBase, JsonResponse
 
 from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
 from common.http.throttling import Verdict, client_address, count_address
 from twitter_project import request_bodies
-
-Handler = Callable[[HttpRequest], HttpResponseBase]
+from twitter_project.routes import Handler
 
 
 def limit(request: HttpRequest, answer: Handler) -> HttpResponseBase:
@@ -18,7 +15,7 @@ def limit(request: HttpRequest, answer: Handler) -> HttpResponseBase:
     if verdict and verdict.wait:
         response: HttpResponseBase = _too_many(verdict)
     else:
-        response = _refuse_size(request) or _read_and_answer(request, answer)
+        response = _read_and_answer(request, answer)
     if verdict and "RateLimit-Limit" not in response.headers:  # a view's limit takes precedence
         for name, value in verdict.headers().items():
             response.headers[name] = value
@@ -26,26 +23,17 @@ def limit(request: HttpRequest, answer: Handler) -> HttpResponseBase:
 
 
 def _read_and_answer(request: HttpRequest, answer: Handler) -> HttpResponseBase:
+    if len(request.META.get("QUERY_STRING", "")) > settings.MAX_QUERY_BYTES:
+        return JsonResponse(error_body("too_large", "the query is too long"), status=414)
     try:
         request_bodies.read(request)
     except request_bodies.Refused as refused:
-        return _refuse_body(refused)
+        body = error_body(refused.code, str(refused))
+        headers = {"Retry-After": str(RETRY_AFTER_SECONDS)} if refused.status == 503 else {}
+        return JsonResponse(body, status=refused.status, headers=headers)
     return answer(request)
-
-
-def _refuse_body(refused: request_bodies.Refused) -> JsonResponse:
-    response = JsonResponse(error_body(refused.code, refused.message), status=refused.status)
-    if refused.status == 503:
-        response["Retry-After"] = str(RETRY_AFTER_SECONDS)
-    return response
 
 
 def _too_many(verdict: Verdict) -> JsonResponse:
     message = f"too many requests from this address: try again in {verdict.wait} seconds"
     return JsonResponse(error_body("too_many_requests", message), status=429)
-
-
-def _refuse_size(request: HttpRequest) -> JsonResponse | None:
-    if len(request.META.get("QUERY_STRING", "")) > settings.MAX_QUERY_BYTES:
-        return JsonResponse(error_body("too_large", "the query is too long"), status=414)
-    return None

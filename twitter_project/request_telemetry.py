@@ -3,7 +3,6 @@
 import logging
 import random
 import re
-from collections.abc import Callable
 from time import perf_counter
 
 from django.conf import settings
@@ -12,8 +11,7 @@ from django.http import HttpRequest, HttpResponseBase
 from common.observability import tracing
 from common.observability.logs import log_context
 from common.observability.metrics import http_requests
-
-Handler = Callable[[HttpRequest], HttpResponseBase]
+from twitter_project.routes import Handler
 
 # Other methods, and paths that match no route, share one label: clients could make up any number.
 _METHODS = {"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"}

@@ -1,25 +1,47 @@
-"""Marks on views, by which middleware knows what a route needs; for one view or for a group."""
+"""Middleware for one route or a group of them, so that the other routes don't pay for it."""
 
 from collections.abc import Callable, Sequence
 from functools import wraps
 from typing import Any
 
+from django.http import HttpRequest, HttpResponseBase
 from django.urls import URLPattern, URLResolver
+from django.utils.decorators import decorator_from_middleware
+from django.utils.deprecation import MiddlewareMixin
 
+Handler = Callable[[HttpRequest], HttpResponseBase]
 View = Callable[..., Any]
 Decorator = Callable[[View], View]
 Included = tuple[Any, str | None, str | None]  # of `include()`, and of a site's `urls`
 
 
-def marked(view: View, **marks: Any) -> View:
-    """The view with these attributes. `view` itself, which other routes may use, stays as it is."""
+def route_middleware(*middleware: Callable[..., Any]) -> Decorator:
+    """Runs this middleware around the view, in this order.
 
-    @wraps(view)
-    def copy(*args: Any, **kwargs: Any) -> Any:
-        return view(*args, **kwargs)
+    An exception of the view passes it: Django makes the response of it later.
+    """
 
-    vars(copy).update(marks)
-    return copy
+    def decorate(view: View) -> View:
+        for factory in reversed(middleware):
+            has_hooks = isinstance(factory, type) and issubclass(factory, MiddlewareMixin)
+            view = (decorator_from_middleware if has_hooks else _around)(factory)(view)
+        return view
+
+    return decorate
+
+
+def _around(factory: Callable[..., Any]) -> Decorator:
+    """For middleware without hooks. It is made for each request, with the view's arguments."""
+
+    def decorate(view: View) -> View:
+        @wraps(view)
+        def answer(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+            response: HttpResponseBase = factory(lambda it: view(it, *args, **kwargs))(request)
+            return response
+
+        return answer
+
+    return decorate
 
 
 def decorated(included: Included, *decorators: Decorator) -> Included:

@@ -11,8 +11,7 @@ from modern_csrf.middleware import ModernCsrfViewMiddleware
 
 from twitter_project import views
 from twitter_project.headers import ADMIN_HEADERS, WEB_HEADERS, route_headers
-from twitter_project.route_middleware import route_middleware
-from twitter_project.routes import decorated
+from twitter_project.routes import decorated, route_middleware
 from web.middleware import Sessions
 
 admin.autodiscover()

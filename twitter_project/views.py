@@ -1,11 +1,11 @@
 """Views that belong to no service: pages, the API's schema, static files, health checks."""
 
 import threading
-from functools import cache
+from functools import cache, wraps
 from typing import Any
 
 import orjson
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from drf_spectacular.generators import SchemaGenerator
 from drf_spectacular.utils import OpenApiExample, extend_schema
@@ -16,25 +16,44 @@ from rest_framework.response import Response
 from whitenoise.middleware import WhiteNoiseMiddleware
 
 from common import lifecycle
-from common.http.exceptions import RETRY_AFTER_SECONDS
+from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
 from common.http.views import APIView
 from twitter_project.errors import not_found
-from twitter_project.pages import page, read_only
+from twitter_project.headers import route_headers
+from twitter_project.routes import View
 from upkeep import probes
 
 # Nothing from other origins. Swagger UI uses inline styles and images.
 _DOCS_POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; "
-    "img-src 'self' data:; font-src 'self' data:; connect-src 'self'"
+    "img-src 'self' data:; font-src 'self' data:; connect-src 'self'; "
+    "base-uri 'none'; frame-ancestors 'none'"
 )
 
 
-@page(_DOCS_POLICY)
+def _read_only(view: View) -> View:
+    """Django's `require_safe`, with an error in the API's shape."""
+
+    @wraps(view)
+    def answer(request: HttpRequest, **kwargs: str) -> Any:
+        if request.method in ("GET", "HEAD"):
+            return view(request, **kwargs)
+        body = error_body("method_not_allowed", f'Method "{request.method}" not allowed.')
+        return JsonResponse(body, status=405, headers={"Allow": "GET, HEAD"})
+
+    return answer
+
+
+@route_headers({"Content-Security-Policy": _DOCS_POLICY})
+@_read_only
 def docs(request: HttpRequest) -> HttpResponse:
     return render(request, "twitter_project/docs.html")
 
 
-@page("default-src 'none'")
+@route_headers(
+    {"Content-Security-Policy": "default-src 'none'; base-uri 'none'; frame-ancestors 'none'"}
+)
+@_read_only
 def schema(request: HttpRequest) -> HttpResponse:
     with _schema_lock:
         body = _schema()
@@ -52,7 +71,7 @@ def _schema() -> bytes:
     return orjson.dumps(generator.get_schema(request=None, public=True))  # type: ignore[no-untyped-call]
 
 
-@read_only
+@_read_only
 def static_file(request: HttpRequest, path: str) -> HttpResponse:
     answer: HttpResponse = _static_files()(request)
     return answer

@@ -54,10 +54,6 @@ def _lock() -> Path:
     return Path(settings.DATA_DIR, "serving.lock")
 
 
-def migrate() -> None:
-    call_command("migrate_databases", verbosity=0)
-
-
 def seed(*, is_public: bool) -> None:
     """Writes the demo data once; with an admin only on loopback, since its password is printed."""
     call_command("seed_demo", admin=settings.EMBEDDED_DATABASE and not is_public, verbosity=0)

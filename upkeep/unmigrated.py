@@ -12,10 +12,11 @@ REMEDY = f"the database lacks migrations: run {PROGRAM} migrate_databases"
 def is_unmigrated() -> bool:
     """False if a database doesn't answer."""
     try:
-        for using in connections:
-            executor = MigrationExecutor(connections[using])
-            if executor.migration_plan(executor.loader.graph.leaf_nodes()):
-                return True
+        return any(map(find_unapplied, connections))
     except Error:
-        pass
-    return False
+        return False
+
+
+def find_unapplied(using: str) -> list[str]:
+    executor = MigrationExecutor(connections[using])
+    return [str(step) for step, _ in executor.migration_plan(executor.loader.graph.leaf_nodes())]

@@ -1,6 +1,6 @@
 """Reads of accounts. The number of queries does not grow with a batch or a page."""
 
-from accounts.selectors.counters import find_follow_drift, follow_drift, get_tweet_counters
+from accounts.selectors.counters import find_follow_drift, follow_drift
 from accounts.selectors.follows import (
     ListedFollow,
     Side,

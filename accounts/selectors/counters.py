@@ -33,10 +33,3 @@ def follow_drift(users: Sequence[models.User]) -> list[Drift]:
 def _count_by(side: Side, ids: Sequence[int]) -> dict[int, int]:
     rows = models.Follow.objects.filter(Q((f"{side}__in", ids))).order_by()
     return dict(rows.values_list(side).annotate(Count("id")))
-
-
-def get_tweet_counters(*, after_id: int = 0, limit: int = 1000) -> Page[tuple[int, int]]:
-    """Pairs of user id and stored `num_tweets`, which may be negative, in order of id."""
-    users = models.User.objects.filter(id__gt=after_id).order_by("id")
-    pairs = users.values_list("id", "num_tweets")
-    return cut(list(pairs[: limit + 1]), limit, key=lambda pair: pair[0])

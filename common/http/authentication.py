@@ -104,10 +104,5 @@ def _verify(raw_token: bytes) -> Session:
     return Session(viewer, epoch, family, token["exp"])
 
 
-def viewer_id(request: Request | HttpRequest) -> int:
-    """The viewer's id, in a view that requires one."""
-    return cast(Viewer, request.user).id
-
-
 def find_viewer_id(request: Request | HttpRequest) -> int | None:
-    return viewer_id(request) if request.user.is_authenticated else None
+    return cast(Viewer, request.user).id if request.user.is_authenticated else None

@@ -148,9 +148,7 @@ def bad_request(request: HttpRequest, exception: Exception | None = None) -> Jso
     return JsonResponse(error_body("bad_request", "the request is malformed"), status=400)
 
 
-def forbidden(
-    request: HttpRequest, exception: Exception | None = None, *, reason: str = ""
-) -> JsonResponse:
+def forbidden(request: HttpRequest) -> JsonResponse:
     return JsonResponse(error_body("forbidden", "not allowed"), status=403)
 
 

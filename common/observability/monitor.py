@@ -12,6 +12,7 @@ import tempfile
 import threading
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
+from functools import partial
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
@@ -59,7 +60,7 @@ def start(ready: Ready, *collectors: str) -> str | None:
     registry = _registry()
     for path in collectors:
         registry.register(import_string(path)())
-    application = _Application(make_wsgi_app(registry), ready)
+    application = partial(_answer, make_wsgi_app(registry), ready)
     try:
         server = make_server(host, port, application, Server, Quiet)
     except OSError as error:
@@ -101,43 +102,28 @@ def _registry() -> "CollectorRegistry":
     return registry
 
 
-class _Application:
-    def __init__(self, metrics: Callable[..., Iterable[bytes]], ready: Ready) -> None:
-        self._metrics = metrics
-        self._ready = ready
-
-    def __call__(
-        self, environ: dict[str, Any], start_response: Callable[..., Any]
-    ) -> Iterable[bytes]:
-        path = environ["PATH_INFO"]
-        if path == "/metrics":
-            return self._metrics(environ, start_response)
-        if path == "/health":
-            return _answer(start_response, "200 OK", {"status": "ok"})
-        if path == "/ready":
-            return self._answer_ready(start_response)
-        return _answer(start_response, "404 Not Found", {"status": "not found"})
-
-    def _answer_ready(self, start_response: Callable[..., Any]) -> Iterable[bytes]:
-        parts = self._ready()
-        is_ready = all(parts.values())
-        return _answer(
-            start_response,
-            "200 OK" if is_ready else "503 Service Unavailable",
-            {
-                "status": "ok" if is_ready else "down",
-                "parts": {name: "ok" if is_up else "down" for name, is_up in parts.items()},
-            },
-        )
-
-
 def _answer(
-    start_response: Callable[..., Any], status: str, content: Mapping[str, Any]
+    metrics: Callable[..., Iterable[bytes]],
+    ready: Ready,
+    environ: dict[str, Any],
+    start_response: Callable[..., Any],
 ) -> Iterable[bytes]:
-    body = orjson.dumps(content)
-    headers = [("Content-Type", "application/json"), ("Content-Length", str(len(body)))]
-    start_response(status, headers)
-    return [body]
+    if environ["PATH_INFO"] == "/metrics":
+        return metrics(environ, start_response)
+    status, content = _report(environ["PATH_INFO"], ready)
+    start_response(status, [("Content-Type", "application/json")])
+    return [orjson.dumps(content)]
+
+
+def _report(path: str, ready: Ready) -> tuple[str, dict[str, Any]]:
+    if path == "/health":
+        return "200 OK", {"status": "ok"}
+    if path != "/ready":
+        return "404 Not Found", {"status": "not found"}
+    parts = {name: "ok" if is_up else "down" for name, is_up in ready().items()}
+    if "down" in parts.values():
+        return "503 Service Unavailable", {"status": "down", "parts": parts}
+    return "200 OK", {"status": "ok", "parts": parts}
 
 
 def _parse_address(listen: str) -> tuple[str, int]:

@@ -9,7 +9,12 @@ from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExport
 from opentelemetry.instrumentation.psycopg2 import Psycopg2Instrumentor
 from opentelemetry.instrumentation.redis import RedisInstrumentor
 from opentelemetry.sdk.resources import Resource
-from opentelemetry.sdk.trace import ReadableSpan, Span, SpanProcessor, TracerProvider
+from opentelemetry.sdk.trace import (
+    ReadableSpan,
+    SpanProcessor,
+    SynchronousMultiSpanProcessor,
+    TracerProvider,
+)
 from opentelemetry.sdk.trace.export import BatchSpanProcessor
 from opentelemetry.sdk.trace.sampling import (
     ALWAYS_OFF,
@@ -50,14 +55,12 @@ class RequestSampler(Sampler):
         return f"RequestSampler({self._requests.get_description()})"
 
 
-class ExceptionTextRemover(SpanProcessor):
+class ExceptionTextRemover(SynchronousMultiSpanProcessor):
     """Passes spans on without the texts of exceptions, which may contain personal data."""
 
     def __init__(self, processor: SpanProcessor) -> None:
-        self._next = processor
-
-    def on_start(self, span: Span, parent_context: Context | None = None) -> None:
-        self._next.on_start(span, parent_context)
+        super().__init__()
+        self.add_span_processor(processor)
 
     def on_end(self, span: ReadableSpan) -> None:
         if span.events or span.status.description:
@@ -74,13 +77,7 @@ class ExceptionTextRemover(SpanProcessor):
                 end_time=span.end_time,
                 instrumentation_scope=span.instrumentation_scope,
             )
-        self._next.on_end(span)
-
-    def shutdown(self) -> None:
-        self._next.shutdown()
-
-    def force_flush(self, timeout_millis: int = 30_000) -> bool:
-        return self._next.force_flush(timeout_millis)
+        super().on_end(span)
 
 
 def start(processor: SpanProcessor | None) -> Tracer:

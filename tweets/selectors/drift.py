@@ -27,16 +27,9 @@ SELECT id, parent_id, root_id FROM above
 """
 
 
-def count_tweets(*, after_user_id: int = 0, limit: int) -> dict[int, int]:
-    """The number of tweets by user, for the next `limit` users who have any, in order of id."""
-    counts = (
-        Tweet.objects.tweets()
-        .filter(user_id__gt=after_user_id)
-        .values("user_id")
-        .annotate(count=Count("id"))
-        .order_by("user_id")
-    )
-    return dict(counts.values_list("user_id", "count")[:limit])
+def count_tweets(user_ids: Collection[int]) -> dict[int, int]:
+    """The number of tweets by user. Users without tweets are left out."""
+    return _count_by("user_id", Tweet.objects.tweets().filter(user_id__in=user_ids))
 
 
 def find_counter_drift(*, after_id: int = 0, limit: int = 1000) -> Page[Drift]:

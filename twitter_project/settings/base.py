@@ -1,7 +1,6 @@
 """Settings that every environment shares, one file for each noun.
 
-Every real part has a URL in the environment; a part whose URL is unset is embedded. No code outside
-this folder knows which it is.
+Every real part has a URL in the environment; a part whose URL is unset is embedded.
 """
 
 from pathlib import Path

@@ -21,7 +21,7 @@ ASGI_APPLICATION = "twitter_project.asgi.application"
 APPEND_SLASH = False
 
 # For every request. Sessions, sign-in, static files and the like belong to routes, which name them
-# by `route_middleware` (twitter_project/route_middleware.py).
+# by `route_middleware` (twitter_project/routes.py).
 MIDDLEWARE = ["twitter_project.middleware.EveryRequest"]
 
 STATIC_URL = "/static/"

@@ -23,11 +23,4 @@ def _findings(stale: Iterable[tuple[str, int]]) -> list[Finding]:
     return [Finding(name, "is stale", item=field) for name, field in stale]
 
 
-CHECK = Check(
-    name="cache",
-    unit="fragments",
-    count=lambda: None,
-    find=find,
-    recheck=recheck,
-    repair=repair,
-)
+CHECK = Check(name="cache", unit="fragments", find=find, recheck=recheck, repair=repair)

@@ -2,6 +2,9 @@
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field
+from typing import Any
+
+from django.db.models import QuerySet
 
 from messaging.worker import workers
 
@@ -45,9 +48,16 @@ class Check:
 
     name: str
     unit: str
-    count: Callable[[], int | None]  # of all units; None if unknown
+    count: Callable[[], int | None] = lambda: None  # of all units; None if unknown
     find: Callable[[], Iterator[Checked]]
     recheck: Callable[[Sequence[Finding]], Sequence[Finding]]  # which of the findings remain
     repair: Callable[[Sequence[Finding]], None]
     # The workers whose pending events can cause such a finding, by their names in WORKERS.
     waits_for: Callable[[Finding], Collection[str]] = every_worker
+
+
+def pages(rows: QuerySet[Any], size: int, after_id: int = 0) -> Iterator[list[Any]]:
+    """The rows in order of id, one query a page."""
+    while page := list(rows.filter(id__gt=after_id).order_by("id")[:size]):
+        yield page
+        after_id = page[-1].id

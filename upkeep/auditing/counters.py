@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from math import ceil
-from typing import TypeVar, get_args
+from typing import get_args
 
 import accounts.selectors
 import accounts.services
@@ -11,12 +11,10 @@ import tweets.services
 from accounts.models import User
 from common.batches import batched
 from common.db import atomic
-from common.drift import Drift
+from common.drift import Drift, find_drift
 from common.http.pagination import Page
 from tweets.models import Tweet
-from upkeep.auditing.checks import Check, Checked, Finding
-
-T = TypeVar("T")
+from upkeep.auditing.checks import Check, Checked, Finding, pages
 
 PAGE = 1000
 
@@ -36,11 +34,11 @@ def count() -> int:
 
 
 def find() -> Iterator[Checked]:
-    for follows in _pages(accounts.selectors.find_follow_drift):
+    for follows in _drift_pages(accounts.selectors.find_follow_drift):
         yield Checked(1, _findings(follows.items))
-    for users in _pages(accounts.selectors.get_tweet_counters):
-        yield Checked(1, _findings(_num_tweets_drift(dict(users.items))))
-    for reactions in _pages(tweets.selectors.find_counter_drift):
+    for users in pages(User.objects.only("num_tweets"), PAGE):
+        yield Checked(1, _findings(_num_tweets_drift(users)))
+    for reactions in _drift_pages(tweets.selectors.find_counter_drift):
         yield Checked(1, _findings(reactions.items))
 
 
@@ -74,7 +72,7 @@ def waits_for(finding: Finding) -> Collection[str]:
     return ["tweets"] if finding.problem in _OF_TWEETS else []
 
 
-def _pages(find: Callable[..., Page[T]]) -> Iterator[Page[T]]:
+def _drift_pages(find: Callable[..., Page[Drift]]) -> Iterator[Page[Drift]]:
     after_id = 0
     while True:
         page = find(after_id=after_id, limit=PAGE)
@@ -86,28 +84,12 @@ def _pages(find: Callable[..., Page[T]]) -> Iterator[Page[T]]:
 
 def _recount_num_tweets(findings: Iterable[Finding]) -> Iterator[Drift]:
     for ids in _ids(findings, _OF_TWEETS):
-        for user in User.objects.filter(id__in=ids).values_list("id", "num_tweets"):
-            yield from _num_tweets_drift(dict([user]))
+        yield from _num_tweets_drift(list(User.objects.only("num_tweets").filter(id__in=ids)))
 
 
-def _num_tweets_drift(stored: dict[int, int]) -> list[Drift]:
-    """`stored` holds `num_tweets` by user."""
-    counted = _count_tweets(min(stored) - 1, max(stored)) if stored else {}
-    return [
-        Drift("user", id, "num_tweets", number, counted.get(id, 0))
-        for id, number in stored.items()
-        if number != counted.get(id, 0)
-    ]
-
-
-def _count_tweets(after_id: int, last_id: int) -> dict[int, int]:
-    """The number of tweets of each user in the range. Users without tweets are left out."""
-    counted: dict[int, int] = {}
-    while after_id < last_id:
-        page = tweets.selectors.count_tweets(after_user_id=after_id, limit=PAGE)
-        counted |= page
-        after_id = max(page) if len(page) == PAGE else last_id
-    return counted
+def _num_tweets_drift(users: Sequence[User]) -> list[Drift]:
+    counted = tweets.selectors.count_tweets([user.id for user in users])
+    return find_drift("user", users, {"num_tweets": counted})
 
 
 def _ids(findings: Iterable[Finding], counters: Collection[str]) -> Iterator[list[int]]:

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Iterator, Sequence
 from typing import Any
 
-from django.db.models import Model, QuerySet
+from django.db.models import QuerySet
 
 import accounts.selectors
 import accounts.services
@@ -57,14 +57,7 @@ def repair(findings: Sequence[Finding]) -> None:
 
 def _users(after_id: int) -> list[int]:
     """The next users, by id, who have a tweet, repost, like, mark or relation."""
-    tables: list[tuple[type[Model], str]] = [
-        (Tweet, "user_id"),
-        (Like, "user_id"),
-        (Follow, "follower_id"),
-        (Follow, "following_id"),
-        *((model, column) for model, column, _ in UNCOUNTED),
-        *((model, "user_id") for model in MARKS),
-    ]
+    tables = {(rows().model, user) for rows, user in _KINDS.values()}
     found: set[int] = set()
     for model, user in tables:
         rows = model._base_manager.filter(**{f"{user}__gt": after_id}).order_by(user)
@@ -91,11 +84,4 @@ def _left(user_id: int) -> list[str]:
     ]
 
 
-CHECK = Check(
-    name="deletions",
-    unit="users",
-    count=lambda: None,
-    find=find,
-    recheck=recheck,
-    repair=repair,
-)
+CHECK = Check(name="deletions", unit="users", find=find, recheck=recheck, repair=repair)

@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 import tweets.selectors
 import tweets.services
 from tweets.models import Tweet
-from upkeep.auditing.checks import Check, Checked, Finding
+from upkeep.auditing.checks import Check, Checked, Finding, pages
 
 PAGE = 1000
 
@@ -22,10 +22,8 @@ def _check(
         return [Finding(f"tweet {id}", problem, id) for id in sorted(wrong)]
 
     def find() -> Iterator[Checked]:
-        after_id = 0
-        while page := list(Tweet.objects.tweets().filter(id__gt=after_id).order_by("id")[:PAGE]):
+        for page in pages(Tweet.objects.tweets(), PAGE):
             yield Checked(len(page), compare(page))
-            after_id = page[-1].id
 
     return Check(
         name=name,
@@ -42,13 +40,7 @@ def _ids(findings: Sequence[Finding]) -> list[int]:
     return [finding.id for finding in findings]
 
 
-HASHTAGS = _check(
-    "hashtags",
-    "has other hashtags than its content",
-    tweets.selectors.hashtag_drift,
-)
+HASHTAGS = _check("hashtags", "has other hashtags than its content", tweets.selectors.hashtag_drift)
 THREADS = _check(
-    "threads",
-    "has another first tweet than its thread",
-    tweets.selectors.thread_drift,
+    "threads", "has another first tweet than its thread", tweets.selectors.thread_drift
 )

@@ -17,11 +17,6 @@ _MISCOUNTED = "has wrong counters:"
 _LEFT = "belongs to a deleted account"
 
 
-def count() -> int:
-    found: int = Notification.objects.count()
-    return found
-
-
 def find() -> Iterator[Checked]:
     for keys in audit.iter_stored():
         yield Checked(len(keys), _compare(keys))
@@ -93,7 +88,7 @@ def _recipients(findings: Iterable[Finding]) -> list[int]:
 CHECK = Check(
     name="notifications",
     unit="notifications",
-    count=count,
+    count=Notification.objects.count,
     find=find,
     recheck=recheck,
     repair=repair,

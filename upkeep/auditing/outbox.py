@@ -25,7 +25,7 @@ from messaging.relay import relay_all
 from tweets.entities import load_mentions
 from tweets.events import tweet_created, tweet_reposted
 from tweets.models import Tweet
-from upkeep.auditing.checks import Check, Checked, Finding
+from upkeep.auditing.checks import Check, Checked, Finding, pages
 
 PAGE = 1000
 # Older rows may have lost their event to pruning.
@@ -45,9 +45,11 @@ class _Source:
     service: str
     event: type[Event]
     rows: Callable[[], QuerySet[Any]]
-    row_key: Callable[[Any], Hashable]  # equals the body_key of the row's event
-    body_key: Callable[[dict[str, str]], Hashable]
+    key: tuple[str, ...] = ("id",)  # the fields that a row and its event share
     make_event: Callable[[Any], Event]
+
+    def row_key(self, row: Any) -> Hashable:
+        return tuple(getattr(row, name) for name in self.key)
 
 
 _SOURCES = (
@@ -56,8 +58,6 @@ _SOURCES = (
         service="tweets",
         event=TweetCreated,
         rows=Tweet.objects.tweets,
-        row_key=lambda tweet: tweet.id,
-        body_key=lambda body: int(body["id"]),
         make_event=lambda tweet: tweet_created(tweet, load_mentions(tweet.mentions)),
     ),
     _Source(
@@ -70,8 +70,6 @@ _SOURCES = (
             .filter(repost_of__user_id__isnull=False)
             .select_related("repost_of")
         ),
-        row_key=lambda repost: repost.id,
-        body_key=lambda body: int(body["id"]),
         make_event=lambda repost: tweet_reposted(
             id=repost.id,
             user_id=repost.user_id,
@@ -84,8 +82,7 @@ _SOURCES = (
         service="accounts",
         event=UserFollowed,
         rows=Follow.objects.all,
-        row_key=lambda follow: (follow.follower_id, follow.following_id),
-        body_key=lambda body: (int(body["follower_id"]), int(body["following_id"])),
+        key=("follower_id", "following_id"),
         make_event=user_followed,
     ),
 )
@@ -97,10 +94,10 @@ def count() -> int:
 
 def find() -> Iterator[Checked]:
     for using in aliases():
-        for events in _pages(OutboxEvent.objects.using(using).pending):
+        for events in pages(OutboxEvent.objects.using(using).pending(), PAGE):
             yield Checked(0, [_unsent(event) for event in events])
     for source in _SOURCES:
-        for rows in _pages(source.rows, after_id=_oldest_id()):
+        for rows in pages(source.rows(), PAGE, after_id=_oldest_id()):
             until = first_id_at(created_at(rows[-1].id) + _NEAR)
             published = set(_iter_published(source, rows[0].id, until))
             missing = [row for row in rows if source.row_key(row) not in published]
@@ -146,21 +143,16 @@ def _find_unpublished(source: _Source, findings: Sequence[Finding]) -> list[Any]
 
 
 def _iter_published(source: _Source, row_id: int, until: int) -> Iterator[Hashable]:
-    """The body keys of the events from shortly before the row to the event `until`."""
+    """The keys of the events from shortly before the row to the event `until`."""
     # The clocks of several machines may differ a little.
     since = first_id_at(created_at(row_id) - _NEAR)
     events = OutboxEvent.objects.using(alias(source.service)).filter(
         routing_key=source.event.routing_key, id__range=(since, until)
     )
-    for page in _pages(lambda: events.only("id", "body")):
+    for page in pages(events.only("id", "body"), PAGE):
         for event in page:
-            yield source.body_key(orjson.loads(event.body))
-
-
-def _pages(rows: Callable[[], QuerySet[Any]], after_id: int = 0) -> Iterator[list[Any]]:
-    while page := list(rows().filter(id__gt=after_id).order_by("id")[:PAGE]):
-        yield page
-        after_id = page[-1].id
+            body = orjson.loads(event.body)
+            yield tuple(int(body[name]) for name in source.key)
 
 
 def _oldest_id() -> int:

@@ -36,7 +36,6 @@ def _findings(members: Collection[str]) -> list[Finding]:
 CHECK = Check(
     name="revocations",
     unit="revocations",
-    count=lambda: None,
     find=find,
     recheck=recheck,
     repair=repair,

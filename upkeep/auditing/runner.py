@@ -73,7 +73,7 @@ def _judge(check: Check, suspects: Sequence[Finding], seconds: float, repair: bo
     are_handled = not queues or wait_until_drained(queues, seconds)
     found = _recheck_until_certain(check, suspects, seconds)
     damage = [finding for finding in found if are_handled or not check.waits_for(finding)]
-    uncertain = [finding for finding in found if finding not in set(damage)]
+    uncertain = sorted(set(found) - set(damage))
     if damage and repair:
         check.repair(damage)
         return Result(damage=damage, remaining=check.recheck(damage), uncertain=uncertain)

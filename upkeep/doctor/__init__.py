@@ -9,34 +9,14 @@ from functools import partial
 from django.db import connections
 from elasticsearch import TransportError
 
+from common.errors import one_line
 from upkeep.doctor.configuration import check_secrets, check_settings
 from upkeep.doctor.databases import check_database
-from upkeep.doctor.findings import Finding, check_version, compare_clock
+from upkeep.doctor.findings import Finding
 from upkeep.doctor.live import check_live
 from upkeep.doctor.rabbitmq import check_rabbitmq
 from upkeep.doctor.redis import check_redis
-from upkeep.doctor.servers import (
-    ELASTICSEARCH_VERSIONS,
-    check_elasticsearch,
-    check_grpc,
-    check_server,
-)
-
-__all__ = [
-    "ELASTICSEARCH_VERSIONS",
-    "Finding",
-    "check_database",
-    "check_elasticsearch",
-    "check_grpc",
-    "check_live",
-    "check_rabbitmq",
-    "check_redis",
-    "check_secrets",
-    "check_version",
-    "compare_clock",
-    "run_check",
-    "run_checks",
-]
+from upkeep.doctor.servers import check_elasticsearch, check_grpc, check_server
 
 Check = Callable[[], Iterator[Finding]]
 
@@ -65,7 +45,7 @@ def run_check(part: str, check: Check) -> Iterator[Finding]:
     except Exception as error:
         # Elasticsearch's client has the reason in the cause.
         source = error.__cause__ if isinstance(error, TransportError) else error
-        text = " ".join(str(source).split()) or type(error).__name__
+        text = one_line(source) or type(error).__name__
         remedy = "start it, or correct its URL"
         if "certificate" in text.lower():
             remedy = "set TLS_CA_FILE to its certificate's authority, or correct its URL's host"

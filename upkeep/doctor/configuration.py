@@ -6,6 +6,7 @@ import jwt
 from django.conf import settings
 from django.core import checks
 
+from common.errors import one_line
 from upkeep.doctor.findings import Finding
 
 MIN_SECRET_KEY_LENGTH = 50
@@ -39,7 +40,7 @@ def check_settings() -> Iterator[Finding]:
         if message.level >= checks.WARNING and not message.is_silenced()
     ]
     for message in found:
-        text = f"{message.id}: {' '.join(str(message.msg).split())}"
+        text = f"{message.id}: {one_line(message.msg)}"
         yield Finding("settings", text, str(message.hint or "see Django's system checks"))
     if not found:
         yield Finding("settings", "Django's checks pass")

@@ -6,7 +6,6 @@ from datetime import datetime
 from django.conf import settings
 from django.core.management.base import CommandError
 from django.db import connections
-from django.db.migrations.executor import MigrationExecutor
 from django.db.utils import NotSupportedError
 from django.utils import timezone
 
@@ -16,6 +15,7 @@ from messaging.models import OutboxEvent, QueuedMessage, RefusedMessage
 from messaging.worker import workers
 from upkeep.doctor.findings import Finding, check_dead_letters, compare_clock
 from upkeep.program import PROGRAM
+from upkeep.unmigrated import find_unapplied
 
 MAX_OUTBOX_SECONDS = 60.0  # the relay publishes an event within milliseconds
 UNVERIFIED_SSL_MODES = {"allow", "prefer", "require", "verify-ca"}  # none compares the host name
@@ -40,10 +40,8 @@ def check_database(using: str) -> Iterator[Finding]:
         if mode in UNVERIFIED_SSL_MODES:
             text = f"sslmode={mode} does not verify the server's host name"
             yield Finding(part, text, "set sslmode=verify-full in its URL")
-        executor = MigrationExecutor(connection)
-        plan = executor.migration_plan(executor.loader.graph.leaf_nodes())
-        if plan:
-            names = ", ".join(f"{step.app_label}.{step.name}" for step, _ in plan[:3])
+        if plan := find_unapplied(using):
+            names = ", ".join(plan[:3])
             text = f"{len(plan)} unapplied migrations: {names}" + (" …" if len(plan) > 3 else "")
             yield Finding(part, text, f"{PROGRAM} migrate_databases")
             return

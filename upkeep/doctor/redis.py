@@ -6,6 +6,7 @@ from urllib.parse import urlsplit
 import redis
 from django.conf import settings
 
+from common.errors import one_line
 from common.redis.client import single_use_client
 from common.redis.cluster_state import ClusterState, Node, read_state
 from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding, check_version, compare_clock
@@ -85,7 +86,7 @@ def _check_node(node: Node) -> Iterator[Finding]:
         yield from check_redis_server(part, node.url)
         yield from _check_membership(part, node)
     except (redis.ConnectionError, redis.TimeoutError) as error:
-        text = " ".join(str(error).split())[:200]
+        text = one_line(error)[:200]
         yield Finding(part, f"does not answer: {text}", "open its port to this machine")
 
 

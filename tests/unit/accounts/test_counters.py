@@ -60,14 +60,6 @@ def test_a_repair_corrects_the_wrong_counters_only(alice: User, bob: User, carol
     assert selectors.find_follow_drift().items == []
 
 
-def test_tweet_counters_are_listed_as_stored(alice: User, bob: User) -> None:
-    User.objects.filter(id=alice.id).update(num_tweets=-2)
-    first = selectors.get_tweet_counters(limit=1)
-    assert (list(first.items), first.next) == ([(alice.id, -2)], alice.id)
-    last = selectors.get_tweet_counters(after_id=alice.id, limit=1)
-    assert (list(last.items), last.next) == ([(bob.id, 0)], None)
-
-
 def test_num_tweets_is_repaired_unless_it_changed(alice: User) -> None:
     assert services.repair_num_tweets(user_id=alice.id, stored=0, counted=3)
     assert not services.repair_num_tweets(user_id=alice.id, stored=0, counted=9)

@@ -22,7 +22,7 @@ from common.live import presence
 from deploy.local.conditions import wait_until
 from grpc_services.channels import channel
 from messaging.models import OutboxEvent, QueuedMessage, RefusedMessage
-from search.backends.elasticsearch import documents
+from search import documents
 from tests.support.channels import CLOSED_PORT, network
 from tests.support.commands import run
 from tests.support.live import Client, live_process
@@ -30,7 +30,8 @@ from tests.support.proxy import rabbitmq_proxy
 from tests.support.rabbitmq import BLOCKED, PUBLISH
 from twitter_project.settings.local_keys import keys
 from upkeep import doctor
-from upkeep.doctor import Finding
+from upkeep.doctor.findings import Finding, check_version, compare_clock
+from upkeep.doctor.servers import ELASTICSEARCH_VERSIONS
 
 
 @contextmanager
@@ -120,7 +121,7 @@ def test_a_healthy_database(db: None) -> None:
 
 @pytest.mark.parametrize(("skew", "is_problem"), [(0.0, False), (5.0, True), (-5.0, True)])
 def test_a_wrong_clock(skew: float, is_problem: bool) -> None:
-    finding = doctor.compare_clock("redis", lambda: time.time() + skew)
+    finding = compare_clock("redis", lambda: time.time() + skew)
 
     assert finding.is_problem is is_problem
 
@@ -151,9 +152,9 @@ def test_without_a_signing_key_the_verifying_key_is_checked(settings: Settings) 
     ("version", "is_problem"), [("8.10.4", True), ("8.11.0", False), ("9.0.0", True)]
 )
 def test_an_unsupported_version(version: str, is_problem: bool) -> None:
-    lowest, below = doctor.ELASTICSEARCH_VERSIONS
+    lowest, below = ELASTICSEARCH_VERSIONS
 
-    finding = doctor.check_version("elasticsearch", "Elasticsearch", version, lowest, below=below)
+    finding = check_version("elasticsearch", "Elasticsearch", version, lowest, below=below)
 
     assert finding.is_problem is is_problem
 

@@ -11,8 +11,7 @@ from django.urls import URLPattern, URLResolver, include, path
 from pytest_django import Settings
 
 from twitter_project.headers import route_headers
-from twitter_project.route_middleware import route_middleware
-from twitter_project.routes import decorated
+from twitter_project.routes import decorated, route_middleware
 
 Handler = Callable[[HttpRequest], HttpResponseBase]
 

@@ -131,7 +131,4 @@ def test_tweets_are_counted_by_user_without_reposts(alice: User, bob: User, caro
     services.repost(tweet_id=tweet.id, user_id=bob.id)
     services.reply(parent_id=tweet.id, user_id=alice.id, content="hi")
     counts = {alice.id: 2, carol.id: 2}
-    assert selectors.count_tweets(limit=10) == counts
-    low, high = sorted(counts)
-    assert selectors.count_tweets(limit=1) == {low: 2}
-    assert selectors.count_tweets(after_user_id=low, limit=10) == {high: 2}
+    assert selectors.count_tweets([alice.id, bob.id, carol.id]) == counts

@@ -1,17 +1,33 @@
 import os
+import socket
 from typing import Any
 
 from django.conf import settings
 from django.contrib.staticfiles.management.commands.runserver import Command as Runserver
 from django.core.management.base import CommandError
-from django.db import connections
 
-from common.addresses import is_loopback
 from common.command_options import MAX_PORT, has_port
-from common.newer_databases import check_databases
-from twitter_project.development_server import Server
-from upkeep import embedded_database
-from upkeep.seeding import demo
+from twitter_project import lasting_connections
+from twitter_project.asgi_handler import Handler
+from twitter_project.management.commands.serve import find_free_port, prepare
+
+_THREADS = 4
+
+
+class Server:
+    """Replaces Django's `WSGIServer`. It runs in this process, where a debugger works."""
+
+    def __init__(self, address: tuple[str, int], *_: Any, ipv6: bool = False) -> None:
+        self._address = address[0], find_free_port(*address[:2])
+        self._family = socket.AF_INET6 if ipv6 else socket.AF_INET
+        self.server_port = self._address[1]
+
+    def set_app(self, application: Any) -> None:
+        self._application = Handler(application, _THREADS)
+
+    def serve_forever(self) -> None:
+        listener = socket.create_server(self._address, family=self._family)
+        lasting_connections.run(self._application, [listener])
 
 
 class Command(Runserver):
@@ -31,23 +47,10 @@ class Command(Runserver):
 
     def inner_run(self, *args: Any, **options: Any) -> None:
         """Runs in the child process that serves, after each reload."""
+        host, port = self.addr, self.port  # type: ignore[attr-defined]  # set by Django's handle()
         try:
-            self._prepare()
+            prepare(host, port, migrate=settings.EMBEDDED_DATABASE, seed=settings.EMBEDDED_DATABASE)
         except CommandError as error:
             self.stderr.write(f"CommandError: {error}")
             os._exit(1)  # an exception would end this thread alone; Django exits here as well
         super().inner_run(*args, **options)
-
-    def _prepare(self) -> None:
-        host, port = self.addr, self.port  # type: ignore[attr-defined]  # set by Django's handle()
-        address = f"{f'[{host}]' if ':' in host else host}:{port}"
-        is_public = not is_loopback(address)
-        settings.SITE_URL = settings.SITE_URL or f"http://{address}"
-        if settings.EMBEDDED_DATABASE:
-            embedded_database.claim(f"http://{address}")
-            embedded_database.migrate()
-            embedded_database.seed(is_public=is_public)
-        if is_public:
-            demo.refuse_known_admin()
-        check_databases()
-        connections.close_all()

@@ -9,9 +9,9 @@ from collections.abc import Callable
 from functools import partial
 from types import FrameType
 from typing import Any
-from urllib.parse import urlsplit
 
 from django.conf import settings
+from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
 from django.db import connections
 from django.utils.module_loading import import_string
@@ -79,21 +79,7 @@ class Command(BaseCommand):
         if options["workers"] > 1 and (settings.BACKGROUND_THREADS or not settings.REDIS_URL):
             raise CommandError("embedded parts live in one process: set their URLs, or --workers 1")
         port = find_free_port(host, port)  # before migrating and seeding
-        address = f"http://{f'[{host}]' if ':' in host else host}:{port}"
-        settings.SITE_URL = settings.SITE_URL or address
-        if settings.EMBEDDED_DATABASE:
-            embedded_database.claim(address)
-        check_databases()
-        if options["migrate"]:
-            embedded_database.migrate()
-        is_public = not is_loopback(urlsplit(address).netloc)
-        if options["seed"]:
-            embedded_database.seed(is_public=is_public)
-        if is_public:
-            from upkeep.seeding import demo  # declares metrics, so not before share_metrics
-
-            demo.refuse_known_admin()
-        connections.close_all()
+        address = prepare(host, port, migrate=options["migrate"], seed=options["seed"])
         request_bodies.leave_one_free(options["threads"])
 
         # Workers inherit Django and the settings. From Python 3.14 on, fork is not the default.
@@ -135,6 +121,26 @@ class Command(BaseCommand):
             ]
         self.stdout.write("\n".join(lines))
         self.stdout.flush()
+
+
+def prepare(host: str, port: int | str, *, migrate: bool, seed: bool) -> str:
+    """Readies the databases for a server that will listen there. Returns its address."""
+    location = f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
+    address, is_public = f"http://{location}", not is_loopback(location)
+    settings.SITE_URL = settings.SITE_URL or address
+    if settings.EMBEDDED_DATABASE:
+        embedded_database.claim(address)
+    check_databases()
+    if migrate:
+        call_command("migrate_databases", verbosity=0)
+    if seed:
+        embedded_database.seed(is_public=is_public)
+    if is_public:
+        from upkeep.seeding import demo  # declares metrics, so not before share_metrics
+
+        demo.refuse_known_admin()
+    connections.close_all()
+    return address
 
 
 # Hooks of `on_startup`: granian calls them in the main process, after it has set its signal

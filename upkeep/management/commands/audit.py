@@ -6,7 +6,7 @@ from django.db import ProgrammingError
 from rich.progress import Progress, TaskID
 
 from common.command_options import seconds
-from common.errors import OUTAGES, Unavailable
+from common.errors import OUTAGES, Unavailable, one_line
 from upkeep.auditing import runner
 from upkeep.auditing.checks import Check
 from upkeep.progress_bars import progress
@@ -54,9 +54,7 @@ class Command(BaseCommand):
                 for check in checks:
                     self._check(check, options, bars, tasks[check.name])
         except (Unavailable, *OUTAGES, ProgrammingError) as error:
-            text = (
-                REMEDY if is_unmigrated() else f"a server is down: {' '.join(str(error).split())}"
-            )
+            text = REMEDY if is_unmigrated() else f"a server is down: {one_line(error)}"
             raise CommandError(text, returncode=UNCERTAIN) from None
         self._conclude(repair=options["repair"])
 
