@@ -286,4 +286,4 @@ def _notifications(
     for repost in reposts:
         if tweet := repost.repost_of:
             times[Key(tweet.user_id, "repost", tweet.id, repost.user_id)] = repost.created_at
-    return times
+    return {key: at for key, at in times.items() if key.user_id != key.actor_id}
