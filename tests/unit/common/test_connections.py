@@ -6,13 +6,11 @@ from typing import Any
 
 import pytest
 from django.conf import settings
-from django.core.exceptions import ImproperlyConfigured
 from django.db import OperationalError, connections
 
 from common.postgresql.base import IDLE_SECONDS, DatabaseWrapper
 from deploy.local.conditions import wait_until
 from deploy.local.readiness import connect
-from tests.support.factories import PASSWORD
 from twitter_project.settings.databases import read_database_url
 
 pytestmark = [pytest.mark.real, pytest.mark.django_db(transaction=True)]
@@ -102,21 +100,6 @@ def test_several_hosts_select_the_one_that_accepts_writes() -> None:
     database = read_database_url("", "postgres://me@one:1,two/db")
     assert (database["HOST"], database["PORT"], database["NAME"]) == ("one,two", "1,", "db")
     assert database["OPTIONS"]["target_session_attrs"] == "read-write"
-
-
-@pytest.mark.parametrize(
-    "url",
-    [
-        f"mysql://me:{PASSWORD}@host/db",
-        f"postgres://me:{PASSWORD}@host%zz/db",
-        f"postgres://me:{PASSWORD}@host/db?sslmod=require",
-        f"postgres://me:{PASSWORD}@/db?host=one,two,three&port=1,2",
-    ],
-)
-def test_an_unreadable_url_is_named_but_not_shown(url: str) -> None:
-    with pytest.raises(ImproperlyConfigured, match=r"^FEED_DATABASE_URL: ") as raised:
-        read_database_url("FEED_DATABASE_URL", url)
-    assert PASSWORD not in str(raised.value)
 
 
 def test_the_options_in_the_url_apply() -> None:

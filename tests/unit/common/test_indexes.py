@@ -4,6 +4,8 @@ from django.db.migrations.loader import MigrationLoader
 
 from tests.support.factories import UserFactory
 
+pytestmark = pytest.mark.embedded
+
 NAME = "accounts_user_unlocking"
 DEFINITION = f"""
     SELECT indisvalid, pg_get_indexdef(indexrelid) FROM pg_index

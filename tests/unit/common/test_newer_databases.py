@@ -8,6 +8,8 @@ from django.db.migrations.recorder import MigrationRecorder
 from common import newer_databases
 from upkeep import doctor
 
+pytestmark = pytest.mark.embedded
+
 BREAKING = "0099_breaking_change"
 
 

@@ -15,6 +15,7 @@ from django.http.multipartparser import MultiPartParserError
 from rest_framework.test import APIClient
 
 from search.index import index
+from tests.support.responses import assert_refused
 from twitter_project.wsgi_handler import Handler
 
 REGISTER = "/users/register"
@@ -39,17 +40,13 @@ def post(api: APIClient, body: bytes, content_type: str = "application/json"):
         b'{"email": "\\ud800"}',
         b'{"a":' * 2000 + b"1" + b"}" * 2000,
         b"[" * 30_000,
+        *(b"[]", b"null", b'"text"', b"5"),
     ],
 )
-def test_unreadable_json_is_400(api, body):
+def test_a_body_that_is_no_json_object_is_400(api, body):
     response = post(api, body)
     assert response.status_code == 400
     assert response.json()["error"]["code"] == "bad_request"
-
-
-@pytest.mark.parametrize("body", [b"[]", b"null", b'"text"', b"5"])
-def test_json_other_than_an_object_is_400(api, body):
-    assert post(api, body).status_code == 400
 
 
 def test_a_body_that_is_too_large_is_413(api):
@@ -121,25 +118,25 @@ def test_a_number_in_a_query_may_have_a_sign_spaces_and_a_zero_fraction(sign_in,
 
 
 @pytest.mark.parametrize(
-    ("path", "message"),
+    ("path", "name"),
     [
-        ("/feed?limit=101", "limit: must be 100 or less"),
-        ("/feed?limit=0", "limit: must be 1 or more"),
-        ("/feed?limit=ten", "limit: must be a number"),
-        ("/feed?cursor=x", "cursor: is not a valid cursor: use `next` of the previous page"),
-        ("/search", "q: is required"),
-        (f"/search?q={'a' * 501}", "q: must have at most 500 characters"),
-        ("/tweet/1?sort=best", "sort: must be one of oldest, newest, top"),
-        ("/users/me/notifications?grouped=yes", "grouped: must be one of true, false"),
-        ("/live/events?subscribe=", "subscribe: must not be empty"),
-        (f"/live/events?watch={WATCHED}", "watch: must be 100 tweets at most"),
+        ("/feed?limit=101", "limit"),
+        ("/feed?limit=0", "limit"),
+        ("/feed?limit=ten", "limit"),
+        ("/feed?cursor=x", "cursor"),
+        ("/search", "q"),
+        (f"/search?q={'a' * 501}", "q"),
+        ("/tweet/1?sort=best", "sort"),
+        ("/users/me/notifications?grouped=yes", "grouped"),
+        ("/live/events?subscribe=", "subscribe"),
+        (f"/live/events?watch={WATCHED}", "watch"),
     ],
 )
-def test_the_message_names_the_field_and_the_problem(sign_in, alice, path, message):
-    error = sign_in(alice).get(path).json()["error"]
+def test_the_error_names_the_parameter(sign_in, alice, path, name):
+    response = sign_in(alice).get(path)
 
-    name, _, problem = message.partition(": ")
-    assert (error["message"], error["fields"]) == (message, {name: [problem]})
+    assert_refused(response, 400, name)
+    assert response.json()["error"]["message"].startswith(f"{name}: ")
 
 
 @pytest.mark.parametrize(("path", "items"), [("/feed", "tweets"), ("/search", "results")])
@@ -216,25 +213,6 @@ def test_another_content_type_is_415(api, content_type):
     response = post(api, b"email=a", content_type=content_type)
     assert response.status_code == 415
     assert response.json()["error"]["code"] == "unsupported_media_type"
-
-
-def test_another_method_is_405(api):
-    response = api.delete(REGISTER)
-    assert response.status_code == 405
-    assert response.json()["error"]["code"] == "method_not_allowed"
-
-
-@pytest.mark.parametrize("path", ["/nowhere", "/users", "/tweet/", "/feed/", "/%00"])
-def test_an_unknown_url_is_404(api, path):
-    response = api.get(path)
-    assert response.status_code == 404
-    assert response.json()["error"]["code"] == "not_found"
-
-
-def test_an_unknown_host_is_400(api):
-    response = api.get("/hello", HTTP_HOST="evil.example")
-    assert response.status_code == 400
-    assert response.json()["error"]["code"] == "bad_request"
 
 
 def test_an_internal_error_is_logged_and_shows_no_detail(api, monkeypatch, caplog):

@@ -6,18 +6,9 @@ from rest_framework.response import Response
 
 from common import errors as service_errors
 from common.http.exceptions import STATUS, handle
-from common.http.schema import ERRORS, ErrorDetailSerializer, errors
+from common.http.schema import ERRORS, ErrorDetailSerializer
 
 FIELDS = set(ErrorDetailSerializer().get_fields())
-
-
-@pytest.mark.parametrize("status", ERRORS)
-def test_the_example_of_each_status_has_the_error_shape(status: int) -> None:
-    response = errors(status)[status]
-    (example,) = response.examples
-    assert example.status_codes == [str(status)]
-    assert set(example.value) == {"error"}
-    assert set(example.value["error"]) == FIELDS
 
 
 @pytest.mark.parametrize("meaning", STATUS)

@@ -15,6 +15,8 @@ from common.postgresql.statements import Increment, Row, insert_together
 from tests.support.factories import TweetFactory
 from tweets.models import Like, Tweet
 
+pytestmark = pytest.mark.embedded
+
 TOLERANCE = timedelta(minutes=1)
 
 

@@ -38,6 +38,7 @@ _TARGET = "must be HOST:PORT, dns:///HOST:PORT or ipv4:HOST:PORT,HOST:PORT"
         ("RABBITMQ_URL", "amqp://:xyzzy@one:0", _PORT),
         ("ELASTICSEARCH_URL", "one:9200", "must begin with http:// or https://"),
         ("ELASTICSEARCH_URL", "https://:xyzzy@one", "must name a port"),
+        ("ELASTICSEARCH_URL", "http://:xyzzy/7@one:1", "is not a URL"),
         ("EMAIL_URL", "mail.example.com:25", "must begin with smtp:// or smtp[+]tls:// or smtps"),
         ("EMAIL_URL", "smtps://me:xy/zzy@one", "is not a URL|names no host"),
         ("USERS_GRPC", "one", _TARGET),
@@ -49,6 +50,9 @@ _TARGET = "must be HOST:PORT, dns:///HOST:PORT or ipv4:HOST:PORT,HOST:PORT"
         ("DATABASE_URL", "postgres://:xyzzy@one:1,two:2,three/b?port=1,2", "3 hosts and 2 ports"),
         ("DATABASE_URL", "postgres://:xyzzy@one:first/b", _PORT),
         ("FEED_DATABASE_URL", "postgres://:xyzzy@one:70000/b", _PORT),
+        ("FEED_DATABASE_URL", "mysql://:xyzzy@one/b", "libpq can read"),
+        ("FEED_DATABASE_URL", "postgres://:xyzzy@one%zz/b", "libpq can read"),
+        ("FEED_DATABASE_URL", "postgres://:xyzzy@one/b?sslmod=require", "libpq can read"),
         ("ADDRESS_RATE", "5/fortnight", "is not a rate: write 30/min"),
         ("GUESS_ACCOUNT_RATE", "0/min", "is not a rate: write 30/min"),
     ],
@@ -96,13 +100,6 @@ def test_a_cluster_has_a_url_for_each_node() -> None:
     ]
 
 
-def test_one_server_is_no_cluster() -> None:
-    found = read_settings({"REDIS_URL": "redis://one:1/2"})
-
-    assert not found["REDIS_IS_CLUSTER"]
-    assert found["REDIS_NODES"] == ["redis://one:1/2"]
-
-
 @pytest.mark.parametrize(
     ("scheme", "port", "has_starttls", "has_tls"),
     [("smtp", 25, False, False), ("smtp+tls", 587, True, False), ("smtps", 465, False, True)],
@@ -121,5 +118,5 @@ def test_a_variable_of_an_earlier_version_is_ignored_with_a_warning() -> None:
     with pytest.warns(UserWarning, match="FEED_REDIS_URLS has no effect: .*REDIS_URL") as warned:
         found = read_settings({"REDIS_URL": "redis://one:1", "FEED_REDIS_URLS": "redis://:xyzzy@b"})
 
-    assert found["REDIS_NODES"] == ["redis://one:1"]
+    assert (found["REDIS_NODES"], found["REDIS_IS_CLUSTER"]) == (["redis://one:1"], False)
     assert "xyzzy" not in str(warned[0].message)

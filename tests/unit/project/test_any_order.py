@@ -10,7 +10,7 @@ from typing import Any
 import hypothesis
 import pytest
 from django.test import TestCase
-from hypothesis import HealthCheck, Phase, given
+from hypothesis import Phase, given
 from hypothesis import strategies as st
 from rest_framework.test import APIClient
 
@@ -23,7 +23,6 @@ from hydration.read import load
 from messaging.models import OutboxEvent
 from search.handlers import WORKER as SEARCH
 from search.index import index
-from tests.conftest import is_real
 from tests.support.deliveries import Backlog
 from tests.support.factories import UserFactory
 from tweets import services as tweets
@@ -31,6 +30,8 @@ from tweets.handlers import WORKER as TWEETS
 from tweets.models import Like, Tweet
 from upkeep.auditing import cache, counters
 from upkeep.auditing import index as index_audit
+
+pytestmark = pytest.mark.embedded
 
 WORKERS = (TWEETS, SEARCH)
 PEOPLE = 3
@@ -162,13 +163,7 @@ def expect_no_differences() -> None:
     assert published.count("tweet.reposted") - published.count("tweet.unreposted") == len(reposts)
 
 
-suppressed = [HealthCheck.function_scoped_fixture, HealthCheck.too_slow]
-
-
 @given(actions=actions, chance=chance)
-@hypothesis.settings(
-    max_examples=10 if is_real() else 80, deadline=None, suppress_health_check=suppressed
-)
 def test_handling_in_any_order_ends_without_differences(
     db: None, actions: list[tuple[Any, ...]], chance: random.Random
 ) -> None:
@@ -183,12 +178,7 @@ def test_handling_in_any_order_ends_without_differences(
 
 @pytest.mark.django_db(transaction=True)
 @given(actions=actions, chances=st.tuples(chance, chance))
-@hypothesis.settings(
-    max_examples=20,
-    deadline=None,
-    phases=[Phase.reuse, Phase.generate],  # no shrinking: a race may not happen again
-    suppress_health_check=suppressed,
-)
+@hypothesis.settings(phases=[Phase.reuse, Phase.generate])  # a race may not recur in shrinking
 def test_two_workers_at_once_end_without_differences(
     actions: list[tuple[Any, ...]], chances: tuple[random.Random, random.Random]
 ) -> None:

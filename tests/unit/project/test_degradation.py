@@ -6,7 +6,6 @@ Tests each cell of the table in docs/operations/outages.md.
 import socket
 import time
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import ExitStack
 from typing import Any
 
 import pytest
@@ -30,7 +29,7 @@ from messaging.models import OutboxEvent
 from messaging.relay import relay_batch
 from search import index as search_index
 from search.backends import elasticsearch
-from tests.support.channels import network, reset_channels
+from tests.support.channels import CLOSED_PORT, network, reset_channels
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserFactory
 from tests.support.relays import relay_running
 from tweets import trends
@@ -57,16 +56,8 @@ def silent_port() -> Iterator[int]:
 
 
 @pytest.fixture
-def closed_port() -> int:
-    """A port that refuses connections."""
-    return 1
-
-
-@pytest.fixture
 def point(settings: Any) -> Iterator[Callable[[str, int], None]]:
     """Points the clients of a part to another port."""
-    undo = ExitStack()
-    undo.callback(_forget)
 
     def point(part: str, port: int) -> None:
         if part in ("accounts", "tweets"):
@@ -94,7 +85,7 @@ def point(settings: Any) -> Iterator[Callable[[str, int], None]]:
         _forget()
 
     yield point
-    undo.close()
+    _forget()
 
 
 def _forget() -> None:
@@ -111,8 +102,8 @@ def _forget() -> None:
 
 
 @pytest.fixture
-def port(request: pytest.FixtureRequest, silent_port: int, closed_port: int) -> int:
-    return {"down": closed_port, "hangs": silent_port}[request.param]
+def port(request: pytest.FixtureRequest, silent_port: int) -> int:
+    return {"down": CLOSED_PORT, "hangs": silent_port}[request.param]
 
 
 @pytest.fixture
@@ -193,11 +184,10 @@ def test_trends_are_not_calculated_for_each_request_without_redis(
     api: APIClient,
     db: None,
     point: Callable[[str, int], None],
-    closed_port: int,
     django_assert_num_queries: Any,
 ) -> None:
     caches["process"].clear()
-    point("redis", closed_port)
+    point("redis", CLOSED_PORT)
     for _ in range(trends.MIN_AUTHORS):
         post_tweet(user_id=UserFactory.create().id, content="#snow")
     first = api.get("/trends").json()
@@ -208,9 +198,9 @@ def test_trends_are_not_calculated_for_each_request_without_redis(
 
 
 def test_a_tweet_waits_in_the_outbox_without_rabbitmq(
-    ask_for: Requests, point: Callable[[str, int], None], closed_port: int
+    ask_for: Requests, point: Callable[[str, int], None]
 ) -> None:
-    point("rabbitmq", closed_port)
+    point("rabbitmq", CLOSED_PORT)
 
     assert ask_for["post"]().status_code == 200
 
@@ -275,12 +265,11 @@ def test_sessions_that_ended_without_redis_are_refused_soon_after_it_is_back(
     alice: User,
     sign_in: Callable[[User], APIClient],
     point: Callable[[str, int], None],
-    closed_port: int,
     settings: Any,
     empty_queues: None,
 ) -> None:
     as_alice, caches = sign_in(alice), settings.CACHES
-    point("redis", closed_port)
+    point("redis", CLOSED_PORT)
     services.set_password(user_id=alice.id, new_password="pass1234")
     assert as_alice.get("/hello").status_code == 200
 

@@ -69,22 +69,13 @@ def test_rows_written_with_a_token_after_the_deletion_are_removed(
     assert_only(tweet)
 
 
-def test_rows_written_before_the_deletion_is_handled_are_removed(
-    alice: User, tweet: Tweet, drain: Drain
-) -> None:
-    accounts.delete_user(user_id=alice.id)
-    write_something(alice, tweet)
-    drain()
-    assert_only(tweet)
-
-
 def test_events_handled_twice_remove_rows_once(alice: User, tweet: Tweet, drain: Drain) -> None:
     accounts.delete_user(user_id=alice.id)
     write_something(alice, tweet)
     for _ in range(2):
         drain()
+        assert_only(tweet)
         OutboxEvent.objects.update(published_at=None)
-    assert_only(tweet)
     events = list(OutboxEvent.objects.values_list("routing_key", flat=True))
     assert events.count("tweet.deleted") == 2
     assert events.count("tweet.unliked") == events.count("tweet.unreposted") == 1

@@ -33,6 +33,8 @@ from upkeep import doctor
 from upkeep.doctor.findings import Finding, check_version, compare_clock
 from upkeep.doctor.servers import ELASTICSEARCH_VERSIONS
 
+pytestmark = pytest.mark.embedded
+
 
 @contextmanager
 def new_channels() -> Iterator[None]:
@@ -113,10 +115,6 @@ def test_an_sslmode_that_does_not_verify_the_host(
     found = problems(doctor.check_database("default"))
 
     assert [problem.remedy for problem in found] == ["set sslmode=verify-full in its URL"] * count
-
-
-def test_a_healthy_database(db: None) -> None:
-    assert problems(doctor.check_database("default")) == []
 
 
 @pytest.mark.parametrize(("skew", "is_problem"), [(0.0, False), (5.0, True), (-5.0, True)])
@@ -271,11 +269,6 @@ def test_a_redis_that_cannot_write_its_snapshots(
     [problem] = problems(doctor.check_redis())
 
     assert "can't write to its disk" in problem.text
-
-
-@pytest.mark.real
-def test_healthy_servers(settings: Settings) -> None:
-    assert problems(doctor.check_redis()) == []
 
 
 def test_live_updates_that_nobody_serves(

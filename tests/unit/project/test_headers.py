@@ -50,9 +50,9 @@ def test_plain_http_lacks_the_header_that_browsers_report_there(db: None) -> Non
         assert "Cross-Origin-Opener-Policy" not in Client().get(path)
 
 
-def test_an_unknown_host_gets_the_security_headers() -> None:
+def test_an_unknown_host_is_refused_with_the_security_headers() -> None:
     answer = Client().get("/feed", headers={"host": "elsewhere.example"})
-    assert answer.status_code == 400
+    assert (answer.status_code, answer.json()["error"]["code"]) == (400, "bad_request")
     assert answer["X-Content-Type-Options"] == "nosniff"
 
 

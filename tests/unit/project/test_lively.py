@@ -6,13 +6,14 @@ import re
 import pytest
 from django.core.management import call_command
 
-from accounts import services
 from accounts.models import Follow
 from tests.support.factories import UserFactory
 from tests.support.tweets import write
 from tweets.length import check_content
 from tweets.models import Like, Tweet
 from upkeep.seeding import demo, lively
+
+pytestmark = pytest.mark.embedded
 
 
 def test_every_line_is_a_valid_tweet_of_the_demos_people() -> None:
@@ -28,7 +29,7 @@ def test_every_line_is_a_valid_tweet_of_the_demos_people() -> None:
 
 
 @pytest.mark.django_db(transaction=True)
-def test_people_talk_and_welcome_a_newcomer() -> None:
+def test_people_talk_and_welcome_a_newcomer(empty_redis: None) -> None:
     call_command("seed_demo", verbosity=0)
     newcomer = UserFactory.create(username="newcomer")
     write(newcomer, content="Hello, everybody")
@@ -44,13 +45,6 @@ def test_people_talk_and_welcome_a_newcomer() -> None:
     assert Follow.objects.filter(following=newcomer).exists()
     assert not tokens.keys() & {"alice", "bob", "carol"}
 
-
-@pytest.mark.django_db(transaction=True)
-def test_people_log_in_again_when_their_tokens_end(empty_redis: None) -> None:
-    call_command("seed_demo", verbosity=0)
-    draw, tokens = random.Random(1), {"peter": "expired"}
-
+    tokens["peter"] = "expired"  # he logs in again
     while tokens.get("peter") in (None, "expired"):
         lively.act_once(draw, tokens)
-
-    assert services.log_in(email="peter@example.com", password="password", address="")

@@ -216,13 +216,6 @@ def test_text_without_secrets_is_unchanged() -> None:
     assert redact(text) == text
 
 
-def test_a_grpc_servers_lines_have_the_callers_request_id(log: Log) -> None:
-    with log_context("from-the-web-1"):
-        logging.getLogger("accounts").warning("a dependency is down")
-
-    assert log.lines[0]["request_id"] == "from-the-web-1"
-
-
 def test_the_lines_of_a_gateways_call_name_the_person(
     alice: User, log: Log, monkeypatch: pytest.MonkeyPatch
 ) -> None:

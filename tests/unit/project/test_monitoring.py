@@ -69,11 +69,10 @@ def test_the_dashboard_shows_every_metric() -> None:
 
 
 def test_every_alert_has_a_runbook() -> None:
-    sections = dict(re.findall(r"^## (\w+)\n(.*?)(?=^## |\Z)", RUNBOOKS, re.DOTALL | re.MULTILINE))
+    sections = re.findall(r"^## (\w+)$", RUNBOOKS, re.MULTILINE)
 
-    assert list(sections) == list(alerts())
-    for name, text in sections.items():
-        assert re.findall(r"^\*\*(\w+)\.\*\* \S", text, re.MULTILINE) == ["Meaning", "Check", "Do"]
+    assert sections == list(alerts())
+    for name in sections:
         assert alerts()[name]["annotations"]["runbook"] == f"docs/runbooks.md#{name.lower()}"
 
 

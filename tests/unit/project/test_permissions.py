@@ -2,9 +2,10 @@
 
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from itertools import product
 from typing import Any
 
 import grpc
@@ -22,7 +23,6 @@ from rest_framework.test import APIClient
 from accounts import services, tokens
 from accounts.models import User
 from accounts.services.recovery import make_link
-from accounts.tokens import TokenPair
 from common.http.revocation import revocations
 from grpc_services import credentials
 from grpc_services.generated import notification_service_pb2, tweet_service_pb2, user_service_pb2
@@ -37,6 +37,7 @@ from notifications.services import refresh
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserFactory
 from tests.unit.project import permission_table
 from tests.unit.project.permission_table import ROLES
+from tests.unit.project.rollback import rolled_back
 from tweets.models import Like, Tweet
 
 METHODS = ("GET", "POST", "PUT", "PATCH", "DELETE")
@@ -60,10 +61,6 @@ def rows(table: str) -> list[Row]:
         Row(method, route, dict(zip(ROLES, map(int, statuses), strict=True)))
         for method, route, *statuses in lines
     ]
-
-
-def cells(table: str) -> list[Any]:
-    return [pytest.param(row, role, id=f"{row} by {role}") for row in rows(table) for role in ROLES]
 
 
 API = rows(permission_table.API)
@@ -138,47 +135,26 @@ class Scenario:
         refresh([Key(self.owner.id, "like", self.tweet.id, friend_id)])
         self.notification = Notification.objects.get()
         self.group = Group.objects.create(name="moderators")
-        self.suspend("suspended")
-
-    def suspend(self, role: str) -> None:
-        user = self.users[role]
-        services.suspend(user_id=user.id)
-        # by hand: the hook on commit never runs in a test's transaction
-        services.restore_revocations()
-        revocations.forget()
+        self.tokens = {role: tokens.issue(user) for role, user in self.users.items()}
+        self.links = {role: make_link(user) for role, user in self.users.items()}
+        services.suspend(user_id=self.users["suspended"].id)
 
     def ask(self, method: str, route: str, role: str) -> Any:
         client = APIClient()
-        pair = self.tokens_of(role)
+        pair = self.tokens.get(role)
         if pair:
             client.credentials(HTTP_AUTHORIZATION=f"Bearer {pair.token}")
         body = self.body(f"{method} {route}", role, pair.refresh if pair else MADE_UP)
         return client.generic(method, self._address(route), body, content_type="application/json")
 
-    def tokens_of(self, role: str) -> TokenPair | None:
-        """Tokens of the first epoch, which a suspension ends."""
-        user = self.users.get(role)
-        if user is None:
-            return None
-        user.session_epoch = 0
-        return tokens.issue(user)
-
-    def link_of(self, role: str) -> str:
-        """A link to choose a new password, of the first epoch."""
-        user = self.users.get(role)
-        if user is None:
-            return MADE_UP
-        user.session_epoch = 0
-        return make_link(user)
-
-    def ask_admin(self, method: str, route: str, role: str) -> int:
-        """Returns the status. Confirms deletions."""
+    def ask_admin(self, method: str, route: str, role: str) -> Any:
+        """Confirms deletions."""
         client = Client()
         if role in self.users:
             client.force_login(self.users[role])
         if method == "POST":
-            return client.post(self._admin_address(route), {"post": "yes"}).status_code
-        return client.get(self._admin_address(route)).status_code
+            return client.post(self._admin_address(route), {"post": "yes"})
+        return client.get(self._admin_address(route))
 
     def _admin_address(self, route: str) -> str:
         """Fills in the id of the existing row of the route's model."""
@@ -229,7 +205,10 @@ class Scenario:
             "POST /users/refresh": {"refresh": refresh},
             "POST /users/logout": {"refresh": refresh},
             "POST /users/forgot": {"email": f"{role}@example.com"},
-            "POST /users/reset": {"link": self.link_of(role), "new_password": "pass1234"},
+            "POST /users/reset": {
+                "link": self.links.get(role, MADE_UP),
+                "new_password": "pass1234",
+            },
             "PATCH /users/me": {"bio": "hello"},
             "DELETE /users/me": {"password": PASSWORD},
             "POST /users/me/password": {"password": PASSWORD, "new_password": "pass1234"},
@@ -251,55 +230,48 @@ def scenario(db: None, empty_redis: None) -> Scenario:
 # HTTP
 
 
-@pytest.mark.parametrize(("row", "role"), cells(permission_table.API))
-def test_the_api_answers_as_the_table_says(scenario: Scenario, row: Row, role: str) -> None:
-    response = scenario.ask(row.method, row.route, role)
-    assert response.status_code == row.expected[role], response.content
+def answers(table: list[Row], ask: Callable[[str, str, str], Any]) -> list[Row]:
+    """The table as the system answers it. No cell sees what another one wrote."""
+
+    def status(row: Row, role: str) -> int:
+        with rolled_back():
+            revoke()
+            return ask(row.method, row.route, role).status_code
+
+    return [replace(row, expected={role: status(row, role) for role in ROLES}) for row in table]
 
 
-@pytest.mark.parametrize(("row", "role"), cells(permission_table.OF_THE_SUSPENDED))
-def test_nobody_reaches_objects_of_a_suspended_user(
-    scenario: Scenario, row: Row, role: str
-) -> None:
-    scenario.suspend("owner")
-    response = scenario.ask(row.method, row.route, role)
-    assert response.status_code == row.expected[role], response.content
+def revoke() -> None:
+    """Ends the sessions of suspended users: hooks on commit don't run in a test's transaction."""
+    services.restore_revocations()
+    revocations.forget()
 
 
-@pytest.mark.parametrize("route", sorted({row.route for row in API}))
-def test_a_route_refuses_every_other_method(scenario: Scenario, route: str) -> None:
-    known = {row.method for row in API if row.route == route}
-    for method in {*METHODS, "TRACE", "BREW"} - known:
-        for role in ROLES:
-            response = scenario.ask(method, route, role)
-            may_be_unauthenticated = role in ("nobody", "suspended")
-            assert response.status_code in ((401, 405) if may_be_unauthenticated else (405,)), (
-                method,
-                role,
-            )
+@pytest.mark.embedded
+def test_the_api_answers_as_the_table_says(scenario: Scenario) -> None:
+    assert answers(API, scenario.ask) == API
 
 
-@pytest.mark.parametrize("route", sorted({row.route for row in API}))
-def test_allow_lists_exactly_the_methods_of_a_route(scenario: Scenario, route: str) -> None:
-    known = {row.method for row in API if row.route == route}
-    refused = scenario.ask("OPTIONS", route, "owner")
-    assert refused.status_code == 405
-    assert set(refused["Allow"].split(", ")) == known | ({"HEAD"} if "GET" in known else set())
+def test_the_admin_answers_as_the_table_says(scenario: Scenario) -> None:
+    assert answers(ADMIN, scenario.ask_admin) == ADMIN
 
 
-@pytest.mark.parametrize("role", ROLES[:-1])
-def test_the_admin_answers_everyone_but_staff_as_the_table_says(
-    scenario: Scenario, role: str
-) -> None:
-    answers = {}
-    for row in ADMIN:
-        answers[str(row)] = scenario.ask_admin(row.method, row.route, role)
-    assert answers == {str(row): row.expected[role] for row in ADMIN}
+def test_nobody_reaches_objects_of_a_suspended_user(scenario: Scenario) -> None:
+    services.suspend(user_id=scenario.owner.id)
+    table = rows(permission_table.OF_THE_SUSPENDED)
+    assert answers(table, scenario.ask) == table
 
 
-@pytest.mark.parametrize("row", ADMIN, ids=str)
-def test_the_admin_answers_staff_as_the_table_says(scenario: Scenario, row: Row) -> None:
-    assert scenario.ask_admin(row.method, row.route, "staff") == row.expected["staff"]
+def test_a_route_refuses_every_other_method_and_names_its_own(scenario: Scenario) -> None:
+    revoke()
+    for route, role in product({row.route for row in API}, ROLES):
+        known = {row.method for row in API if row.route == route}
+        allowed = known | ({"HEAD"} if "GET" in known else set())
+        statuses = (401, 405) if role in ("nobody", "suspended") else (405,)
+        for method in {*METHODS, "OPTIONS", "TRACE", "BREW"} - known:
+            refused = scenario.ask(method, route, role)
+            assert refused.status_code in statuses, (method, route, role)
+            assert set(refused["Allow"].split(", ")) == allowed, route
 
 
 # gRPC
@@ -347,13 +319,13 @@ def grpc_channels(transactional_db: None, settings: Any) -> Iterator[dict[str, g
 
 def test_every_rpc_answers_as_the_table_says(grpc_channels: dict[str, grpc.Channel]) -> None:
     scenario = Scenario()
-    answers = {
+    found = {
         name: {
             role: _ask(grpc_channels[service], service, method, scenario, role) for role in ROLES
         }
         for name, (service, method) in rpcs().items()
     }
-    assert answers == RPC
+    assert found == RPC
 
 
 def _ask(

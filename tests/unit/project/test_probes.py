@@ -17,7 +17,10 @@ from grpc_services.channels import channel
 from grpc_services.servers import Server
 from messaging.broker import broker
 from messaging.models import QueuedMessage
+from tests.support.channels import CLOSED_PORT, network
 from upkeep import probes
+
+pytestmark = pytest.mark.embedded
 
 PARTS = {"database", "redis", "broker", "search", "accounts", "tweets"}
 
@@ -60,8 +63,7 @@ def users_grpc(settings: Settings) -> Iterator[str]:
     server = Server("accounts", address="127.0.0.1:0")
     server.start()
     address = f"127.0.0.1:{server.port}"
-    backend = "grpc_services.channels.network_channel"
-    settings.GRPC_CHANNELS = {"accounts": {"BACKEND": backend, "TARGET": address}}
+    settings.GRPC_CHANNELS = {"accounts": network(server.port)}
     channel.cache_clear()
     yield address
     channel("accounts").close()
@@ -177,17 +179,14 @@ def test_ready_answers_503_while_the_server_is_stopping(db: None, stopping: None
     assert Client().get("/health").status_code == 200
 
 
-def test_the_grpc_probe_fails_once_the_server_stops(users_grpc: str) -> None:
+def test_the_grpc_probe_fails_once_the_server_stops(users_grpc: str, settings: Settings) -> None:
     probes.grpc(users_grpc, "accounts")
 
     channel("accounts").close()
     channel.cache_clear()
-    stopped = {"accounts": {"BACKEND": "grpc_services.channels.network_channel"}}
-    stopped["accounts"]["TARGET"] = "127.0.0.1:1"
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("django.conf.settings.GRPC_CHANNELS", stopped)
-        with pytest.raises(grpc.RpcError):
-            probes.grpc("127.0.0.1:1", "accounts")
+    settings.GRPC_CHANNELS = {"accounts": network(CLOSED_PORT)}
+    with pytest.raises(grpc.RpcError):
+        probes.grpc(users_grpc, "accounts")
 
 
 def test_a_part_that_hangs_is_down_and_probed_only_once(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -282,10 +281,3 @@ def test_a_forked_process_probes_with_threads_of_its_own(never_fresh: None) -> N
     _, status = os.waitpid(child, 0)
 
     assert os.waitstatus_to_exitcode(status) == 1
-
-
-def test_a_part_that_raises_is_down() -> None:
-    def fail() -> None:
-        raise OSError("no route to host")
-
-    assert probes.ask({"broken": fail}) == {"broken": False}

@@ -14,6 +14,8 @@ from deploy.local.conditions import wait_until
 from tests.support.relays import relay_running
 from tweets.models import IdempotencyKey
 
+pytestmark = pytest.mark.embedded
+
 LONG_AGO = timezone.now() - timedelta(days=365)
 
 

@@ -10,6 +10,7 @@ from django.test import Client
 
 from common.http.schema import BODY
 from tests.support.commands import run
+from tests.unit.project import permission_table
 
 ERROR = {"$ref": "#/components/schemas/Error"}
 METHODS = {"get", "post", "put", "patch", "delete"}
@@ -74,69 +75,30 @@ def test_it_is_valid_and_generated_without_warnings(tmp_path: Path) -> None:
     )
 
 
-def test_it_has_every_operation_of_the_contract(schema: dict[str, Any]) -> None:
-    called = {name for name, _ in operations(schema)}
+def test_it_has_every_operation_of_the_permission_table(schema: dict[str, Any]) -> None:
+    described = {name.replace("{", "<").replace("}", ">") for name, _ in operations(schema)}
+    routes = {
+        " ".join(line.split()[:2]) for line in permission_table.API.splitlines() if "/" in line
+    }
 
-    assert called == {
-        "POST /users/register", "POST /users/login", "POST /users/refresh", "POST /users/logout",
-        "POST /users/forgot", "POST /users/reset", "DELETE /users/me/sessions",
-        "POST /users/me/password", "GET /users/me", "PATCH /users/me", "DELETE /users/me",
-        "GET /hello", "GET /users/{name}", "GET /users/{name}/tweets",
-        "GET /users/{name}/followers", "GET /users/{name}/following",
-        "POST /users/{name}/follow", "DELETE /users/{name}/follow",
-        "POST /users/{name}/block", "DELETE /users/{name}/block", "GET /users/me/blocks",
-        "POST /users/{name}/mute", "DELETE /users/{name}/mute", "GET /users/me/mutes",
-        "GET /users/me/suggestions", "GET /users/me/tags",
-        "POST /tags/{tag}/follow", "DELETE /tags/{tag}/follow",
-        "POST /users/{name}/note", "DELETE /users/me/followers/{name}",
-        "GET /users/me/follow-requests", "POST /users/me/follow-requests/{name}",
-        "DELETE /users/me/follow-requests/{name}",
-        "POST /follow", "GET /follow", "DELETE /follow/{following_id}", "GET /following",
-        "POST /tweet", "GET /tweet", "GET /tweet/{tweet_id}", "DELETE /tweet/{tweet_id}",
-        "POST /tweet/{tweet_id}/reply",
-        "POST /tweet/{tweet_id}/like", "DELETE /tweet/{tweet_id}/like",
-        "POST /tweet/{tweet_id}/repost", "DELETE /tweet/{tweet_id}/repost",
-        "PATCH /tweet/{tweet_id}", "GET /tweet/{tweet_id}/history",
-        "GET /tweet/{tweet_id}/likes", "GET /tweet/{tweet_id}/reposts",
-        "GET /tweet/{tweet_id}/quotes",
-        "POST /tweet/{tweet_id}/bookmark", "DELETE /tweet/{tweet_id}/bookmark",
-        "POST /tweet/{tweet_id}/pin", "DELETE /tweet/{tweet_id}/pin",
-        "POST /tweet/{tweet_id}/mute", "DELETE /tweet/{tweet_id}/mute",
-        "GET /users/me/bookmarks", "GET /users/me/likes",
-        "GET /tags/{tag}/tweets", "GET /trends", "GET /public",
-        "GET /search/users", "GET /search/tags",
-        "GET /users/me/notifications", "GET /users/me/notifications/unread",
-        "POST /users/me/notifications/read", "DELETE /users/me/notifications/{notification_id}",
-        "GET /feed", "GET /search", "GET /live/events", "GET /health", "GET /ready",
-    }  # fmt: skip
+    assert described == routes - {"GET /docs", "GET /schema", "GET /static/<path>", "GET /live"}
 
 
-def test_every_operation_has_a_summary(schema: dict[str, Any]) -> None:
-    silent = [name for name, call in operations(schema) if not call.get("summary")]
-
-    assert silent == []
-
-
-def test_every_request_body_has_an_example(schema: dict[str, Any]) -> None:
-    lacking = [
-        name
-        for name, call in operations(schema)
-        if "requestBody" in call
-        and not has_example(call["requestBody"]["content"]["application/json"])
-    ]
-
-    assert lacking == []
+def test_every_operation_has_a_summary_and_an_example_of_its_body(schema: dict[str, Any]) -> None:
+    for name, call in operations(schema):
+        assert call.get("summary"), name
+        if "requestBody" in call:
+            assert has_example(call["requestBody"]["content"]["application/json"]), name
 
 
-def test_every_response_has_an_example(schema: dict[str, Any]) -> None:
-    lacking = [
-        f"{name}: {status}"
-        for name, call in operations(schema)
-        for status, body in bodies(call["responses"])
-        if not has_example(body)
-    ]
-
-    assert lacking == []
+def test_every_response_has_an_example_of_its_shape(schema: dict[str, Any]) -> None:
+    for name, call in operations(schema):
+        for status, body in bodies(call["responses"]):
+            assert has_example(body), (name, status)
+            for example in body.get("examples", {}).values():
+                assert fits(example["value"], body["schema"], schema), (name, status)
+            if status >= "400" and name != "GET /ready":
+                assert body["schema"] == ERROR, (name, status)
 
 
 def test_every_operation_lists_the_errors_that_its_parameters_imply(schema: dict[str, Any]) -> None:
@@ -157,36 +119,12 @@ def test_every_operation_lists_the_errors_that_its_parameters_imply(schema: dict
     assert lacking == []
 
 
-def test_every_error_has_the_common_shape(schema: dict[str, Any]) -> None:
-    others = [
-        f"{name}: {status}"
-        for name, call in operations(schema)
-        for status, body in bodies(call["responses"])
-        if status >= "400" and name != "GET /ready" and body["schema"] != ERROR
-    ]
-
-    assert others == []
-
-
 def test_it_declares_the_token_for_operations_that_need_one(schema: dict[str, Any]) -> None:
     assert schema["components"]["securitySchemes"] == {
         "token": {"type": "http", "scheme": "bearer", "bearerFormat": "JWT"}
     }
     secured = {name for name, call in operations(schema) if call.get("security") == [{"token": []}]}
     assert {"GET /hello", "GET /feed", "GET /search", "POST /tweet", "POST /follow"} <= secured
-
-
-def test_its_examples_match_their_schemas(schema: dict[str, Any]) -> None:
-    """Compares the names of fields."""
-    wrong = [
-        f"{name}: {status}"
-        for name, call in operations(schema)
-        for status, body in bodies(call["responses"])
-        for example in body.get("examples", {}).values()
-        if not fits(example["value"], body["schema"], schema)
-    ]
-
-    assert wrong == []
 
 
 def fits(value: Any, shape: dict[str, Any], schema: dict[str, Any]) -> bool:

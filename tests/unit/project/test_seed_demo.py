@@ -20,6 +20,8 @@ from tweets.length import check_content
 from tweets.models import Like, Tweet
 from upkeep.seeding import demo, seed_graph
 
+pytestmark = pytest.mark.embedded
+
 
 @pytest.fixture
 def _demo(db: None) -> None:
@@ -61,7 +63,7 @@ def test_every_tweet_is_valid_content() -> None:
 
 
 @pytest.mark.usefixtures("_demo")
-def test_it_creates_alice_bob_and_carol() -> None:
+def test_it_writes_people_and_a_week_of_their_tweets_once() -> None:
     alice, bob, carol = (User.objects.named(name).get() for name in ("alice", "bob", "carol"))
 
     assert Follow.objects.filter(follower=bob, following=alice).exists()
@@ -70,9 +72,6 @@ def test_it_creates_alice_bob_and_carol() -> None:
     assert not alice.is_staff
     assert Tweet.objects.tweets().count() > 300
 
-
-@pytest.mark.usefixtures("_demo")
-def test_its_tweets_are_in_the_past_in_order_of_id() -> None:
     now = timezone.now()
     users = {user.id: user for user in User.objects.all()}
 
@@ -82,41 +81,27 @@ def test_its_tweets_are_in_the_past_in_order_of_id() -> None:
         assert users[tweet.user_id].created_at < tweet.created_at
         assert tweet.parent_id is None or tweet.parent_id < tweet.id
 
+    before = count_rows()
 
-@pytest.mark.usefixtures("_demo")
-def test_its_counters_match_the_rows(drain: Callable[[], None]) -> None:
-    drain()
+    call_command("seed_demo")
 
-    likes = Counter(Like.objects.values_list("tweet_id", flat=True))
-    replies = Counter(Tweet.objects.exclude(parent_id=None).values_list("parent_id", flat=True))
-    reposts = Counter(Tweet.objects.reposts().values_list("repost_of_id", flat=True))
-    for tweet in Tweet.objects.tweets():
-        counted = (likes[tweet.id], replies[tweet.id], reposts[tweet.id])
-        assert (tweet.num_likes, tweet.num_replies, tweet.num_reposts) == counted
-    written = Counter(Tweet.objects.tweets().values_list("user_id", flat=True))
-    for user in User.objects.all():
-        assert user.num_tweets == written[user.id]
-        assert user.num_followers == user.follower_set.count()
-        assert user.num_following == user.following_set.count()
+    assert count_rows() == before
 
 
 @pytest.mark.usefixtures("_demo")
-def test_its_events_add_no_notification(drain: Callable[[], None]) -> None:
+def test_its_events_complete_the_data(drain: Callable[[], None], api: APIClient) -> None:
     rows = Notification.objects.order_by("id").values_list()
     inboxes = Inbox.objects.order_by("user_id").values_list("read_up_to", "num_unread")
     before, read = list(rows), list(inboxes)
 
     drain()
 
-    assert list(rows) == before
-    assert list(inboxes) == read
+    call_command("reconcile_counters", wait=0)
+    assert list(rows.all()) == before
+    assert list(inboxes.all()) == read
     assert {num_unread for _, num_unread in read} == {3}
     assert created_at(before[-1][0]) < timezone.now()
 
-
-@pytest.mark.usefixtures("_demo")
-def test_its_events_reach_feed_and_search(drain: Callable[[], None], api: APIClient) -> None:
-    drain()
     index().refresh()
     answer = api.post("/users/login", {"email": "bob@example.com", "password": "password"})
     api.credentials(HTTP_AUTHORIZATION=f"Bearer {answer.json()['token']}")
@@ -128,21 +113,6 @@ def test_its_events_reach_feed_and_search(drain: Callable[[], None], api: APICli
     assert [hit["author"]["username"] for hit in found] == ["alice"]
 
 
-@pytest.mark.usefixtures("_demo")
-def test_seeding_again_changes_nothing() -> None:
-    before = count_rows()
-
-    call_command("seed_demo")
-
-    assert count_rows() == before
-
-
-def test_the_admin_option_makes_alice_a_superuser(db: None) -> None:
-    call_command("seed_demo", admin=True, verbosity=0)
-
-    assert User.objects.named("alice").get().is_superuser
-
-
 def test_a_taken_name_writes_nothing(db: None) -> None:
     UserFactory.create(username="Peter", email="someone@example.org")
 
@@ -152,7 +122,9 @@ def test_a_taken_name_writes_nothing(db: None) -> None:
     assert User.objects.count() == 1
 
 
-def test_a_graph_becomes_mutual_follows(db: None, friends: list[str]) -> None:
+def test_a_graph_becomes_mutual_follows_and_tweets_with_their_events(
+    db: None, friends: list[str]
+) -> None:
     call_command("seed_demo", *friends)
 
     third = User.objects.named("node-3").get()
@@ -161,19 +133,11 @@ def test_a_graph_becomes_mutual_follows(db: None, friends: list[str]) -> None:
     assert (third.num_followers, third.num_following) == (3, 3)
     assert third.check_password("password")
 
-
-def test_the_tweets_of_a_graph_have_its_nodes_as_authors(db: None, friends: list[str]) -> None:
-    call_command("seed_demo", *friends)
-
     tweets = list(Tweet.objects.order_by("id"))
     assert [tweet.content for tweet in tweets] == [f"tweet {n} & more" for n in range(7)]
     assert {tweet.user_id for tweet in tweets} <= set(User.objects.values_list("id", flat=True))
     assert len({tweet.user_id for tweet in tweets}) > 1
     assert all(tweet.created_at < timezone.now() for tweet in tweets)
-
-
-def test_every_row_of_a_graph_publishes_its_event(db: None, friends: list[str]) -> None:
-    call_command("seed_demo", *friends)
 
     published = Counter(OutboxEvent.objects.values_list("routing_key", flat=True))
     assert published == {"user.registered": 4, "user.followed": 8, "tweet.created": 7}

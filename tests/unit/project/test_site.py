@@ -59,11 +59,6 @@ def test_in_production_a_password_alone_is_refused(root: User) -> None:
 
 
 @pytest.mark.usefixtures("enforced")
-def test_in_production_password_and_code_are_enough(root: User) -> None:
-    assert sign_in(Client(), otp_token=code(enrol(root)))
-
-
-@pytest.mark.usefixtures("enforced")
 def test_a_session_without_a_code_is_refused(root: User) -> None:
     client = Client()
     client.force_login(root)

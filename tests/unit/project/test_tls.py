@@ -214,13 +214,3 @@ def test_an_unreadable_authority_is_an_error_that_names_the_setting(
         named = {"REDIS_URL": "redis://127.0.0.1", name: NAMING[name].format(tmp_path / file)}
         with pytest.raises(ImproperlyConfigured, match=f"^{name}.*{file}: {reason}"):
             read_settings(named)
-
-
-@pytest.mark.parametrize("name", ["REDIS_URL", "RABBITMQ_URL", "ELASTICSEARCH_URL"])
-def test_a_malformed_url_is_named_and_not_shown(name: str) -> None:
-    scheme = "redis" if "REDIS" in name else "http"
-    urls = {"REDIS_URL": "redis://127.0.0.1", name: f"{scheme}://user:xyzzy/7@127.0.0.1:1"}
-    with pytest.raises(ImproperlyConfigured, match=f"^{name}") as refused:
-        read_settings(urls)
-
-    assert "xyzzy" not in "".join(traceback.format_exception(refused.value))

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+import pytest
 from django.db import connections
 from django.utils import timezone
 
@@ -12,6 +13,8 @@ from common.times import format_time
 from messaging.models import OutboxEvent
 from search.index import index
 from tests.support.timelines import Person
+
+pytestmark = pytest.mark.embedded
 
 
 def write_as_before(user: Person, content: str, parent_id: int) -> int:

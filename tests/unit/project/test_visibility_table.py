@@ -4,21 +4,17 @@ All cells share one scenario: a tweet for each relation and visibility.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
-from contextlib import contextmanager
 from functools import cache
 from typing import Any, get_args
 
 import pytest
-from django.db import transaction
 from django.test import Client
 from django.utils import timezone
 from google.protobuf.descriptor import Descriptor
 from rest_framework.test import APIClient
 
 from accounts.models import Block, FollowRequest, Mute, User
-from common.db import aliases
 from common.ids import MAX_ID, new_id
-from common.redis.client import redis_client
 from grpc_services.clients import tweets as rpcs
 from grpc_services.clients.tweets import Marked, Visibility
 from grpc_services.generated import tweet_service_pb2, user_service_pb2
@@ -27,6 +23,7 @@ from search.index import index
 from search.rebuild import rebuild
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
 from tests.support.lists import put
+from tests.unit.project.rollback import rolled_back
 from tests.unit.project.visibility_table import TABLE
 from tweets import services
 from tweets.models import Bookmark, Like, Pin, ThreadMute, Tweet
@@ -328,15 +325,6 @@ def cells(scenario: Scenario, row: str) -> dict[str, str]:
 def join(signs: Sequence[str]) -> str:
     """A word stands for all visibilities."""
     return signs[0] if len(signs[0]) > 1 and len(set(signs)) == 1 else "".join(signs)
-
-
-@contextmanager
-def rolled_back() -> Iterator[None]:
-    redis_client().flushdb()
-    points = {using: transaction.savepoint(using) for using in aliases()}
-    yield
-    for using, point in points.items():
-        transaction.savepoint_rollback(point, using)
 
 
 def test_every_surface_shows_whom_the_table_names(

@@ -49,14 +49,6 @@ def test_each_counter_of_a_tweet_is_checked_and_repaired(
     scenario.expect_no_differences()
 
 
-def test_right_counters_are_no_differences(
-    counted: User, capsys: pytest.CaptureFixture[str]
-) -> None:
-    call_command("reconcile_counters", wait=0)
-
-    assert capsys.readouterr().out == "counters: 3 pages checked\nno differences\n"
-
-
 def test_it_prints_each_counter_that_differs(
     counted: User, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -90,6 +82,7 @@ def test_it_repairs_counters_on_request(counted: User, capsys: pytest.CaptureFix
     assert set(Tweet.objects.values_list("num_likes", flat=True)) == {0}
     assert capsys.readouterr().out.endswith("5 differences repaired\n")
     call_command("reconcile_counters", wait=0)
+    assert capsys.readouterr().out.endswith("no differences\n")
 
 
 def test_events_in_progress_hold_back_num_tweets_only(

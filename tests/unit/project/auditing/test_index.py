@@ -9,6 +9,8 @@ from search.index import Document, Tombstone, index
 from tests.support.audit import Audit, Scenario
 from tweets.models import Tweet
 
+pytestmark = pytest.mark.embedded
+
 
 def test_a_missing_document_is_found_and_repaired(scenario: Scenario, audit: Audit) -> None:
     index().clear()

@@ -1,0 +1,19 @@
+"""Lets the cells of a table share one scenario."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from django.db import transaction
+
+from common.db import aliases
+from common.redis.client import redis_client
+
+
+@contextmanager
+def rolled_back() -> Iterator[None]:
+    """The block starts with an empty Redis and leaves no rows."""
+    redis_client().flushdb()
+    points = {using: transaction.savepoint(using) for using in aliases()}
+    yield
+    for using, point in points.items():
+        transaction.savepoint_rollback(point, using)
