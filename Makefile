@@ -61,11 +61,11 @@ stack-logs: .venv/dev ## follow the logs of all processes of the stack
 	@exec $(BIN)/python -m deploy.stack logs
 
 fuzz: .venv/dev ## send generated requests to every call and check the answers against the schema (EXAMPLES=200, SEED)
-	@exec $(BIN)/python -m pytest --ds settings.test_embedded tests/boundaries/test_contract.py -s \
+	@exec $(BIN)/python -m pytest --ds settings.test_embedded tests/boundaries/test_contract.py -s --full \
 		--examples $(or $(EXAMPLES),200) --fuzz-seed $(or $(SEED),$$(date +%s))
 
 pictures: .venv/dev ## take the README's pictures of the pages, in Chromium
-	@$(BIN)/python -m pytest --ds settings.test_embedded -q tests/browser/test_pictures.py
+	@$(BIN)/python -m pytest --ds settings.test_embedded -q --full tests/browser/test_pictures.py
 	@cp var/screenshots/home.jpg var/screenshots/thread.jpg var/screenshots/phone.jpg docs/pictures/
 
 check: $(CHECKS) ## everything but the tests: format, lint, types, imports, migrations, secrets, protos

@@ -30,12 +30,14 @@ def unlimited(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("who", ["anonymous", "signed in"])
+@pytest.mark.parametrize("who", [pytest.param("anonymous", marks=pytest.mark.long), "signed in"])
 def test_every_answer_is_as_described(
     unlimited: Server, who: str, request: pytest.FixtureRequest, tmp_path: Path
 ) -> None:
     option = request.config.getoption
     options = [f"--max-examples={option('--examples')}", f"--seed={option('--fuzz-seed')}"]
+    if not option("--full"):
+        options.append("--phases=examples,fuzzing")
     if who == "signed in":
         session = httpx.post(f"{unlimited.address}/users/login", json=ALICE, timeout=30).json()
         options += ["--header", f"Authorization: Bearer {session['token']}"]

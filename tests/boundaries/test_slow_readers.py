@@ -46,6 +46,7 @@ def connect(server: Server, headers: dict[str, str]) -> websocket.WebSocket:
     return client
 
 
+@pytest.mark.long
 @pytest.mark.slow
 def test_the_server_keeps_little_for_a_slow_reader_and_lets_it_resume(server: Server) -> None:
     headers = register(server)

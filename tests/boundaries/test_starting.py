@@ -15,6 +15,7 @@ STARTS = 4
 AT_ONCE = 2
 
 
+@pytest.mark.long
 @pytest.mark.slow
 def test_every_start_without_byte_code_delivers_a_tweet(tmp_path: Path) -> None:
     """Slow imports make races between threads that first use an embedded part more likely."""

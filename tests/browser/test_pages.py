@@ -1,5 +1,5 @@
-"""Each page, in both themes and three widths: accessible, without console errors, and kept as a
-picture in var/screenshots.
+"""Each page, in both themes and three widths: accessible, without console errors, and with --full
+kept as a picture in var/screenshots.
 """
 
 from collections.abc import Callable
@@ -36,7 +36,10 @@ SIGNED_IN = [
 
 @pytest.mark.parametrize("is_signed_in", [False, True], ids=["anonymous", "alice"])
 def test_pages_are_accessible(
-    open_browser: Callable[..., Visitor], shots: Path, is_signed_in: bool
+    open_browser: Callable[..., Visitor],
+    shots: Path,
+    is_signed_in: bool,
+    pytestconfig: pytest.Config,
 ) -> None:
     visitor = open_browser()
     page = visitor.page
@@ -55,7 +58,8 @@ def test_pages_are_accessible(
             page.emulate_media(color_scheme=theme)
             for width in WIDTHS:
                 page.set_viewport_size({"width": width, "height": 900})
-                keep(page, shots / f"{name(path)}-{theme}-{width}.png")
+                if pytestconfig.getoption("--full"):
+                    page.screenshot(path=shots / f"{name(path)}-{theme}-{width}.png")
                 assert page.evaluate("document.documentElement.scrollWidth") <= width, path
             if problems := violations(page, rules):
                 found[f"{path} ({theme})"] = problems
@@ -86,10 +90,6 @@ def violations(page: Page, rules: list[str]) -> list[str]:
         for rule in answer["violations"]
         for node in rule["nodes"][:2]
     ]
-
-
-def keep(page: Page, file: Path) -> None:
-    page.screenshot(path=file)
 
 
 def name(path: str) -> str:

@@ -7,7 +7,7 @@ import pytest
 
 from tests.support.browsing import Visitor
 
-pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
+pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.long]
 
 SIZES = {"home": (1200, 900), "thread": (1200, 900), "phone": (420, 900)}
 
