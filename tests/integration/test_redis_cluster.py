@@ -24,7 +24,7 @@ from tests.support.redis_cluster import owner
 from tests.support.system import RUNSERVER
 from upkeep.seeding.rows import PASSWORD
 
-pytestmark = [pytest.mark.integration, pytest.mark.slow]
+pytestmark = [pytest.mark.integration, pytest.mark.slow, pytest.mark.long]
 
 READERS = 3  # at least, of the master that dies, and of the others
 POSTERS = 3

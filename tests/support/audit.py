@@ -5,7 +5,7 @@ from collections.abc import Callable
 import pytest
 from django.core.management import call_command
 
-from feed import lists
+from feed import keys
 from tests.support.timelines import Person
 
 
@@ -26,7 +26,7 @@ class Scenario:
 
     @property
     def timeline(self) -> str:
-        return lists.key(self.bob.id)
+        return keys.timeline(self.bob.id)
 
     def expect_no_differences(self) -> None:
         self.drain()

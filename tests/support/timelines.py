@@ -11,13 +11,11 @@ from rest_framework.test import APIClient
 
 from accounts import tokens
 from accounts.models import Block, Follow, Mute, TagFollow, User
-from common.db import aliases, atomic
-from common.ids import MAX_ID, new_id
+from common.db import aliases
+from common.ids import MAX_ID
 from feed.handlers import SLICES, WORKER
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED
-from messaging.events import TagFollowed
 from messaging.models import OutboxEvent
-from messaging.outbox import publish
 from messaging.worker import Delivery
 from tweets.models import Tweet
 
@@ -75,14 +73,10 @@ class Person:
         self._ok(self.client.delete(f"/users/{other.id}/block"))
 
     def follow_tag(self, tag: str) -> None:
-        with atomic("accounts"):
-            TagFollow.objects.get_or_create(user_id=self.id, tag=tag, defaults={"id": new_id()})
-            self._publish_tag_followed(tag)
+        self._ok(self.client.post(f"/tags/{tag}/follow"))
 
     def unfollow_tag(self, tag: str) -> None:
-        with atomic("accounts"):
-            TagFollow.objects.filter(user_id=self.id, tag=tag).delete()
-            self._publish_tag_followed(tag)
+        self._ok(self.client.delete(f"/tags/{tag}/follow"))
 
     def feed(self, **query: Any) -> dict[str, Any]:
         page: dict[str, Any] = self._ok(self.client.get("/feed", query))
@@ -105,10 +99,6 @@ class Person:
             if page["next"] is None:
                 return tweets
             page = self.feed(limit=limit, cursor=page["next"])
-
-    def _publish_tag_followed(self, tag: str) -> None:
-        event = TagFollowed(user_id=self.id, tag=tag, at=timezone.now())
-        publish(event, service="accounts")
 
     def _ok(self, response: Any) -> Any:
         assert response.status_code in (200, 204), response.content

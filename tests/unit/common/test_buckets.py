@@ -19,6 +19,8 @@ from common.redis.buckets import (
 )
 from common.redis.client import redis_client
 
+pytestmark = pytest.mark.embedded
+
 ALICE = "alice@example.com"
 
 

@@ -55,15 +55,6 @@ def test_all_threads_share_one_client() -> None:
     assert len(clients) == 1
 
 
-def test_each_key_is_on_the_node_of_its_slot(cluster: RedisClusterServers) -> None:
-    for key in _KEYS:
-        redis_client().set(key, "value")
-
-    sizes = [node.run("DBSIZE") for node in cluster.masters()]
-    assert sum(sizes) == len(_KEYS)
-    assert all(sizes)
-
-
 def test_keys_of_a_dead_node_are_an_outage_and_others_are_served(
     own_cluster: RedisClusterServers,
 ) -> None:

@@ -6,6 +6,8 @@ from redis.exceptions import ResponseError
 from common.redis.client import redis_client
 from common.redis.scripts import Script
 
+pytestmark = pytest.mark.embedded
+
 ECHO = Script("return {KEYS[1], ARGV[1]}")
 
 

@@ -7,6 +7,8 @@ from feed.lists import SLACK
 from feed.reads import Timeline
 from tests.support.lists import insert, push, put, raw
 
+pytestmark = pytest.mark.embedded
+
 ALICE, BOB, CAROL = 101, 102, 103
 
 

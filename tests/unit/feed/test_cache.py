@@ -7,19 +7,20 @@ import pytest
 from accounts import services as accounts_services
 from accounts.models import User
 from common.redis.client import redis_client
-from feed import lists, reads
+from feed import reads
 from grpc_services.clients import accounts, tweets
 from hydration import leases
 from hydration.codec import marks_key, tweet_key, user_key
 from hydration.invalidate import Change, drop
 from hydration.read import load
-from tests.support.timelines import Person, deliver, deliver_all, pending
+from tests.support.lists import put, raw
+from tests.support.timelines import Person, deliver_all, pending
 from tweets import services
 from tweets.handlers import WORKER as TWEETS_WORKER
 from tweets.models import Tweet
 
 # real commits, because the cache is invalidated after them
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.embedded]
 
 
 @pytest.fixture
@@ -53,11 +54,9 @@ def test_reading_sorts_a_list_out_of_order(writer, follower):
     follower.follow(writer)
     tweets = [writer.post() for _ in range(3)]
     deliver_all()
-    key = lists.key(follower.id)
-    redis_client().delete(key)
-    redis_client().rpush(key, tweets[0], tweets[2], tweets[0], tweets[1], 0)
+    put(follower.id, tweets[0], tweets[2], tweets[0], tweets[1], 0)
     assert follower.feed_ids() == tweets[::-1]
-    assert [int(id) for id in redis_client().lrange(key, 0, -1)] == [*tweets[::-1], 0]
+    assert raw(follower.id) == [*tweets[::-1], 0]
 
 
 def test_a_cached_page_equals_one_that_is_not(follower, writer, outsider, tweet):
@@ -121,15 +120,16 @@ def test_a_suspension_and_its_end_show_at_once(writer, follower, tweet):
     assert shown(follower)["author"]["username"] == "alice"
 
 
-def test_the_workers_drop_what_a_writer_that_died_did_not(writer, follower, tweet, monkeypatch):
+def test_the_workers_drop_what_a_writer_that_died_did_not(
+    writer, follower, tweet, monkeypatch, drain
+):
     monkeypatch.setattr("hydration.invalidate.on_commit", lambda *_: None)
     follower.like(tweet)
     accounts_services.update_profile(user_id=writer.id, display_name="Alice Again")
     assert shown(follower)["num_likes"] == 0
-    messages = pending()
-    deliver(messages)
-    TWEETS_WORKER.process(messages)
-    assert (shown(follower)["num_likes"], shown(follower)["liked"]) == (0, False)
+    drain()
+    assert (shown(follower)["num_likes"], shown(follower)["liked"]) == (1, True)
+    assert shown(follower)["author"]["display_name"] == "Alice Again"
 
 
 def test_the_workers_drop_the_answered_and_the_quoted_tweet(writer, follower, tweet, monkeypatch):

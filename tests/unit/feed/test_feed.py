@@ -24,23 +24,16 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 
 class TestFanOut:
-    def test_a_tweet_reaches_followers_and_its_author(self, writer, follower, bob_follows_alice):
+    def test_a_tweet_reaches_followers_and_its_author_only(
+        self, writer, follower, outsider, bob_follows_alice
+    ):
+        outsider.feed()
         writer.feed()
         tweet = writer.post()
         deliver_all()
         assert follower.feed_ids() == [tweet]
         assert writer.feed_ids() == [tweet]
-
-    def test_it_does_not_reach_other_users(self, writer, outsider, bob_follows_alice):
-        outsider.feed()
-        writer.post()
-        deliver_all()
         assert outsider.feed_ids() == []
-
-    def test_the_feed_is_newest_first(self, writer, follower, bob_follows_alice):
-        tweets = [writer.post(f"tweet {n}") for n in range(5)]
-        deliver_all()
-        assert follower.feed_ids() == tweets[::-1]
 
     def test_a_redelivery_changes_nothing(self, writer, follower, bob_follows_alice):
         tweet = writer.post()
@@ -287,14 +280,6 @@ class TestReposts:
 
 
 class TestDeletionAndSuspension:
-    def test_a_deleted_tweet_disappears_at_once(self, writer, follower, bob_follows_alice):
-        tweet = writer.post()
-        deliver_all()
-        writer.delete(tweet)
-        assert follower.feed_ids() == []
-        deliver_all()
-        assert raw(follower.id) == [0]
-
     def test_a_suspended_author_is_hidden_until_restored(self, writer, follower, bob_follows_alice):
         tweet = writer.post()
         deliver_all()

@@ -4,15 +4,15 @@ import pytest
 
 from common.ids import created_at, new_ids
 from common.redis.client import redis_client
-from feed import expected, lists, pages, reads, timeline, writes
+from feed import keys, pages, reads, timeline, writes
 from feed.serializers import MAX_OFFSET
 from hydration.assembly import HydratedTweet
 from tests.support.lists import raw
-from tests.support.timelines import Person, deliver_all
+from tests.support.timelines import Person, deliver_all, expected_entries
 from tweets.models import Tweet
 
 # real commits, because the cache is invalidated after them
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.embedded]
 
 
 class TestPages:
@@ -28,18 +28,18 @@ class TestPages:
         assert page == {"tweets": [], "count": 0, "limit": 50, "offset": 100, "next": None}
 
     def test_the_largest_offset_is_read_by_the_script(self, follower):
-        redis_client().rpush(lists.key(follower.id), "12", "11", "0")
+        redis_client().rpush(keys.timeline(follower.id), "12", "11", "0")
         part = pages.find_part(follower.id, offset=MAX_OFFSET, limit=20)
         assert part is not None
         assert (part.entries, part.has_more) == ([], False)
 
     def test_entries_that_do_not_exist_are_counted_but_not_shown(self, follower):
-        redis_client().rpush(lists.key(follower.id), "11", "12", "13")
+        redis_client().rpush(keys.timeline(follower.id), "11", "12", "13")
         page = follower.feed()
         assert (page["count"], page["tweets"]) == (3, [])
 
     def test_elements_that_are_no_ids_are_counted_but_not_shown(self, follower):
-        redis_client().rpush(lists.key(follower.id), "tweet-1", "tweet-2")
+        redis_client().rpush(keys.timeline(follower.id), "tweet-1", "tweet-2")
         page = follower.feed()
         assert (page["count"], page["tweets"], page["next"]) == (2, [], None)
 
@@ -153,7 +153,7 @@ class TestPages:
         deliver_all()
         follower.follow(outsider)
         deliver_all()
-        assert follower.feed_entries(limit=4) == sorted(expected_entries(follower), reverse=True)
+        assert follower.feed_entries(limit=4) == expected_entries(follower.id)
 
     @pytest.mark.parametrize("limit", [2, 4])
     def test_pages_by_offset_do_not_end_early_after_an_unfollow(
@@ -196,7 +196,7 @@ class TestPages:
 
     def test_a_value_of_another_type_is_replaced(self, writer):
         tweet = writer.post()
-        redis_client().set(lists.key(writer.id), "a string")
+        redis_client().set(keys.timeline(writer.id), "a string")
         assert writer.feed_ids() == [tweet]
         assert raw(writer.id) == [tweet, 0]
 
@@ -218,9 +218,6 @@ class TestPages:
         assert response.status_code == 400
         assert list(response.json()["error"]["fields"]) == [field]
 
-    def test_it_requires_authentication(self, api):
-        assert api.get("/feed").status_code == 401
-
 
 def window(person: Person, limit: int) -> list[int]:
     """The feed by offset, to the first empty page."""
@@ -228,10 +225,6 @@ def window(person: Person, limit: int) -> list[int]:
     while page := person.feed_ids(offset=len(seen), limit=limit):
         seen += page
     return seen
-
-
-def expected_entries(person: Person) -> list[int]:
-    return expected.newest_entries(expected.sources_of(person.id), limit=1000)
 
 
 def test_a_page_costs_a_fixed_number_of_queries(

@@ -7,6 +7,8 @@ from hydration.read import load
 from tests.support.factories import FollowFactory
 from tweets import services
 
+pytestmark = pytest.mark.embedded
+
 
 @pytest.mark.parametrize("first", ["alice", "bob", "carol", None])
 def test_no_viewer_gets_the_cached_answer_of_another(
