@@ -63,14 +63,8 @@ class Person:
     def mute(self, other: "Person") -> None:
         self._ok(self.client.post(f"/users/{other.id}/mute"))
 
-    def unmute(self, other: "Person") -> None:
-        self._ok(self.client.delete(f"/users/{other.id}/mute"))
-
     def block(self, other: "Person") -> None:
         self._ok(self.client.post(f"/users/{other.id}/block"))
-
-    def unblock(self, other: "Person") -> None:
-        self._ok(self.client.delete(f"/users/{other.id}/block"))
 
     def follow_tag(self, tag: str) -> None:
         self._ok(self.client.post(f"/tags/{tag}/follow"))

@@ -55,6 +55,7 @@ def test_all_threads_share_one_client() -> None:
     assert len(clients) == 1
 
 
+@pytest.mark.long
 def test_keys_of_a_dead_node_are_an_outage_and_others_are_served(
     own_cluster: RedisClusterServers,
 ) -> None:
@@ -75,6 +76,7 @@ def test_keys_of_a_dead_node_are_an_outage_and_others_are_served(
     assert all(redis_client().set(key, "value") for key in _KEYS)
 
 
+@pytest.mark.long
 def test_a_process_starts_and_recovers_without_the_cluster(
     own_cluster: RedisClusterServers,
 ) -> None:
@@ -95,6 +97,7 @@ def test_a_process_starts_and_recovers_without_the_cluster(
 
 
 @pytest.mark.parametrize("has_authority", [True, False])
+@pytest.mark.long
 def test_each_client_speaks_tls_and_verifies_the_nodes(tmp_path: Path, has_authority: bool) -> None:
     signer = Authority(tmp_path)
     security = Security("a/b@c", *signer.issue("server", is_for_localhost=False), signer.file)

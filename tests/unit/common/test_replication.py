@@ -97,6 +97,7 @@ def test_a_connection_that_closed_after_a_write_is_an_outage(master: Node) -> No
     assert waits()
 
 
+@pytest.mark.long
 def test_a_replica_that_hangs_is_an_outage_until_the_cluster_notices(
     cluster: RedisClusterServers, replica: Node
 ) -> None:

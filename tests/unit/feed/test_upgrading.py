@@ -3,13 +3,16 @@
 import pytest
 from django.core.management import call_command
 from django.utils import timezone
+from django.utils.module_loading import import_string
 
 from common.db import atomic
 from common.redis.client import redis_client
 from feed import reads
+from feed.handlers import WORKER
 from feed.upgrading import drop_incomplete_timelines
 from messaging.events import PullEnded
 from messaging.outbox import publish
+from tests.support.settings import read_settings
 from tests.support.timelines import Person, deliver, deliver_all, pending
 
 pytestmark = pytest.mark.django_db(transaction=True, databases="__all__")
@@ -31,7 +34,8 @@ def test_all_followers_get_the_tweets_that_were_not_pushed(writer, follower, out
     tweet = post_without_pushing(writer)
     assert follower.feed_ids() == outsider.feed_ids() == []
 
-    drop_incomplete_timelines()
+    for path in WORKER.periodic:
+        import_string(path)()
 
     assert follower.feed_ids() == outsider.feed_ids() == [tweet]
 
@@ -66,3 +70,8 @@ def test_a_queued_end_of_pulling_is_acknowledged():
 def test_audit_accepts_the_part_pulling(capsys):
     call_command("audit", "--only", "pulling")
     assert capsys.readouterr().out == "timelines: 0 timelines checked\nno differences\n"
+
+
+def test_the_limit_of_followers_is_ignored_with_a_warning():
+    with pytest.warns(UserWarning, match="FEED_PULL_FOLLOWERS has no effect"):
+        read_settings({"FEED_PULL_FOLLOWERS": "5"})

@@ -21,6 +21,7 @@ pytestmark = [
     pytest.mark.in_process,
     pytest.mark.real,
     pytest.mark.slow,
+    pytest.mark.long,
 ]
 
 
