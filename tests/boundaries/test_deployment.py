@@ -1,6 +1,7 @@
 """Checks the image, the Kubernetes files, HAProxy's routes and production's settings."""
 
 import re
+import tomllib
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -167,11 +168,13 @@ def test_a_pod_gets_only_the_secrets_that_it_needs_to_start(workload: dict[str, 
     assert answer.returncode == 0, answer.stderr
 
 
-def test_the_build_context_has_every_copied_file() -> None:
+def test_the_image_and_its_build_context_have_every_package() -> None:
     copied = re.findall(r"^COPY (?!--from)(\S+) ", (ROOT / "Dockerfile").read_text(), re.MULTILINE)
     allowed = (ROOT / ".dockerignore").read_text().split()
 
     assert {f"!{name}" for name in copied} == {name for name in allowed if name.startswith("!")}
+    build = tomllib.loads((ROOT / "pyproject.toml").read_text())["tool"]["hatch"]["build"]
+    assert set(build["targets"]["wheel"]["only-include"]) <= set(copied)
 
 
 def test_every_process_of_compose_has_a_deployment() -> None:

@@ -33,8 +33,6 @@ from upkeep import doctor
 from upkeep.doctor.findings import Finding, check_version, compare_clock
 from upkeep.doctor.servers import ELASTICSEARCH_VERSIONS
 
-pytestmark = pytest.mark.embedded
-
 
 @contextmanager
 def new_channels() -> Iterator[None]:
@@ -82,6 +80,7 @@ def test_a_grpc_server_that_is_down_names_its_command(settings: Settings) -> Non
     assert "run_grpc_server accounts" in problem.remedy
 
 
+@pytest.mark.embedded
 def test_an_unapplied_migration(db: None) -> None:
     (newest,) = MigrationLoader(connection).graph.leaf_nodes("tweets")
     MigrationRecorder(connection).record_unapplied(*newest)
@@ -167,6 +166,7 @@ def test_the_command_prints_a_line_for_each_problem_and_exits_with_1(tmp_path: P
     assert answer.stderr.strip().endswith("1 problem found")
 
 
+@pytest.mark.embedded
 def test_dead_letters_of_the_embedded_broker(db: None, settings: Settings) -> None:
     settings.RABBITMQ_URL = None
     QueuedMessage.objects.create(

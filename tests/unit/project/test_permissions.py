@@ -136,6 +136,7 @@ class Scenario:
         self.notification = Notification.objects.get()
         self.group = Group.objects.create(name="moderators")
         self.tokens = {role: tokens.issue(user) for role, user in self.users.items()}
+        self.cookies = {role: _log_in(user) for role, user in self.users.items()}
         self.links = {role: make_link(user) for role, user in self.users.items()}
         services.suspend(user_id=self.users["suspended"].id)
 
@@ -151,7 +152,7 @@ class Scenario:
         """Confirms deletions."""
         client = Client()
         if role in self.users:
-            client.force_login(self.users[role])
+            client.cookies.load(self.cookies[role])
         if method == "POST":
             return client.post(self._admin_address(route), {"post": "yes"})
         return client.get(self._admin_address(route))
@@ -220,6 +221,12 @@ class Scenario:
             "PATCH /tweet/<tweet_id>": content,
         }
         return json.dumps(bodies[call]) if call in bodies else ""
+
+
+def _log_in(user: User) -> dict[str, str]:
+    client = Client()
+    client.force_login(user)
+    return {name: cookie.value for name, cookie in client.cookies.items()}
 
 
 @pytest.fixture

@@ -39,6 +39,7 @@ with ThreadPoolExecutor(4) as pool:
 """
 
 
+@pytest.mark.long
 def test_the_first_requests_may_be_concurrent(tmp_path: Path) -> None:
     embedded = {
         "DJANGO_SETTINGS_MODULE": "twitter_project.settings.dev",
@@ -69,9 +70,10 @@ def has_example(body: dict[str, Any]) -> bool:
     return bool(body.get("examples") or body.get("example"))
 
 
-def test_it_is_valid_and_generated_without_warnings(tmp_path: Path) -> None:
+@pytest.mark.parametrize("validate", [False, pytest.param(True, marks=pytest.mark.long)])
+def test_it_is_valid_and_generated_without_warnings(tmp_path: Path, validate: bool) -> None:
     call_command(
-        "spectacular", validate=True, fail_on_warn=True, file=str(tmp_path / "schema.yaml")
+        "spectacular", validate=validate, fail_on_warn=True, file=str(tmp_path / "schema.yaml")
     )
 
 
