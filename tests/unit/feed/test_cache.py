@@ -285,3 +285,16 @@ def test_a_new_mark_does_not_keep_the_others_longer(writer, follower, tweet):
 def test_users_and_tweets_have_different_keys(alice: User):
     assert load([alice.id], viewer_id=alice.id) == []
     assert redis_client().get(tweet_key(alice.id)) == b"-"
+
+
+@pytest.mark.parametrize("hide", ["mute", "block"])
+def test_hiding_a_person_and_its_end_show_at_once(writer, follower, outsider, tweet, hide):
+    reposted = outsider.post()
+    writer.repost(reposted)
+    quote = writer.post("look", quote_of=str(outsider.post()))
+    deliver_all()
+    follower.feed()
+    getattr(follower, hide)(outsider)
+    assert follower.feed_ids(limit=1, cursor="") == [tweet]
+    follower.client.delete(f"/users/{outsider.id}/{hide}")
+    assert follower.feed_ids() == [quote, reposted, tweet]

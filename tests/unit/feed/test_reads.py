@@ -70,3 +70,16 @@ def test_redis_stores_ids_as_integers():
     used = redis_client().memory_usage(keys.timeline(BOB), samples=0)
     assert used is not None
     assert used < 800 * 8 * 1.45
+
+
+@pytest.mark.parametrize("length", [1, 14, 300])
+@pytest.mark.parametrize("sentinel", [[0], []])
+def test_the_script_finds_each_page_by_cursor_and_by_offset(length: int, sentinel: list[int]):
+    ids = [10**18 + n for n in range(length, 0, -1)]  # more digits than a Lua number holds
+    put(BOB, *ids, *sentinel)
+    for start in range(0, length, 7):
+        for where in ({"offset": start}, {"before_id": ids[start] + 1}):
+            page = pages.find_part(BOB, limit=7, **where)
+            assert page
+            assert page.entries == ids[start : start + 7]
+            assert page.has_more == (start + 7 < length or not sentinel)

@@ -3,15 +3,14 @@
 import pytest
 from django.core.management import call_command
 from django.utils import timezone
-from django.utils.module_loading import import_string
 
 from common.db import atomic
 from common.redis.client import redis_client
 from feed import reads
-from feed.handlers import WORKER
 from feed.upgrading import drop_incomplete_timelines
 from messaging.events import PullEnded
 from messaging.outbox import publish
+from tests.support.serving import start
 from tests.support.settings import read_settings
 from tests.support.timelines import Person, deliver, deliver_all, pending
 
@@ -34,8 +33,7 @@ def test_all_followers_get_the_tweets_that_were_not_pushed(writer, follower, out
     tweet = post_without_pushing(writer)
     assert follower.feed_ids() == outsider.feed_ids() == []
 
-    for path in WORKER.periodic:
-        import_string(path)()
+    drop_incomplete_timelines()
 
     assert follower.feed_ids() == outsider.feed_ids() == [tweet]
 
@@ -58,6 +56,17 @@ def test_timelines_are_dropped_again_after_an_hour(writer, follower, outsider, m
     assert redis_client().keys("*pull*") == redis_client().keys("authored:*") == []
     drop_incomplete_timelines()
     assert reads.materialised([follower.id, outsider.id]) == [follower.id, outsider.id]
+
+
+@pytest.mark.real
+@pytest.mark.long
+def test_an_ordinary_start_does_it(own_redis, settings, tmp_path):
+    own_redis.hset("pulled", "7", "pulled")
+    server = start("serve", tmp_path, REDIS_URL=settings.REDIS_URL)
+    try:
+        server.process.wait_until(lambda: own_redis.exists("dropped:{pulled}"))
+    finally:
+        server.process.stop()
 
 
 def test_a_queued_end_of_pulling_is_acknowledged():
