@@ -12,7 +12,6 @@ from common.redis.client import redis_client
 from common.redis.commands import Command, run_all, value
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import Relation
-from grpc_services.clients.calls import MAX_IDS
 from hydration.codec import (
     MARK_JSON,
     VERSION,
@@ -79,7 +78,7 @@ def _find_stale_entries(entry_ids: Sequence[int]) -> list[int]:
     for id, blob in zip(entry_ids, _fetch(map(tweet_key, entry_ids)), strict=True):
         decode_entry(cached, id, blob)
     originals = {entry.tweet_id for entry in cached.values() if entry}
-    shown = {tweet.entry_id: tweet for tweet in _get_in_batches({*cached, *originals})}
+    shown = {tweet.entry_id: tweet for tweet in tweets.get_tweets({*cached, *originals})}
     stale = {}
     for id, entry in cached.items():
         tweet = shown.get(id)
@@ -112,7 +111,7 @@ def _find_stale_users(user_ids: Sequence[int]) -> list[int]:
 
 def _find_stale_marks(viewer_id: int) -> list[int]:
     marks = {id: mark for id, mark in _fetch_hash(marks_key(viewer_id)) if mark in MARK_JSON}
-    actual = {tweet.id: mark_of(tweet) for tweet in _get_in_batches(marks, viewer_id)}
+    actual = {tweet.id: mark_of(tweet) for tweet in tweets.get_tweets(marks, viewer_id=viewer_id)}
     return [id for id, mark in marks.items() if actual.get(id, mark) != mark]
 
 
@@ -122,11 +121,8 @@ def _find_stale_relations(viewer_id: int) -> list[int]:
         for id, code in _fetch_hash(relations_key(viewer_id))
         if (relation := decode_relation(code))
     }
-    stale = []
-    for batch in batched(cached, MAX_IDS):
-        actual = accounts.get_relations(viewer_id=viewer_id, user_ids=batch)
-        stale += [id for id in batch if encode_relation(cached[id]) != encode_relation(actual[id])]
-    return stale
+    actual = accounts.get_relations(viewer_id=viewer_id, user_ids=cached)
+    return [id for id in cached if encode_relation(cached[id]) != encode_relation(actual[id])]
 
 
 def _without_ended_mute(relation: Relation) -> Relation:
@@ -144,8 +140,3 @@ def _fetch_hash(name: str) -> list[tuple[int, bytes]]:
 
 def _fetch(names: Iterable[str]) -> list[bytes | None]:
     return [value(reply) for reply in run_all([("GET", name) for name in names])]
-
-
-def _get_in_batches(ids: Collection[int], viewer_id: int | None = None) -> Iterator[tweets.Tweet]:
-    for batch in batched(ids, MAX_IDS):
-        yield from tweets.get_tweets(batch, viewer_id=viewer_id)

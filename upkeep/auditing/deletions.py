@@ -1,22 +1,29 @@
 """Rows that belong to deleted accounts: tweets, reposts, likes, marks, follows, other relations."""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
-from typing import Any
+from datetime import timedelta
+from typing import Any, cast
 
 from django.db.models import QuerySet
+from django.utils import timezone
 
 import accounts.selectors
 import accounts.services
 import tweets.services
 from accounts.models import Follow
 from accounts.services.removal import UNCOUNTED
+from common.db import alias
+from common.ids import first_id_at
+from messaging.codec import decode
 from messaging.events import RemovalSliced
+from messaging.models import OutboxEvent
 from tweets.models import Like, Tweet
 from tweets.services.deletion import MARKS
 from upkeep.auditing.checks import Check, Checked, Finding
-from upkeep.auditing.slices import recently_published
 
 PAGE = 1000
+# Longer than one slice of a removal takes. Each slice publishes the message for the next.
+_SLICE_TIME = timedelta(minutes=5)
 
 # By kind: the rows and their column of the user. Likes and reposts of deleted tweets are left out,
 # because the deletion of the tweet removes them.
@@ -65,12 +72,20 @@ def _users(after_id: int) -> list[int]:
     return sorted(found)[:PAGE]
 
 
+def _being_removed() -> set[int]:
+    """The users whose rows a worker may still be removing."""
+    key = RemovalSliced.routing_key
+    recent = OutboxEvent.objects.using(alias("tweets")).filter(
+        routing_key=key, id__gt=first_id_at(timezone.now() - _SLICE_TIME)
+    )
+    return {cast(RemovalSliced, decode(key, row.body.encode())).user_id for row in recent}
+
+
 def _findings(user_ids: Collection[int]) -> list[Finding]:
     deleted = accounts.selectors.find_deleted(user_ids)
     if not deleted:
         return []
-    in_progress = {event.user_id for event in recently_published(RemovalSliced, service="tweets")}
-    left = {id: _left(id) for id in sorted(deleted - in_progress)}
+    left = {id: _left(id) for id in sorted(deleted - _being_removed())}
     return [
         Finding(f"user {id}", "is deleted but has", id, detail=", ".join(kinds))
         for id, kinds in left.items()
