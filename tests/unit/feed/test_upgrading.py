@@ -66,7 +66,7 @@ def test_an_ordinary_start_does_it(own_redis, settings, tmp_path):
     try:
         server.process.wait_until(lambda: own_redis.exists("dropped:{pulled}"))
     finally:
-        server.process.stop()
+        server.process.kill_all()
 
 
 def test_a_queued_end_of_pulling_is_acknowledged():
