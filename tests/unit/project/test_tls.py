@@ -76,7 +76,10 @@ def declare(_: object) -> None:
 
 
 def index(_: object) -> None:
-    ElasticsearchIndex().prepare()
+    """The process's shared client keeps the settings of its start."""
+    made = ElasticsearchIndex(**settings.ELASTICSEARCH_DSL["default"])
+    made.prepare()
+    made.client.cluster.health(wait_for_no_initializing_shards=True)  # doctor counts documents
 
 
 def probe(name: str) -> Client:
