@@ -59,7 +59,7 @@ class ExceptionTextRemover(SynchronousMultiSpanProcessor):
     """Passes spans on without the texts of exceptions, which may contain personal data."""
 
     def __init__(self, processor: SpanProcessor) -> None:
-        super().__init__()
+        super().__init__()  # type: ignore[no-untyped-call]
         self.add_span_processor(processor)
 
     def on_end(self, span: ReadableSpan) -> None:
