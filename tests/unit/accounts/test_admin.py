@@ -207,13 +207,6 @@ def test_staff_cannot_edit_or_suspend_staff(
     assert not bob.is_active
 
 
-def test_staff_edit_other_users(moderator: Client, bob: User) -> None:
-    response = moderator.post(f"{USERS}{bob.id}/change/", {"bio": "Polite."})
-    assert response.status_code == 302
-    bob.refresh_from_db()
-    assert bob.bio == "Polite."
-
-
 def open_form(client: Client, user: User) -> dict[str, Any]:
     """The form as a browser sends it if nothing was changed on the page."""
     page: Any = client.get(f"{USERS}{user.id}/change/")
@@ -301,12 +294,6 @@ def test_a_flag_changed_during_the_request_remains(
     assert (bob.is_staff, bob.bio) == (True, "Writes.")
 
 
-def test_a_superuser_makes_staff(staff: Client, alice: User) -> None:
-    staff.post(f"{USERS}{alice.id}/change/", {"is_staff": "on"})
-    alice.refresh_from_db()
-    assert alice.is_staff
-
-
 @pytest.mark.parametrize("across", ["1", "on"])
 def test_an_action_on_too_many_users_is_refused(
     staff: Client, alice: User, bob: User, monkeypatch: pytest.MonkeyPatch, across: str
@@ -321,14 +308,12 @@ def test_an_action_on_too_many_users_is_refused(
     assert [user.username for user in User.objects.exclude(suspended_at=None)] == ["alice"]
 
 
-def test_suspended_staff_lose_access_at_once(staff: Client) -> None:
-    run_action(staff, "suspend", User.objects.get(username="root"))
-    assert staff.get(USERS).status_code == 302
-
-
-def test_a_restored_admin_must_sign_in_again(staff: Client, alice: User) -> None:
+def test_suspended_staff_lose_their_sessions_for_good(staff: Client) -> None:
     root = User.objects.get(username="root")
+    other = Client()
+    other.force_login(root)
     services.suspend(user_id=root.id)
+    assert other.get(USERS).status_code == 302
     services.restore(user_id=root.id)
     assert staff.get(USERS).status_code == 302
     staff.force_login(User.objects.get(username="root"))

@@ -3,13 +3,11 @@
 from collections.abc import Callable
 from typing import Any
 
-import bcrypt
 import pytest
 import redis
 from django.db import OperationalError
 from rest_framework.test import APIClient
 
-from accounts import services
 from accounts.models import User
 from common.rates import Rate
 from common.redis.buckets import token_buckets
@@ -31,20 +29,6 @@ HOME = "10.0.0.1"
 @pytest.fixture
 def limited(rates: Rates, alice: User) -> None:
     rates(guess="3/hour", guess_account="5/hour", guess_address="9/hour")
-
-
-@pytest.fixture
-def hashes(monkeypatch: pytest.MonkeyPatch) -> list[int]:
-    """One element per hashed password."""
-    counted: list[int] = []
-    real = bcrypt.hashpw
-
-    def count(*args: Any) -> bytes:
-        counted.append(1)
-        return real(*args)
-
-    monkeypatch.setattr(bcrypt, "hashpw", count)
-    return counted
 
 
 def log_in(api: APIClient, email: str = ALICE, password: str = "pass124", at: str = HOME) -> Any:
@@ -108,19 +92,6 @@ def test_guesses_of_an_unknown_account_are_limited_alike(api: APIClient) -> None
     unknown = [log_in(api, "nobody@example.com") for _ in range(4)]
     for one, other in zip(known, unknown, strict=True):
         assert (one.status_code, one.content) == (other.status_code, other.content)
-
-
-@pytest.mark.in_process
-def test_a_failed_log_in_costs_one_hash_for_every_account(
-    api: APIClient, alice: User, bob: User, hashes: list[int]
-) -> None:
-    services.suspend(user_id=bob.id)
-    costs = []
-    for email in (ALICE, "nobody@example.com", bob.email):
-        hashes.clear()
-        assert log_in(api, email).status_code == 401
-        costs.append(len(hashes))
-    assert costs == [1, 1, 1]
 
 
 @pytest.mark.usefixtures("limited")

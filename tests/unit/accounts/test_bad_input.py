@@ -1,6 +1,7 @@
 """Every bad request gets an error in the envelope and changes nothing."""
 
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 import pytest
@@ -55,41 +56,17 @@ def changed(method: str, address: str, bob: User, **fields: Any) -> dict[str, An
 
 
 @pytest.mark.parametrize(("method", "address", "field"), FIELDS)
-@pytest.mark.parametrize("value", [None, 1, 1.5, True, [], ["a"], {}, {"a": "b"}])
-def test_an_error_names_the_field_of_a_wrong_type(
-    client: APIClient, bob: User, method: str, address: str, field: str, value: Any
-) -> None:
-    body = changed(method, address, bob, **{field: value})
-    assert_refused(getattr(client, method)(address, body), 400, field)
-
-
-@pytest.mark.parametrize(("method", "address", "field"), FIELDS)
-def test_an_error_names_the_field_with_nul(
+def test_an_error_names_the_bad_field(
     client: APIClient, bob: User, method: str, address: str, field: str
 ) -> None:
-    body = changed(method, address, bob, **{field: "a\x00b@example.com"})
-    assert_refused(getattr(client, method)(address, body), 422, field)
-
-
-@pytest.mark.parametrize(
-    ("method", "address", "field"), [f for f in FIELDS if f[1] != "/users/me" or f[0] == "delete"]
-)
-def test_an_error_names_the_missing_field(
-    client: APIClient, bob: User, method: str, address: str, field: str
-) -> None:
-    body = changed(method, address, bob)
-    del body[field]
-    assert_refused(getattr(client, method)(address, body), 400, field)
-
-
-@pytest.mark.parametrize(
-    ("method", "address", "field"), [f for f in FIELDS if f[:2] != ("patch", "/users/me")]
-)
-def test_an_error_names_the_empty_field(
-    client: APIClient, bob: User, method: str, address: str, field: str
-) -> None:
-    body = changed(method, address, bob, **{field: ""})
-    assert_refused(getattr(client, method)(address, body), 422, field)
+    ask, others = partial(getattr(client, method), address), changed(method, address, bob)
+    del others[field]
+    for wrong_type in (None, 1, 1.5, True, [], ["a"], {}, {"a": "b"}):
+        assert_refused(ask(others | {field: wrong_type}), 400, field)
+    assert_refused(ask(others | {field: "a\x00b@example.com"}), 422, field)
+    if method != "patch":  # the fields of a profile are optional
+        assert_refused(ask(others), 400, field)
+        assert_refused(ask(others | {field: ""}), 422, field)
 
 
 @pytest.mark.parametrize(("method", "address"), BODIES)
@@ -100,36 +77,20 @@ def test_an_error_names_the_unknown_field(
     assert_refused(getattr(client, method)(address, body), 400, "is_staff")
 
 
-@pytest.mark.parametrize(("method", "address"), BODIES)
-@pytest.mark.parametrize(
-    "raw",
-    [
-        b"{", b"{'a': 1}", b"\xff", b'{"email": "\\ud800"}', b'{"a": NaN}', b"[" * 2000,
-        b"nonsense", b'{"a": 1} {"a": 1}',
-    ],
-)  # fmt: skip
-def test_a_body_that_is_not_json_is_refused(
-    client: APIClient, method: str, address: str, raw: bytes
-) -> None:
-    assert_refused(send(client, method, address, raw, "application/json"), 400)
+NOT_JSON = [
+    b"{", b"{'a': 1}", b"\xff", b'{"email": "\\ud800"}', b'{"a": NaN}', b"[" * 2000,
+    b"nonsense", b'{"a": 1} {"a": 1}',
+]  # fmt: skip
 
 
 @pytest.mark.parametrize(("method", "address"), BODIES)
-@pytest.mark.parametrize("raw", [b"[]", b'"text"', b"7", b"true"])
-def test_a_body_that_is_not_an_object_is_refused(
-    client: APIClient, method: str, address: str, raw: bytes
-) -> None:
-    assert_refused(send(client, method, address, raw, "application/json"), 400, "body")
-
-
-@pytest.mark.parametrize(("method", "address"), BODIES)
-@pytest.mark.parametrize(
-    "type", ["text/plain", "application/x-www-form-urlencoded", "multipart/form-data", "", "x"]
-)
-def test_a_body_of_another_content_type_is_refused(
-    client: APIClient, method: str, address: str, type: str
-) -> None:
-    assert_refused(send(client, method, address, b"a=b", type), 415)
+def test_a_body_must_be_a_json_object(client: APIClient, method: str, address: str) -> None:
+    for raw in NOT_JSON:
+        assert_refused(send(client, method, address, raw, "application/json"), 400)
+    for raw in (b"[]", b'"text"', b"7", b"true"):
+        assert_refused(send(client, method, address, raw, "application/json"), 400, "body")
+    for type in ("text/plain", "application/x-www-form-urlencoded", "multipart/form-data", "", "x"):
+        assert_refused(send(client, method, address, b"a=b", type), 415)
 
 
 @pytest.mark.in_process  # over a network, the client may see a reset connection instead
@@ -137,14 +98,6 @@ def test_a_body_of_another_content_type_is_refused(
 def test_a_body_of_10_megabytes_is_refused(client: APIClient, method: str, address: str) -> None:
     raw = b'{"email": "' + b"a" * 10_000_000 + b'"}'
     assert_refused(send(client, method, address, raw, "application/json"), 413)
-
-
-@pytest.mark.parametrize(
-    ("method", "address"),
-    [("put", "/users/me"), ("get", "/users/login"), ("delete", "/follow"), ("post", "/hello")],
-)
-def test_another_method_is_refused(client: APIClient, method: str, address: str) -> None:
-    assert_refused(getattr(client, method)(address), 405)
 
 
 @pytest.mark.parametrize(

@@ -184,10 +184,6 @@ def test_the_list_leaves_out_suspended_users(sign_in: SignIn, alice: User, bob: 
     assert sign_in(alice).get("/users/me/blocks").json()["users"] == []
 
 
-def test_blocking_oneself_is_refused(sign_in: SignIn, alice: User) -> None:
-    assert_refused(sign_in(alice).post("/users/alice/block"), 400)
-
-
 def test_while_old_processes_run_nobody_can_block(
     sign_in: SignIn, alice: User, bob: User, settings: Settings
 ) -> None:

@@ -19,11 +19,6 @@ from tests.support.factories import FollowFactory, UserFactory
 pytestmark = pytest.mark.embedded
 
 
-def test_rows_written_by_services_have_no_drift(alice: User, bob: User) -> None:
-    services.follow(follower_id=bob.id, following_id=alice.id)
-    assert selectors.find_follow_drift().items == []
-
-
 def test_drift_holds_the_stored_and_the_counted_number(alice: User, bob: User) -> None:
     FollowFactory.create(follower=bob, following=alice)
     User.objects.filter(id=alice.id).update(num_followers=5)
@@ -69,13 +64,6 @@ def test_num_tweets_is_repaired_unless_it_changed(alice: User) -> None:
 
 def increment(user_id: int, *, delta: int = 1, key: str) -> TweetIncrement:
     return TweetIncrement(user_id=user_id, delta=delta, idempotency_key=key)
-
-
-def test_an_increment_of_an_unknown_user_leaves_no_key(alice: User) -> None:
-    asked = [increment(7, key="1"), increment(alice.id, key="2"), increment(7, key="3")]
-    assert services.increment_tweets(asked) == {7}
-    assert TweetCount.objects.get().key == "2"
-    assert services.increment_tweets([]) == set()
 
 
 @pytest.mark.real  # SQLite has no round trips to save

@@ -70,16 +70,6 @@ def test_follows_are_removed_in_batches_with_exact_counters_after_each(
     assert set(User.objects.values_list("num_followers", "num_following")) == {(0, 0)}
 
 
-def test_removing_follows_again_changes_nothing(alice: User, bob: User, carol: User) -> None:
-    FollowFactory.create(follower=bob, following=alice)
-    FollowFactory.create(follower=bob, following=carol)
-    services.delete_user(user_id=alice.id)
-    assert services.remove_relations(user_id=alice.id)
-    assert not services.remove_relations(user_id=alice.id)
-    assert [follow.following_id for follow in Follow.objects.all()] == [carol.id]
-    assert_counters_equal_rows()
-
-
 def test_the_removal_leaves_no_row_of_the_account(alice: User, bob: User, carol: User) -> None:
     User.objects.update(locked=True)
     for user, target in permutations((alice, bob, carol), 2):

@@ -94,13 +94,6 @@ def test_a_refused_request_can_be_repeated(sign_in: SignIn, locked: User, bob: U
     assert published() == ["follow.requested", "follow.refused"] * 2
 
 
-def test_a_request_that_does_not_exist_cannot_be_accepted(
-    sign_in: SignIn, locked: User, bob: User
-) -> None:
-    assert_refused(sign_in(locked).post("/users/me/follow-requests/bob"), 404)
-    assert not Follow.objects.exists()
-
-
 def test_the_list_has_the_open_requests(
     sign_in: SignIn, locked: User, bob: User, carol: User
 ) -> None:

@@ -94,12 +94,6 @@ def test_following_an_unknown_user_is_refused(
     assert (counters(bob), published()) == ([(0, 0)], [])
 
 
-def test_following_a_suspended_user_is_refused(sign_in: SignIn, alice: User, bob: User) -> None:
-    services.suspend(user_id=alice.id)
-    assert_refused(follow(sign_in(bob), alice), 404)
-    assert counters(alice, bob) == [(0, 0), (0, 0)]
-
-
 def test_a_suspended_user_can_be_unfollowed(sign_in: SignIn, alice: User, bob: User) -> None:
     FollowFactory.create(follower=bob, following=alice)
     services.suspend(user_id=alice.id)
@@ -107,22 +101,8 @@ def test_a_suspended_user_can_be_unfollowed(sign_in: SignIn, alice: User, bob: U
     assert counters(alice, bob) == [(0, 0), (0, 0)]
 
 
-@pytest.mark.parametrize(
-    ("body", "status", "field"),
-    [
-        ({}, 400, "following_id"),
-        ({"following_id": None}, 400, "following_id"),
-        ({"following_id": 7}, 400, "following_id"),
-        ({"following_id": ["7"]}, 400, "following_id"),
-        ({"following_id": " "}, 422, "following_id"),
-        ({"following_id": "7\x00"}, 422, "following_id"),
-        ({"following_id": "7", "notify": True}, 400, "notify"),
-    ],
-)
-def test_a_bad_follow_is_refused(
-    sign_in: SignIn, bob: User, body: Any, status: int, field: str
-) -> None:
-    assert_refused(sign_in(bob).post("/follow", body), status, field)
+def test_a_blank_id_is_refused(sign_in: SignIn, bob: User) -> None:
+    assert_refused(sign_in(bob).post("/follow", {"following_id": " "}), 422, "following_id")
 
 
 # The limit

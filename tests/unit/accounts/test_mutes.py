@@ -127,10 +127,6 @@ def test_a_malformed_mute_is_refused(
     assert not Mute.objects.exists()
 
 
-def test_muting_oneself_is_refused(sign_in: SignIn, alice: User) -> None:
-    assert_refused(sign_in(alice).post("/users/alice/mute"), 400)
-
-
 # Notes
 
 

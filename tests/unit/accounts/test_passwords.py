@@ -6,13 +6,13 @@ from collections.abc import Callable
 from io import StringIO
 from typing import Any
 
-import bcrypt
 import pytest
 from django.contrib.auth.hashers import make_password
 from django.core.management import CommandError, call_command
 from django.test import Client
 from rest_framework.test import APIClient
 
+from accounts import services
 from accounts.models import User
 from accounts.passwords import compose
 from common.http.revocation import revocations
@@ -276,17 +276,13 @@ def test_combining_marks_cost_linear_time() -> None:
 
 
 @pytest.mark.in_process
-@pytest.mark.parametrize(("typed", "hashes"), [("pass124", 1), (DECOMPOSED, 2)])
-@pytest.mark.parametrize("email", ["alice@example.com", "nobody@example.com"])
-def test_a_wrong_password_costs_as_many_hashes_without_an_account(
-    api: APIClient, alice: User, email: str, typed: str, hashes: int, monkeypatch: Any
+@pytest.mark.parametrize(("typed", "cost"), [("pass124", 1), (DECOMPOSED, 2)])
+def test_a_wrong_password_costs_as_many_hashes_for_any_account_or_none(
+    api: APIClient, alice: User, bob: User, hashes: list[int], typed: str, cost: int
 ) -> None:
-    real, counted = bcrypt.hashpw, []
-
-    def count(*args: Any) -> bytes:
-        counted.append(args)
-        return real(*args)
-
-    monkeypatch.setattr(bcrypt, "hashpw", count)
-    assert log_in(api, email, typed).status_code == 401
-    assert len(counted) == hashes
+    services.suspend(user_id=bob.id)
+    unusable = UserFactory.create(password="!")
+    for email in (alice.email, bob.email, unusable.email, "nobody@example.com"):
+        hashes.clear()
+        assert log_in(api, email, typed).status_code == 401
+        assert len(hashes) == cost, email

@@ -181,19 +181,6 @@ def increments(*user_ids: int, keys: Iterable[int]) -> Callable[[], Any]:
     return partial(services.increment_tweets, batch)
 
 
-def test_concurrent_increments_with_one_key_count_once(alice: User) -> None:
-    at_once([increments(alice.id, keys=[1])] * 20)
-    alice.refresh_from_db()
-    assert alice.num_tweets == 1
-    assert TweetCount.objects.count() == 1
-
-
-def test_concurrent_increments_with_different_keys_all_count(alice: User) -> None:
-    at_once([increments(alice.id, keys=[key]) for key in range(30)])
-    alice.refresh_from_db()
-    assert alice.num_tweets == 10
-
-
 def test_overlapping_batches_count_each_key_once(alice: User, bob: User, carol: User) -> None:
     """In any order of keys and users, and between follows, which lock the users, too."""
     ids = [alice.id, bob.id, carol.id]

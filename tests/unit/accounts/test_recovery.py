@@ -20,6 +20,7 @@ from accounts.models import ResetRequest, User
 from accounts.services.recovery import VALID, make_link
 from common.errors import Unavailable
 from common.http.revocation import revocations
+from tests.support.factories import PASSWORD
 from tests.support.responses import assert_refused
 from tests.support.sessions import hello, log_in, refresh
 
@@ -61,49 +62,33 @@ def test_the_mailed_link_sets_a_password_and_starts_a_session(api: APIClient, al
     assert mail.outbox[0].to == ["alice@example.com"]
 
 
+ENDINGS: dict[str, Callable[[APIClient, User], object]] = {
+    "password": lambda own, _: own.post(
+        "/users/me/password", {"password": PASSWORD, "new_password": "pass1234"}
+    ),
+    "log out everywhere": lambda own, _: own.delete("/users/me/sessions"),
+    "link": lambda _, user: choose(APIClient(), make_link(user), "pass1234"),
+    "suspend": lambda _, user: services.suspend(user_id=user.id),
+    "delete": lambda own, _: own.delete("/users/me", {"password": PASSWORD}),
+}
+
+
+@pytest.mark.parametrize("ending", ENDINGS)
 @pytest.mark.django_db(transaction=True)
-def test_a_new_password_ends_the_other_sessions(api: APIClient, alice: User) -> None:
-    session = log_in(api).json()
+def test_all_sessions_and_links_of_a_user_end_together(
+    api: APIClient, sign_in: Callable[[User], APIClient], alice: User, bob: User, ending: str
+) -> None:
+    link, session, bobs = make_link(alice), log_in(api).json(), log_in(api, bob.email).json()
 
-    choose(api, make_link(alice))
-
+    ENDINGS[ending](sign_in(alice), alice)
     revocations.forget()
+
     assert_refused(hello(session["token"]), 401)
     assert_refused(refresh(api, session["refresh"]), 401)
-
-
-def change_password(user: User) -> None:
-    services.set_password(user_id=user.id, new_password="pass1234")
-
-
-def log_out_everywhere(user: User) -> None:
-    services.end_sessions(user_id=user.id)
-
-
-def use_the_link(user: User) -> None:
-    services.reset_password(link=make_link(user), new_password="pass1234")
-
-
-def suspend(user: User) -> None:
-    services.suspend(user_id=user.id)
-
-
-def delete(user: User) -> None:
-    services.delete_user(user_id=user.id)
-
-
-@pytest.mark.parametrize(
-    "end", [change_password, log_out_everywhere, use_the_link, suspend, delete]
-)
-def test_what_ends_all_sessions_ends_the_link(
-    api: APIClient, alice: User, end: Callable[[User], None]
-) -> None:
-    link = make_link(alice)
-
-    end(alice)
-
     assert_refused(choose(api, link), 422, "link")
     assert log_in(api, password=NEW).status_code == 401
+    assert log_in(api).status_code == (200 if ending == "log out everywhere" else 401)
+    assert hello(bobs["token"]).status_code == 200
 
 
 def test_a_link_expires(api: APIClient, alice: User, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -260,17 +245,3 @@ def test_a_request_that_cannot_be_mailed_expires(api: APIClient, alice: User) ->
 
     assert not mail.outbox
     assert not ResetRequest.objects.exists()
-
-
-@pytest.mark.django_db(transaction=True)
-def test_log_out_everywhere_keeps_the_password(
-    api: APIClient, alice: User, sign_in: Callable[[User], APIClient]
-) -> None:
-    session = log_in(api).json()
-
-    assert sign_in(alice).delete("/users/me/sessions").status_code == 204
-
-    revocations.forget()
-    assert_refused(hello(session["token"]), 401)
-    assert_refused(refresh(api, session["refresh"]), 401)
-    assert log_in(api).status_code == 200

@@ -11,8 +11,9 @@ from accounts.models import User
 from accounts.usernames import RESERVED
 from messaging.models import OutboxEvent
 from tests.support.responses import assert_refused, published
+from tests.support.sessions import hello
 
-pytestmark = pytest.mark.embedded
+pytestmark = [pytest.mark.embedded, pytest.mark.django_db]
 
 ALICE = {"email": "alice@example.com", "username": "alice", "password": "pass123"}
 
@@ -21,7 +22,6 @@ def register(api: APIClient, **changed: Any) -> Any:
     return api.post("/users/register", ALICE | changed)
 
 
-@pytest.mark.django_db
 def test_registration_returns_the_account_and_a_session(api: APIClient) -> None:
     response = register(api)
     assert response.status_code == 200
@@ -45,16 +45,9 @@ def test_registration_returns_the_account_and_a_session(api: APIClient) -> None:
         "email": "alice@example.com",
     }
     assert body["user"]["created_at"].endswith("Z")
+    assert hello(body["token"]).json() == {"message": "Hello, alice"}
 
 
-@pytest.mark.django_db
-def test_the_token_is_valid(api: APIClient) -> None:
-    token = register(api).json()["token"]
-    api.credentials(HTTP_AUTHORIZATION=f"Bearer {token}")
-    assert api.get("/hello").json() == {"message": "Hello, alice"}
-
-
-@pytest.mark.django_db
 def test_the_password_is_stored_as_a_bcrypt_hash(api: APIClient) -> None:
     register(api)
     user = User.objects.get()
@@ -62,26 +55,22 @@ def test_the_password_is_stored_as_a_bcrypt_hash(api: APIClient) -> None:
     assert user.check_password("pass123")
 
 
-@pytest.mark.django_db
 def test_a_password_longer_than_bcrypts_limit_counts_in_full(api: APIClient) -> None:
     register(api, password="x" * 127 + "a")
     assert not User.objects.get().check_password("x" * 127 + "b")
 
 
-@pytest.mark.django_db
 def test_a_password_is_not_trimmed(api: APIClient) -> None:
     register(api, password=" pass123 ")
     assert User.objects.get().check_password(" pass123 ")
 
 
-@pytest.mark.django_db
 def test_username_and_email_are_trimmed_and_keep_their_case(api: APIClient) -> None:
     body = register(api, username=" Alice ", email="\tAlice@Example.com ").json()
     assert body["user"]["username"] == "Alice"
     assert body["user"]["email"] == "Alice@Example.com"
 
 
-@pytest.mark.django_db
 def test_registration_publishes_an_event(api: APIClient) -> None:
     register(api)
     event = OutboxEvent.objects.get()
@@ -101,7 +90,6 @@ def test_registration_publishes_an_event(api: APIClient) -> None:
         ({"username": "aLICE", "email": "bob@example.com"}, ["username"]),
     ],
 )
-@pytest.mark.django_db
 def test_a_conflict_names_the_taken_fields_ignoring_case(
     api: APIClient, changed: dict[str, str], fields: list[str]
 ) -> None:
@@ -118,7 +106,6 @@ def test_a_conflict_names_the_taken_fields_ignoring_case(
         "0", "42", "007", "9" * 15, "9" * 16 + "_",
     ],
 )  # fmt: skip
-@pytest.mark.django_db
 def test_a_valid_username_is_accepted(api: APIClient, username: str) -> None:
     assert register(api, username=username).json()["user"]["username"] == username
 
@@ -131,7 +118,6 @@ def test_a_valid_username_is_accepted(api: APIClient, username: str) -> None:
         "٣x", "\u212a", "a\u200b", "9" * 16, "0" * 16, "1" * 30,
     ],
 )  # fmt: skip
-@pytest.mark.django_db
 def test_an_invalid_username_is_refused(api: APIClient, username: str) -> None:
     assert_refused(register(api, username=username), 422, "username")
 
@@ -144,26 +130,22 @@ def test_an_invalid_username_is_refused(api: APIClient, username: str) -> None:
         "a\x00@example.com", "alice@example.com\nbcc: b", "a" * 64 + "@" + "b" * 63 + ".com" * 60,
     ],
 )  # fmt: skip
-@pytest.mark.django_db
 def test_an_invalid_email_is_refused(api: APIClient, email: str) -> None:
     assert_refused(register(api, email=email), 422, "email")
 
 
 @pytest.mark.parametrize("password", ["", "123456", "x" * 129, "pass\x00123"])
-@pytest.mark.django_db
 def test_an_invalid_password_is_refused(api: APIClient, password: str) -> None:
     assert_refused(register(api, password=password), 422, "password")
 
 
 @pytest.mark.parametrize("password", ["pass123", "       ", "x" * 128, "пароль!", "🔑🔑🔑🔑🔑🔑🔑"])
-@pytest.mark.django_db
 def test_a_valid_password_is_accepted(api: APIClient, password: str) -> None:
     register(api, password=password)
     login = api.post("/users/login", {"email": ALICE["email"], "password": password})
     assert login.status_code == 200
 
 
-@pytest.mark.django_db
 def test_a_stale_token_does_not_prevent_a_registration(api: APIClient) -> None:
     api.credentials(HTTP_AUTHORIZATION="Bearer stale")
     assert register(api).status_code == 200

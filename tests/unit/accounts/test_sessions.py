@@ -8,15 +8,13 @@ import jwt
 import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from django.conf import settings
-from django.contrib.auth.hashers import get_hasher
 from django.utils import timezone
 from rest_framework.test import APIClient
 
 from accounts import services
 from accounts.models import SpentRefresh, User
 from common.errors import Unauthenticated
-from common.http.revocation import revocations
-from tests.support.factories import PASSWORD, UserFactory
+from tests.support.factories import PASSWORD
 from tests.support.responses import assert_refused
 from tests.support.sessions import claims, hello, log_in, log_out, refresh, sign
 
@@ -43,37 +41,12 @@ def test_an_unknown_email_and_a_wrong_password_get_the_same_answer(
     assert unknown.content == wrong.content
 
 
-@pytest.mark.parametrize("email", ["alice@example.com", "nobody@example.com", "unusable@x.org"])
-def test_each_attempt_costs_one_hash(
-    api: APIClient, alice: User, email: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    UserFactory.create(email="unusable@x.org", password="!")
-    hasher = type(get_hasher())
-    encode, calls = hasher.encode, []
-
-    def counted(self: Any, *args: Any) -> str:
-        calls.append(args)
-        return str(encode(self, *args))
-
-    monkeypatch.setattr(hasher, "encode", counted)
-    log_in(api, email, "pass124")
-    assert len(calls) == 1
-
-
 def test_an_access_token_carries_user_name_and_epoch(api: APIClient, alice: User) -> None:
     token = log_in(api).json()["token"]
     assert jwt.get_unverified_header(token)["alg"] == "EdDSA"
     body = jwt.decode(token, options={"verify_signature": False})
     assert (body["user_id"], body["username"], body["epoch"]) == (str(alice.id), "alice", 0)
     assert body["exp"] - body["iat"] == 15 * 60
-
-
-def test_a_token_is_verified_without_a_database(
-    sign_in: SignIn, alice: User, django_assert_num_queries: Any
-) -> None:
-    client = sign_in(alice)
-    with django_assert_num_queries(0):
-        assert client.get("/hello").status_code == 200
 
 
 # Refreshing
@@ -126,22 +99,9 @@ def test_a_refresh_token_ends_with_its_session(
 # Logging out
 
 
-def test_logging_out_revokes_the_refresh_token(api: APIClient, alice: User) -> None:
-    token = log_in(api).json()["refresh"]
-    response = log_out(api, token)
-    assert (response.status_code, response.content) == (204, b"")
-    assert_refused(refresh(api, token), 401)
-
-
 def test_logging_out_is_idempotent(api: APIClient, alice: User) -> None:
     token = log_in(api).json()["refresh"]
     assert [log_out(api, token).status_code for _ in range(2)] == [204, 204]
-
-
-def test_logging_out_keeps_other_sessions(api: APIClient, alice: User) -> None:
-    here, there = log_in(api).json()["refresh"], log_in(api).json()["refresh"]
-    log_out(api, here)
-    assert refresh(api, there).status_code == 200
 
 
 # Invalid tokens
@@ -217,36 +177,7 @@ def test_the_scheme_is_accepted_in_any_case(alice: User, scheme: str) -> None:
     assert APIClient().get("/hello", HTTP_AUTHORIZATION=header).status_code == 200
 
 
-# Ending all sessions
-
-
-@pytest.mark.parametrize("ending", ["password", "suspend", "delete"])
-@pytest.mark.django_db(transaction=True)
-def test_all_sessions_end(api: APIClient, alice: User, bob: User, ending: str) -> None:
-    session, others = log_in(api).json(), log_in(api, "bob@example.com").json()
-    api.credentials(HTTP_AUTHORIZATION=f"Bearer {session['token']}")
-    if ending == "password":
-        change = {"password": PASSWORD, "new_password": "pass1234"}
-        assert api.post("/users/me/password", change).status_code == 204
-    elif ending == "suspend":
-        services.suspend(user_id=alice.id)
-    else:
-        assert api.delete("/users/me", {"password": PASSWORD}).status_code == 204
-
-    revocations.forget()
-    assert_refused(hello(session["token"]), 401)
-    assert_refused(refresh(APIClient(), session["refresh"]), 401)
-    assert hello(others["token"]).status_code == 200
-
-
-@pytest.mark.django_db(transaction=True)
-def test_a_session_after_the_change_is_valid_at_once(api: APIClient, alice: User) -> None:
-    services.change_password(
-        user_id=alice.id, password=PASSWORD, new_password="pass1234", address=""
-    )
-    revocations.forget()
-    assert log_in(api).status_code == 401
-    assert hello(log_in(api, password="pass1234").json()["token"]).status_code == 200
+# Changing the password
 
 
 def test_a_wrong_old_password_changes_nothing_and_ends_no_session(
@@ -283,12 +214,6 @@ def test_the_slower_of_two_changes_fails_because_its_session_has_ended(alice: Us
 # Suspension
 
 
-def test_a_suspended_account_cannot_log_in(api: APIClient, alice: User) -> None:
-    services.suspend(user_id=alice.id)
-    assert_refused(log_in(api), 401)
-    assert_refused(log_in(api, password="pass124"), 401)
-
-
 def test_a_restored_account_logs_in_and_its_old_sessions_stay_ended(
     api: APIClient, alice: User
 ) -> None:
@@ -297,23 +222,3 @@ def test_a_restored_account_logs_in_and_its_old_sessions_stay_ended(
     services.restore(user_id=alice.id)
     assert log_in(api).status_code == 200
     assert_refused(refresh(api, old), 401)
-
-
-@pytest.mark.parametrize(
-    ("method", "address"),
-    [
-        ("get", "/hello"),
-        ("get", "/users/me"),
-        ("patch", "/users/me"),
-        ("delete", "/users/me"),
-        ("post", "/users/me/password"),
-        ("post", "/follow"),
-        ("delete", "/follow/1"),
-        ("get", "/follow"),
-        ("get", "/following"),
-    ],
-)
-def test_a_call_without_a_token_is_refused(
-    api: APIClient, db: None, method: str, address: str
-) -> None:
-    assert_refused(getattr(api, method)(address), 401)

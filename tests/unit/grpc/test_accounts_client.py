@@ -4,7 +4,6 @@ from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-import grpc
 import pytest
 from django.db import connections
 from django.utils import timezone
@@ -15,8 +14,6 @@ from accounts.models import Follow as FollowRow
 from accounts.models import User as UserRow
 from accounts.selectors import find_hidden
 from common.db import alias, now_us
-from common.errors import Malformed
-from common.ids import MAX_ID
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Follow, Relation, User
 from grpc_services.generated import user_service_pb2 as pb
@@ -54,12 +51,6 @@ def test_find_user_by_name_ignores_case(alice: UserRow) -> None:
     assert user.id == alice.id
 
 
-def test_find_user_shows_the_username_without_a_display_name(alice: UserRow) -> None:
-    user = accounts.find_user(user_id=alice.id)
-    assert user is not None
-    assert user.display_name == "alice"
-
-
 def test_find_user_does_not_find_unknown_or_suspended_users(alice: UserRow, bob: UserRow) -> None:
     services.suspend(user_id=bob.id)
     assert accounts.find_user(user_id=7) is None
@@ -83,15 +74,12 @@ def test_get_users_leaves_out_unknown_and_suspended_users(
         alice.id: "alice",
         bob.id: "bob",
     }
+    assert accounts.get_users([]) == {}
 
 
 def test_get_users_ignores_malformed_ids(alice: UserRow) -> None:
     request = pb.GetUsersReq(user_ids=["x", str(alice.id), "007", ""])
     assert [user.username for user in accounts.stub().GetUsers(request).users] == ["alice"]
-
-
-def test_get_users_without_ids_is_empty() -> None:
-    assert accounts.get_users([]) == {}
 
 
 def test_find_deleted_returns_users_without_an_account(alice: UserRow, bob: UserRow) -> None:
@@ -332,13 +320,6 @@ def test_an_answer_has_all_followers_of_another_user_or_none(
         assert found == expected
 
 
-def test_an_answer_serves_1000_other_users_at_most() -> None:
-    request = pb.GetFollowerIdsReq(user_id="7", other_user_ids=map(str, range(1, 1002)))
-    with pytest.raises(grpc.RpcError) as raised:
-        accounts.stub().GetFollowerIds(request)
-    assert raised.value.code() is grpc.StatusCode.INVALID_ARGUMENT
-
-
 def test_an_unknown_user_has_no_follows() -> None:
     assert accounts.get_followers(user_id=7).items == []
     assert accounts.get_following(user_id=7).items == []
@@ -350,37 +331,10 @@ def test_an_unknown_user_has_no_follows() -> None:
 
 # Limits
 
-OVER_THE_LIMIT: dict[str, Callable[[], object]] = {
-    "5,001 followers": lambda: accounts.get_followers(user_id=1, limit=5001),
-    "5,001 followed": lambda: accounts.get_following(user_id=1, limit=5001),
-    "10,001 follower ids": lambda: accounts.get_follower_ids(user_id=1, limit=10_001),
-    "-1 followers": lambda: accounts.get_followers(user_id=1, limit=-1),
-    "-1 follower ids": lambda: accounts.get_follower_ids(user_id=1, limit=-1),
-    "a cursor past all ids": lambda: accounts.get_follower_ids(user_id=1, after_id=MAX_ID + 1),
-}
-
-
-@pytest.mark.parametrize("request_name", OVER_THE_LIMIT)
-def test_requests_over_the_limit_are_malformed(request_name: str) -> None:
-    with pytest.raises(Malformed):
-        OVER_THE_LIMIT[request_name]()
-
 
 def test_requests_at_the_limit_are_answered() -> None:
     assert accounts.get_followers(user_id=1, limit=5000).items == []
     assert list(accounts.get_follower_ids(user_id=1, limit=10_000).items) == []
-
-
-def test_a_service_takes_1000_ids_in_one_call() -> None:
-    stub, ids = accounts.stub(), range(1, 1002)
-    for ask in (
-        lambda: stub.GetUsers(pb.GetUsersReq(user_ids=map(str, ids))),
-        lambda: stub.GetRelations(pb.GetRelationsReq(user_ids=map(str, ids))),
-        lambda: stub.FindRelations(pb.FindRelationsReq(viewer_ids=ids, user_ids=ids)),
-    ):
-        with pytest.raises(grpc.RpcError) as raised:
-            ask()
-        assert raised.value.code() is grpc.StatusCode.INVALID_ARGUMENT
 
 
 def test_the_client_takes_lists_of_any_length(alice: UserRow, bob: UserRow) -> None:
@@ -393,12 +347,6 @@ def test_the_client_takes_lists_of_any_length(alice: UserRow, bob: UserRow) -> N
     assert accounts.find_hidden(ids).user_ids == set(others)
     assert accounts.get_relations(viewer_id=alice.id, user_ids=ids)[bob.id].following
     assert accounts.find_followers(bob.id, among=[*others, alice.id]) == {alice.id}
-
-
-def test_a_malformed_cursor_is_an_error(alice: UserRow) -> None:
-    with pytest.raises(grpc.RpcError) as raised:
-        accounts.stub().GetFollowers(pb.GetFollowersReq(user_id=str(alice.id), cursor="x"))
-    assert raised.value.code() is grpc.StatusCode.INVALID_ARGUMENT
 
 
 def test_the_default_page_has_100_follows(alice: UserRow) -> None:

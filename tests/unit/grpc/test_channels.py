@@ -3,8 +3,7 @@
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
-from functools import partial
+from contextlib import contextmanager, nullcontext
 from threading import Event
 from typing import Any
 
@@ -21,9 +20,7 @@ from deploy.local.conditions import wait_until
 from grpc_services.channels import network_channel
 from grpc_services.clients import accounts
 from grpc_services.clients.calls import call
-from grpc_services.generated import people_api_pb2 as people
 from grpc_services.generated import user_service_pb2 as pb
-from grpc_services.generated.people_api_pb2_grpc import TweetsStub
 from grpc_services.generated.user_service_pb2_grpc import UserStub
 from grpc_services.servers import NAMES, Server
 
@@ -32,14 +29,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 SERVICES = ("accounts",)
 
 ERRORS = [
-    errors.Malformed,
-    errors.Invalid,
-    errors.Unauthenticated,
-    errors.Forbidden,
-    errors.NotFound,
-    errors.Conflict,
-    errors.TooMany,
-    errors.Unavailable,
+    kind for kind in errors.ServiceError.__subclasses__() if kind.__module__ == errors.__name__
 ]
 
 
@@ -131,7 +121,7 @@ def test_a_client_connects_again_and_loses_no_call(monkeypatch):
 
 
 @contextmanager
-def cancelling(name: str, *, times: int, response: Message) -> Iterator[tuple[grpc.Channel, Any]]:
+def cancelling(name: str, *, times: int) -> Iterator[tuple[grpc.Channel, Any]]:
     """A channel to a server that cancels the first calls of `name`, and the list of all calls."""
     asked: list[bytes] = []
 
@@ -139,7 +129,7 @@ def cancelling(name: str, *, times: int, response: Message) -> Iterator[tuple[gr
         asked.append(request)
         if len(asked) <= times:
             context.cancel()
-        return response.SerializeToString()
+        return b"answer"
 
     service, method = name.split("/")
     stopping = grpc.server(ThreadPoolExecutor(1))
@@ -154,51 +144,30 @@ def cancelling(name: str, *, times: int, response: Message) -> Iterator[tuple[gr
         stopping.stop(None).wait()
 
 
-@pytest.mark.parametrize(("times", "is_answered"), [(2, True), (3, False)])
-def test_a_call_that_a_stopping_server_cancels_is_retried(times, is_answered):
-    found = pb.GetUsersRes()
-    with cancelling("user_service.User/GetUsers", times=times, response=found) as (channel, asked):
-        ask = partial(call, UserStub(channel).GetUsers, pb.GetUsersReq(), "accounts")
-        if is_answered:
-            assert ask() == found
-        else:
-            with pytest.raises(errors.Unavailable):
-                ask()
-    assert len(asked) == 3
-
-
-def test_a_read_of_a_person_is_retried():
-    shown = people.Answer(json=b"{}")
-    with cancelling("people_api.Tweets/GetTrends", times=1, response=shown) as (channel, asked):
-        assert call(TweetsStub(channel).GetTrends, people.GetTrendsReq(), "tweets") == shown
-    assert len(asked) == 2
-
-
-def test_a_write_of_a_person_is_not_retried():
-    posted = people.Answer()
-    with (
-        cancelling("people_api.Tweets/Post", times=1, response=posted) as (channel, asked),
-        pytest.raises(errors.Unavailable),
-    ):
-        call(TweetsStub(channel).Post, people.PostReq(), "tweets")
-    assert len(asked) == 1
+@pytest.mark.parametrize(
+    ("name", "cancelled", "attempts"),
+    [
+        ("user_service.User/GetUsers", 2, 3),
+        ("user_service.User/GetUsers", 3, 3),
+        ("people_api.Tweets/GetTrends", 1, 2),
+        ("people_api.Tweets/Post", 1, 1),
+        ("tweets.Reads/list_trends", 1, 2),
+        ("tweets.Writes/post", 1, 1),
+    ],
+)
+def test_a_cancelled_call_is_retried_unless_a_person_writes(name, cancelled, attempts):
+    outcome = nullcontext() if attempts > cancelled else pytest.raises(errors.Unavailable)
+    with cancelling(name, times=cancelled) as (channel, asked), outcome:
+        assert call(channel.unary_unary(f"/{name}"), b"", "accounts") == b"answer"
+    assert len(asked) == attempts
 
 
 def test_an_rpc_that_an_older_server_lacks_is_an_outage():
-    older = grpc.server(ThreadPoolExecutor(1))
-    older.add_generic_rpc_handlers(
-        (grpc.method_handlers_generic_handler(NAMES["accounts"][0], {}),)
-    )
-    port = older.add_insecure_port("127.0.0.1:0")
-    older.start()
-    try:
-        with (
-            network_channel("accounts", target=f"127.0.0.1:{port}") as channel,
-            pytest.raises(errors.Unavailable, match="older version"),
-        ):
-            call(UserStub(channel).FindHidden, pb.FindHiddenReq(), "accounts")
-    finally:
-        older.stop(None).wait()
+    with (
+        cancelling("user_service.User/GetUser", times=0) as (older, _),
+        pytest.raises(errors.Unavailable, match="older version"),
+    ):
+        call(UserStub(older).FindHidden, pb.FindHiddenReq(), "accounts")
 
 
 def test_a_server_reports_its_health_and_its_services(server):

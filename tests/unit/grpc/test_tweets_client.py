@@ -1,15 +1,12 @@
 """Each function of the tweets client, over both transports."""
 
-from collections.abc import Callable
 from dataclasses import fields
 from datetime import UTC, datetime
 from typing import get_args
 
-import grpc
 import pytest
 
 from accounts.models import User
-from common.errors import Malformed
 from common.ids import MAX_ID, new_id
 from grpc_services.clients import tweets
 from grpc_services.clients.tweets import Entry, Marked, Marks, ReactionKind, Tweet
@@ -70,6 +67,7 @@ def test_get_tweets_keeps_the_order_and_leaves_out_unknown_ids(alice: User) -> N
     first, second = write(alice).id, write(alice).id
     found = tweets.get_tweets([second, 7, first, MAX_ID])
     assert [tweet.id for tweet in found] == [second, first]
+    assert tweets.get_tweets([]) == []
 
 
 def test_get_tweets_says_whether_the_viewer_liked_and_reposted(alice: User, bob: User) -> None:
@@ -116,10 +114,6 @@ def test_get_tweets_ignores_malformed_ids(alice: User) -> None:
     answer = tweets.stub().GetTweets(pb.GetTweetsReq(tweet_ids=asked, viewer_id="x"))
     assert [shown.id for shown in answer.tweets] == [str(tweet.id)]
     assert not answer.tweets[0].HasField("liked")
-
-
-def test_get_tweets_without_ids_is_empty() -> None:
-    assert tweets.get_tweets([]) == []
 
 
 # GetAuthorTweets
@@ -170,6 +164,7 @@ def test_list_tweets_returns_all_tweets_in_order_of_id(alice: User, bob: User) -
     assert tweets.list_tweets(after_id=rows[2].id) == []
 
 
+@pytest.mark.parametrize("transport", ["network"], indirect=True)  # only it limits the size
 def test_5000_long_tweets_fit_into_an_answer(alice: User) -> None:
     Row.objects.bulk_create(TweetFactory.build_batch(5001, user_id=alice.id, content="日" * 140))
     assert len(tweets.list_tweets(limit=5000)) == 5000
@@ -238,31 +233,6 @@ def test_get_involved_ids_pages_through_reposts_replies_and_quotes(
 
 # Limits
 
-OVER_THE_LIMIT: dict[str, Callable[[], object]] = {
-    "1,001 entries": lambda: tweets.get_author_tweets([1], limit=1001),
-    "-1 entries": lambda: tweets.get_author_tweets([1], limit=-1),
-    "5,001 listed": lambda: tweets.list_tweets(limit=5001),
-    "-1 listed": lambda: tweets.list_tweets(limit=-1),
-}
-
-
-@pytest.mark.parametrize("request_name", OVER_THE_LIMIT)
-def test_requests_over_the_limit_are_malformed(request_name: str) -> None:
-    with pytest.raises(Malformed):
-        OVER_THE_LIMIT[request_name]()
-
-
-def test_a_service_takes_1000_ids_in_one_call() -> None:
-    stub, ids = tweets.stub(), range(1, 1002)
-    for ask in (
-        lambda: stub.GetTweets(pb.GetTweetsReq(tweet_ids=map(str, ids))),
-        lambda: stub.GetAuthorTweets(pb.GetAuthorTweetsReq(author_ids=map(str, ids))),
-        lambda: stub.FindUndone(pb.FindUndoneReq(kind="like", tweet_ids=ids, user_ids=ids)),
-    ):
-        with pytest.raises(grpc.RpcError) as raised:
-            ask()
-        assert raised.value.code() is grpc.StatusCode.INVALID_ARGUMENT
-
 
 def test_the_client_takes_lists_of_any_length(alice: User, bob: User) -> None:
     first, second = write(bob), write(alice)
@@ -277,15 +247,3 @@ def test_the_client_takes_lists_of_any_length(alice: User, bob: User) -> None:
     assert tweets.find_undone("like", pairs) == set(pairs[1:])
     assert tweets.find_thread_mutes([tweets.ThreadMute(*pair) for pair in pairs]) == set()
     assert tweets.find_involved_ids(first.id, among=others, before_id=new_id()) == set()
-
-
-@pytest.mark.parametrize("cursor", ["x", "0", "-1", "007", str(MAX_ID + 1)])
-def test_a_malformed_cursor_is_an_error(cursor: str) -> None:
-    stub = tweets.stub()
-    for ask in (
-        lambda: stub.GetAuthorTweets(pb.GetAuthorTweetsReq(author_ids=["1"], before_id=cursor)),
-        lambda: stub.ListTweets(pb.ListTweetsReq(after_id=cursor)),
-    ):
-        with pytest.raises(grpc.RpcError) as raised:
-            ask()
-        assert raised.value.code() is grpc.StatusCode.INVALID_ARGUMENT

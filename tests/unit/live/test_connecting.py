@@ -27,19 +27,18 @@ def test_a_browser_sends_its_token_as_a_protocol(process: LiveProcess, alice_tok
     assert client.next()["event"] == "subscribed"
 
 
-def ticket_headers(transport: str, ticket: str) -> dict[str, str]:
+def with_ticket(process: LiveProcess, transport: str, ticket: str) -> Client:
+    headers = {"authorization": f"Ticket {ticket}"}
     if transport == "websocket":
-        return {"sec-websocket-protocol": f"live, ticket.{ticket}"}
-    return {"authorization": f"Ticket {ticket}"}
+        headers = {"sec-websocket-protocol": f"live, ticket.{ticket}"}
+    return Client(process, None, transport=transport, headers=headers)
 
 
 def test_a_ticket_connects_once(process: LiveProcess, transport: str, alice_token: str) -> None:
-    headers = ticket_headers(transport, tickets.issue(alice_token))
+    ticket = tickets.issue(alice_token)
 
-    assert (
-        Client(process, None, transport=transport, headers=headers).next()["event"] == "subscribed"
-    )
-    assert Client(process, None, transport=transport, headers=headers).status == 401
+    assert with_ticket(process, transport, ticket).next()["event"] == "subscribed"
+    assert with_ticket(process, transport, ticket).status == 401
 
 
 def test_a_ticket_expires_and_cannot_be_forged(
@@ -47,16 +46,10 @@ def test_a_ticket_expires_and_cannot_be_forged(
 ) -> None:
     ticket = tickets.issue(alice_token)
     forged = f"{ticket[:-1]}{'A' if ticket[-1] != 'A' else 'B'}"
-    assert (
-        Client(process, None, transport=transport, headers=ticket_headers(transport, forged)).status
-        == 401
-    )
+    assert with_ticket(process, transport, forged).status == 401
 
     monkeypatch.setattr(tickets, "SECONDS", -1)
-    assert (
-        Client(process, None, transport=transport, headers=ticket_headers(transport, ticket)).status
-        == 401
-    )
+    assert with_ticket(process, transport, ticket).status == 401
 
 
 @pytest.mark.parametrize(

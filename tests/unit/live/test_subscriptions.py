@@ -1,4 +1,4 @@
-"""The events of each subscription, over both transports."""
+"""The events of each subscription. Both transports share the hub, so most tests use one."""
 
 from collections.abc import Callable
 from typing import Any
@@ -19,6 +19,14 @@ from tweets.models import Like
 Drain = Callable[[], None]
 
 
+OVER_BOTH = pytest.mark.parametrize("transport", ["websocket", "events"])
+
+
+@pytest.fixture
+def transport() -> str:
+    return "websocket"
+
+
 @pytest.fixture
 def connect(
     process: LiveProcess, transport: str, follower: Person, bob: User
@@ -33,6 +41,7 @@ def connect(
     return connect
 
 
+@OVER_BOTH
 def test_public_brings_every_public_tweet_that_answers_none(
     connect: Callable[..., Client], carol: User, drain: Drain
 ) -> None:
@@ -51,6 +60,7 @@ def test_public_brings_every_public_tweet_that_answers_none(
     assert [tweet["id"] for tweet in listed] == [str(second), str(first)]
 
 
+@OVER_BOTH
 def test_a_hashtag_brings_its_tweets(
     connect: Callable[..., Client], carol: User, drain: Drain
 ) -> None:
@@ -79,6 +89,7 @@ def test_a_hashtag_brings_the_edit_that_removed_it(
     assert client.next()["data"]["content"] == "only water"
 
 
+@OVER_BOTH
 def test_a_thread_brings_its_answers(
     connect: Callable[..., Client], writer: Person, carol: User, drain: Drain
 ) -> None:
@@ -173,6 +184,7 @@ def test_an_edit_takes_a_tweet_from_those_it_no_longer_mentions(
     assert (event["event"], event["data"]) == ("tweet_deleted", {"id": tweet_id})
 
 
+@OVER_BOTH
 def test_a_shown_tweet_brings_counts_edits_and_deletions(
     connect: Callable[..., Client], carol: User, bob: User, drain: Drain
 ) -> None:
@@ -200,6 +212,7 @@ def test_a_shown_tweet_brings_counts_edits_and_deletions(
     assert client.next()["event"] == "tweet_deleted"
 
 
+@OVER_BOTH
 def test_nobody_learns_of_the_deletion_of_a_tweet_that_was_hidden(
     connect: Callable[..., Client], carol: User, bob: User, drain: Drain
 ) -> None:
@@ -239,6 +252,7 @@ def test_notifications_bring_requests_to_follow(
     assert events["follow_request"]["user"]["relation"]["requested_by"] is True
 
 
+@OVER_BOTH
 def test_notifications_come_as_the_api_shows_them(
     connect: Callable[..., Client], follower: Person, carol: User, drain: Drain
 ) -> None:

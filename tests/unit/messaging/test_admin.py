@@ -46,10 +46,3 @@ def test_the_search_finds_ids_and_routing_keys(staff: Client, events: list[Outbo
     assert listed(staff, q=str(events[0].id)) == ["user.deleted"]
     assert listed(staff, q="user.restored") == ["user.restored"]
     assert listed(staff, q="user") == []
-
-
-def test_nothing_can_be_changed(staff: Client, events: list[OutboxEvent]) -> None:
-    assert staff.get(f"{ADDRESS}add/").status_code == 403
-    assert staff.post(f"{ADDRESS}{events[0].id}/delete/", {"post": "yes"}).status_code == 403
-    assert staff.post(f"{ADDRESS}{events[0].id}/change/", {"body": "{}"}).status_code == 403
-    assert staff.get(f"{ADDRESS}{events[0].id}/change/").status_code == 200

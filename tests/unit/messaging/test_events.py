@@ -14,18 +14,8 @@ BODIES = Path(__file__).parent / "bodies"
 CREATED = TweetCreated(id=2**62, user_id=7, content='snow "again" ❄', parent_id=None, created_at=AT)
 
 
-def test_every_event_of_the_contract_is_known():
-    assert sorted(EVENTS) == [
-        "feed.merge_sliced", "feed.pull_ended", "feed.sliced", "follow.accepted", "follow.refused",
-        "follow.requested", "notifications.edit_sliced", "notifications.sliced", "search.sliced",
-        "tag.followed", "tweet.created", "tweet.deleted", "tweet.edited", "tweet.liked",
-        "tweet.reposted", "tweet.unliked", "tweet.unreposted",
-        "tweets.marks_changed", "tweets.remains_sliced", "tweets.removal_sliced",
-        "user.blocked", "user.deleted",
-        "user.followed", "user.followers_removed", "user.muted", "user.registered",
-        "user.restored", "user.suspended", "user.unblocked", "user.unfollowed", "user.unmuted",
-        "user.updated",
-    ]  # fmt: skip
+def test_every_event_that_was_ever_published_is_known():
+    assert set(EVENTS) == {path.stem for path in BODIES.glob("*.json")}
 
 
 @pytest.mark.parametrize("routing_key", sorted(EVENTS))

@@ -4,6 +4,7 @@ import threading
 from dataclasses import replace
 from datetime import timedelta
 from inspect import getclosurevars
+from types import SimpleNamespace
 
 import pytest
 from django.db import connection, connections
@@ -16,10 +17,11 @@ from common.errors import OUTAGES, Unavailable
 from deploy.local.conditions import wait_until
 from messaging import loop_health, relay, wakeup
 from messaging.backlog import Backlog
-from messaging.broker import Broker, Message, broker
+from messaging.broker import Message, broker
 from messaging.models import OutboxEvent, RefusedMessage
 from messaging.outbox import KEPT
 from messaging.worker import workers
+from tests.support.channels import CLOSED_PORT
 from tests.support.publishing import USING, publish_all
 from tests.support.relays import relay_running
 
@@ -34,6 +36,12 @@ def relaying(transactional_db, monkeypatch, empty_queues):
         yield
 
 
+def publish_by(publish, monkeypatch):
+    """Puts a function between the relay and the broker."""
+    between = SimpleNamespace(declare=broker().declare, close=broker().close, publish=publish)
+    monkeypatch.setattr(relay, "broker", lambda: between)
+
+
 def test_the_relay_publishes_between_two_batches_of_pruning(
     transactional_db, monkeypatch, empty_queues
 ):
@@ -45,19 +53,13 @@ def test_the_relay_publishes_between_two_batches_of_pruning(
     old = OutboxEvent.objects.filter(published_at__lt=timezone.now() - KEPT)
     publish_all(relay.BATCH + 1)
     left: list[int] = []
-    real: Broker = broker()
 
-    class Counting:
+    def publish(messages) -> list[Message]:
         """Counts the old events whenever the relay publishes a batch."""
+        left.append(old.count())
+        return broker().publish(messages)
 
-        declare = staticmethod(real.declare)
-        close = staticmethod(real.close)
-
-        def publish(self, messages) -> list[Message]:
-            left.append(old.count())
-            return real.publish(messages)
-
-    monkeypatch.setattr(relay, "broker", Counting)
+    publish_by(publish, monkeypatch)
     with relay_running():
         wait_until(lambda: not old.exists())
     assert left == [50, 40]
@@ -66,22 +68,16 @@ def test_the_relay_publishes_between_two_batches_of_pruning(
 def test_refused_messages_are_published_to_their_queue_only(
     transactional_db, monkeypatch, empty_queues
 ):
-    real: Broker = broker()
     published: list[tuple[str | None, str]] = []
 
-    class Full:
-        """A broker whose queue search_tweets refuses the first two batches."""
+    def publish(messages) -> list[Message]:
+        """The queue search_tweets refuses the first two batches."""
+        published.extend((message.queue, message.message_id) for message in messages)
+        if len(published) <= 4:
+            return [replace(message, queue="search_tweets") for message in messages]
+        return broker().publish(messages)
 
-        declare = staticmethod(real.declare)
-        close = staticmethod(real.close)
-
-        def publish(self, messages) -> list[Message]:
-            published.extend((message.queue, message.message_id) for message in messages)
-            if len(published) <= 4:
-                return [replace(message, queue="search_tweets") for message in messages]
-            return real.publish(messages)
-
-    monkeypatch.setattr(relay, "broker", Full)
+    publish_by(publish, monkeypatch)
     monkeypatch.setattr(relay, "RETRY_REFUSED_SECONDS", 0.01)
     monkeypatch.setattr(relay, "TIMER_SECONDS", 0.01)
     publish_all(2)
@@ -91,15 +87,8 @@ def test_refused_messages_are_published_to_their_queue_only(
         wait_until(lambda: not RefusedMessage.objects.exists())
 
     assert published == [(queue, id) for queue in (None, *["search_tweets"] * 2) for id in ids]
-    assert {w.queue: broker().depth(w.queue) for w in workers().values()} == {
-        "feed_slices": 0,
-        "general_tweets": 0,
-        "notifications": 0,
-        "live": 0,
-        "search_slices": 0,
-        "search_tweets": 2,
-        "tweet_counters": 0,
-    }
+    depths = {w.queue: broker().depth(w.queue) for w in workers().values()}
+    assert depths == dict.fromkeys(depths, 0) | {"search_tweets": 2}
 
 
 def test_a_commit_wakes_the_relay(relaying):
@@ -109,19 +98,13 @@ def test_a_commit_wakes_the_relay(relaying):
 
 
 def test_the_relay_stops_while_events_keep_coming(transactional_db, monkeypatch, empty_queues):
-    real: Broker = broker()
 
-    class Busy:
-        """A broker during whose publishing another event is written."""
+    def publish(messages) -> list[Message]:
+        """Another event is written meanwhile."""
+        publish_all(1)
+        return broker().publish(messages)
 
-        declare = staticmethod(real.declare)
-        close = staticmethod(real.close)
-
-        def publish(self, messages) -> list[Message]:
-            publish_all(1)
-            return real.publish(messages)
-
-    monkeypatch.setattr(relay, "broker", Busy)
+    publish_by(publish, monkeypatch)
     publish_all(1)
     with relay_running():
         wait_until(lambda: OutboxEvent.objects.count() > 5)
@@ -150,19 +133,14 @@ def test_the_relay_retries_after_an_outage_and_logs_one_line_each(
     transactional_db, monkeypatch, caplog, empty_queues
 ):
     attempts: list[int] = []
-    real: Broker = broker()
 
-    class Flaky:
-        declare = staticmethod(real.declare)
-        close = staticmethod(real.close)
+    def publish(messages) -> list[Message]:
+        attempts.append(len(messages))
+        if len(attempts) < 3:
+            raise Unavailable("RabbitMQ: connection refused")
+        return broker().publish(messages)
 
-        def publish(self, messages) -> list[Message]:
-            attempts.append(len(messages))
-            if len(attempts) < 3:
-                raise Unavailable("RabbitMQ: connection refused")
-            return real.publish(messages)
-
-    monkeypatch.setattr(relay, "broker", Flaky)
+    publish_by(publish, monkeypatch)
     publish_all(1)
     with relay_running():
         wait_until(lambda: not OutboxEvent.objects.pending().exists())
@@ -178,7 +156,7 @@ def database_down(transactional_db, monkeypatch, settings):
     connections.settings[using] = connections.settings[USING] | {
         "NAME": "/nowhere/test.sqlite3",
         "HOST": "127.0.0.1",
-        "PORT": "1",
+        "PORT": str(CLOSED_PORT),
     }
     settings.SERVICE_DATABASES = settings.SERVICE_DATABASES | {"accounts": using}
     # Django's test case refuses connections to databases that it doesn't list
@@ -218,13 +196,10 @@ def test_a_database_that_is_down_does_not_hide_the_backlog_of_the_others(
 def test_an_unexpected_error_with_one_database_ends_the_relay(
     transactional_db, monkeypatch, empty_queues
 ):
-    class Broken:
-        declare = staticmethod(broker().declare)
+    def publish(messages) -> list[Message]:
+        raise ZeroDivisionError
 
-        def publish(self, messages) -> list[Message]:
-            raise ZeroDivisionError
-
-    monkeypatch.setattr(relay, "broker", Broken)
+    publish_by(publish, monkeypatch)
     publish_all(1)
     with pytest.raises(ZeroDivisionError):
         relay.run(threading.Event())

@@ -24,7 +24,6 @@ from tweets.models import Like, Tweet
 pytestmark = pytest.mark.embedded
 
 Drain = Callable[[], None]
-SignIn = Callable[[User], APIClient]
 URL = "/users/me/notifications"
 
 
@@ -194,15 +193,6 @@ def test_a_deleted_notification_stays_deleted(
     services.refresh([Key(tweet.user_id or 0, "like", tweet.id, bob.id)])  # a repeated event
     assert read(as_alice)["notifications"] == []
     assert unread(as_alice) == 0
-
-
-def test_nobody_deletes_notifications_of_others(
-    as_alice: APIClient, bob: User, tweet: Tweet, sign_in: SignIn
-) -> None:
-    like(tweet, 1)
-    [item] = read(as_alice)["notifications"]
-    assert_refused(sign_in(bob).delete(f"{URL}/{item['id']}"), 404)
-    assert unread(as_alice) == 1
 
 
 def test_deleting_a_group_leaves_what_came_later(

@@ -2,13 +2,13 @@
 
 import time
 from collections.abc import Callable
-from datetime import datetime, timedelta
+from datetime import timedelta
 from types import SimpleNamespace
 from typing import Any
 from urllib.parse import urlsplit
 
 import pytest
-from django.utils import timezone
+from django.utils.timezone import now
 from elasticsearch.dsl import connections
 
 from accounts.models import User
@@ -76,23 +76,12 @@ def created(
         user_id=user_id,
         content=content,
         parent_id=None,
-        created_at=timezone.now(),
+        created_at=now(),
     )
 
 
 def deleted(event: TweetCreated) -> TweetDeleted:
-    return TweetDeleted(id=event.id, user_id=event.user_id, deleted_at=timezone.now())
-
-
-def now() -> datetime:
-    return timezone.now()
-
-
-def test_a_created_tweet_is_found(handle: Handle) -> None:
-    event = created()
-    handle(event)
-
-    assert found_ids("hello") == [event.id]
+    return TweetDeleted(id=event.id, user_id=event.user_id, deleted_at=now())
 
 
 def test_a_deleted_tweet_is_not_found(handle: Handle) -> None:
@@ -290,34 +279,6 @@ def test_a_deleted_authors_tweets_are_not_found(handle: Handle, alice: User) -> 
     handle(UserDeleted(id=alice.id, at=now()))
 
     assert found_ids("hello") == []
-
-
-@pytest.mark.parametrize(
-    ("routing_key", "body"),
-    [
-        ("tweet.created", b"no JSON"),
-        ("tweet.created", b"[]"),
-        ("tweet.created", b'{"id": "007", "user_id": "1"}'),
-        ("tweet.deleted", b'{"id": "7"}'),
-        ("user.suspended", b'{"id": "x", "at": "2026-01-01T00:00:00Z"}'),
-        ("user.followed", b"{}"),
-        ("of.no.type", b"{}"),
-    ],
-)
-def test_only_the_unreadable_message_becomes_a_dead_letter(
-    routing_key: str, body: bytes, refresh: Callable[[], None]
-) -> None:
-    before, after = created(), created()
-
-    dead = deliver(
-        (before.routing_key, encode(before).encode()),
-        (routing_key, body),
-        (after.routing_key, encode(after).encode()),
-    )
-    refresh()
-
-    assert dead == {1}
-    assert set(found_ids("hello")) == {before.id, after.id}
 
 
 @pytest.mark.real

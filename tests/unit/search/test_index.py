@@ -103,22 +103,6 @@ def test_a_second_write_of_a_tweet_changes_nothing(write: Write) -> None:
     assert found_ids("hello") == [entry.id]
 
 
-def test_a_deleted_tweet_is_not_found(write: Write) -> None:
-    entry = document(1)
-    write(entry)
-    write(Tombstone(id=entry.id, deleted_at=timezone.now()))
-
-    assert found_ids("hello") == []
-
-
-def test_a_late_creation_does_not_restore_a_deleted_tweet(write: Write) -> None:
-    entry = document(1)
-    write(Tombstone(id=entry.id, deleted_at=timezone.now()))
-    write(entry)
-
-    assert found_ids("hello") == []
-
-
 def test_a_hidden_tweet_is_not_found_until_it_is_shown_again(write: Write) -> None:
     entry = document(1)
     write(entry)

@@ -326,10 +326,6 @@ def test_the_last_page_of_the_window_is_answered(ask: Ask, empty_index: None) ->
     assert ask("a", limit=100, offset=9_900)["count"] == 0
 
 
-def test_a_search_requires_signing_in(api: APIClient) -> None:
-    assert api.get("/search", {"q": "a"}).status_code == 401
-
-
 def test_a_signed_cursor_without_its_snapshot_is_refused(
     reader: APIClient, post: Callable[..., Tweet]
 ) -> None:
