@@ -21,6 +21,7 @@ from common.errors import Invalid, ServiceError
 from common.ids import find_named_id
 
 _PROFILE = ("display_name", "bio", "website", "location")
+_FACTS = ("num_tweets", "num_followers", "num_following", "created_at", "suspended_at")
 # Access to the admin, and permissions in it.
 _FLAGS = ("is_staff", "is_superuser")
 _PRIVILEGES = (*_FLAGS, "groups")
@@ -94,33 +95,12 @@ class UserForm(ModelForm):  # type: ignore[type-arg]
 class UserAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["user"]
     form = UserForm
-    list_display = (
-        "id",
-        "username",
-        "email",
-        "num_tweets",
-        "num_followers",
-        "num_following",
-        "created_at",
-        "suspended_at",
-    )
+    list_display = ("id", "username", "email", *_FACTS)
     list_filter = (StateFilter,)
     search_fields = ("username",)
     search_help_text = "an id, an e-mail address, or the start of a username"
     actions = ("suspend", "restore")
-    fields = (
-        "id",
-        "username",
-        "email",
-        *_PROFILE,
-        "num_tweets",
-        "num_followers",
-        "num_following",
-        "created_at",
-        "suspended_at",
-        "last_login",
-        *_PRIVILEGES,
-    )
+    fields = ("id", "username", "email", *_PROFILE, *_FACTS, "last_login", *_PRIVILEGES)
     readonly_fields = tuple(name for name in fields if name not in (*_PROFILE, *_PRIVILEGES))
 
     def get_search_results(

@@ -3,7 +3,7 @@
 from collections.abc import Container, Mapping
 from typing import Protocol
 
-from common.errors import Forbidden, Invalid, Malformed, NotFound, Unauthenticated
+from common.errors import Forbidden, Invalid, Malformed, Unauthenticated, no_such
 from common.permissions import Decision, Rule
 
 # Actions that the admin offers to staff, by model. Staff need Django's permission for it, too.
@@ -45,7 +45,7 @@ def edit_profile(account: Account | None, *, by_staff: bool) -> Decision:
 @Rule
 def confirm(*, password_is_right: bool) -> Decision:
     """Confirm an irreversible action by giving the password again."""
-    return password_is_right or Forbidden("password: is wrong", fields={"password": ["is wrong"]})
+    return password_is_right or Forbidden.of_field("password", "is wrong")
 
 
 # Other users
@@ -57,7 +57,7 @@ def meet(*, blocked_by: bool) -> Decision:
 
     The error is that of an unknown user, so that nobody learns who blocks them.
     """
-    return not blocked_by or NotFound("there is no such user")
+    return not blocked_by or no_such("user")
 
 
 @Rule
@@ -71,7 +71,7 @@ def act_on(*, user: Account | None, target: Account | None) -> Decision:
     session = use_account.decide(user)
     if session is not True:
         return session
-    return (target is not None and target.is_active) or NotFound("there is no such user")
+    return (target is not None and target.is_active) or no_such("user")
 
 
 # Follows
@@ -81,8 +81,7 @@ def act_on(*, user: Account | None, target: Account | None) -> Decision:
 def follow_another(*, follower_id: int, following_id: int) -> Decision:
     if follower_id != following_id:
         return True
-    message = "is your own id; name another user"
-    return Malformed(f"following_id: {message}", fields={"following_id": [message]})
+    return Malformed.of_field("following_id", "is your own id; name another user")
 
 
 @Rule
@@ -96,7 +95,7 @@ def follow_one_more(*, num_following: int, limit: int) -> Decision:
     if num_following < limit:
         return True
     message = f"exceeds the limit of {limit:,} followed accounts; unfollow one first"
-    return Invalid(f"following_id: {message}", fields={"following_id": [message]})
+    return Invalid.of_field("following_id", message)
 
 
 @Rule
@@ -104,7 +103,7 @@ def follow_one_more_tag(*, num_followed: int, limit: int) -> Decision:
     if num_followed < limit:
         return True
     message = f"exceeds the limit of {limit} followed hashtags; unfollow one first"
-    return Invalid(f"tag: {message}", fields={"tag": [message]})
+    return Invalid.of_field("tag", message)
 
 
 # Staff

@@ -20,10 +20,9 @@ from grpc_services.clients.accounts import (
     TweetIncrement,
     User,
 )
-from grpc_services.clients.calls import MAX_IDS
 from grpc_services.generated import user_service_pb2 as pb
 from grpc_services.generated.user_service_pb2_grpc import UserServicer as Base
-from grpc_services.requests import read_cursor, read_ids, read_limit, read_pairs
+from grpc_services.requests import check_size, read_cursor, read_ids, read_limit, read_pairs
 
 DEFAULT_FOLLOWS = 100
 MAX_DELTA = 2**31 - 1
@@ -39,8 +38,7 @@ class UserServicer(Base):
         return pb.GetUserRes(valid=user is not None, user=_user(user) if user else None)
 
     def GetUsers(self, request: pb.GetUsersReq, context: grpc.ServicerContext) -> pb.GetUsersRes:
-        if len(request.usernames) > MAX_IDS:
-            raise Malformed(f"usernames: must be at most {MAX_IDS}")
+        check_size("usernames", request.usernames)
         users = list(selectors.get_users(read_ids("user_ids", request.user_ids)).values())
         if request.usernames:
             users += selectors.get_users_named(request.usernames)
@@ -56,17 +54,14 @@ class UserServicer(Base):
     def IncrementTweetsBatch(
         self, request: pb.IncrementTweetsBatchReq, context: grpc.ServicerContext
     ) -> pb.IncrementTweetsBatchRes:
-        if len(request.increments) > MAX_IDS:
-            raise Malformed(f"increments: must be at most {MAX_IDS}")
+        check_size("increments", request.increments)
         return pb.IncrementTweetsBatchRes(unknown_user_ids=_increment(request.increments))
 
     def GetRelations(
         self, request: pb.GetRelationsReq, context: grpc.ServicerContext
     ) -> pb.GetRelationsRes:
         viewer_id = parse_id(request.viewer_id) or 0
-        version = selectors.find_follows_version(
-            viewer_id
-        )  # before the relations, so that it is never newer
+        version = selectors.find_follows_version(viewer_id)  # first, so that it is never newer
         if version is None:
             viewer_id = 0  # ignores the follows that a deleted account left
         relations = selectors.get_relations(viewer_id, read_ids("user_ids", request.user_ids))
@@ -83,13 +78,7 @@ class UserServicer(Base):
         relations = selectors.find_relations(pairs, facts=request.facts)
         return pb.FindRelationsRes(
             relations=[
-                _relation(
-                    user_id,
-                    found,
-                    viewer_id=str(viewer_id),
-                    suspended=found.suspended,
-                    deleted=found.deleted,
-                )
+                _relation(user_id, found, viewer_id=str(viewer_id))
                 for (viewer_id, user_id), found in relations.items()
             ]
         )
@@ -146,10 +135,8 @@ class UserServicer(Base):
     def GetTagFollowerIds(
         self, request: pb.GetTagFollowerIdsReq, context: grpc.ServicerContext
     ) -> pb.GetTagFollowerIdsRes:
-        if len(request.tags) > MAX_TAGS:
-            raise Malformed(f"tags: must be at most {MAX_TAGS}")
-        if len(request.user_ids) > MAX_IDS:
-            raise Malformed(f"user_ids: must be at most {MAX_IDS}")
+        check_size("tags", request.tags, MAX_TAGS)
+        check_size("user_ids", request.user_ids)
         page = selectors.get_tag_follower_ids(
             request.tags,
             before_id=parse_id(request.tweet_id) or 0,
@@ -166,8 +153,7 @@ class UserServicer(Base):
     def FindFollowedTags(
         self, request: pb.FindFollowedTagsReq, context: grpc.ServicerContext
     ) -> pb.FindFollowedTagsRes:
-        if len(request.tags) > MAX_IDS:
-            raise Malformed(f"tags: must be at most {MAX_IDS}")
+        check_size("tags", request.tags)
         return pb.FindFollowedTagsRes(tags=selectors.find_followed_tags(request.tags))
 
     def GetFollowedTags(
@@ -238,6 +224,8 @@ def _relation(user_id: int, found: Relation, **others: Any) -> pb.RelationStruct
         muted_until_ms=to_ms(found.muted_until) if found.muted_until else 0,
         ignoring=found.ignoring,
         ignored_by=found.ignored_by,
+        suspended=found.suspended,
+        deleted=found.deleted,
         **others,
     )
 

@@ -58,19 +58,26 @@ def lock(service: str, name: str) -> None:
             cursor.execute("SELECT pg_advisory_xact_lock(hashtextextended(%s, 0))", [name])
 
 
+def execute(service: str, statement: str, values: Sequence[Any]) -> list[tuple[Any, ...]]:
+    """Runs SQL that is written by hand. Returns its rows."""
+    with connections[alias(service)].cursor() as cursor:
+        cursor.execute(statement, values)
+        return cursor.fetchall() if cursor.description else []
+
+
 def execute_with_values(
     service: str, statement: str, rows: Collection[Sequence[Any]]
 ) -> list[tuple[Any, ...]]:
-    """Runs a statement with `{rows}` in place of a subquery of these rows; there must be one.
+    """Runs a statement with `{rows}` in place of a subquery of these rows, if there are any.
 
     Joined with such a subquery, a table is read by its index, row by row. The ORM compares lists,
     which finds every combination.
     """
+    if not rows:
+        return []
     connection = connections[alias(service)]
     subquery, others = _subquery_of(rows, has_arrays=connection.vendor == "postgresql")
-    with connection.cursor() as cursor:
-        cursor.execute(statement.format(rows=subquery), others)
-        return cursor.fetchall() if cursor.description else []
+    return execute(service, statement.format(rows=subquery), others)
 
 
 def _subquery_of(rows: Collection[Sequence[Any]], *, has_arrays: bool) -> tuple[str, list[Any]]:

@@ -7,6 +7,7 @@ message on an HTML page, or to skip an object that is gone.
 """
 
 from collections.abc import Mapping, Sequence
+from typing import Self
 
 import redis.exceptions
 from django.db import InterfaceError, OperationalError
@@ -23,6 +24,10 @@ class ServiceError(Exception):
         super().__init__(message)
         self.message = message
         self.fields: dict[str, list[str]] = {k: list(v) for k, v in (fields or {}).items()}
+
+    @classmethod
+    def of_field(cls, name: str, problem: str) -> Self:
+        return cls(f"{name}: {problem}", fields={name: [problem]})
 
 
 class Malformed(ServiceError):

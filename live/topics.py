@@ -42,4 +42,4 @@ def _parse(name: str) -> str:
 
 
 def _invalid(problem: str) -> Invalid:
-    return Invalid(f"subscribe: {problem}", fields={"subscribe": [problem]})
+    return Invalid.of_field("subscribe", problem)

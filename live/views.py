@@ -83,8 +83,7 @@ class EventsView(ConnectionView):
         check_number(topics)
         watched = parse_watched(query["watch"].split(","))
         if len(watched) > MAX_WATCHED:
-            problem = f"must be {MAX_WATCHED} tweets at most"
-            raise Malformed(f"watch: {problem}", fields={"watch": [problem]})
+            raise Malformed.of_field("watch", f"must be {MAX_WATCHED} tweets at most")
         after = read_last_id(request.META.get("HTTP_LAST_EVENT_ID"))
         return EventStream(self.connect(request, topics, watched), after)
 

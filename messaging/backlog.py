@@ -3,10 +3,11 @@
 import logging
 import time
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable
 from concurrent.futures import Future, ThreadPoolExecutor
 from concurrent.futures import TimeoutError as Timeout
 from functools import partial
+from itertools import chain
 
 from django.db import close_old_connections
 from django.db.models import Count, Min
@@ -22,43 +23,27 @@ from messaging.worker import workers
 
 _DEADLINE_SECONDS = 5.0
 
-Measure = Callable[[], list[GaugeMetricFamily]]
+# The description and the labels of each gauge.
+_GAUGES = {
+    "outbox_pending": ("Events that the relay has not published", ["database"]),
+    "outbox_oldest_seconds": ("The age of the oldest unpublished event", ["database"]),
+    "refused_messages": (
+        "Messages that a full queue refused, stored in the database",
+        ["database", "queue"],
+    ),
+    "queue_messages": ("Messages in a queue", ["queue"]),
+    "backlog_known": ("Whether all outboxes, or all queues, could be counted", ["part"]),
+}
+Sample = tuple[str, list[str], float]  # a gauge, the values of its labels, and its value
 
 log = logging.getLogger(__name__)
 
 
-def _pending() -> GaugeMetricFamily:
-    return GaugeMetricFamily(
-        "microblog_outbox_pending", "Events that the relay has not published", labels=["database"]
-    )
-
-
-def _oldest() -> GaugeMetricFamily:
-    return GaugeMetricFamily(
-        "microblog_outbox_oldest_seconds",
-        "The age of the oldest unpublished event",
-        labels=["database"],
-    )
-
-
-def _refused() -> GaugeMetricFamily:
-    return GaugeMetricFamily(
-        "microblog_refused_messages",
-        "Messages that a full queue refused, stored in the database",
-        labels=["database", "queue"],
-    )
-
-
-def _waiting() -> GaugeMetricFamily:
-    return GaugeMetricFamily("microblog_queue_messages", "Messages in a queue", labels=["queue"])
-
-
-def _known() -> GaugeMetricFamily:
-    return GaugeMetricFamily(
-        "microblog_backlog_known",
-        "Whether all outboxes, or all queues, could be counted",
-        labels=["part"],
-    )
+def _gauges() -> dict[str, GaugeMetricFamily]:
+    return {
+        name: GaugeMetricFamily(f"microblog_{name}", text, labels=labels)
+        for name, (text, labels) in _GAUGES.items()
+    }
 
 
 class Backlog(Collector):
@@ -71,29 +56,24 @@ class Backlog(Collector):
         )
 
     def describe(self) -> Iterable[GaugeMetricFamily]:
-        return [_pending(), _oldest(), _refused(), _waiting(), _known()]
+        return _gauges().values()
 
-    def collect(self) -> Iterator[GaugeMetricFamily]:
-        measures: list[tuple[str, Measure]] = [
+    def collect(self) -> Iterable[GaugeMetricFamily]:
+        measures: list[tuple[str, Callable[[], list[Sample]]]] = [
             *((f"database {using}", partial(_measure_outbox, using)) for using in aliases()),
             ("queues", _measure_queues),
         ]
         deadline = time.monotonic() + _DEADLINE_SECONDS
         futures = [(name, self._threads[name].submit(measure)) for name, measure in measures]
         *outboxes, queues = (self._result(name, future, deadline) for name, future in futures)
-        known = _known()
-        known.add_metric(["outbox"], float(all(outboxes)))
-        known.add_metric(["queues"], float(bool(queues)))
-        for family, *others in zip(*filter(None, outboxes), strict=True):
-            for other in others:
-                family.samples.extend(other.samples)
-            yield family
-        yield from queues
-        yield known
+        gauges = _gauges()
+        for name, labels, value in chain(*outboxes, queues):
+            gauges[name].add_metric(labels, value)
+        gauges["backlog_known"].add_metric(["outbox"], float(all(outboxes)))
+        gauges["backlog_known"].add_metric(["queues"], float(bool(queues)))
+        return [gauge for gauge in gauges.values() if gauge.samples]
 
-    def _result(
-        self, name: str, future: Future[list[GaugeMetricFamily]], deadline: float
-    ) -> list[GaugeMetricFamily]:
+    def _result(self, name: str, future: Future[list[Sample]], deadline: float) -> list[Sample]:
         try:
             return future.result(deadline - time.monotonic())
         except (Unavailable, Timeout, *OUTAGES) as error:
@@ -101,24 +81,25 @@ class Backlog(Collector):
             return []
 
 
-def _measure_outbox(using: str) -> list[GaugeMetricFamily]:
-    pending, oldest, refused = _pending(), _oldest(), _refused()
+def _measure_outbox(using: str) -> list[Sample]:
     close_old_connections()
     waiting = OutboxEvent.objects.using(using).filter(published_at=None)
     found = waiting.aggregate(count=Count("id"), since=Min("created_at"))
     age = (timezone.now() - found["since"]).total_seconds() if found["since"] else 0.0
-    pending.add_metric([using], found["count"])
-    oldest.add_metric([using], max(age, 0.0))
+    samples = [
+        ("outbox_pending", [using], found["count"]),
+        ("outbox_oldest_seconds", [using], max(age, 0.0)),
+    ]
     for worker in workers().values():
         kept = RefusedMessage.objects.using(using).filter(queue=worker.queue)
-        refused.add_metric([using, worker.queue], kept.count())
+        samples.append(("refused_messages", [using, worker.queue], kept.count()))
     close_old_connections()
-    return [pending, oldest, refused]
+    return samples
 
 
-def _measure_queues() -> list[GaugeMetricFamily]:
-    waiting = _waiting()
-    for worker in workers().values():
-        for queue in (worker.queue, aside_queue(worker.queue), dead_queue(worker.queue)):
-            waiting.add_metric([queue], broker().depth(queue))
-    return [waiting]
+def _measure_queues() -> list[Sample]:
+    return [
+        ("queue_messages", [queue], broker().depth(queue))
+        for worker in workers().values()
+        for queue in (worker.queue, aside_queue(worker.queue), dead_queue(worker.queue))
+    ]

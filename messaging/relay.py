@@ -10,7 +10,7 @@ import time
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import AbstractContextManager, ExitStack
-from dataclasses import replace
+from dataclasses import asdict, replace
 from datetime import datetime
 from functools import partial
 from queue import SimpleQueue
@@ -99,15 +99,7 @@ def _store_refused(using: str, refused: Sequence[Message]) -> None:
     for queue, count in queues.items():
         log.warning("%s is full or missing: stored %d messages in the database", queue, count)
     RefusedMessage.objects.using(using).bulk_create(
-        RefusedMessage(
-            queue=str(message.queue),
-            message_id=message.message_id,
-            routing_key=message.routing_key,
-            body=message.body,
-            timestamp=message.timestamp,
-            traceparent=message.traceparent,
-        )
-        for message in refused
+        RefusedMessage(**asdict(message)) for message in refused
     )
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterator, Mapping
 from itertools import chain
-from typing import NamedTuple, Protocol
+from typing import NamedTuple
 
 from common.ids import first_id_at
 from grpc_services.clients import accounts, tweets
@@ -10,6 +10,7 @@ from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.notifications import Kind
 from grpc_services.clients.tweets import Reaction, ReactionKind, ThreadMute, Tweet
 from hydration.visibility import People, audience_of
+from messaging.events import TweetCreated
 from notifications.models import State
 
 # Keys that one call of `expected_states` takes, because RPCs take as many.
@@ -51,22 +52,7 @@ class Key(NamedTuple):
         return self.subject_id, self.actor_id
 
 
-class Post(Protocol):
-    """A tweet, or the event of its creation."""
-
-    @property
-    def id(self) -> int: ...
-    @property
-    def user_id(self) -> int: ...
-    @property
-    def parent_user_id(self) -> int | None: ...
-    @property
-    def quote_user_id(self) -> int | None: ...
-    @property
-    def mentioned_ids(self) -> Collection[int]: ...
-
-
-def keys_of(tweet: Post) -> list[Key]:
+def keys_of(tweet: Tweet | TweetCreated) -> list[Key]:
     """The notifications of a tweet: one for each person, of the most specific kind."""
     people = {*tweet.mentioned_ids, tweet.parent_user_id, tweet.quote_user_id}
     return [
@@ -158,7 +144,7 @@ def _find_follows(keys: Collection[Key], relations: Mapping[Pair, Relation]) -> 
             yield key
 
 
-def _kind_for(user_id: int, tweet: Post) -> Kind | None:
+def _kind_for(user_id: int, tweet: Tweet | TweetCreated) -> Kind | None:
     if user_id == tweet.parent_user_id:
         return "reply"
     if user_id == tweet.quote_user_id:

@@ -3,10 +3,9 @@
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple, cast
 
-from django.db import connections
 from django.db.models import Q
 
-from common.db import alias, execute_with_values
+from common.db import execute, execute_with_values
 from common.ids import MAX_ID
 from grpc_services.clients.accounts import Pair
 from grpc_services.clients.notifications import Kind
@@ -91,14 +90,14 @@ class Item(NamedTuple):
 def find_groups(keys: Iterable[Key]) -> dict[GroupKey, int]:
     """The ids of those groups of the keys that exist."""
     asked = {key.group for key in keys}
-    rows = execute_with_values("notifications", _FIND_GROUPS, asked) if asked else []
+    rows = execute_with_values("notifications", _FIND_GROUPS, asked)
     return {(user_id, kind, subject_id): id for user_id, kind, subject_id, id in rows}
 
 
 def find_rows(keys: Collection[Key], groups: Mapping[GroupKey, int]) -> dict[Key, Row]:
     """The notifications that exist, by key."""
     asked = {(groups[key.group], key.actor_id): key for key in keys if key.group in groups}
-    rows = execute_with_values("notifications", _FIND_ROWS, asked) if asked else []
+    rows = execute_with_values("notifications", _FIND_ROWS, asked)
     return {asked[row[1], actor_id]: Row(*row) for actor_id, *row in rows}
 
 
@@ -112,8 +111,6 @@ def find_between(pairs: Collection[Pair]) -> list[Key]:
 
     Each pair is a recipient and an actor.
     """
-    if not pairs:
-        return []
     return [Key(*row) for row in execute_with_values("notifications", _FIND_BETWEEN, pairs)]
 
 
@@ -159,9 +156,7 @@ def get_unread(user_ids: Collection[int]) -> dict[int, int]:
     if not user_ids:
         return {}
     places = ", ".join(["%s"] * len(user_ids))
-    with connections[alias("notifications")].cursor() as cursor:
-        cursor.execute(_UNREAD.format(places), list(user_ids))
-        return dict(cursor.fetchall())
+    return dict(execute("notifications", _UNREAD.format(places), list(user_ids)))
 
 
 def find_read_up_to(user_ids: Collection[int]) -> dict[int, int]:
@@ -199,9 +194,7 @@ def list_items(
     )
     before = before_id or MAX_ID
     values = [value for kind in kinds for value in (user_id, kind, before, limit)]
-    with connections[alias("notifications")].cursor() as cursor:
-        cursor.execute(statement, [*values, limit])
-        rows = cursor.fetchall()
+    rows = execute("notifications", statement, [*values, limit])
     return [
         Item(newest_id, kind, subject_id, num_actors, [id for id in actors if id is not None])
         for newest_id, kind, subject_id, num_actors, *actors in rows

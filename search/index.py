@@ -175,9 +175,7 @@ class Superseded(Exception):
 
 def expired() -> Malformed:
     """The error for a position whose snapshot has expired."""
-    return Malformed(
-        "cursor: has expired: search again", fields={"cursor": ["has expired: search again"]}
-    )
+    return Malformed.of_field("cursor", "has expired: search again")
 
 
 def this_hour() -> int:

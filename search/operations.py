@@ -41,7 +41,7 @@ def search(
     """
     if offset + limit > WINDOW:
         message = f"offset + limit must be {WINDOW} at most; use cursor instead"
-        raise Invalid(f"offset: {message}", fields={"offset": [message]})
+        raise Invalid.of_field("offset", message)
     viewer_id = person.viewer_id
     page = selectors.search(q, limit=limit, offset=offset, cursor=cursor, viewer_id=viewer_id)
     rest = {

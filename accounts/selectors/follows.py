@@ -10,7 +10,7 @@ from django.db.models import Min, QuerySet
 
 from accounts import models
 from accounts.selectors.people import Person, get_people, without_blocked
-from common.db import alias, execute_with_values
+from common.db import alias, execute, execute_with_values
 from common.http.pagination import Page, cut
 from common.ids import MAX_ID
 from grpc_services.clients.accounts import MAX_TAGS, Follow
@@ -84,13 +84,8 @@ def list_follows(
 def _page(rows: QuerySet[models.Follow], cursor: int | None, limit: int) -> Page[Follow]:
     if cursor is not None:
         rows = rows.filter(id__lt=cursor)
-    columns = rows.order_by("-id").values_list("id", "follower_id", "following_id", "created_at")
-    page = cut(list(columns[: limit + 1]), limit, key=lambda row: row[0])
-    follows = [
-        Follow(id=id, follower_id=follower_id, following_id=following_id, created_at=created_at)
-        for id, follower_id, following_id, created_at in page.items
-    ]
-    return Page(follows, page.next)
+    found = rows.order_by("-id").values("id", "follower_id", "following_id", "created_at")
+    return cut([Follow(**row) for row in found[: limit + 1]], limit, key=lambda follow: follow.id)
 
 
 def get_follower_ids(
@@ -130,10 +125,9 @@ def _read_follower_ids(
             ORDER BY following_id, follower_id LIMIT %s
         ) AS page GROUP BY following_id
     """  # noqa: S608 our names
-    with connection.cursor() as cursor:
-        cursor.execute(query, [*values, limit])
-        # SQLite promises no order of the joined ids
-        return {user_id: sorted(orjson.loads(f"[{ids}]")) for user_id, ids in cursor.fetchall()}
+    rows = execute("accounts", query, [*values, limit])
+    # SQLite promises no order of the joined ids
+    return {user_id: sorted(orjson.loads(f"[{ids}]")) for user_id, ids in rows}
 
 
 def get_tag_follower_ids(
@@ -159,8 +153,6 @@ def get_tag_follower_ids(
 def find_followed_tags(tags: Collection[str]) -> list[str]:
     """Those of the hashtags that anyone follows."""
     storable = [(tag,) for tag in tags if "\0" not in tag]
-    if not storable:
-        return []
     statement = """
         WITH asked (tag) AS ({rows}) SELECT tag FROM asked
         WHERE EXISTS (SELECT 1 FROM accounts_tagfollow WHERE accounts_tagfollow.tag = asked.tag)

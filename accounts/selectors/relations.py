@@ -4,10 +4,9 @@ from collections.abc import Collection
 from datetime import UTC, datetime
 from typing import Any
 
-from django.db import connections
 from django.utils import timezone
 
-from common.db import alias, execute_with_values
+from common.db import execute, execute_with_values
 from grpc_services.clients.accounts import Pair, Relation
 
 # By fact: its table, the column with the viewer, and the one with the user. The mutes come first,
@@ -48,40 +47,34 @@ def get_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relati
     found: dict[int, dict[str, Any]] = {id: {} for id in user_ids}
     if not found:
         return {}
-    now = timezone.now()
-    with connections[alias("accounts")].cursor() as cursor:
-        cursor.execute(*_statement(viewer_id, list(found)))
-        for fact, user_id, stored_until, hides_notifications in cursor.fetchall():
-            until = _as_time(stored_until)
-            if until is None or until > now:
-                found[user_id] |= _fields(fact, until, bool(hides_notifications))
+    for fact, user_id, *mute in execute("accounts", *_statement(viewer_id, list(found))):
+        found[user_id] |= _fields(fact, *mute)
     return {id: Relation(**fields) for id, fields in found.items()}
 
 
 def find_relations(pairs: Collection[Pair], *, facts: Collection[str] = ()) -> dict[Pair, Relation]:
     """These facts, or all, about the pairs that have any, in one query."""
     selects = [_OF_PAIRS[fact] for fact in _OF_PAIRS if fact in (facts or _OF_PAIRS)]
-    if not pairs or not selects:  # `facts` may be unknown words
+    if not selects:  # `facts` may be unknown words
         return {}
     named = "WITH pair (viewer_id, person_id) AS ({rows}) "
     statement = named + " UNION ALL ".join(selects)
     found: dict[Pair, dict[str, Any]] = {}
-    now = timezone.now()
-    for fact, viewer_id, user_id, stored_until, hides in execute_with_values(
-        "accounts", statement, pairs
-    ):
-        until = _as_time(stored_until)
-        if until is None or until > now:
-            fields = _fields(fact, until, bool(hides))
+    for fact, viewer_id, user_id, *mute in execute_with_values("accounts", statement, pairs):
+        if fields := _fields(fact, *mute):
             found.setdefault((viewer_id, user_id), {}).update(fields)
     return {pair: Relation(**fields) for pair, fields in found.items()}
 
 
-def _fields(fact: str, until: datetime | None, hides_notifications: bool) -> dict[str, Any]:
+def _fields(fact: str, stored_until: datetime | str | None, hides: int | None) -> dict[str, Any]:
+    """The fields of `Relation` that a row sets. A mute that has ended sets none."""
+    until = _as_time(stored_until)
+    if until is not None and until <= timezone.now():
+        return {}
     if fact == "muting":
-        return {"muting": True, "muted_until": until, "ignoring": hides_notifications}
+        return {"muting": True, "muted_until": until, "ignoring": bool(hides)}
     if fact == "muted_by":
-        return {"ignored_by": hides_notifications}
+        return {"ignored_by": bool(hides)}
     return {fact: True}
 
 

@@ -14,7 +14,7 @@ from accounts.selectors.people import Person
 from accounts.selectors.relations import get_relations
 from accounts.selectors.users import get_users
 from common.caching import once_a_minute
-from common.db import alias
+from common.db import alias, execute
 from common.ids import first_id_at
 from grpc_services.clients.accounts import Relation, User
 
@@ -84,9 +84,8 @@ def _is_new(relation: Relation) -> bool:
 def _find_popular() -> list[int]:
     """Those whom most people followed lately. A follower counts once."""
     since = first_id_at(timezone.now() - _RECENT)
-    with connections[alias("accounts")].cursor() as cursor:
-        cursor.execute(_POPULAR, [since, _MOST_FOLLOWS, _POPULAR_SHOWN])
-        return [id for (id,) in cursor.fetchall()]
+    rows = execute("accounts", _POPULAR, [since, _MOST_FOLLOWS, _POPULAR_SHOWN])
+    return [id for (id,) in rows]
 
 
 def _find_candidates(viewer_id: int, limit: int) -> dict[int, list[int]]:
@@ -94,11 +93,10 @@ def _find_candidates(viewer_id: int, limit: int) -> dict[int, list[int]]:
     connection = connections[alias("accounts")]
     join = "string_agg" if connection.vendor == "postgresql" else "group_concat"
     found: dict[int, list[int]] = {}
-    with connection.cursor() as cursor:
-        cursor.execute(_FIND.format(join=join), [_FOLLOWS, viewer_id, _FRIENDS])
-        for friend_id, ids in cursor.fetchall():
-            for id in orjson.loads(f"[{ids or ''}]"):
-                found.setdefault(id, []).append(friend_id)
+    rows = execute("accounts", _FIND.format(join=join), [_FOLLOWS, viewer_id, _FRIENDS])
+    for friend_id, ids in rows:
+        for id in orjson.loads(f"[{ids or ''}]"):
+            found.setdefault(id, []).append(friend_id)
     known = Follow.objects.filter(follower_id=viewer_id).values_list("following_id", flat=True)
     new = found.keys() - {viewer_id, *known}
     first = sorted(new, key=lambda id: (len(found[id]), id), reverse=True)

@@ -10,7 +10,7 @@ from accounts import models, permissions
 from accounts.profiles import load_fields
 from accounts.usernames import is_username
 from common.db import now_us
-from common.errors import NotFound
+from common.errors import no_such
 from common.ids import find_named_id
 from grpc_services.clients.accounts import Hidden, User
 
@@ -44,7 +44,7 @@ def get_user(name: str) -> User:
     user_id = find_named_id(name)
     user = find_user_named(name) if user_id is None else find_user(user_id)
     if user is None:
-        raise NotFound("there is no such user")
+        raise no_such("user")
     return user
 
 

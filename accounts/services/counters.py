@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from accounts import selectors
 from accounts.models import TweetCount, User
-from common.db import alias, atomic, prune
+from common.db import alias, atomic, execute, prune
 from common.drift import Drift
 from grpc_services.clients.accounts import TweetIncrement
 
@@ -60,9 +60,8 @@ def _count_as_one(by_key: Mapping[str, TweetIncrement]) -> set[int]:
     keys = list(by_key)
     user_ids = [one.user_id for one in by_key.values()]
     deltas = [one.delta for one in by_key.values()]
-    with connections[alias("accounts")].cursor() as cursor:
-        cursor.execute(_COUNT, [user_ids, timezone.now(), keys, user_ids, deltas])
-        return {id for (id,) in cursor.fetchall()}
+    rows = execute("accounts", _COUNT, [user_ids, timezone.now(), keys, user_ids, deltas])
+    return {id for (id,) in rows}
 
 
 def _count_in_turn(by_key: Mapping[str, TweetIncrement]) -> set[int]:

@@ -78,8 +78,7 @@ def reset_password(*, link: str, new_password: str) -> Session:
         user_id, epoch = signing.loads(link, salt=_SALT, max_age=VALID)
         user = set_password(user_id=user_id, new_password=new_password, of_epoch=epoch)
     except (signing.BadSignature, NotFound, Unauthenticated):
-        message = "has expired or was used; ask for a new one"
-        raise Invalid(f"link: {message}", fields={"link": [message]}) from None
+        raise Invalid.of_field("link", "has expired or was used; ask for a new one") from None
     return Session(user=user, tokens=tokens.issue(user))
 
 

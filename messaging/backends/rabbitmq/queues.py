@@ -22,37 +22,27 @@ Received: TypeAlias = tuple[Any, BasicProperties, bytes]  # pika's method, prope
 def declare_queue(channel: BlockingChannel, worker: Worker) -> None:
     """Declares the worker's queue and bindings, `dead_queue` and `aside_queue`."""
     dead = dead_queue(worker.queue)
-    channel.queue_declare(
-        dead, durable=True, arguments={"x-queue-type": "quorum", "x-max-length": MAX_DEAD}
-    )
-    channel.queue_declare(
-        worker.queue,
-        durable=True,
-        arguments={
-            "x-queue-type": "quorum",
-            "x-delivery-limit": DELIVERY_LIMIT,
-            "x-max-length": MAX_LENGTH,
-            "x-overflow": "reject-publish",  # a condition of at-least-once dead letters
-            "x-dead-letter-exchange": "",
-            "x-dead-letter-routing-key": dead,
-            "x-dead-letter-strategy": "at-least-once",
-        },
-    )
-    channel.queue_declare(
-        aside_queue(worker.queue),
-        durable=True,
-        arguments={
-            "x-queue-type": "quorum",
-            "x-message-ttl": round(ASIDE_SECONDS * 1000),
-            "x-max-length": MAX_LENGTH,
-            "x-overflow": "reject-publish",
-            "x-dead-letter-exchange": "",
-            "x-dead-letter-routing-key": worker.queue,
-            "x-dead-letter-strategy": "at-least-once",
-        },
-    )
+    aside_ms = round(ASIDE_SECONDS * 1000)
+    queues = {
+        dead: {"x-max-length": MAX_DEAD},
+        worker.queue: _passing_to(dead) | {"x-delivery-limit": DELIVERY_LIMIT},
+        aside_queue(worker.queue): _passing_to(worker.queue) | {"x-message-ttl": aside_ms},
+    }
+    for name, arguments in queues.items():
+        channel.queue_declare(name, durable=True, arguments={"x-queue-type": "quorum", **arguments})
     for routing_key in worker.bindings:
         channel.queue_bind(worker.queue, EXCHANGE, routing_key)
+
+
+def _passing_to(queue: str) -> dict[str, Any]:
+    """The arguments of a queue whose rejected and expired messages go to another."""
+    return {
+        "x-max-length": MAX_LENGTH,
+        "x-overflow": "reject-publish",  # a condition of at-least-once dead letters
+        "x-dead-letter-exchange": "",
+        "x-dead-letter-routing-key": queue,
+        "x-dead-letter-strategy": "at-least-once",
+    }
 
 
 def acknowledge(channel: BlockingChannel, batch: Sequence[Delivery], dead: Set[int]) -> None:

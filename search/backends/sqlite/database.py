@@ -4,7 +4,7 @@ import logging
 import sqlite3
 import threading
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 
 from common.errors import Unavailable
@@ -20,16 +20,12 @@ class Database:
         self._path = Path(path)
         self._thread = threading.local()
 
-    @contextmanager
-    def write(self) -> Iterator[sqlite3.Connection]:
+    def write(self) -> AbstractContextManager[sqlite3.Connection]:
         """A transaction that waits for other writers at its start."""
-        with self._transaction("IMMEDIATE") as connection:
-            yield connection
+        return self._transaction("IMMEDIATE")
 
-    @contextmanager
-    def read(self) -> Iterator[sqlite3.Connection]:
-        with self._transaction("DEFERRED") as connection:
-            yield connection
+    def read(self) -> AbstractContextManager[sqlite3.Connection]:
+        return self._transaction("DEFERRED")
 
     @contextmanager
     def _transaction(self, kind: str) -> Iterator[sqlite3.Connection]:
