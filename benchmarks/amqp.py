@@ -1,7 +1,8 @@
 """RabbitMQ with pika alone: the limit of the relay and consumer rows."""
 
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from itertools import islice
 from typing import Any
 
@@ -29,6 +30,12 @@ def properties(message_id: str, routing_key: str) -> BasicProperties:
     )
 
 
+@contextmanager
+def open_channel() -> Iterator[Any]:
+    with pika.BlockingConnection(pika.URLParameters(str(settings.RABBITMQ_URL))) as connection:
+        yield connection.channel()
+
+
 def publish(exchange: str, routing_key: str, messages: Sequence[Message]) -> None:
     """Each batch waits for the confirms of the last one."""
     _Publisher(exchange, routing_key, messages).run()
@@ -40,13 +47,12 @@ def consume(queue: str, count: int) -> set[str]:
 
     def receive(channel: Any, method: Any, message_properties: BasicProperties, _: bytes) -> None:
         seen.add(str(message_properties.message_id))
-        if len(seen) % ACK_EVERY == 0:
+        if len(seen) % ACK_EVERY == 0 or len(seen) == count:
             channel.basic_ack(method.delivery_tag, multiple=True)
         if len(seen) == count:
             channel.stop_consuming()
 
-    with pika.BlockingConnection(pika.URLParameters(str(settings.RABBITMQ_URL))) as connection:
-        channel = connection.channel()
+    with open_channel() as channel:
         channel.basic_qos(prefetch_count=PREFETCH)
         channel.basic_consume(queue, receive)
         channel.start_consuming()

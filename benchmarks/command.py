@@ -21,7 +21,7 @@ _BY_NAME = {row.name: row for row in ROWS}
 
 _SERVER_DOWN = (Unavailable, *OUTAGES, AMQPError)
 # The same, wrong work, or a process that did not start.
-_FAILURES = (CheckFailed, ProcessFailed, *_SERVER_DOWN)
+FAILURES = (CheckFailed, ProcessFailed, *_SERVER_DOWN)
 
 _console = Console(stderr=True)
 
@@ -85,7 +85,7 @@ def _measure(rows: Sequence[Row]) -> int:
         for row in in_turn:
             try:
                 result = _measure_row(row, testbed, progress)
-            except _FAILURES as error:
+            except FAILURES as error:
                 progress.console.print(f"[red]{row.name}: no figure: {error}[/]")
                 all_held = False
                 continue
@@ -101,7 +101,8 @@ def _measure_row(row: Row, testbed: Testbed, progress: Progress) -> Result:
     rounds = []
     if row is not services.ROW:
         testbed.set_up()
-    with row.prepare(testbed) as comparison:
+    with testbed.scope():
+        comparison = row.prepare(testbed)
         for one in measure(comparison, row):
             rounds.append(one)
             progress.advance(task)
@@ -114,8 +115,8 @@ def _profile(target: str) -> int:
     row = _BY_NAME[profile.TARGETS[target]]
     with Testbed() as testbed:
         testbed.set_up()
-        with row.prepare(testbed) as comparison:
-            path = profile.record(target, comparison)
+        with testbed.scope():
+            path = profile.record(target, row.prepare(testbed))
     _console.print(f"flame graph: {path}")
     return 0
 

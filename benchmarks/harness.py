@@ -10,7 +10,6 @@ lower quartile of the rounds, because other processes can only add to it.
 
 import statistics
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from enum import Enum
 
@@ -46,12 +45,12 @@ class Row:
 
     name: str  # for `make bench ONLY=…`
     quantity: str
-    limit: str  # describes the limit
+    limit: str = ""  # describes the limit
     unit: str  # of ours and of the limit
     sense: Sense
     gate: float | None  # a worse figure fails the run; None in a row that only informs
     goal: float | None
-    prepare: Callable[[Testbed], AbstractContextManager[Comparison]]
+    prepare: Callable[[Testbed], Comparison]  # runs in a scope of the testbed
     rounds: int = 7
     warm_up: bool = True  # a first round that is not counted
 
@@ -101,22 +100,20 @@ class Result:
         return statistics.median(self.figures)
 
     @property
-    def ratio(self) -> float | None:
-        return self.figure if self.row.sense in (Sense.SHARE, Sense.SIZE) else None
-
-    @property
     def cpu(self) -> float | None:
         """Microseconds for a unit of our work."""
-        return _median(one.ours.cost.micros for one in self.rounds if one.ours.cost)
+        return find_median(one.ours.cost.micros for one in self.rounds if one.ours.cost)
 
     @property
     def limit_cpu(self) -> float | None:
-        return _median(one.limit.cost.micros for one in self.rounds if one.limit and one.limit.cost)
+        return find_median(
+            one.limit.cost.micros for one in self.rounds if one.limit and one.limit.cost
+        )
 
     @property
     def cpu_ratio(self) -> float | None:
         """The limit's CPU time / ours: 0.5 means that our unit of work takes twice as much."""
-        return _median(
+        return find_median(
             one.limit.cost.micros / one.ours.cost.micros
             for one in self.rounds
             if one.ours.cost and one.limit and one.limit.cost
@@ -126,7 +123,7 @@ class Result:
     def other_cores(self) -> float | None:
         """Cores that processes which have no part in the row kept busy."""
         samples = [sample for one in self.rounds for sample in (one.ours, one.limit)]
-        return _median(sample.cost.other_cores for sample in samples if sample and sample.cost)
+        return find_median(sample.cost.other_cores for sample in samples if sample and sample.cost)
 
     @property
     def is_by_cpu(self) -> bool:
@@ -174,6 +171,6 @@ def _figure(sense: Sense, one: Round) -> float:
     return ours - limit if sense is Sense.ADDED else ours / limit
 
 
-def _median(values: Iterable[float]) -> float | None:
+def find_median(values: Iterable[float]) -> float | None:
     found = list(values)
     return statistics.median(found) if found else None

@@ -28,6 +28,10 @@ class Answer:
     body: bytes
 
 
+# Receives each answer with the index of its request; raises `CheckFailed`.
+Check = Callable[[int, Answer], None]
+
+
 def request(
     method: str, path: str, *, headers: Mapping[str, str] | None = None, body: bytes = b""
 ) -> bytes:
@@ -40,6 +44,11 @@ def request(
 
 def bearer(token: str) -> dict[str, str]:
     return {"Authorization": f"Bearer {token}"}
+
+
+def post_request(token: str, content: str = "The first snow.") -> bytes:
+    body = json.dumps({"content": content}).encode()
+    return request("POST", "/tweet", headers=bearer(token), body=body)
 
 
 class Connection:
@@ -83,10 +92,8 @@ class Load:
     def __init__(self, address: str, *, connections: int = CONNECTIONS) -> None:
         self._connections = [Connection(address) for _ in range(connections)]
 
-    def run(
-        self, requests: Sequence[bytes], seconds: float, check: Callable[[int, Answer], None]
-    ) -> int:
-        """The number of answers. `check` receives each answer with the index of its request."""
+    def run(self, requests: Sequence[bytes], seconds: float, check: Check) -> int:
+        """The number of answers."""
         selector = selectors.DefaultSelector()
         asked: dict[Connection, int] = {}
         number = answered = 0
@@ -123,9 +130,7 @@ class Load:
             connection.close()
 
 
-def median_ms(
-    connection: Connection, requests: Sequence[bytes], check: Callable[[int, Answer], None]
-) -> float:
+def median_ms(connection: Connection, requests: Sequence[bytes], check: Check) -> float:
     """The median time from a request to its answer, one at a time."""
     times = []
     for index, one in enumerate(requests):
@@ -141,7 +146,7 @@ def expect_ok(index: int, answer: Answer) -> None:
         raise CheckFailed(f"request {index} was answered with {answer.status}")
 
 
-def expect_bodies(bodies: Sequence[bytes]) -> Callable[[int, Answer], None]:
+def expect_bodies(bodies: Sequence[bytes]) -> Check:
     """Checks that every answer equals the expected body of its request."""
 
     def check(index: int, answer: Answer) -> None:

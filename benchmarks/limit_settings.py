@@ -1,4 +1,4 @@
-"""For the limit of the feed rows: views that do nothing, without middleware."""
+"""For the limits of the web process: bare views, without middleware."""
 
 from benchmarks.settings import *  # noqa: F403
 

@@ -1,13 +1,62 @@
-"""Two limits: a view that does nothing, and a view with one empty gRPC call."""
+"""Bare views: the limits of the web process.
 
+They run on the same server as ours, make the same round trips and copy as many bytes. The price of
+a system call differs between machines far more than that of the interpreter, so a limit without
+these calls would give each machine another ratio.
+"""
+
+import threading
 from functools import cache
+from typing import Any
 
+import jwt
+import orjson
+import redis
+from django.conf import settings
 from django.http import HttpRequest, HttpResponse
 from django.urls import path
+from django.utils import timezone
 
+from common.ids import new_id
+from deploy.local.readiness import connect
 from grpc_services.channels import channel
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.generated.tweet_service_pb2_grpc import TweetStub
+from hydration.shapes import TWEET_EXAMPLE
+
+_POST = """
+WITH event AS (
+    INSERT INTO bare_event (id, routing_key, body, created_at)
+    VALUES (%(id)s, 'tweet.created', %(body)s, %(created_at)s)
+)
+INSERT INTO bare_tweet (id, user_id, content, num_likes, num_replies, num_reposts, created_at)
+VALUES (%(id)s, %(user_id)s, %(content)s, 0, 0, 0, %(created_at)s)
+"""
+_FRAGMENT_START = b'{"id"'  # of a tweet and of its author
+
+_redis = redis.Redis.from_url(str(settings.REDIS_URL))
+
+
+def store_page(user_id: int, body: bytes) -> None:
+    _redis.rpush(f"bare:page:{user_id}", *body.split(_FRAGMENT_START))
+
+
+def feed(request: HttpRequest) -> HttpResponse:
+    fragments: Any = _redis.lrange(
+        f"bare:page:{_user_id(request.META['HTTP_AUTHORIZATION'])}", 0, -1
+    )
+    return HttpResponse(_FRAGMENT_START.join(fragments), content_type="application/json")
+
+
+def post(request: HttpRequest) -> HttpResponse:
+    """Needs the tables and keys of `benchmarks.bare_tweets`."""
+    user_id = _user_id(request.META["HTTP_AUTHORIZATION"])
+    author: Any = _redis.get(f"bare:author:{user_id}")
+    tweet = orjson.loads(request.body)
+    tweet |= {"id": new_id(), "user_id": user_id, "created_at": timezone.now()}
+    _cursor(threading.get_ident()).execute(_POST, tweet | {"body": orjson.dumps(tweet).decode()})
+    shown = TWEET_EXAMPLE | tweet | {"author": orjson.loads(author)}
+    return HttpResponse(orjson.dumps({"tweet": shown}), content_type="application/json")
 
 
 def nothing(request: HttpRequest) -> HttpResponse:
@@ -20,8 +69,24 @@ def one_call(request: HttpRequest) -> HttpResponse:
 
 
 @cache
+def _user_id(authorization: str) -> int:
+    """Memoized, as ours is."""
+    return int(jwt.decode(authorization.split()[1], options={"verify_signature": False})["user_id"])
+
+
+@cache
+def _cursor(thread_id: int) -> Any:
+    return connect("tweets").cursor()
+
+
+@cache
 def _stub() -> TweetStub:
     return TweetStub(channel("tweets"))
 
 
-urlpatterns = [path("nothing", nothing), path("one-call", one_call), path("health", nothing)]
+urlpatterns = [
+    path("feed", feed),
+    path("tweet", post),
+    path("one-call", one_call),
+    path("health", nothing),
+]

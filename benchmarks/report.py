@@ -23,12 +23,12 @@ def add(to: Table, result: Result) -> None:
     to.add_row(
         row.name,
         row.unit,
-        _show(result.limit),
-        _show(result.ours),
+        show(result.limit),
+        show(result.ours),
         _mark(row, result.figure) + "*" * (not result.is_by_cpu),
-        f"{_show(low)}…{_show(high)}",
-        _show(result.limit_cpu),
-        _show(result.cpu),
+        f"{show(low)}…{show(high)}",
+        show(result.limit_cpu),
+        show(result.cpu),
         "" if result.cpu_ratio is None else f"{result.cpu_ratio:.2f}" + "*" * result.is_by_cpu,
         "" if result.other_cores is None else f"{result.other_cores:.1f}",
         _mark(row, row.gate),
@@ -42,10 +42,10 @@ def _mark(row: Row, value: float | None) -> str:
         return ""
     if row.sense in (Sense.SHARE, Sense.SIZE):
         return f"{value:.2f}"
-    return f"{'+' if row.sense is Sense.ADDED else ''}{_show(value)}"
+    return f"{'+' if row.sense is Sense.ADDED else ''}{show(value)}"
 
 
-def _show(value: float | None) -> str:
+def show(value: float | None) -> str:
     if value is None:
         return ""
     return f"{value:,.0f}" if abs(value) >= 100 else f"{value:.3g}"

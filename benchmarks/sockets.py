@@ -2,8 +2,7 @@
 
 import asyncio
 import time
-from collections.abc import Callable, Coroutine, Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable, Coroutine, Iterable
 from typing import TypeVar
 from urllib.parse import urlsplit
 
@@ -45,7 +44,7 @@ class _Socket(asyncio.Protocol):
 
 
 class Sockets:
-    """Connections to one server, each with a token."""
+    """Connections to one server, each with a token. `greeting` is in their first message."""
 
     def __init__(self, address: str, tokens: Iterable[str], *, greeting: str) -> None:
         self._loop = asyncio.new_event_loop()
@@ -97,13 +96,3 @@ class Sockets:
                 socket.transport.abort()
         self._loop.run_until_complete(asyncio.sleep(0))
         self._loop.close()
-
-
-@contextmanager
-def sockets(address: str, tokens: Iterable[str], *, greeting: str) -> Iterator[Sockets]:
-    """`greeting` is in the first message that each gets."""
-    opened = Sockets(address, tokens, greeting=greeting)
-    try:
-        yield opened
-    finally:
-        opened.close()

@@ -2,16 +2,16 @@
 
 import re
 import tempfile
-from collections.abc import Iterator, Mapping
-from contextlib import ExitStack, closing, contextmanager
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager, ExitStack, closing, contextmanager
+from dataclasses import replace
 from functools import cached_property
 from http import HTTPStatus
 from pathlib import Path
 from types import MappingProxyType
-from typing import Any
+from typing import Any, TypeVar
 from urllib.parse import urlsplit
 
-import pika
 import redis
 from django.conf import settings
 from django.core.management import call_command
@@ -20,13 +20,13 @@ from django.db import connections
 from benchmarks import rabbitmq, server_pids
 from benchmarks.cpu import Meter
 from benchmarks.datasets import (
-    HeavyReader,
     MillionFollowers,
     PopularAuthor,
     RankedAuthors,
     SocialGraph,
 )
-from benchmarks.samples import NotReady
+from benchmarks.http_load import CONNECTIONS, Check, Connection, Load, median_ms
+from benchmarks.samples import NotReady, Sample
 from benchmarks.stopwatch import Stopwatch
 from deploy.local import ports
 from deploy.local.processes import Process, Processes
@@ -40,6 +40,8 @@ from deploy.local.readiness import (
 from messaging.broker import broker
 from messaging.worker import workers
 
+T = TypeVar("T")
+
 SETTINGS = "benchmarks.settings"
 LIMIT_SETTINGS = "benchmarks.limit_settings"
 _MARKER = "benchmarks"  # this key marks a Redis database that may be emptied
@@ -50,6 +52,7 @@ class Testbed:
         self.redis = redis.Redis.from_url(str(settings.REDIS_URL))
         self._is_set_up = False
         self._made = ExitStack()
+        self._scope = ExitStack()
         folder = self._made.enter_context(tempfile.TemporaryDirectory(prefix="bench-"))
         self._processes = Processes(Path(folder))
         self._made.callback(self._processes.stop_all)
@@ -77,6 +80,20 @@ class Testbed:
         self._made.callback(broker().close)
         self._made.callback(self._processes.stop_all)  # before the data goes
 
+    def scope(self) -> ExitStack:
+        """A row's lifetime. The end stops its processes and connections, and empties Redis."""
+        if self._is_set_up:
+            self.defer(self.empty_redis)
+        return self._scope
+
+    def enter(self, context: AbstractContextManager[T]) -> T:
+        """Enters the context until the scope ends."""
+        return self._scope.enter_context(context)
+
+    def defer(self, clean_up: Callable[..., object], *arguments: object) -> None:
+        """Calls the function when the scope ends, the last one first."""
+        self._scope.callback(clean_up, *arguments)
+
     def empty_redis(self) -> None:
         self.redis.flushdb()
         self.redis.set(_MARKER, "")
@@ -86,16 +103,20 @@ class Testbed:
 
         Without the servers, CPU time is that of our own processes.
         """
-        return Stopwatch(self._meter if with_servers else self._meter_of_processes, here=here)
+        return Stopwatch(self._meter if with_servers else Meter([]), here=here)
 
     @cached_property
     def _meter(self) -> Meter | None:
         pids = server_pids.find()
         return None if pids is None else Meter(pids.values())
 
-    @cached_property
-    def _meter_of_processes(self) -> Meter:
-        return Meter([])
+    def time_requests(
+        self, connection: Connection, requests: Sequence[bytes], check: Check, *, with_servers: bool
+    ) -> Sample:
+        """The median milliseconds of requests that are sent one at a time."""
+        watch = self.start_watch(with_servers=with_servers)
+        milliseconds = median_ms(connection, requests, check)
+        return replace(watch.stop(len(requests)), figure=milliseconds)
 
     # Data that rows share, made at its first use
 
@@ -119,11 +140,6 @@ class Testbed:
         """An author with a million followers, and authors with ten."""
         return MillionFollowers.make()
 
-    @cached_property
-    def heavy_reader(self) -> HeavyReader:
-        """A user who follows 200 authors with some hundred tweets each."""
-        return HeavyReader.make("reader", followed=200, tweets=20_000)
-
     # Processes
 
     @cached_property
@@ -143,7 +159,6 @@ class Testbed:
             for service, process in self.grpc_servers.items()
         }
 
-    @contextmanager
     def web(
         self,
         environment: Mapping[str, str] = MappingProxyType({}),
@@ -151,48 +166,38 @@ class Testbed:
         module: str = SETTINGS,
         workers: int = 1,
         threads: int = 1,
-    ) -> Iterator[tuple[str, Process]]:
+    ) -> tuple[str, Process]:
         """`manage.py serve` and its URL."""
         options = {"port": ports.find_free(), "workers": workers, "threads": threads}
-        process = self._start(
+        process = self._start_in_scope(
             "serve",
             *(f"--{name}={value}" for name, value in options.items()),
             DJANGO_SETTINGS_MODULE=module,
             **environment,
         )
-        try:
-            yield web_address(process), process
-        finally:
-            self._processes.stop(process)
+        return web_address(process), process
 
-    @contextmanager
-    def live(self) -> Iterator[tuple[str, Process]]:
+    def live(self) -> tuple[str, Process]:
         """`manage.py run_live_server` and its URL."""
         port = f"--port={ports.find_free()}"
-        process = self._start("run_live_server", port, **self.network)
-        try:
-            yield web_address(process), process
-        finally:
-            self._processes.stop(process)
+        process = self._start_in_scope("run_live_server", port, **self.network)
+        return web_address(process), process
 
-    @contextmanager
-    def relay(self) -> Iterator[Process]:
-        process = self._start("run_outbox_relay")
-        try:
-            wait_for_relay(process)
-            yield process
-        finally:
-            self._processes.stop(process)
+    def relay(self) -> Process:
+        process = self._start_in_scope("run_outbox_relay")
+        wait_for_relay(process)
+        return process
 
-    @contextmanager
-    def worker(self, service: str, **environment: str) -> Iterator[Process]:
+    def worker(self, service: str) -> Process:
         """It calls the services over gRPC."""
-        process = self._start(f"run_{service}_worker", **self.network, **environment)
-        try:
-            wait_for_worker(process, service)
-            yield process
-        finally:
-            self._processes.stop(process)
+        process = self._start_in_scope(f"run_{service}_worker", **self.network)
+        wait_for_worker(process, service)
+        return process
+
+    def _start_in_scope(self, *arguments: str, **environment: str) -> Process:
+        process = self._start(*arguments, **environment)
+        self.defer(self._processes.stop, process)
+        return process
 
     def _start(self, *arguments: str, **environment: str) -> Process:
         return self._processes.start(
@@ -201,17 +206,15 @@ class Testbed:
 
     # Direct connections
 
-    @contextmanager
-    def sql(self) -> Iterator[Any]:
-        """A psycopg2 cursor. Every statement commits."""
-        with closing(connect("tweets")) as connection, connection.cursor() as cursor:
-            yield cursor
+    def connect(self, address: str) -> Connection:
+        return self.enter(closing(Connection(address)))
 
-    @contextmanager
-    def amqp(self) -> Iterator[Any]:
-        """A pika channel."""
-        with pika.BlockingConnection(pika.URLParameters(str(settings.RABBITMQ_URL))) as connection:
-            yield connection.channel()
+    def load(self, address: str, *, connections: int = CONNECTIONS) -> Load:
+        return self.enter(closing(Load(address, connections=connections)))
+
+    def sql(self) -> Any:
+        """A psycopg2 cursor. Every statement commits."""
+        return self.enter(closing(connect("tweets"))).cursor()
 
 
 @contextmanager

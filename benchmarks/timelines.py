@@ -3,13 +3,14 @@
 import subprocess
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from urllib.parse import urlsplit
 
 import redis
 from django.conf import settings
 
 from benchmarks.datasets import FOLLOWERS
-from benchmarks.samples import CheckFailed, Sample
+from benchmarks.samples import CheckFailed, Sample, wait_until
 from benchmarks.testbed import Testbed
 from common.batches import batched
 from common.ids import RANDOM_BITS
@@ -22,12 +23,11 @@ _UNTRIMMED = 100
 _A_YEAR_AGO = (200_000_000_000 << RANDOM_BITS) - 1  # older than all entries that the rows push
 
 
-def limit_key(number: int) -> str:
-    """As redis-benchmark expands `feed:__rand_int__`."""
-    return f"feed:{number:012}"
+def fill(client: redis.Redis, user_ids: Sequence[int]) -> None:
+    _fill(client, [key(id) for id in user_ids])
 
 
-def fill(client: redis.Redis, keys: Sequence[str]) -> None:
+def _fill(client: redis.Redis, keys: Sequence[str]) -> None:
     """Lists of 800 to 864 entries, as trimming leaves them."""
     lengths = range(SHOWN, TOLERATED + 1)
     for length in lengths:
@@ -79,6 +79,16 @@ def _for_ranges(
     ]
 
 
+def is_headed(client: redis.Redis, user_id: int, entry_id: int) -> bool:
+    return client.lindex(key(user_id), 0) == str(entry_id).encode()
+
+
+def wait_for(client: redis.Redis, user_id: int, entry_id: int) -> None:
+    """Waits until the entry is at the head of the user's timeline."""
+    has_arrived = partial(is_headed, client, user_id, entry_id)
+    wait_until(has_arrived, problem="a tweet did not arrive", poll_seconds=0.001)
+
+
 def check(client: redis.Redis, newest: Mapping[int, Collection[int]]) -> None:
     """Checks that each timeline starts with these entries, once each, and is trimmed."""
     for part in batched(newest.items(), 1000):
@@ -97,7 +107,7 @@ def check(client: redis.Redis, newest: Mapping[int, Collection[int]]) -> None:
 
 def fill_limit(client: redis.Redis) -> None:
     """The lists of `lpush_limit`, as full as ours are at first."""
-    fill(client, _limit_keys())
+    _fill(client, _limit_keys())
 
 
 def lpush_limit(testbed: Testbed, tweets: int) -> Sample:
@@ -119,7 +129,8 @@ def lpush_limit(testbed: Testbed, tweets: int) -> Sample:
 
 
 def _limit_keys() -> list[str]:
-    return [limit_key(number) for number in range(FOLLOWERS)]
+    """As redis-benchmark expands `feed:__rand_int__`."""
+    return [f"feed:{number:012}" for number in range(FOLLOWERS)]
 
 
 def _entries(client: redis.Redis) -> int:

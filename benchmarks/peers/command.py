@@ -2,37 +2,28 @@
 
 import argparse
 import sys
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, ExitStack
-from statistics import median
-from typing import Any
+from collections.abc import Mapping, Sequence
 
-from pika.exceptions import AMQPError
 from rich.console import Console
 from rich.progress import track
 from rich.table import Table
 
+from benchmarks.command import FAILURES
+from benchmarks.harness import find_median
 from benchmarks.peers import home, ours, stream
-from benchmarks.peers.sides import FANOUT, PAGE, TWEET, Side
-from benchmarks.samples import CheckFailed, NotReady, Sample
+from benchmarks.peers.sides import FANOUT, PAGE, TWEET
+from benchmarks.report import show
+from benchmarks.samples import NotReady, Sample
 from benchmarks.testbed import Testbed
-from common.errors import OUTAGES, Unavailable
-from deploy.local.processes import ProcessFailed
 from deploy.local.readiness import find_server_problem
 
-_PEERS: Mapping[str, Callable[[Testbed], AbstractContextManager[Side]]] = {
-    "home": home.start,
-    "stream": stream.start,
-}
+_PEERS = {"home": home.start, "stream": stream.start}
 # For each quantity, the unit of its rate, and the unit of work whose CPU time is shown.
 _UNITS = {
     PAGE: ("pages/s", "a page"),
     TWEET: ("tweets/s", "a tweet"),
     FANOUT: ("deliveries/s", "a delivery"),
 }
-_FAILURES = (
-    NotReady, CheckFailed, ProcessFailed, TimeoutError, Unavailable, AMQPError, *OUTAGES,
-)  # fmt: skip
 
 Rounds = Sequence[Mapping[str, Sample]]  # by the name of a side
 
@@ -47,14 +38,14 @@ def main(arguments: Sequence[str]) -> int:
     try:
         with Testbed() as testbed:
             testbed.set_up()
-            lines = list(_lines(_measure(testbed, options.peers, options.rounds)))
-    except _FAILURES as error:
+            measured = _measure(testbed, options.peers, options.rounds)
+    except (NotReady, TimeoutError, *FAILURES) as error:
         _console.print(" ".join(str(error).split()))
         return 1
     except KeyboardInterrupt:
         _console.print("interrupted")
         return 130
-    Console(width=None if sys.stdout.isatty() else 110).print(_table(lines))
+    Console(width=None if sys.stdout.isatty() else 110).print(_table(measured))
     return 0
 
 
@@ -91,9 +82,8 @@ Medians of the rounds; ratios are medians of the rounds' ratios.""",
 
 def _measure(testbed: Testbed, peers: Sequence[str], rounds: int) -> dict[str, Rounds]:
     """By quantity. The sides take turns in going first; the first round does not count."""
-    with ExitStack() as stack:
-        sides = [stack.enter_context(ours.start(testbed))]
-        sides += [stack.enter_context(_PEERS[name](testbed)) for name in peers]
+    with testbed.scope():
+        sides = [ours.start(testbed), *(_PEERS[name](testbed) for name in peers)]
         measured: dict[str, list[Mapping[str, Sample]]] = {quantity: [] for quantity in _UNITS}
         for number in track(range(rounds + 1), console=_console, description="rounds"):
             first = number % len(sides)
@@ -109,57 +99,21 @@ def _measure(testbed: Testbed, peers: Sequence[str], rounds: int) -> dict[str, R
     return dict(measured)
 
 
-def _lines(measured: Mapping[str, Rounds]) -> Iterator[dict[str, Any]]:
-    for quantity, rounds in measured.items():
-        for name in ("ours", *(name for name in rounds[0] if name != "ours")):
-            samples = [(one["ours"], one[name]) for one in rounds]
-            yield {
-                "name": quantity,
-                "side": name,
-                "rate": _median(side.figure for _, side in samples),
-                "ratio": _median(mine.figure / side.figure for mine, side in samples),
-                **_costs(samples),
-            }
-
-
-def _median(values: Iterable[float]) -> float:
-    return float(f"{median(values):.4g}")
-
-
-def _costs(samples: Sequence[tuple[Sample, Sample]]) -> dict[str, float]:
-    """CPU microseconds of the side, and their ratio to ours."""
-    costs = [
-        (mine.cost.micros, side.cost.micros) for mine, side in samples if mine.cost and side.cost
-    ]
-    if not costs:
-        return {}
-    return {
-        "cpu": _median(side for _, side in costs),
-        "cpu_ratio": _median(side / mine for mine, side in costs),
-    }
-
-
-def _table(lines: Sequence[Mapping[str, Any]]) -> Table:
+def _table(measured: Mapping[str, Rounds]) -> Table:
     table = Table(caption="Ratios: how many times as fast, and how many times less CPU, ours is.")
     for heading in ("", "side", "rate", "", "CPU µs", "", "rate x", "CPU x"):
         table.add_column(heading, justify="left" if heading in ("", "side") else "right")
-    for line in lines:
-        rate_unit, work = _UNITS[line["name"]]
-        is_ours = line["side"] == "ours"
-        ratios = [line["ratio"], line.get("cpu_ratio")]
-        table.add_row(
-            line["name"] if is_ours else "",
-            line["side"],
-            _show(line["rate"]),
-            rate_unit,
-            _show(line.get("cpu")),
-            work,
-            *("" if is_ours else _show(ratio) for ratio in ratios),
-        )
+    for quantity, rounds in measured.items():
+        unit, work = _UNITS[quantity]
+        for name in sorted(rounds[0], key=lambda name: name != "ours"):
+            pairs = [(one["ours"], one[name]) for one in rounds]
+            costs = [(mine.cost, side.cost) for mine, side in pairs if mine.cost and side.cost]
+            rate = show(find_median(side.figure for _, side in pairs))
+            cpu = show(find_median(side.micros for _, side in costs))
+            if name == "ours":
+                table.add_row(quantity, name, rate, unit, cpu, work)
+                continue
+            faster = find_median(mine.figure / side.figure for mine, side in pairs)
+            cheaper = find_median(side.micros / mine.micros for mine, side in costs)
+            table.add_row("", name, rate, unit, cpu, work, show(faster), show(cheaper))
     return table
-
-
-def _show(value: float | None) -> str:
-    if value is None:
-        return ""
-    return f"{value:,.0f}" if value >= 100 else f"{value:.2g}"

@@ -2,28 +2,21 @@
 
 import secrets
 from collections.abc import Iterator, Mapping
-from contextlib import ExitStack, closing, contextmanager
+from contextlib import closing, contextmanager
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from typing import Any
 
 import jwt
 from django.conf import settings
 
 from accounts.models import User
+from benchmarks import amqp
 from benchmarks.datasets import newest_entries
-from benchmarks.http_load import Connection, bearer, expect_bodies, request
+from benchmarks.http_load import Connection, bearer, expect_bodies, post_request, request
 from benchmarks.peers import venvs
-from benchmarks.peers.ours import expect_created, post, quiet_authors
-from benchmarks.peers.sides import (
-    FANOUT,
-    PAGE,
-    READERS,
-    THREADS,
-    TWEET,
-    WORKERS,
-    Side,
-    send,
-)
+from benchmarks.peers.ours import expect_created, quiet_authors
+from benchmarks.peers.sides import FANOUT, PAGE, READERS, THREADS, TWEET, WORKERS, Side, send
 from benchmarks.samples import CheckFailed, NotReady, Sample, wait_until
 from benchmarks.testbed import Testbed
 from deploy.local import ports
@@ -50,8 +43,7 @@ ANALYZE;
 """
 
 
-@contextmanager
-def start(testbed: Testbed) -> Iterator[Side]:
+def start(testbed: Testbed) -> Side:
     """gunicorn and a Celery worker on the same servers, with the same users, follows and tweets."""
     readers = testbed.social_graph.readers(READERS)
     authors, followed = quiet_authors(testbed)
@@ -62,81 +54,74 @@ def start(testbed: Testbed) -> Iterator[Side]:
         "SECRET_KEY": secrets.token_hex(32),
         "DJANGO_SETTINGS_MODULE": "project.settings",
     }
+    token = partial(_token, key=environment["SECRET_KEY"])
 
-    def headers(user: User) -> dict[str, str]:
-        return bearer(_token(user, environment["SECRET_KEY"]))
+    cursor = testbed.sql()
+    cursor.execute("DROP SCHEMA IF EXISTS peer CASCADE; CREATE SCHEMA peer")
+    testbed.defer(cursor.execute, "DROP SCHEMA peer CASCADE")
+    address = testbed.enter(_running(environment, cursor))
+    connection = testbed.connect(address)
 
-    with ExitStack() as stack:
-        cursor = stack.enter_context(testbed.sql())
-        cursor.execute("DROP SCHEMA IF EXISTS peer CASCADE; CREATE SCHEMA peer")
-        stack.callback(cursor.execute, "DROP SCHEMA peer CASCADE")
-        address = stack.enter_context(_running(testbed, environment, cursor))
-        connection = stack.enter_context(closing(Connection(address)))
+    pages = [request("GET", "/feed", headers=bearer(token(user))) for user in readers]
+    bodies = []
+    for user, one in zip(readers, pages, strict=True):
+        shown = [row["tweet"]["id"] for row in connection.ask_for_json(one)["results"]]
+        if shown != newest_entries(user.id, len(shown)):
+            raise CheckFailed(f"the peer's feed of {user} differs from the database")
+        bodies.append(connection.ask(one).body)
 
-        pages = [request("GET", "/feed", headers=headers(user)) for user in readers]
-        bodies = []
-        for user, one in zip(readers, pages, strict=True):
-            shown = [row["tweet"]["id"] for row in connection.ask_for_json(one)["results"]]
-            if shown != newest_entries(user.id, len(shown)):
-                raise CheckFailed(f"the peer's feed of {user} differs from the database")
-            bodies.append(connection.ask(one).body)
+    def page() -> Sample:
+        watch = testbed.start_watch()
+        return watch.stop(send(address, pages, expect_bodies(bodies)))
 
-        def page() -> Sample:
-            watch = testbed.start_watch()
-            return watch.stop(send(address, pages, expect_bodies(bodies)))
+    cursor.execute("SELECT max(id) FROM peer.timeline_tweet")
+    [[newest]] = cursor.fetchall()
 
-        cursor.execute("SELECT max(id) FROM peer.timeline_tweet")
-        [[newest]] = cursor.fetchall()
+    def wait_for_entries(count: int) -> None:
+        """Counts the entries of the tweets that were posted in this round."""
 
-        def wait_for_entries(count: int) -> None:
-            """Counts the entries of the tweets that were posted in this round."""
+        def has_all() -> bool:
+            cursor.execute(
+                "SELECT count(*) FROM peer.timeline_feedentry WHERE tweet_id > %s", [newest]
+            )
+            return bool(cursor.fetchone() == (count,))
 
-            def has_all() -> bool:
-                cursor.execute(
-                    "SELECT count(*) FROM peer.timeline_feedentry WHERE tweet_id > %s", [newest]
-                )
-                return bool(cursor.fetchone() == (count,))
+        wait_until(has_all, problem="the Celery worker did not finish", poll_seconds=0.02)
 
-            wait_until(has_all, problem="the Celery worker did not finish", poll_seconds=0.02)
+    def clean() -> None:
+        cursor.execute("DELETE FROM peer.timeline_feedentry WHERE tweet_id > %s", [newest])
+        cursor.execute("DELETE FROM peer.timeline_tweet WHERE id > %s", [newest])
 
-        def clean() -> None:
-            cursor.execute("DELETE FROM peer.timeline_feedentry WHERE tweet_id > %s", [newest])
-            cursor.execute("DELETE FROM peer.timeline_tweet WHERE id > %s", [newest])
+    def post_as(user: User) -> None:
+        with closing(Connection(address)) as connection:
+            expect_created(0, connection.ask(post_request(token(user))))
 
-        def post_as(user: User) -> None:
-            with closing(Connection(address)) as connection:
-                expect_created(0, connection.ask(_post(headers(user))))
+    posts = [post_request(token(author)) for author in authors]
+    few = len(testbed.ranked_authors.follower_ids[followed.id])
 
-        posts = [_post(headers(author)) for author in authors]
-        few = len(testbed.ranked_authors.follower_ids[followed.id])
+    def tweet() -> Sample:
+        watch = testbed.start_watch()
+        count = send(address, posts, expect_created) + 1
+        post_as(followed)
+        wait_for_entries(count + few)
+        sample = watch.stop(count)
+        clean()
+        return sample
 
-        def tweet() -> Sample:
-            watch = testbed.start_watch()
-            count = send(address, posts, expect_created) + 1
-            post_as(followed)
-            wait_for_entries(count + few)
-            sample = watch.stop(count)
-            clean()
-            return sample
+    def fanout() -> Sample:
+        deliveries = len(testbed.popular_author.follower_ids)
+        watch = testbed.start_watch()
+        post_as(popular)
+        wait_for_entries(deliveries + 1)
+        sample = watch.stop(deliveries)
+        clean()
+        return sample
 
-        def fanout() -> Sample:
-            deliveries = len(testbed.popular_author.follower_ids)
-            watch = testbed.start_watch()
-            post_as(popular)
-            wait_for_entries(deliveries + 1)
-            sample = watch.stop(deliveries)
-            clean()
-            return sample
-
-        yield Side(name="Celery and ORM", measures={PAGE: page, TWEET: tweet, FANOUT: fanout})
-
-
-def _post(headers: Mapping[str, str]) -> bytes:
-    return post(headers["Authorization"].removeprefix("Bearer "))
+    return Side(name="Celery and ORM", measures={PAGE: page, TWEET: tweet, FANOUT: fanout})
 
 
 @contextmanager
-def _running(testbed: Testbed, environment: Mapping[str, str], cursor: Any) -> Iterator[str]:
+def _running(environment: Mapping[str, str], cursor: Any) -> Iterator[str]:
     """The address of the web server."""
     commands, port = venvs.make("home-timeline"), ports.find_free()
     django, web, worker = (
@@ -159,7 +144,7 @@ def _running(testbed: Testbed, environment: Mapping[str, str], cursor: Any) -> I
         venvs.running(web, folder=_FOLDER, environment=environment),
         venvs.running(worker, folder=_FOLDER, environment=environment),
     ):
-        with testbed.amqp() as channel:
+        with amqp.open_channel() as channel:
             channel.queue_declare(_QUEUE, durable=True)
 
             def is_ready() -> bool:

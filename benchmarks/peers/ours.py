@@ -1,16 +1,13 @@
 """This system: granian, the relay, the feed worker and the tweets worker, services over gRPC."""
 
-import json
-from collections.abc import Iterator, Sequence
-from contextlib import ExitStack, contextmanager
+from collections.abc import Sequence
 
 from accounts.models import User
 from benchmarks import timelines
 from benchmarks.datasets import token
-from benchmarks.http_load import Answer, bearer, expect_bodies, request
+from benchmarks.http_load import Answer, expect_bodies, post_request
 from benchmarks.peers.sides import (
     FANOUT,
-    LIMIT,
     PAGE,
     READERS,
     THREADS,
@@ -20,59 +17,53 @@ from benchmarks.peers.sides import (
     ask_for_json,
     send,
 )
-from benchmarks.rows.feed import read_and_check
-from benchmarks.rows.worker import wait_for
+from benchmarks.rows.feed import read_feeds
 from benchmarks.samples import CheckFailed, Sample, wait_until
 from benchmarks.testbed import Testbed
-from feed import lists
 
 TWEETS = 20  # of the popular author in a round
 
 
-@contextmanager
-def start(testbed: Testbed) -> Iterator[Side]:
+def start(testbed: Testbed) -> Side:
     readers = testbed.social_graph.readers(READERS)
     follower_ids = testbed.popular_author.follower_ids
-    timelines.fill(testbed.redis, [lists.key(id) for id in follower_ids])
-    with ExitStack() as stack:
-        address, _ = stack.enter_context(testbed.web(workers=WORKERS, threads=THREADS))
-        stack.enter_context(testbed.relay())
-        stack.enter_context(testbed.worker("feed"))
-        stack.enter_context(testbed.worker("tweets"))
+    timelines.fill(testbed.redis, follower_ids)
+    address, _ = testbed.web(workers=WORKERS, threads=THREADS)
+    testbed.relay()
+    testbed.worker("feed")
+    testbed.worker("tweets")
 
-        pages = [
-            request("GET", f"/feed?limit={LIMIT}", headers=bearer(token(user))) for user in readers
-        ]
-        bodies = read_and_check(address, readers, pages)
+    pages, bodies = read_feeds(testbed, address, readers)
 
-        def page() -> Sample:
-            watch = testbed.start_watch()
-            return watch.stop(send(address, pages, expect_bodies(bodies)))
+    def page() -> Sample:
+        watch = testbed.start_watch()
+        return watch.stop(send(address, pages, expect_bodies(bodies)))
 
-        authors, followed = quiet_authors(testbed)
-        posts = [post(token(author)) for author in authors]
+    authors, followed = quiet_authors(testbed)
+    posts = [post_request(token(author)) for author in authors]
 
-        def tweet() -> Sample:
-            before = _count_tweets([*authors, followed])
-            watch = testbed.start_watch()
-            count = send(address, posts, expect_created) + 1
-            last = ask_for_json(address, post(token(followed)))["tweet"]["id"]
-            wait_for(testbed, int(last), testbed.ranked_authors.follower_ids[followed.id][-1])
-            _wait_for_tweets([*authors, followed], before + count)
-            return watch.stop(count)
+    def tweet() -> Sample:
+        before = _count_tweets([*authors, followed])
+        watch = testbed.start_watch()
+        count = send(address, posts, expect_created) + 1
+        last = ask_for_json(address, post_request(token(followed)))["tweet"]["id"]
+        last_follower = testbed.ranked_authors.follower_ids[followed.id][-1]
+        timelines.wait_for(testbed.redis, last_follower, int(last))
+        _wait_for_tweets([*authors, followed], before + count)
+        return watch.stop(count)
 
-        popular = post(token(User(id=testbed.popular_author.author_id)))
+    popular = post_request(token(User(id=testbed.popular_author.author_id)))
 
-        def fanout() -> Sample:
-            watch = testbed.start_watch()
-            answers = [ask_for_json(address, popular) for _ in range(TWEETS)]
-            entries = [int(answer["tweet"]["id"]) for answer in answers]
-            wait_for(testbed, entries[-1], follower_ids[-1])
-            sample = watch.stop(TWEETS * len(follower_ids))
-            timelines.check(testbed.redis, dict.fromkeys(follower_ids, entries))
-            return sample
+    def fanout() -> Sample:
+        watch = testbed.start_watch()
+        answers = [ask_for_json(address, popular) for _ in range(TWEETS)]
+        entries = [int(answer["tweet"]["id"]) for answer in answers]
+        timelines.wait_for(testbed.redis, follower_ids[-1], entries[-1])
+        sample = watch.stop(TWEETS * len(follower_ids))
+        timelines.check(testbed.redis, dict.fromkeys(follower_ids, entries))
+        return sample
 
-        yield Side(name="ours", measures={PAGE: page, TWEET: tweet, FANOUT: fanout})
+    return Side(name="ours", measures={PAGE: page, TWEET: tweet, FANOUT: fanout})
 
 
 def quiet_authors(testbed: Testbed) -> tuple[list[User], User]:
@@ -81,11 +72,6 @@ def quiet_authors(testbed: Testbed) -> tuple[list[User], User]:
     users = User.objects.in_bulk(followers)
     few = min((id for id in followers if followers[id]), key=lambda id: len(followers[id]))
     return [users[id] for id in followers if not followers[id]], users[few]
-
-
-def post(token: str) -> bytes:
-    body = json.dumps({"content": "The first snow."}).encode()
-    return request("POST", "/tweet", headers=bearer(token), body=body)
 
 
 def expect_created(_: int, answer: Answer) -> None:

@@ -1,11 +1,11 @@
 """A system that is measured beside its peers."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass, field
 from typing import Any
 
-from benchmarks.http_load import Answer, Connection, Load
+from benchmarks.http_load import Check, Connection, Load
 from benchmarks.samples import Measure
 
 
@@ -23,7 +23,7 @@ READERS = 100
 LIMIT = 20  # tweets on a page
 
 
-def send(address: str, requests: Sequence[bytes], check: Callable[[int, Answer], None]) -> int:
+def send(address: str, requests: Sequence[bytes], check: Check) -> int:
     """The number of answers. Opens connections, because servers close those that idle."""
     with closing(Load(address, connections=CONNECTIONS)) as load:
         return load.run(requests, SECONDS, check)

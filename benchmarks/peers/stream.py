@@ -2,8 +2,7 @@
 
 import itertools
 import json
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Sequence
 from typing import Any
 
 from django.conf import settings
@@ -19,58 +18,59 @@ _OLD_TWEETS = 100  # a timeline's length by default
 _READS = 5  # of each reader in a round
 
 
-@contextmanager
-def start(testbed: Testbed) -> Iterator[Side]:
+def start(testbed: Testbed) -> Side:
     author_id, follower_ids = testbed.popular_author.author_id, testbed.popular_author.follower_ids
     python = f"{venvs.make('stream-framework')}/python"
     folder = venvs.FOLDER / "stream_framework"
-    with venvs.running([python, _SCRIPT], folder=folder, environment={}, piped=True) as process:
+    process = testbed.enter(
+        venvs.running([python, _SCRIPT], folder=folder, environment={}, piped=True)
+    )
 
-        def tell(message: Any) -> Any:
-            assert process.stdin
-            assert process.stdout
-            process.stdin.write(json.dumps(message).encode() + b"\n")
-            process.stdin.flush()
-            answer = process.stdout.readline()
-            if not answer:
-                raise CheckFailed("Stream-Framework's process ended")
-            return None if answer == b"ready\n" else json.loads(answer)
+    def tell(message: Any) -> Any:
+        assert process.stdin
+        assert process.stdout
+        process.stdin.write(json.dumps(message).encode() + b"\n")
+        process.stdin.flush()
+        answer = process.stdout.readline()
+        if not answer:
+            raise CheckFailed("Stream-Framework's process ended")
+        return None if answer == b"ready\n" else json.loads(answer)
 
-        followers = {author_id: list(follower_ids), _OLD_AUTHOR: list(follower_ids[:1])}
-        tell({"redis_url": str(settings.REDIS_URL), "followers": followers})
-        numbers = itertools.count(1)  # its ids have ten digits
+    followers = {author_id: list(follower_ids), _OLD_AUTHOR: list(follower_ids[:1])}
+    tell({"redis_url": str(settings.REDIS_URL), "followers": followers})
+    numbers = itertools.count(1)  # its ids have ten digits
 
-        def post(author_id: int, count: int = 1) -> None:
-            ids = list(itertools.islice(numbers, count))
-            tell(("post", {"author_id": author_id, "tweet_ids": ids}))
+    def post(author_id: int, count: int = 1) -> None:
+        ids = list(itertools.islice(numbers, count))
+        tell(("post", {"author_id": author_id, "tweet_ids": ids}))
 
-        post(_OLD_AUTHOR, _OLD_TWEETS)
-        first, *others = keys = [f"peer:home:{user_id}" for user_id in follower_ids]
-        pipeline = testbed.redis.pipeline(transaction=False)
-        for key in others:
-            pipeline.copy(first, key)
-        pipeline.execute()
-        read = ("read", {"user_ids": list(follower_ids[:READERS]) * _READS, "limit": LIMIT})
+    post(_OLD_AUTHOR, _OLD_TWEETS)
+    first, *others = keys = [f"peer:home:{user_id}" for user_id in follower_ids]
+    pipeline = testbed.redis.pipeline(transaction=False)
+    for key in others:
+        pipeline.copy(first, key)
+    pipeline.execute()
+    read = ("read", {"user_ids": list(follower_ids[:READERS]) * _READS, "limit": LIMIT})
 
-        def page() -> Sample:
-            watch = testbed.start_watch()
-            lengths = tell(read)
-            sample = watch.stop(READERS * _READS)
-            if set(lengths) != {LIMIT}:
-                raise CheckFailed("a page of Stream-Framework is not full")
-            return sample
+    def page() -> Sample:
+        watch = testbed.start_watch()
+        lengths = tell(read)
+        sample = watch.stop(READERS * _READS)
+        if set(lengths) != {LIMIT}:
+            raise CheckFailed("a page of Stream-Framework is not full")
+        return sample
 
-        def fanout() -> Sample:
-            before = _newest(testbed, keys)
-            watch = testbed.start_watch()
-            post(author_id)
-            sample = watch.stop(len(follower_ids))
-            after = _newest(testbed, keys)
-            if len(after) != 1 or after == before:
-                raise CheckFailed("Stream-Framework's tweet did not reach all timelines")
-            return sample
+    def fanout() -> Sample:
+        before = _newest(testbed, keys)
+        watch = testbed.start_watch()
+        post(author_id)
+        sample = watch.stop(len(follower_ids))
+        after = _newest(testbed, keys)
+        if len(after) != 1 or after == before:
+            raise CheckFailed("Stream-Framework's tweet did not reach all timelines")
+        return sample
 
-        yield Side(name="Stream-Framework", measures={PAGE: page, FANOUT: fanout})
+    return Side(name="Stream-Framework", measures={PAGE: page, FANOUT: fanout})
 
 
 def _newest(testbed: Testbed, keys: Sequence[str]) -> set[bytes]:

@@ -4,16 +4,14 @@ The figure is deliveries for a second of CPU of Redis, of all nodes together: on
 fewer cores than nodes the rate would measure the machine.
 """
 
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Sequence
 from functools import partial
 from typing import Any
 
 from django.conf import settings
 from django.test import override_settings
-from django.utils import timezone
 
-from benchmarks import timelines
+from benchmarks import events, timelines
 from benchmarks.cpu import read_trees
 from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.samples import CheckFailed, Sample
@@ -24,32 +22,29 @@ from common.redis.commands import run_all
 from deploy.local.redis_cluster import RedisClusterServers
 from feed import lists
 from feed.handlers import WORKER
-from messaging.codec import encode
-from messaging.events import TweetCreated
-from messaging.worker import Delivery
 
 TWEETS = 10  # in a round
 _NODE_TIMEOUT_SECONDS = 15.0
 
 
-@contextmanager
-def prepare(testbed: Testbed) -> Iterator[Comparison]:
+def prepare(testbed: Testbed) -> Comparison:
     author = testbed.popular_author
     names = [lists.key(id) for id in author.follower_ids]
-    timelines.fill(testbed.redis, names)
+    timelines.fill(testbed.redis, author.follower_ids)
     filled = run_all([("DUMP", name) for name in names])
     one = {"redis": redis_client().info("server")["process_id"]}
-    with RedisClusterServers(replicas=0, node_timeout_seconds=_NODE_TIMEOUT_SECONDS) as servers:
-        nodes = {node.address: node.pid for node in servers.nodes}
+    servers = testbed.enter(
+        RedisClusterServers(replicas=0, node_timeout_seconds=_NODE_TIMEOUT_SECONDS)
+    )
+    nodes = {node.address: node.pid for node in servers.nodes}
 
-        def on_cluster() -> Sample:
-            with _use(servers):
-                return _measure(author.author_id, names, nodes)
-
+    def on_cluster() -> Sample:
         with _use(servers):
-            run_all([("RESTORE", name, 0, dump) for name, dump in zip(names, filled, strict=True)])
-        yield Comparison(ours=on_cluster, limit=partial(_measure, author.author_id, names, one))
-    testbed.empty_redis()
+            return _measure(author.author_id, names, nodes)
+
+    with _use(servers):
+        run_all([("RESTORE", name, 0, dump) for name, dump in zip(names, filled, strict=True)])
+    return Comparison(ours=on_cluster, limit=partial(_measure, author.author_id, names, one))
 
 
 def _use(servers: RedisClusterServers) -> Any:
@@ -65,25 +60,12 @@ def _use(servers: RedisClusterServers) -> Any:
 def _measure(author_id: int, names: Sequence[str], servers: dict[str, int]) -> Sample:
     entries = new_ids(TWEETS)
     before = sum(read_trees(servers).values())
-    if WORKER.process([_message(entry, author_id) for entry in entries]):
-        raise CheckFailed("the handler refused a message")
+    events.handle(WORKER, [[events.delivery(id, events.created(id, author_id)) for id in entries]])
     seconds = sum(read_trees(servers).values()) - before
     heads = run_all([("LINDEX", name, 0) for name in names])
     if set(heads) != {str(entries[-1]).encode()}:
         raise CheckFailed("a timeline lacks the newest entry")
     return Sample(len(entries) * len(names) / seconds)
-
-
-def _message(entry_id: int, author_id: int) -> Delivery:
-    event = TweetCreated(
-        id=entry_id, user_id=author_id, content="", parent_id=None, created_at=timezone.now()
-    )
-    return Delivery(
-        tag=entry_id,
-        message_id=str(entry_id),
-        routing_key=event.routing_key,
-        body=encode(event).encode(),
-    )
 
 
 ROW = Row(

@@ -1,16 +1,14 @@
 import threading
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
-
-from django.utils import timezone
+from collections.abc import Callable, Sequence
+from functools import partial
 
 from benchmarks import amqp
+from benchmarks.events import created, message
 from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.testbed import Testbed
 from common.ids import new_ids
 from messaging.broker import broker
-from messaging.codec import encode
 from messaging.events import TweetCreated
 from messaging.worker import Worker
 
@@ -18,35 +16,27 @@ MESSAGES = 10_000
 QUEUE = "benchmark"
 
 
-@contextmanager
-def prepare(testbed: Testbed) -> Iterator[Comparison]:
-    with testbed.amqp() as channel:
-        broker().declare([Worker(queue=QUEUE, handlers={"tweet.created": lambda events: None})])
+def prepare(testbed: Testbed) -> Comparison:
+    broker().declare([Worker(queue=QUEUE, handlers={"tweet.created": lambda events: None})])
+    testbed.defer(_delete_queue)
 
-        def ours() -> Sample:
-            ids = _fill()
-            watch = testbed.start_watch(here=True)
-            seen = _consume()
-            sample = watch.stop(MESSAGES)
-            _check(seen, ids)
-            return sample
+    def measure(consume: Callable[[], set[int] | set[str]]) -> Sample:
+        ids = set(new_ids(MESSAGES))
+        amqp.publish("", QUEUE, [message(created(id, id)) for id in ids])
+        watch = testbed.start_watch(here=True)
+        seen = consume()
+        sample = watch.stop(MESSAGES)
+        if {int(id) for id in seen} != ids or broker().depth(QUEUE):
+            raise CheckFailed("the consumer missed a message or did not acknowledge it")
+        return sample
 
-        def limit() -> Sample:
-            ids = _fill()
-            watch = testbed.start_watch(here=True)
-            seen = amqp.consume(QUEUE, MESSAGES)
-            sample = watch.stop(MESSAGES)
-            _check({int(id) for id in seen}, ids)
-            return sample
+    bare = partial(amqp.consume, QUEUE, MESSAGES)
+    return Comparison(ours=lambda: measure(_consume), limit=lambda: measure(bare))
 
-        yield Comparison(ours=ours, limit=limit)
+
+def _delete_queue() -> None:
+    with amqp.open_channel() as channel:
         channel.queue_delete(QUEUE)
-
-
-def _fill() -> set[int]:
-    ids = set(new_ids(MESSAGES))
-    amqp.publish("", QUEUE, [_message(id) for id in ids])
-    return ids
 
 
 def _consume() -> set[int]:
@@ -61,18 +51,6 @@ def _consume() -> set[int]:
 
     broker().consume(Worker(queue=QUEUE, handlers={"tweet.created": collect}), stop)
     return seen
-
-
-def _check(seen: set[int], ids: set[int]) -> None:
-    if seen != ids or broker().depth(QUEUE):
-        raise CheckFailed("the consumer missed a message or did not acknowledge it")
-
-
-def _message(id: int) -> amqp.Message:
-    event = TweetCreated(
-        id=id, user_id=id, content="The first snow.", parent_id=None, created_at=timezone.now()
-    )
-    return amqp.properties(str(id), event.routing_key), encode(event).encode()
 
 
 ROW = Row(

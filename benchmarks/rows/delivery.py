@@ -1,80 +1,110 @@
-import json
+"""The time from posting a tweet until a reader finds it, on an otherwise idle system."""
+
 import random
 import statistics
 import time
-from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from collections.abc import Callable
 
-from accounts.models import Follow
+from accounts.models import Follow, User
 from benchmarks.datasets import token
 from benchmarks.harness import Comparison, Row, Sense
-from benchmarks.http_load import Connection, bearer, request
+from benchmarks.http_load import Connection, bearer, post_request, request
+from benchmarks.rows.search import fill_index
 from benchmarks.samples import Sample, wait_until
 from benchmarks.testbed import Testbed
+from common.ids import new_id
+from hydration.shapes import Json
+from search.documents import REFRESH_INTERVAL
 
-TWEETS = 10  # in a round
+# Tweets in a round.
+DELIVERED = 10
+SEARCHED = 8
 
 
-@contextmanager
-def prepare(testbed: Testbed) -> Iterator[Comparison]:
-    """All processes, otherwise idle."""
+def prepare_delivery(testbed: Testbed) -> Comparison:
     author = testbed.social_graph.readers(1)[0]
     follower = Follow.objects.filter(following=author).earliest("id").follower
-    with ExitStack() as stack:
-        address, _ = stack.enter_context(testbed.web(testbed.network))
-        stack.enter_context(testbed.relay())
-        stack.enter_context(testbed.worker("feed"))
-        connection = Connection(address)
-        stack.callback(connection.close)
-        feed = request("GET", "/feed?limit=1", headers=bearer(token(follower)))
-        post = poster(connection, token(author))
+    connection, post = start_posting(testbed, author, worker="feed")
+    feed = request("GET", "/feed?limit=1", headers=bearer(token(follower)))
+    connection.ask_for_json(feed)  # builds the timeline
 
-        def shows(tweet_id: str) -> bool:
-            tweets = connection.ask_for_json(feed)["tweets"]
-            return any(tweet["id"] == tweet_id for tweet in tweets)
-
-        connection.ask_for_json(feed)  # builds the timeline
-        yield Comparison(
-            ours=lambda: Sample(
-                statistics.median(
-                    milliseconds_until(shows, lambda: post("The first snow."))
-                    for _ in range(TWEETS)
-                )
-            )
+    def wait() -> float:
+        return _time(
+            lambda: post("The first snow."), lambda: connection.ask_for_json(feed)["tweets"]
         )
-    testbed.empty_redis()
+
+    return Comparison(ours=lambda: Sample(statistics.median(wait() for _ in range(DELIVERED))))
 
 
-def poster(connection: Connection, token: str) -> Callable[[str], str]:
-    """A function that posts a tweet and returns its id."""
+def prepare_searchable(testbed: Testbed) -> Comparison:
+    author, reader = testbed.social_graph.readers(2)
+    fill_index(testbed)
+    connection, post = start_posting(testbed, author, worker="search")
+    headers = bearer(token(reader))
+
+    def wait() -> float:
+        word = f"w{new_id()}"
+        search = request("GET", f"/search?q={word}", headers=headers)
+        return _time(
+            lambda: post(f"The first snow, {word}."),
+            lambda: connection.ask_for_json(search)["results"],
+        )
+
+    return Comparison(
+        # The slowest tweet arrives just after a refresh and waits for a whole interval.
+        ours=lambda: Sample(max(wait() for _ in range(SEARCHED))),
+        limit=lambda: Sample(float(REFRESH_INTERVAL.removesuffix("ms"))),
+    )
+
+
+def start_posting(
+    testbed: Testbed, author: User, *, worker: str
+) -> tuple[Connection, Callable[[str], str]]:
+    """Starts web, relay and a worker. The function posts a text and returns the tweet's id."""
+    address, _ = testbed.web(testbed.network)
+    testbed.relay()
+    testbed.worker(worker)
+    connection, secret = testbed.connect(address), token(author)
 
     def post(content: str) -> str:
-        body = json.dumps({"content": content}).encode()
-        answer = connection.ask_for_json(
-            request("POST", "/tweet", headers=bearer(token), body=body)
-        )
-        return str(answer["tweet"]["id"])
+        return str(connection.ask_for_json(post_request(secret, content))["tweet"]["id"])
 
-    return post
+    return connection, post
 
 
-def milliseconds_until(shows: Callable[[str], bool], post: Callable[[], str]) -> float:
-    """From the POST to the first answer with the tweet. A random pause comes first."""
+def _time(post: Callable[[], str], read: Callable[[], list[Json]]) -> float:
+    """Milliseconds from the POST to the first answer with the tweet. A random pause comes first."""
     time.sleep(random.uniform(0.05, 0.25))
     begun = time.perf_counter()
     tweet_id = post()
-    wait_until(lambda: shows(tweet_id), problem="the tweet was not shown", poll_seconds=0.001)
+    wait_until(
+        lambda: [tweet["id"] for tweet in read()] == [tweet_id],
+        problem="the tweet was not shown",
+        poll_seconds=0.001,
+    )
     return (time.perf_counter() - begun) * 1000
 
 
-ROW = Row(
-    name="delivery",
-    quantity="tweet → in a follower's GET /feed, idle, p50",
-    limit="",
-    unit="ms",
-    sense=Sense.WITHIN,
-    gate=100,
-    goal=20,
-    prepare=prepare,
-    rounds=5,
-)
+ROWS = [
+    Row(
+        name="delivery",
+        quantity="tweet → in a follower's GET /feed, idle, p50",
+        unit="ms",
+        sense=Sense.WITHIN,
+        gate=100,
+        goal=20,
+        prepare=prepare_delivery,
+        rounds=5,
+    ),
+    Row(
+        name="searchable",
+        quantity="tweet → searchable, the slowest of 8",
+        limit="the index's refresh interval",
+        unit="ms",
+        sense=Sense.ADDED,
+        gate=150,
+        goal=30,
+        prepare=prepare_searchable,
+        rounds=5,
+    ),
+]

@@ -1,46 +1,148 @@
-from collections.abc import Iterator
-from contextlib import contextmanager
+"""Fan-out to 10,000 timelines: the writes alone, and the whole feed worker."""
 
-from benchmarks import timelines
+from collections.abc import Mapping, Sequence
+from unittest.mock import patch
+
+from benchmarks import amqp, events, timelines
+from benchmarks.datasets import write_tweets
 from benchmarks.harness import Comparison, Row, Sense
-from benchmarks.samples import CheckFailed, Sample
+from benchmarks.samples import CheckFailed, Measure, Sample
 from benchmarks.testbed import Testbed
 from common.ids import new_ids
-from feed import lists, writes
+from feed import writes
+from feed.handlers import WORKER
 from feed.writes import Delivery
+from messaging.broker import EXCHANGE, broker
 
 TWEETS = 10  # in a round
 
 
-@contextmanager
-def prepare(testbed: Testbed) -> Iterator[Comparison]:
-    author_id, follower_ids = testbed.popular_author.author_id, testbed.popular_author.follower_ids
-    timelines.fill(testbed.redis, [lists.key(id) for id in follower_ids])
-    timelines.fill_limit(testbed.redis)
+def prepare_fanout(testbed: Testbed) -> Comparison:
+    author = testbed.popular_author
+    timelines.fill(testbed.redis, author.follower_ids)
 
     def ours() -> Sample:
         entries = new_ids(TWEETS)
-        watch = testbed.start_watch(here=True)
-        pushed = writes.push(Delivery(author_id, [entry], follower_ids) for entry in entries)
-        sample = watch.stop(pushed)
-        again = writes.insert([Delivery(author_id, entries[-1:], follower_ids)])
-        if (pushed, again) != (len(entries) * len(follower_ids), 0):
-            raise CheckFailed(f"{pushed} deliveries, {again} of them by a redelivery")
-        timelines.check(testbed.redis, dict.fromkeys(follower_ids, entries))
+        sample = _push(testbed, entries)
+        if again := writes.insert([Delivery(author.author_id, entries[-1:], author.follower_ids)]):
+            raise CheckFailed(f"a redelivery made {again} deliveries")
+        timelines.check(testbed.redis, dict.fromkeys(author.follower_ids, entries))
         return sample
 
-    yield Comparison(ours=ours, limit=lambda: timelines.lpush_limit(testbed, TWEETS))
-    testbed.empty_redis()
+    return Comparison(ours=ours, limit=_prepare_limit(testbed))
 
 
-ROW = Row(
-    name="fanout",
-    quantity="fan-out, 10,000 followers, redelivery-safe",
-    limit="redis-benchmark -P 1000 -c 1 LPUSH, lists as full",
-    unit="deliveries/s",
-    sense=Sense.SHARE,
-    gate=0.50,
-    goal=0.80,
-    prepare=prepare,
-    rounds=21,
-)
+def prepare_announced(testbed: Testbed) -> Comparison:
+    """Fan-out that looks for connected followers, of whom there are none."""
+    timelines.fill(testbed.redis, testbed.popular_author.follower_ids)
+
+    def push_silently() -> Sample:
+        with patch.object(writes, "announce"):
+            return _push(testbed, new_ids(TWEETS))
+
+    return Comparison(ours=lambda: _push(testbed, new_ids(TWEETS)), limit=push_silently)
+
+
+def prepare_worker(testbed: Testbed) -> Comparison:
+    author = testbed.popular_author
+    return _compare_worker(testbed, {author.author_id: author.follower_ids}, tweets_each=TWEETS)
+
+
+def prepare_mixed(testbed: Testbed) -> Comparison:
+    """Most authors have few followers, but a message costs the same."""
+    return _compare_worker(testbed, testbed.ranked_authors.follower_ids, tweets_each=1)
+
+
+def _push(testbed: Testbed, entries: Sequence[int]) -> Sample:
+    author = testbed.popular_author
+    deliveries = [Delivery(author.author_id, [entry], author.follower_ids) for entry in entries]
+    watch = testbed.start_watch(here=True)
+    pushed = writes.push(deliveries)
+    sample = watch.stop(pushed)
+    if pushed != len(entries) * len(author.follower_ids):
+        raise CheckFailed(f"{pushed} deliveries")
+    return sample
+
+
+def _compare_worker(
+    testbed: Testbed, followers: Mapping[int, Sequence[int]], *, tweets_each: int
+) -> Comparison:
+    """`followers` are by author."""
+    timelines.fill(testbed.redis, testbed.popular_author.follower_ids)
+    worker = testbed.worker("feed")
+
+    def ours() -> Sample:
+        tweets = write_tweets([*followers] * tweets_each)
+        messages = [events.message(events.created(tweet.id, tweet.user_id)) for tweet in tweets]
+        with worker.paused():
+            amqp.publish(EXCHANGE, "tweet.created", messages)
+            watch = testbed.start_watch()
+        last = next(tweet for tweet in reversed(tweets) if followers[tweet.user_id])
+        timelines.wait_for(testbed.redis, followers[last.user_id][-1], last.id)
+        sample = watch.stop(tweets_each * sum(map(len, followers.values())))
+
+        newest: dict[int, list[int]] = {}
+        for tweet in tweets:
+            for user_id in followers[tweet.user_id]:
+                newest.setdefault(user_id, []).append(tweet.id)
+        timelines.check(testbed.redis, newest)
+        return sample
+
+    def check() -> None:
+        if depth := broker().depth(WORKER.queue):
+            raise CheckFailed(f"{depth} messages are left in the queue")
+
+    return Comparison(ours=ours, limit=_prepare_limit(testbed), check=check, pid=worker.pid)
+
+
+def _prepare_limit(testbed: Testbed) -> Measure:
+    timelines.fill_limit(testbed.redis)
+    return lambda: timelines.lpush_limit(testbed, TWEETS)
+
+
+ROWS = [
+    Row(
+        name="fanout",
+        quantity="fan-out, 10,000 followers, redelivery-safe",
+        limit="redis-benchmark -P 1000 -c 1 LPUSH, lists as full",
+        unit="deliveries/s",
+        sense=Sense.SHARE,
+        gate=0.50,
+        goal=0.80,
+        prepare=prepare_fanout,
+        rounds=21,
+    ),
+    Row(
+        name="announced",
+        quantity="fan-out with live updates, nobody connected",
+        limit="the same without live updates",
+        unit="deliveries/s",
+        sense=Sense.SHARE,
+        gate=0.95,
+        goal=0.98,
+        prepare=prepare_announced,
+        rounds=21,
+    ),
+    Row(
+        name="worker",
+        quantity="whole worker: broker → follower ids → Redis",
+        limit="redis-benchmark -P 1000 -c 1 LPUSH, lists as full",
+        unit="deliveries/s",
+        sense=Sense.SHARE,
+        gate=0.50,
+        goal=0.80,
+        prepare=prepare_worker,
+        rounds=21,
+    ),
+    Row(
+        name="mixed",
+        quantity="whole worker, 100 authors with 10,000 to no followers by a power law",
+        limit="redis-benchmark -P 1000 -c 1 LPUSH, lists as full",
+        unit="deliveries/s",
+        sense=Sense.SHARE,
+        gate=0.30,
+        goal=0.60,
+        prepare=prepare_mixed,
+        rounds=21,
+    ),
+]

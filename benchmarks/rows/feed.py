@@ -1,84 +1,132 @@
-import json
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import ExitStack, contextmanager
+"""Warm feed pages from one web process."""
 
-from accounts.models import User
+import json
+from collections.abc import Iterator, Sequence
+
+from accounts.models import Block, Mute, User
+from benchmarks import limit_urls
 from benchmarks.datasets import newest_entries, token
 from benchmarks.harness import Comparison, Row, Sense
-from benchmarks.http_load import Connection, Load, bearer, expect_bodies, request
-from benchmarks.samples import CheckFailed, Sample
+from benchmarks.http_load import bearer, expect_bodies, request
+from benchmarks.samples import CheckFailed, Measure, Sample
 from benchmarks.testbed import LIMIT_SETTINGS, Testbed
+from common.ids import new_ids
 
 PAGE = 20
 READERS = 100
+HIDDEN = 500  # whom a hiding reader blocks, and as many whom the reader mutes
 _SECONDS = 0.3
-_NOTHING = b"{}"
 
 
-@contextmanager
-def prepare(testbed: Testbed) -> Iterator[Comparison]:
-    with prepare_pages(testbed, limit_path="/nothing", environment={}) as made:
-        yield made
-
-
-@contextmanager
-def prepare_pages(
-    testbed: Testbed, *, limit_path: str, environment: Mapping[str, str]
-) -> Iterator[Comparison]:
-    """Feed pages from one process, compared with the limit's view in another such process.
-
-    CPU time is that of our processes, because Redis works beside them on another core.
-    """
+def prepare_feed(testbed: Testbed) -> Comparison:
+    """The limit answers the same requests with the same bytes, which it reads from Redis."""
     readers = testbed.social_graph.readers(READERS)
-    with ExitStack() as stack:
-        address, process = stack.enter_context(testbed.web(environment, threads=4))
-        limit_address, _ = stack.enter_context(
-            testbed.web(environment, module=LIMIT_SETTINGS, threads=4)
-        )
-        load, limit_load = Load(address), Load(limit_address)
-        stack.callback(load.close)
-        stack.callback(limit_load.close)
-        pages = [
-            request("GET", f"/feed?limit={PAGE}", headers=bearer(token(user))) for user in readers
-        ]
-        bodies = read_and_check(address, readers, pages)
-        nothing = [request("GET", limit_path)]
-
-        def ours() -> Sample:
-            watch = testbed.start_watch(with_servers=False)
-            return watch.stop(load.run(pages, _SECONDS, expect_bodies(bodies)))
-
-        def limit() -> Sample:
-            watch = testbed.start_watch(with_servers=False)
-            return watch.stop(limit_load.run(nothing, _SECONDS, expect_bodies([_NOTHING])))
-
-        yield Comparison(ours=ours, limit=limit, pid=process.pid)
-    testbed.empty_redis()
+    address, process = testbed.web(threads=4)
+    bare, _ = testbed.web(module=LIMIT_SETTINGS, threads=4)
+    pages, bodies = read_feeds(testbed, address, readers)
+    for user, body in zip(readers, bodies, strict=True):
+        limit_urls.store_page(user.id, body)
+    return Comparison(
+        ours=_prepare_load(testbed, address, pages, bodies),
+        limit=_prepare_load(testbed, bare, pages, bodies),
+        pid=process.pid,
+    )
 
 
-def read_and_check(address: str, readers: Sequence[User], pages: Sequence[bytes]) -> list[bytes]:
-    """Each reader's page, checked against the database. All later answers must equal it."""
-    connection = Connection(address)
+def prepare_feed_grpc(testbed: Testbed) -> Comparison:
+    readers = testbed.social_graph.readers(READERS)
+    address, _ = testbed.web(testbed.network, threads=4)
+    bare, _ = testbed.web(testbed.network, module=LIMIT_SETTINGS, threads=4)
+    return Comparison(
+        ours=_prepare_load(testbed, address, *read_feeds(testbed, address, readers)),
+        limit=_prepare_load(testbed, bare, [request("GET", "/one-call")], [b"{}"]),
+    )
+
+
+def prepare_hiding(testbed: Testbed) -> Comparison:
+    """Every other reader blocks and mutes people. None of these write, so all pages are full."""
+    readers = testbed.social_graph.readers(READERS)
+    hiding, others = readers[::2], readers[1::2]
+    strangers = testbed.popular_author.follower_ids[: 2 * HIDDEN]
+    testbed.defer(Block.objects.all().delete)
+    testbed.defer(Mute.objects.all().delete)
+    Block.objects.bulk_create(Block(**row) for row in _rows(hiding, strangers[:HIDDEN]))
+    Mute.objects.bulk_create(Mute(**row) for row in _rows(hiding, strangers[HIDDEN:]))
+    address, _ = testbed.web(threads=4)
+    return Comparison(
+        ours=_prepare_load(testbed, address, *read_feeds(testbed, address, hiding)),
+        limit=_prepare_load(testbed, address, *read_feeds(testbed, address, others)),
+    )
+
+
+def read_feeds(
+    testbed: Testbed, address: str, readers: Sequence[User]
+) -> tuple[list[bytes], list[bytes]]:
+    """Each reader's request, and its answer's body, which is checked against the database."""
+    connection = testbed.connect(address)
+    pages = [request("GET", f"/feed?limit={PAGE}", headers=bearer(token(user))) for user in readers]
     bodies = []
     for user, page in zip(readers, pages, strict=True):
-        connection.ask(page)  # builds the timeline if it is missing
+        connection.ask_for_json(page)  # builds the timeline if it is missing
         answer = connection.ask(page)
         shown = [int(tweet["id"]) for tweet in json.loads(answer.body).get("tweets", [])]
         if shown != newest_entries(user.id, PAGE):
             raise CheckFailed(f"the feed of {user} differs from the database")
         bodies.append(answer.body)
-    connection.close()
-    return bodies
+    return pages, bodies
 
 
-ROW = Row(
-    name="feed",
-    quantity="feed page of 20, signed in, one process",
-    limit="a plain view that does nothing, without middleware, same server",
-    unit="pages/s",
-    sense=Sense.SHARE,
-    gate=0.25,
-    goal=0.50,
-    prepare=prepare,
-    rounds=31,
-)
+def _prepare_load(
+    testbed: Testbed, address: str, requests: Sequence[bytes], bodies: Sequence[bytes]
+) -> Measure:
+    """CPU time is that of our processes, because Redis works beside them on another core."""
+    load = testbed.load(address)
+
+    def measure() -> Sample:
+        watch = testbed.start_watch(with_servers=False)
+        return watch.stop(load.run(requests, _SECONDS, expect_bodies(bodies)))
+
+    return measure
+
+
+def _rows(users: Sequence[User], target_ids: Sequence[int]) -> Iterator[dict[str, int]]:
+    for user in users:
+        for id, target_id in zip(new_ids(len(target_ids)), target_ids, strict=True):
+            yield {"id": id, "user_id": user.id, "target_id": target_id}
+
+
+ROWS = [
+    Row(
+        name="feed",
+        quantity="feed page of 20, signed in, one process",
+        limit="a bare view that joins the same page from fragments in Redis",
+        unit="pages/s",
+        sense=Sense.SHARE,
+        gate=0.25,
+        goal=0.50,
+        prepare=prepare_feed,
+        rounds=31,
+    ),
+    Row(
+        name="feed_grpc",
+        quantity="feed page of 20 through gRPC services",
+        limit="a plain view with one empty gRPC call",
+        unit="pages/s",
+        sense=Sense.SHARE,
+        gate=0.70,
+        goal=1.0,
+        prepare=prepare_feed_grpc,
+        rounds=31,
+    ),
+    Row(
+        name="hiding",
+        quantity=f"feed page of 20 for readers who block {HIDDEN} people and mute {HIDDEN}",
+        limit="the same for others",
+        unit="pages/s",
+        sense=Sense.SHARE,
+        gate=0.90,
+        goal=1.0,
+        prepare=prepare_hiding,
+        rounds=31,
+    ),
+]

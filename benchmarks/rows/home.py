@@ -1,6 +1,4 @@
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack, contextmanager
-from dataclasses import replace
+from functools import partial
 
 from django.http import HttpResponse
 from django.test import RequestFactory
@@ -8,50 +6,32 @@ from django.test import RequestFactory
 from accounts.models import User
 from benchmarks.datasets import newest_entries, token
 from benchmarks.harness import Comparison, Row, Sense
-from benchmarks.http_load import (
-    Answer,
-    Connection,
-    bearer,
-    expect_bodies,
-    median_ms,
-    request,
-)
-from benchmarks.rows.feed import PAGE, READERS, read_and_check
-from benchmarks.samples import CheckFailed, Sample
+from benchmarks.http_load import Answer, expect_bodies, request
+from benchmarks.rows.feed import READERS, read_feeds
+from benchmarks.samples import CheckFailed
 from benchmarks.testbed import Testbed
 from common.live import presence
 from web.visitors import sign_in
 
 
-@contextmanager
-def prepare(testbed: Testbed) -> Iterator[Comparison]:
+def prepare(testbed: Testbed) -> Comparison:
     readers = testbed.social_graph.readers(READERS)
-    with ExitStack() as stack:
-        address, process = stack.enter_context(testbed.web({}, threads=4))
-        feeds = [
-            request("GET", f"/feed?limit={PAGE}", headers=bearer(token(user))) for user in readers
-        ]
-        bodies = read_and_check(address, readers, feeds)
-        pages = [request("GET", "/home", headers={"Cookie": _cookies(user)}) for user in readers]
-        newest = [f'data-id="{newest_entries(user.id, 1)[0]}"'.encode() for user in readers]
-        connection = Connection(address)
-        stack.callback(connection.close)
+    address, process = testbed.web(threads=4)
+    feeds, bodies = read_feeds(testbed, address, readers)
+    pages = [request("GET", "/home", headers={"Cookie": _cookies(user)}) for user in readers]
+    newest = [f'data-id="{newest_entries(user.id, 1)[0]}"'.encode() for user in readers]
+    connection = testbed.connect(address)
 
-        def check(index: int, answer: Answer) -> None:
-            if answer.status != 200 or newest[index] not in answer.body:
-                raise CheckFailed(f"unexpected page with status {answer.status}")
+    def check(index: int, answer: Answer) -> None:
+        if answer.status != 200 or newest[index] not in answer.body:
+            raise CheckFailed(f"unexpected page with status {answer.status}")
 
-        def measure(requests: Sequence[bytes], check: Callable[[int, Answer], None]) -> Sample:
-            watch = testbed.start_watch(with_servers=False)
-            milliseconds = median_ms(connection, requests, check)
-            return replace(watch.stop(len(requests)), figure=milliseconds)
-
-        yield Comparison(
-            ours=lambda: measure(pages, check),
-            limit=lambda: measure(feeds, expect_bodies(bodies)),
-            pid=process.pid,
-        )
-    testbed.empty_redis()
+    measure = partial(testbed.time_requests, connection, with_servers=False)
+    return Comparison(
+        ours=lambda: measure(pages, check),
+        limit=lambda: measure(feeds, expect_bodies(bodies)),
+        pid=process.pid,
+    )
 
 
 def _cookies(user: User) -> str:

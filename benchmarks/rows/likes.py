@@ -1,13 +1,13 @@
 import statistics
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
 from itertools import chain
 
 from benchmarks.datasets import token, write_tweets
 from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.http_load import Connection, bearer, request
+from benchmarks.rows.post import THREADS, WORKERS
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.testbed import Testbed
 from tweets import selectors
@@ -16,25 +16,21 @@ from tweets.models import Like, Tweet
 LIKES = 600  # in a round, each by another user
 A_SECOND = 200
 _CLIENTS = 16
-# As in the row `post`.
-_WORKERS = 2
-_THREADS = 4
 
 
-@contextmanager
-def prepare(testbed: Testbed) -> Iterator[Comparison]:
+def prepare(testbed: Testbed) -> Comparison:
     author, *users = testbed.social_graph.readers(LIKES + 1)
     headers = [bearer(token(user)) for user in users]
-    with testbed.web(workers=_WORKERS, threads=_THREADS) as (address, process):
+    address, process = testbed.web(workers=WORKERS, threads=THREADS)
 
-        def ours() -> Sample:
-            [tweet] = write_tweets([author.id])
-            path = f"/tweet/{tweet.id}/like"
-            waits = _waits(address, [request("POST", path, headers=one) for one in headers])
-            _check(tweet)
-            return Sample(statistics.quantiles(waits, n=100)[-1] * 1000)
+    def ours() -> Sample:
+        [tweet] = write_tweets([author.id])
+        path = f"/tweet/{tweet.id}/like"
+        waits = _waits(address, [request("POST", path, headers=one) for one in headers])
+        _check(tweet)
+        return Sample(statistics.quantiles(waits, n=100)[-1] * 1000)
 
-        yield Comparison(ours=ours, pid=process.pid)
+    return Comparison(ours=ours, pid=process.pid)
 
 
 def _waits(address: str, likes: Sequence[bytes]) -> list[float]:
@@ -67,7 +63,6 @@ def _check(tweet: Tweet) -> None:
 ROW = Row(
     name="likes",
     quantity="a like, at 200 a second of one tweet, p99",
-    limit="",
     unit="ms",
     sense=Sense.WITHIN,
     gate=100,

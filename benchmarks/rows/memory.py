@@ -1,6 +1,4 @@
 import statistics
-from collections.abc import Iterator
-from contextlib import contextmanager
 
 from benchmarks import timelines
 from benchmarks.harness import Comparison, Row, Sense
@@ -14,8 +12,7 @@ TIMELINES = 100
 _BYTES_OF_AN_ID = 8
 
 
-@contextmanager
-def prepare(testbed: Testbed) -> Iterator[Comparison]:
+def prepare(testbed: Testbed) -> Comparison:
     user_ids = testbed.popular_author.follower_ids[:TIMELINES]
     author_id = testbed.popular_author.author_id
 
@@ -33,17 +30,14 @@ def prepare(testbed: Testbed) -> Iterator[Comparison]:
         sizes = [_measure(testbed, user_id, new) for user_id in user_ids]
         return Sample(statistics.mean(sizes))
 
-    yield Comparison(ours=ours, limit=lambda: Sample(timelines.SHOWN * _BYTES_OF_AN_ID))
-    testbed.empty_redis()
+    return Comparison(ours=ours, limit=lambda: Sample(timelines.SHOWN * _BYTES_OF_AN_ID))
 
 
 def _measure(testbed: Testbed, user_id: int, new: list[int]) -> int:
     name = lists.key(user_id)
-    if testbed.redis.llen(name) != timelines.SHOWN:
-        raise CheckFailed(
-            f"a timeline has {testbed.redis.llen(name)} entries instead of {timelines.SHOWN}"
-        )
-    if testbed.redis.lindex(name, 0) != str(new[-1]).encode():
+    if (length := testbed.redis.llen(name)) != timelines.SHOWN:
+        raise CheckFailed(f"a timeline has {length} entries instead of {timelines.SHOWN}")
+    if not timelines.is_headed(testbed.redis, user_id, new[-1]):
         raise CheckFailed("the newest entry is not at the head")
     return testbed.redis.memory_usage(name, samples=0) or 0
 

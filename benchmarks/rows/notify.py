@@ -1,9 +1,10 @@
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from functools import partial
 
 from django.db import connections
 from django.utils import timezone
 
+from benchmarks import events
 from benchmarks.cpu import Meter, is_process
 from benchmarks.datasets import write_tweets
 from benchmarks.harness import Comparison, Row, Sense
@@ -13,7 +14,6 @@ from benchmarks.testbed import Testbed
 from common.batches import batched
 from common.db import alias
 from common.ids import new_ids
-from messaging.codec import encode
 from messaging.events import TweetLiked
 from messaging.worker import Delivery
 from notifications.handlers import BATCH, WORKER
@@ -21,18 +21,14 @@ from notifications.models import Group, Inbox, Notification
 from tweets.models import Like, Tweet
 
 
-@contextmanager
-def prepare(testbed: Testbed) -> Iterator[Comparison]:
+def prepare(testbed: Testbed) -> Comparison:
     """Likes of one tweet by 10,000 users, as messages in batches."""
     user_ids = testbed.popular_author.follower_ids
     [tweet] = write_tweets([testbed.popular_author.author_id])
     Like.objects.bulk_create([Like(tweet=tweet, user_id=id) for id in user_ids], batch_size=2000)
     batches = list(batched(_deliveries(tweet, user_ids), BATCH))
 
-    def handle() -> None:
-        for batch in batches:
-            if WORKER.process(batch):
-                raise CheckFailed("the handler dead-lettered messages")
+    handle = partial(events.handle, WORKER, batches)
 
     def insert() -> None:
         with connections[alias("notifications")].cursor() as cursor:
@@ -51,7 +47,7 @@ def prepare(testbed: Testbed) -> Iterator[Comparison]:
 
     statements = _statements(tweet, user_ids)
     meter = _meter_connection()
-    yield Comparison(ours=lambda: rate(handle), limit=lambda: rate(insert))
+    return Comparison(ours=lambda: rate(handle), limit=lambda: rate(insert))
 
 
 def _meter_connection() -> Meter | None:
@@ -70,12 +66,7 @@ def _deliveries(tweet: Tweet, user_ids: Sequence[int]) -> Iterator[Delivery]:
         event = TweetLiked(
             tweet_id=tweet.id, user_id=user_id, author_id=tweet.user_id, at=timezone.now()
         )
-        yield Delivery(
-            tag=number,
-            message_id=str(number),
-            routing_key=event.routing_key,
-            body=encode(event).encode(),
-        )
+        yield events.delivery(number, event)
 
 
 def _statements(tweet: Tweet, user_ids: Sequence[int]) -> list[str]:

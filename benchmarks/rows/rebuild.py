@@ -1,6 +1,4 @@
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
 
 from benchmarks.datasets import HeavyReader, newest_entries
 from benchmarks.harness import Comparison, Row, Sense
@@ -14,8 +12,7 @@ _PAGE = 20
 _READS = 5  # in a round
 
 
-@contextmanager
-def prepare(testbed: Testbed) -> Iterator[Comparison]:
+def prepare(testbed: Testbed) -> Comparison:
     """Without a timeline and with an empty cache."""
     user_id = HeavyReader.make("heavy", followed=FOLLOWED, tweets=TWEETS).user_id
     expected = newest_entries(user_id, _PAGE)
@@ -32,14 +29,12 @@ def prepare(testbed: Testbed) -> Iterator[Comparison]:
                 raise CheckFailed("the timeline does not start with the newest tweets")
         return Sample(slowest * 1000)
 
-    yield Comparison(ours=ours)
-    testbed.empty_redis()
+    return Comparison(ours=ours)
 
 
 ROW = Row(
     name="rebuild",
     quantity="first feed page of a reader of 1,000 authors, slowest of five",
-    limit="",
     unit="ms",
     sense=Sense.WITHIN,
     gate=100,

@@ -1,5 +1,3 @@
-from collections.abc import Iterator
-from contextlib import contextmanager
 from typing import Any
 
 from django.utils import timezone
@@ -19,46 +17,45 @@ EVENTS = 6_000
 ROUTING_KEY = UserFollowed.routing_key
 
 
-@contextmanager
-def prepare(testbed: Testbed) -> Iterator[Comparison]:
-    with testbed.relay() as relay, testbed.sql() as cursor:
+def prepare(testbed: Testbed) -> Comparison:
+    relay, cursor = testbed.relay(), testbed.sql()
 
-        def ours() -> Sample:
-            broker().purge(WORKER.queue)
-            ids = new_ids(EVENTS)
-            with relay.paused():
-                cursor.execute("DELETE FROM messaging_outboxevent")
-                cursor.execute(
-                    "INSERT INTO messaging_outboxevent (id, routing_key, body, created_at)"
-                    " SELECT id, %s, %s, now() FROM unnest(%s) AS id",
-                    [ROUTING_KEY, _body(), ids],
-                )
-                cursor.execute("ANALYZE messaging_outboxevent")
-                cursor.execute("NOTIFY outbox")
-                watch = testbed.start_watch()
-            _wait_until_published(cursor, ids[-1])
-            sample = watch.stop(EVENTS)
-            _check_queue({str(id) for id in ids})
-            return sample
+    def ours() -> Sample:
+        broker().purge(WORKER.queue)
+        ids = new_ids(EVENTS)
+        with relay.paused():
+            cursor.execute("DELETE FROM messaging_outboxevent")
+            cursor.execute(
+                "INSERT INTO messaging_outboxevent (id, routing_key, body, created_at)"
+                " SELECT id, %s, %s, now() FROM unnest(%s) AS id",
+                [ROUTING_KEY, _body(), ids],
+            )
+            cursor.execute("ANALYZE messaging_outboxevent")
+            cursor.execute("NOTIFY outbox")
+            watch = testbed.start_watch()
+        _wait_until_published(cursor, ids[-1])
+        sample = watch.stop(EVENTS)
+        _check_queue({str(id) for id in ids})
+        return sample
 
-        def limit() -> Sample:
-            broker().purge(WORKER.queue)
-            ids = [str(id) for id in new_ids(EVENTS)]
-            body = _body().encode()
-            messages = [(amqp.properties(id, ROUTING_KEY), body) for id in ids]
-            watch = testbed.start_watch(here=True)
-            amqp.publish(EXCHANGE, ROUTING_KEY, messages)
-            sample = watch.stop(EVENTS)
-            _check_queue(set(ids))
-            return sample
+    def limit() -> Sample:
+        broker().purge(WORKER.queue)
+        ids = [str(id) for id in new_ids(EVENTS)]
+        body = _body().encode()
+        messages = [(amqp.properties(id, ROUTING_KEY), body) for id in ids]
+        watch = testbed.start_watch(here=True)
+        amqp.publish(EXCHANGE, ROUTING_KEY, messages)
+        sample = watch.stop(EVENTS)
+        _check_queue(set(ids))
+        return sample
 
-        def check() -> None:
-            cursor.execute("SELECT count(*) FROM messaging_outboxevent WHERE published_at IS NULL")
-            if cursor.fetchone() != (0,):
-                raise CheckFailed("events are left in the outbox")
-            broker().purge(WORKER.queue)
+    def check() -> None:
+        cursor.execute("SELECT count(*) FROM messaging_outboxevent WHERE published_at IS NULL")
+        if cursor.fetchone() != (0,):
+            raise CheckFailed("events are left in the outbox")
+        broker().purge(WORKER.queue)
 
-        yield Comparison(ours=ours, limit=limit, check=check, pid=relay.pid)
+    return Comparison(ours=ours, limit=limit, check=check, pid=relay.pid)
 
 
 def _body() -> str:

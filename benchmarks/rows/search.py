@@ -1,23 +1,24 @@
 import re
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
 from typing import Any
+from unittest.mock import patch
 from urllib.parse import quote
 
 import orjson
 from django.conf import settings
+from elasticsearch import Elasticsearch
 
+from benchmarks import events
 from benchmarks.datasets import token
 from benchmarks.harness import Comparison, Row, Sense
-from benchmarks.http_load import Connection, bearer, expect_ok, median_ms, request
-from benchmarks.samples import CheckFailed, Sample
+from benchmarks.http_load import bearer, expect_ok, request
+from benchmarks.samples import CheckFailed
 from benchmarks.testbed import Testbed
 from common.backoff import waits
+from common.batches import batched
 from common.errors import Unavailable
-from common.ids import created_at
-from messaging.events import TweetCreated
 from search.backends.elasticsearch import ElasticsearchIndex
 from search.handlers import BATCH, add
 from search.index import Position, index, this_hour
@@ -33,61 +34,42 @@ QUERIES = [
 ]  # fmt: skip
 
 
-@dataclass(frozen=True)
-class RequestPair:
-    ours: bytes
-    raw: bytes
-
-
-@contextmanager
-def prepare(testbed: Testbed) -> Iterator[Comparison]:
+def prepare(testbed: Testbed) -> Comparison:
     reader = testbed.social_graph.readers(1)[0]
-    fill_index()
+    fill_index(testbed)
     headers = bearer(token(reader))
     queries = [text for text in QUERIES if _has_hits(text, testbed.social_graph.contents)]
-    with testbed.web() as (address, process):
-        web, elasticsearch = Connection(address), Connection(str(settings.ELASTICSEARCH_URL))
-        pairs = [
-            RequestPair(
-                ours=request("GET", f"/search?q={quote(text)}&limit={LIMIT}", headers=headers),
-                raw=_raw_request(text),
-            )
-            for text in queries
-        ]
-        _check(web, elasticsearch, dict(zip(queries, pairs, strict=True)))
+    address, process = testbed.web()
+    web, elasticsearch = testbed.connect(address), testbed.connect(str(settings.ELASTICSEARCH_URL))
+    ours = [request("GET", f"/search?q={quote(q)}&limit={LIMIT}", headers=headers) for q in queries]
+    with record_requests(elasticsearch_index().client) as sent:
+        for text in queries:
+            index().search(parse(text), position=Position(hour=this_hour()), limit=LIMIT)
+    raw = [request(method, target, body=orjson.dumps(body)) for method, target, body in sent]
+    if len(raw) != len(queries):
+        raise CheckFailed(f"{len(queries)} searches send {len(raw)} requests to Elasticsearch")
 
-        def measure(connection: Connection, requests: Sequence[bytes]) -> Sample:
-            watch = testbed.start_watch()
-            milliseconds = median_ms(connection, requests, expect_ok)
-            return replace(watch.stop(len(requests)), figure=milliseconds)
+    for text, our_request, raw_request in zip(queries, ours, raw, strict=True):
+        found = [tweet["id"] for tweet in web.ask_for_json(our_request)["results"]]
+        hits = elasticsearch.ask_for_json(raw_request).get("hits", {}).get("hits", [])
+        if not found or found != [hit["_id"] for hit in hits[:LIMIT]]:
+            raise CheckFailed(f"the results for {text!r} differ from Elasticsearch's")
 
-        yield Comparison(
-            ours=lambda: measure(web, [pair.ours for pair in pairs]),
-            limit=lambda: measure(elasticsearch, [pair.raw for pair in pairs]),
-            pid=process.pid,
-        )
-        web.close()
-        elasticsearch.close()
+    return Comparison(
+        ours=lambda: testbed.time_requests(web, ours, expect_ok, with_servers=True),
+        limit=lambda: testbed.time_requests(elasticsearch, raw, expect_ok, with_servers=True),
+        pid=process.pid,
+    )
+
+
+def fill_index(testbed: Testbed) -> None:
+    """Indexes all tweets with the worker's handler, in its batches, until the row ends."""
     index().clear()
-
-
-def fill_index() -> None:
-    """Indexes all tweets with the worker's handler, in its batches."""
-    index().clear()
-    events = [
-        TweetCreated(
-            id=row.id,
-            user_id=row.user_id,
-            content=row.content,
-            parent_id=None,
-            created_at=created_at(row.id),
-        )
-        for row in Tweet.objects.tweets().order_by("id")
-    ]
-    for start in range(0, len(events), BATCH):
+    testbed.defer(index().clear)
+    for rows in batched(Tweet.objects.tweets().order_by("id"), BATCH):
         for pause in waits():  # a cold Elasticsearch may not answer in time
             try:
-                add(events[start : start + BATCH])
+                add([events.created(row.id, row.user_id, row.content) for row in rows])
                 break
             except Unavailable:
                 time.sleep(pause)
@@ -112,34 +94,20 @@ def elasticsearch_index() -> ElasticsearchIndex:
     return made
 
 
-def _raw_request(text: str) -> bytes:
-    """The request that our search sends to Elasticsearch."""
-    sent: list[bytes] = []
-    transport = elasticsearch_index().client.transport
-    perform = transport.perform_request
-
-    def record(method: str, target: str, **options: Any) -> Any:
-        sent.append(request(method, target, body=orjson.dumps(options["body"])))
-        return perform(method, target, **options)
-
-    transport.perform_request = record  # type: ignore[method-assign]
-    try:
-        elasticsearch_index().search(parse(text), position=Position(hour=this_hour()), limit=LIMIT)
-    finally:
-        transport.perform_request = perform  # type: ignore[method-assign]
-    if len(sent) != 1:
-        raise CheckFailed(f"a search sends {len(sent)} requests to Elasticsearch")
-    return sent[0]
+def count_indexed() -> int:
+    client = elasticsearch_index().background_client
+    client.indices.refresh(index="tweets")
+    return int(client.count(index="tweets")["count"])
 
 
-def _check(web: Connection, elasticsearch: Connection, pairs: Mapping[str, RequestPair]) -> None:
-    """Checks that both find the same tweets in the same order."""
-    for text, pair in pairs.items():
-        answer = web.ask_for_json(pair.ours)
-        hits = elasticsearch.ask_for_json(pair.raw).get("hits", {}).get("hits", [])
-        found = [tweet["id"] for tweet in answer["results"]]
-        if not found or found != [hit["_id"] for hit in hits[:LIMIT]]:
-            raise CheckFailed(f"the results for {text!r} differ from Elasticsearch's")
+@contextmanager
+def record_requests(client: Elasticsearch) -> Iterator[list[tuple[str, str, Any]]]:
+    """After the block, the list has the method, target and body of each request."""
+    sent: list[tuple[str, str, Any]] = []
+    transport = client.transport
+    with patch.object(transport, "perform_request", wraps=transport.perform_request) as perform:
+        yield sent
+    sent += [(call.args[0], call.args[1], call.kwargs["body"]) for call in perform.call_args_list]
 
 
 ROW = Row(

@@ -1,8 +1,6 @@
 import subprocess
 import sys
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
 
 from django.conf import settings
 
@@ -11,11 +9,10 @@ from benchmarks.samples import CheckFailed, Sample
 from benchmarks.testbed import Testbed
 
 
-@contextmanager
-def prepare(_: Testbed) -> Iterator[Comparison]:
+def prepare(_: Testbed) -> Comparison:
     """Needs the servers down. They stay up after the last round, for the other rows."""
     run("install")
-    yield Comparison(ours=_start)
+    return Comparison(ours=_start)
 
 
 def run(command: str) -> None:
@@ -42,7 +39,6 @@ def _start() -> Sample:
 ROW = Row(
     name="services",
     quantity="make services, everything installed",
-    limit="",
     unit="s",
     sense=Sense.WITHIN,
     gate=40,

@@ -2,55 +2,58 @@ import itertools
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import closing, contextmanager
 
 from django.conf import settings
 
 from accounts.models import User
 from benchmarks.datasets import token
 from benchmarks.harness import Comparison, Row, Sense
-from benchmarks.http_load import Connection
-from benchmarks.rows.delivery import poster
+from benchmarks.rows.delivery import start_posting
 from benchmarks.samples import Sample
-from benchmarks.sockets import Sockets, sockets
+from benchmarks.sockets import Sockets
 from benchmarks.testbed import Testbed
 
 SOCKETS = 500
+IDLE_SOCKETS = 5000
 TWEETS = 20  # in a round, of which the slowest counts
 _CHANNEL = "benchmark"
 _EVENT_BYTES = 1500  # of a tweet
 
 
-@contextmanager
-def prepare(testbed: Testbed) -> Iterator[Comparison]:
+def prepare_socket(testbed: Testbed) -> Comparison:
     """All processes, otherwise idle. Each socket is another follower's."""
     author = User.objects.get(id=testbed.popular_author.author_id)
-    followers = User.objects.filter(id__in=testbed.popular_author.follower_ids[:SOCKETS])
-    tokens = [token(user) for user in followers]
+    tokens = _tokens(testbed, SOCKETS)
     numbers = itertools.count(1)
-    with ExitStack() as stack:
-        address, _ = stack.enter_context(testbed.web(testbed.network))
-        stack.enter_context(testbed.relay())
-        stack.enter_context(testbed.worker("feed"))
-        live, _ = stack.enter_context(testbed.live())
-        connection = Connection(address)
-        stack.callback(connection.close)
-        post = poster(connection, token(author))
-        readers = stack.enter_context(sockets(live, tokens, greeting='"subscribed"'))
-        bare = stack.enter_context(_broadcast())
-        bare_readers = stack.enter_context(sockets(bare, tokens, greeting="101"))
+    live, _ = testbed.live()
+    _, post = start_posting(testbed, author, worker="feed")
+    readers = testbed.enter(closing(Sockets(live, tokens, greeting='"subscribed"')))
+    bare = testbed.enter(_broadcast())
+    bare_readers = testbed.enter(closing(Sockets(bare, tokens, greeting="101")))
 
-        def publish(text: str) -> None:
-            testbed.redis.publish(_CHANNEL, text.ljust(_EVENT_BYTES))
+    def publish(text: str) -> None:
+        testbed.redis.publish(_CHANNEL, text.ljust(_EVENT_BYTES))
 
-        def slowest(readers: Sockets, send: Callable[[str], object]) -> Sample:
-            texts = [f"Snow number {next(numbers)}." for _ in range(TWEETS)]
-            return Sample(max(readers.milliseconds_until_all_have(text, send) for text in texts))
+    def slowest(readers: Sockets, send: Callable[[str], object]) -> Sample:
+        texts = [f"Snow number {next(numbers)}." for _ in range(TWEETS)]
+        return Sample(max(readers.milliseconds_until_all_have(text, send) for text in texts))
 
-        yield Comparison(
-            ours=lambda: slowest(readers, post), limit=lambda: slowest(bare_readers, publish)
-        )
-    testbed.empty_redis()
+    return Comparison(
+        ours=lambda: slowest(readers, post), limit=lambda: slowest(bare_readers, publish)
+    )
+
+
+def prepare_idle_sockets(testbed: Testbed) -> Comparison:
+    tokens = _tokens(testbed, IDLE_SOCKETS)
+    address, process = testbed.live()
+    testbed.enter(closing(Sockets(address, tokens, greeting='"subscribed"')))
+    return Comparison(ours=lambda: Sample(process.read_memory() / 1e6))
+
+
+def _tokens(testbed: Testbed, count: int) -> list[str]:
+    followers = User.objects.filter(id__in=testbed.popular_author.follower_ids[:count])
+    return [token(user) for user in followers]
 
 
 @contextmanager
@@ -65,14 +68,27 @@ def _broadcast() -> Iterator[str]:
             process.kill()
 
 
-ROW = Row(
-    name="socket",
-    quantity="tweet → the last of 500 WebSockets, slowest of 20",
-    limit="PUBLISH in Redis, sent to 500 bare sockets",
-    unit="ms",
-    sense=Sense.WITHIN,
-    gate=200,
-    goal=100,
-    prepare=prepare,
-    rounds=5,
-)
+ROWS = [
+    Row(
+        name="socket",
+        quantity="tweet → the last of 500 WebSockets, slowest of 20",
+        limit="PUBLISH in Redis, sent to 500 bare sockets",
+        unit="ms",
+        sense=Sense.WITHIN,
+        gate=200,
+        goal=100,
+        prepare=prepare_socket,
+        rounds=5,
+    ),
+    Row(
+        name="idle_sockets",
+        quantity="memory of a live process with 5,000 idle WebSockets",
+        unit="MB",
+        sense=Sense.WITHIN,
+        gate=1200,
+        goal=500,
+        prepare=prepare_idle_sockets,
+        rounds=1,
+        warm_up=False,
+    ),
+]

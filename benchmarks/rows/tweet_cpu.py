@@ -6,37 +6,33 @@ round ends when the outbox is published and the tweets are in the authors' own t
 servers, relay, three workers, PostgreSQL, Redis and RabbitMQ. Elasticsearch is left out: its
 compiler and garbage collector take CPU whenever they like.
 
-The limit: one client brings the same rows, messages and list entries about by the fewest plain
-statements, messages and commands, in full batches, in tables and queues of its own. Only the CPU of
-PostgreSQL, Redis and RabbitMQ counts, so the ratio of a system without code would be 1.
+The limit: the same requests go to a bare view on the same server. Then this process brings the same
+rows, messages and list entries about by the fewest plain statements, messages and commands. The CPU
+of the view, of that work and of the three servers counts.
 """
 
 import json
 import statistics
+import time
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping
-from contextlib import ExitStack, contextmanager
+from collections.abc import Mapping
 
 from accounts.models import User
-from benchmarks import cpu, server_pids
-from benchmarks.bare_tweets import BareTweets
+from benchmarks import bare_tweets, cpu, server_pids
 from benchmarks.datasets import token, write_users
 from benchmarks.harness import Comparison, Row, Sense
-from benchmarks.http_load import Answer, Connection, Load, bearer, request
-from benchmarks.rows.search import elasticsearch_index
+from benchmarks.http_load import Answer, expect_ok, post_request
+from benchmarks.rows.feed import read_feeds
+from benchmarks.rows.post import AUTHORS, CLIENTS, THREADS, WORKERS, delete_posts_afterwards
+from benchmarks.rows.search import count_indexed
 from benchmarks.samples import CheckFailed, NotReady, Sample, wait_until
-from benchmarks.testbed import Testbed
-from common.ids import new_id
+from benchmarks.testbed import LIMIT_SETTINGS, Testbed
 from messaging.models import OutboxEvent
 from search.index import index
 from tweets.models import Tweet
 
-AUTHORS = 100
-CLIENTS = 32
 _SECONDS = 2
-# As in the row `post`.
-_WORKERS = 2
-_THREADS = 4
+_CONTENT = "The first snow of the year lies on the hills."
 
 # The tweets of a round, by author.
 Posted = Mapping[int, list[int]]
@@ -44,63 +40,59 @@ Posted = Mapping[int, list[int]]
 Split = defaultdict[str, list[float]]
 
 
-@contextmanager
-def prepare(testbed: Testbed) -> Iterator[Comparison]:
+def prepare(testbed: Testbed) -> Comparison:
     authors = write_users("unfollowed", AUTHORS)
     index().clear()
-    first_id = new_id()
+    testbed.defer(index().clear)
+    delete_posts_afterwards(testbed)
+    bare_tweets.make_tables(testbed, authors)
+    bare_tweets.make_queues()
     ours_split, limit_split = Split(list), Split(list)
-    with ExitStack() as stack:
-        address, web = stack.enter_context(
-            testbed.web(testbed.network, workers=_WORKERS, threads=_THREADS)
-        )
-        processes = {"web": web} | {f"{n} gRPC": p for n, p in testbed.grpc_servers.items()}
-        processes["relay"] = stack.enter_context(testbed.relay())
-        for service in ("feed", "tweets", "search"):
-            processes[f"{service} worker"] = stack.enter_context(testbed.worker(service))
-        servers = _find_servers()
-        pids = {name: process.pid for name, process in processes.items()} | servers
-        load = Load(address, connections=CLIENTS)
-        stack.callback(load.close)
-        bare = stack.enter_context(BareTweets(testbed, authors))
-        posts = [_post(author) for author in authors]
-        _read_feeds(address, authors)
+    address, web = testbed.web(testbed.network, workers=WORKERS, threads=THREADS)
+    processes = {"web": web} | {f"{n} gRPC": p for n, p in testbed.grpc_servers.items()}
+    processes["relay"] = testbed.relay()
+    for service in ("feed", "tweets", "search"):
+        processes[f"{service} worker"] = testbed.worker(service)
+    servers = _find_servers()
+    pids = {name: process.pid for name, process in processes.items()} | servers
+    bare, bare_web = testbed.web(module=LIMIT_SETTINGS, workers=WORKERS, threads=THREADS)
+    read_feeds(testbed, address, authors)  # builds the timelines, so that fan-out pushes onto them
+    load, bare_load = (testbed.load(one, connections=CLIENTS) for one in (address, bare))
+    posts = [post_request(token(author), _CONTENT) for author in authors]
+    sql = testbed.sql()
 
-        def post_and_wait() -> int:
-            posted: dict[int, list[int]] = {author.id: [] for author in authors}
+    def ours() -> Sample:
+        posted: dict[int, list[int]] = {author.id: [] for author in authors}
 
-            def note_id(number: int, answer: Answer) -> None:
-                if answer.status != 200:
-                    raise CheckFailed(f"a POST was answered with {answer.status}")
-                tweet_id = int(json.loads(answer.body)["tweet"]["id"])
-                posted[authors[number].id].append(tweet_id)
+        def note_id(number: int, answer: Answer) -> None:
+            expect_ok(number, answer)
+            tweet_id = int(json.loads(answer.body)["tweet"]["id"])
+            posted[authors[number].id].append(tweet_id)
 
-            load.run(posts, _SECONDS, note_id)
-            _wait_for_all(testbed, posted)
-            return sum(map(len, posted.values()))
+        before = cpu.read_trees(pids)
+        tweets = load.run(posts, _SECONDS, note_id)
+        _wait_for_all(testbed, posted)
+        return _sample(before, cpu.read_trees(pids), tweets, ours_split)
 
-        def ours() -> Sample:
-            return _measure(pids, post_and_wait, ours_split)
+    def limit() -> Sample:
+        bare_pids = {"web": bare_web.pid} | servers
+        before = cpu.read_trees(bare_pids)
+        tweets = bare_load.run(posts, _SECONDS / 2, expect_ok)
+        before["workers"] = time.process_time()
+        if bare_tweets.handle_events(sql, testbed.redis) != tweets:
+            raise CheckFailed("the bare view did not write an event for each tweet")
+        after = {"workers": time.process_time()} | cpu.read_trees(bare_pids)
+        return _sample(before, after, tweets, limit_split)
 
-        def limit() -> Sample:
-            return _measure(servers, bare.write, limit_split)
+    def describe() -> str:
+        return f"{_describe(ours_split)}; limit: {_describe(limit_split)}"
 
-        def describe() -> str:
-            return f"{_describe(ours_split)}; limit: {_describe(limit_split)}"
-
-        yield Comparison(ours=ours, limit=limit, pid=web.pid, describe=describe)
-    Tweet.objects.filter(id__gt=first_id).delete()
-    OutboxEvent.objects.all().delete()
-    index().clear()
-    testbed.empty_redis()
+    return Comparison(ours=ours, limit=limit, pid=web.pid, describe=describe)
 
 
-def _measure(pids: Mapping[str, int], work: Callable[[], int], split: Split) -> Sample:
-    """Milliseconds of CPU for a tweet. `work` returns the number of tweets."""
-    before = cpu.read_trees(pids)
-    tweets = work()
-    after = cpu.read_trees(pids)
-    by_name = {name: (after[name] - before[name]) * 1000 / tweets for name in pids}
+def _sample(before: dict[str, float], after: dict[str, float], tweets: int, split: Split) -> Sample:
+    """Milliseconds of CPU for a tweet, from the seconds by process."""
+    by_name = {name: (after[name] - before[name]) * 1000 / tweets for name in before}
     for name, milliseconds in by_name.items():
         split[name].append(milliseconds)
     return Sample(sum(by_name.values()))
@@ -113,19 +105,6 @@ def _find_servers() -> dict[str, int]:
         raise NotReady("a server's processes are not visible: run the servers outside containers")
     commands = {"PostgreSQL": "postgres", "Redis": "redis-server", "RabbitMQ": "beam.smp"}
     return {name: found[command] for name, command in commands.items()}
-
-
-def _post(author: User) -> bytes:
-    body = json.dumps({"content": "The first snow of the year lies on the hills."}).encode()
-    return request("POST", "/tweet", headers=bearer(token(author)), body=body)
-
-
-def _read_feeds(address: str, authors: list[User]) -> None:
-    """Builds the authors' timelines, so that fan-out pushes onto them."""
-    connection = Connection(address)
-    for author in authors:
-        connection.ask_for_json(request("GET", "/feed", headers=bearer(token(author))))
-    connection.close()
 
 
 def _wait_for_all(testbed: Testbed, posted: Posted) -> None:
@@ -144,16 +123,10 @@ def _wait_for_all(testbed: Testbed, posted: Posted) -> None:
         lambda: is_in_timeline(last_author),
         lambda: not OutboxEvent.objects.pending().exists(),
         lambda: sum(counted.values_list("num_tweets", flat=True)) == number,
-        lambda: _indexed() >= number,
+        lambda: count_indexed() >= number,
         lambda: all(map(is_in_timeline, ids)),
     ):
         wait_until(is_done, problem="the tweets were not handled", poll_seconds=0.02)
-
-
-def _indexed() -> int:
-    client = elasticsearch_index().background_client
-    client.indices.refresh(index="tweets")
-    return int(client.count(index="tweets")["count"])
 
 
 def _describe(split: Split) -> str:
@@ -166,7 +139,7 @@ def _describe(split: Split) -> str:
 ROW = Row(
     name="tweet_cpu",
     quantity="CPU of all processes for one tweet with all that follows it",
-    limit="CPU of PostgreSQL, Redis and RabbitMQ for the bare statements, messages, commands",
+    limit="the same for a bare view and the bare statements, messages and commands",
     unit="ms/tweet",
     sense=Sense.SIZE,
     gate=7.0,

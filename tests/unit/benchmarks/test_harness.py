@@ -1,4 +1,3 @@
-from contextlib import nullcontext
 from typing import Any
 
 import pytest
@@ -17,7 +16,7 @@ def row(sense: Sense, *, gate: float | None = 0.5, rounds: int = 2) -> Row:
         sense=sense,
         gate=gate,
         goal=0.7,
-        prepare=lambda testbed: nullcontext(Comparison(ours=lambda: Sample(1.0))),
+        prepare=lambda testbed: Comparison(ours=lambda: Sample(1.0)),
         rounds=rounds,
     )
 
