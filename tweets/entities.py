@@ -10,15 +10,12 @@ from dataclasses import asdict
 
 import orjson
 
-from common.batches import batched
 from common.text.hashtags import find_hashtags
 from common.text.links import find_links
 from common.text.mentions import find_mentions
 from common.text.spans import Span
 from common.text.tags import hashtags
 from grpc_services.clients import accounts
-from grpc_services.clients.accounts import Pair, User
-from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.tweets import NO_ENTITIES, PUBLIC, Entities, Hashtag, Mention, Url
 from hydration.read import load_people
 from tweets.models import Tweet
@@ -82,14 +79,10 @@ def resolve_late(written: Collection[Tweet]) -> dict[int, tuple[Mention, ...]]:
     """
     spans = {tweet.id: _find_spans(tweet.content) for tweet in written}
     names = {tweet.id: _names_in(tweet.content, spans[tweet.id]) for tweet in written}
-    named: dict[str, User] = {}
-    for asked in batched(set().union(*names.values()), MAX_IDS):
-        named |= accounts.get_users_named(asked)
+    named = accounts.get_users_named(set().union(*names.values()))
     meant = {tweet: [named[name] for name in names[tweet.id] if name in named] for tweet in written}
     pairs = {(tweet.user_id, user.id) for tweet, users in meant.items() for user in users}
-    blocked: set[Pair] = set()
-    for some in batched(pairs, MAX_IDS):
-        blocked |= accounts.find_relations(some, facts=["blocking", "blocked_by"]).keys()
+    blocked = accounts.find_relations(pairs, facts=["blocking", "blocked_by"])
     found = {}
     for tweet, users in meant.items():
         linked = {

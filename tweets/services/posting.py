@@ -1,6 +1,7 @@
 """Posting of tweets, replies and quotes, with the idempotency keys of repeated requests."""
 
 import hashlib
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import timedelta
 from typing import Any, NamedTuple, Unpack
@@ -50,12 +51,7 @@ class _UsedKey(NamedTuple):
 
     def row(self, tweet: ShownTweet) -> Row:
         values = self._asdict() | {"tweet_id": tweet.id, "parent_id": tweet.parent_id}
-        decided = {name: value for name in _DECIDED if (value := getattr(tweet, name))}
-        if tweet.visibility != PUBLIC:
-            decided["visibility"] = tweet.visibility
-        if tweet.entities.mentions:
-            decided["mentions"] = dump_mentions(tweet.entities.mentions)
-        if decided:
+        if decided := _unusual(tweet, _DECIDED):
             values["decided"] = orjson.dumps(decided).decode()
         return Row(IdempotencyKey, values)
 
@@ -156,17 +152,23 @@ def _rows(tweet: ShownTweet, used: _UsedKey | None) -> list[Row]:
         "parent_id": tweet.parent_id,
         "created_at": tweet.created_at,
     }
-    values |= {name: value for name in _RARE if (value := getattr(tweet, name))}
+    rows = [Row(Tweet, values | _unusual(tweet, _RARE))]
+    if used is not None:
+        rows.insert(0, used.row(tweet))  # first, since a unique key may refuse it
+    if tweet.entities.hashtags:
+        tags = find_tags(tweet.content, tweet.visibility)
+        rows += [Row(TweetTag, {"tag": tag, "tweet_id": tweet.id}) for tag in tags]
+    return rows
+
+
+def _unusual(tweet: ShownTweet, names: Sequence[str]) -> dict[str, Any]:
+    """The named values, the visibility and the mentions as they are stored, without defaults."""
+    values = {name: value for name in names if (value := getattr(tweet, name))}
     if tweet.visibility != PUBLIC:
         values["visibility"] = tweet.visibility
     if tweet.entities.mentions:
         values["mentions"] = dump_mentions(tweet.entities.mentions)
-    rows = [Row(Tweet, values)]
-    if used is not None:
-        rows.insert(0, used.row(tweet))  # first, since a unique key may refuse it
-    tags = find_tags(tweet.content, tweet.visibility)
-    rows += [Row(TweetTag, {"tag": tag, "tweet_id": tweet.id}) for tag in tags]
-    return rows
+    return values
 
 
 def _use(key: str, draft: ShownTweet, options: Options) -> _UsedKey:

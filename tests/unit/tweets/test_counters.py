@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from hypothesis import HealthCheck, given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 
 from accounts.models import User
@@ -71,9 +71,6 @@ class Model:
             assert rows.count() == events.count(done) - events.count(undone)
 
 
-@settings(
-    max_examples=60, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture]
-)
 @given(actions=actions)
 def test_counters_equal_the_numbers_of_rows_after_any_sequence(
     db: None, actions: list[Any]
