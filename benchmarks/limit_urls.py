@@ -1,8 +1,8 @@
 """Bare views: the limits of the web process.
 
-They run on the same server as ours, make the same round trips and copy as many bytes. The price of
-a system call differs between machines far more than that of the interpreter, so a limit without
-these calls would give each machine another ratio.
+They run on the same server as ours, make the same round trips and copy as many bytes. Machines differ
+in what a system call costs beside the interpreter, so a limit without these calls would give each
+machine another ratio.
 """
 
 import threading
@@ -34,24 +34,21 @@ VALUES (%(id)s, %(user_id)s, %(content)s, 0, 0, 0, %(created_at)s)
 """
 _FRAGMENT_START = b'{"id"'  # of a tweet and of its author
 
-_redis = redis.Redis.from_url(str(settings.REDIS_URL))
-
 
 def store_page(user_id: int, body: bytes) -> None:
-    _redis.rpush(f"bare:page:{user_id}", *body.split(_FRAGMENT_START))
+    _redis().rpush(f"bare:page:{user_id}", *body.split(_FRAGMENT_START))
 
 
 def feed(request: HttpRequest) -> HttpResponse:
-    fragments: Any = _redis.lrange(
-        f"bare:page:{_user_id(request.META['HTTP_AUTHORIZATION'])}", 0, -1
-    )
+    user_id = _user_id(request.META["HTTP_AUTHORIZATION"])
+    fragments: Any = _redis().lrange(f"bare:page:{user_id}", 0, -1)
     return HttpResponse(_FRAGMENT_START.join(fragments), content_type="application/json")
 
 
 def post(request: HttpRequest) -> HttpResponse:
     """Needs the tables and keys of `benchmarks.bare_tweets`."""
     user_id = _user_id(request.META["HTTP_AUTHORIZATION"])
-    author: Any = _redis.get(f"bare:author:{user_id}")
+    author: Any = _redis().get(f"bare:author:{user_id}")
     tweet = orjson.loads(request.body)
     tweet |= {"id": new_id(), "user_id": user_id, "created_at": timezone.now()}
     _cursor(threading.get_ident()).execute(_POST, tweet | {"body": orjson.dumps(tweet).decode()})
@@ -72,6 +69,11 @@ def one_call(request: HttpRequest) -> HttpResponse:
 def _user_id(authorization: str) -> int:
     """Memoized, as ours is."""
     return int(jwt.decode(authorization.split()[1], options={"verify_signature": False})["user_id"])
+
+
+@cache
+def _redis() -> redis.Redis:
+    return redis.Redis.from_url(str(settings.REDIS_URL))
 
 
 @cache
