@@ -1,8 +1,8 @@
 """Bare views: the limits of the web process.
 
-They run on the same server as ours, make the same round trips and copy as many bytes. Machines differ
-in what a system call costs beside the interpreter, so a limit without these calls would give each
-machine another ratio.
+They run on the same server as ours, make the same round trips and copy as many bytes. Machines
+differ in what a system call costs beside the interpreter, so a limit without these calls would give
+each machine another ratio.
 """
 
 import threading

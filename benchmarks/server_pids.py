@@ -12,6 +12,9 @@ from benchmarks.cpu import find_parent, is_process
 from benchmarks.http_load import Connection, request
 from deploy.local.readiness import connect
 
+# The names of their commands.
+POSTGRES, REDIS, RABBITMQ, ELASTICSEARCH = "postgres", "redis-server", "beam.smp", "java"
+
 
 def find() -> dict[str, int] | None:
     """Of the roots of their process trees, by command; None if a server runs in a container."""
@@ -24,13 +27,13 @@ def _find() -> Iterator[tuple[int, str]]:
     with closing(connect("tweets")) as connection, connection.cursor() as cursor:
         cursor.execute("SELECT pg_backend_pid()")
         [backend] = cursor.fetchone()
-        yield find_parent(backend), "postgres"
+        yield find_parent(backend), POSTGRES
     with closing(redis.Redis.from_url(str(settings.REDIS_URL))) as client:
-        yield client.info("server")["process_id"], "redis-server"
+        yield client.info("server")["process_id"], REDIS
     [node] = rabbitmq.manage("GET", "/api/nodes", HTTPStatus.OK)
-    yield int(node["os_pid"]), "beam.smp"
+    yield int(node["os_pid"]), RABBITMQ
     elasticsearch = Connection(str(settings.ELASTICSEARCH_URL))
     nodes = elasticsearch.ask_for_json(request("GET", "/_nodes/process"))["nodes"]
     elasticsearch.close()
     [node] = nodes.values()
-    yield node["process"]["id"], "java"
+    yield node["process"]["id"], ELASTICSEARCH

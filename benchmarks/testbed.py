@@ -98,23 +98,23 @@ class Testbed:
         self.redis.flushdb()
         self.redis.set(_MARKER, "")
 
-    def start_watch(self, *, here: bool = False, with_servers: bool = True) -> Stopwatch:
-        """`here` says that this process does a part of the measured work.
+    def start_watch(self, *servers: str, here: bool = False) -> Stopwatch:
+        """Counts the CPU time of our processes, and of the servers that take part in the work.
 
-        Without the servers, CPU time is that of our own processes.
+        `here` says that this process takes part, too. Servers in containers leave no CPU time.
         """
-        return Stopwatch(self._meter if with_servers else Meter([]), here=here)
+        pids = self._server_pids if servers else {}
+        return Stopwatch(None if pids is None else Meter(pids[name] for name in servers), here=here)
 
     @cached_property
-    def _meter(self) -> Meter | None:
-        pids = server_pids.find()
-        return None if pids is None else Meter(pids.values())
+    def _server_pids(self) -> dict[str, int] | None:
+        return server_pids.find()
 
     def time_requests(
-        self, connection: Connection, requests: Sequence[bytes], check: Check, *, with_servers: bool
+        self, connection: Connection, requests: Sequence[bytes], check: Check, *servers: str
     ) -> Sample:
         """The median milliseconds of requests that are sent one at a time."""
-        watch = self.start_watch(with_servers=with_servers)
+        watch = self.start_watch(*servers)
         milliseconds = median_ms(connection, requests, check)
         return replace(watch.stop(len(requests)), figure=milliseconds)
 

@@ -18,6 +18,7 @@ from benchmarks.peers import venvs
 from benchmarks.peers.ours import expect_created, quiet_authors
 from benchmarks.peers.sides import FANOUT, PAGE, READERS, THREADS, TWEET, WORKERS, Side, send
 from benchmarks.samples import CheckFailed, NotReady, Sample, wait_until
+from benchmarks.server_pids import POSTGRES, RABBITMQ, REDIS
 from benchmarks.testbed import Testbed
 from deploy.local import ports
 
@@ -71,7 +72,7 @@ def start(testbed: Testbed) -> Side:
         bodies.append(connection.ask(one).body)
 
     def page() -> Sample:
-        watch = testbed.start_watch()
+        watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
         return watch.stop(send(address, pages, expect_bodies(bodies)))
 
     cursor.execute("SELECT max(id) FROM peer.timeline_tweet")
@@ -100,7 +101,7 @@ def start(testbed: Testbed) -> Side:
     few = len(testbed.ranked_authors.follower_ids[followed.id])
 
     def tweet() -> Sample:
-        watch = testbed.start_watch()
+        watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
         count = send(address, posts, expect_created) + 1
         post_as(followed)
         wait_for_entries(count + few)
@@ -110,7 +111,7 @@ def start(testbed: Testbed) -> Side:
 
     def fanout() -> Sample:
         deliveries = len(testbed.popular_author.follower_ids)
-        watch = testbed.start_watch()
+        watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
         post_as(popular)
         wait_for_entries(deliveries + 1)
         sample = watch.stop(deliveries)

@@ -19,6 +19,7 @@ from benchmarks.peers.sides import (
 )
 from benchmarks.rows.feed import read_feeds
 from benchmarks.samples import CheckFailed, Sample, wait_until
+from benchmarks.server_pids import POSTGRES, RABBITMQ, REDIS
 from benchmarks.testbed import Testbed
 
 TWEETS = 20  # of the popular author in a round
@@ -36,7 +37,7 @@ def start(testbed: Testbed) -> Side:
     pages, bodies = read_feeds(testbed, address, readers)
 
     def page() -> Sample:
-        watch = testbed.start_watch()
+        watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
         return watch.stop(send(address, pages, expect_bodies(bodies)))
 
     authors, followed = quiet_authors(testbed)
@@ -44,7 +45,7 @@ def start(testbed: Testbed) -> Side:
 
     def tweet() -> Sample:
         before = _count_tweets([*authors, followed])
-        watch = testbed.start_watch()
+        watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
         count = send(address, posts, expect_created) + 1
         last = ask_for_json(address, post_request(token(followed)))["tweet"]["id"]
         last_follower = testbed.ranked_authors.follower_ids[followed.id][-1]
@@ -55,7 +56,7 @@ def start(testbed: Testbed) -> Side:
     popular = post_request(token(User(id=testbed.popular_author.author_id)))
 
     def fanout() -> Sample:
-        watch = testbed.start_watch()
+        watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
         answers = [ask_for_json(address, popular) for _ in range(TWEETS)]
         entries = [int(answer["tweet"]["id"]) for answer in answers]
         timelines.wait_for(testbed.redis, follower_ids[-1], entries[-1])

@@ -10,6 +10,7 @@ from django.conf import settings
 from benchmarks.peers import venvs
 from benchmarks.peers.sides import FANOUT, LIMIT, PAGE, READERS, Side
 from benchmarks.samples import CheckFailed, Sample
+from benchmarks.server_pids import REDIS
 from benchmarks.testbed import Testbed
 
 _SCRIPT = "fan_out.py"
@@ -53,7 +54,7 @@ def start(testbed: Testbed) -> Side:
     read = ("read", {"user_ids": list(follower_ids[:READERS]) * _READS, "limit": LIMIT})
 
     def page() -> Sample:
-        watch = testbed.start_watch()
+        watch = testbed.start_watch(REDIS)
         lengths = tell(read)
         sample = watch.stop(READERS * _READS)
         if set(lengths) != {LIMIT}:
@@ -62,7 +63,7 @@ def start(testbed: Testbed) -> Side:
 
     def fanout() -> Sample:
         before = _newest(testbed, keys)
-        watch = testbed.start_watch()
+        watch = testbed.start_watch(REDIS)
         post(author_id)
         sample = watch.stop(len(follower_ids))
         after = _newest(testbed, keys)

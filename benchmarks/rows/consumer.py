@@ -6,6 +6,7 @@ from benchmarks import amqp
 from benchmarks.events import created, message
 from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.samples import CheckFailed, Sample
+from benchmarks.server_pids import RABBITMQ
 from benchmarks.testbed import Testbed
 from common.ids import new_ids
 from messaging.broker import broker
@@ -23,7 +24,7 @@ def prepare(testbed: Testbed) -> Comparison:
     def measure(consume: Callable[[], set[int] | set[str]]) -> Sample:
         ids = set(new_ids(MESSAGES))
         amqp.publish("", QUEUE, [message(created(id, id)) for id in ids])
-        watch = testbed.start_watch(here=True)
+        watch = testbed.start_watch(RABBITMQ, here=True)
         seen = consume()
         sample = watch.stop(MESSAGES)
         if {int(id) for id in seen} != ids or broker().depth(QUEUE):

@@ -1,12 +1,14 @@
 """Fan-out to 10,000 timelines: the writes alone, and the whole feed worker."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from unittest.mock import patch
 
 from benchmarks import amqp, events, timelines
 from benchmarks.datasets import write_tweets
 from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.samples import CheckFailed, Measure, Sample
+from benchmarks.server_pids import POSTGRES, RABBITMQ, REDIS
 from benchmarks.testbed import Testbed
 from common.ids import new_ids
 from feed import writes
@@ -50,13 +52,15 @@ def prepare_worker(testbed: Testbed) -> Comparison:
 
 def prepare_mixed(testbed: Testbed) -> Comparison:
     """Most authors have few followers, but a message costs the same."""
-    return _compare_worker(testbed, testbed.ranked_authors.follower_ids, tweets_each=1)
+    followers, sql = testbed.ranked_authors.follower_ids, testbed.sql()
+    comparison = _compare_worker(testbed, followers, tweets_each=1)
+    return replace(comparison, limit=lambda: timelines.worker_limit(testbed, sql, list(followers)))
 
 
 def _push(testbed: Testbed, entries: Sequence[int]) -> Sample:
     author = testbed.popular_author
     deliveries = [Delivery(author.author_id, [entry], author.follower_ids) for entry in entries]
-    watch = testbed.start_watch(here=True)
+    watch = testbed.start_watch(REDIS, here=True)
     pushed = writes.push(deliveries)
     sample = watch.stop(pushed)
     if pushed != len(entries) * len(author.follower_ids):
@@ -76,7 +80,7 @@ def _compare_worker(
         messages = [events.message(events.created(tweet.id, tweet.user_id)) for tweet in tweets]
         with worker.paused():
             amqp.publish(EXCHANGE, "tweet.created", messages)
-            watch = testbed.start_watch()
+            watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
         last = next(tweet for tweet in reversed(tweets) if followers[tweet.user_id])
         timelines.wait_for(testbed.redis, followers[last.user_id][-1], last.id)
         sample = watch.stop(tweets_each * sum(map(len, followers.values())))
@@ -137,7 +141,7 @@ ROWS = [
     Row(
         name="mixed",
         quantity="whole worker, 100 authors with 10,000 to no followers by a power law",
-        limit="redis-benchmark -P 1000 -c 1 LPUSH, lists as full",
+        limit="a bare worker: the same messages, followers by SQL, packed pushes",
         unit="deliveries/s",
         sense=Sense.SHARE,
         gate=0.30,

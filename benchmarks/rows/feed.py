@@ -83,7 +83,7 @@ def _prepare_load(
     load = testbed.load(address)
 
     def measure() -> Sample:
-        watch = testbed.start_watch(with_servers=False)
+        watch = testbed.start_watch()
         return watch.stop(load.run(requests, _SECONDS, expect_bodies(bodies)))
 
     return measure
@@ -102,8 +102,8 @@ ROWS = [
         limit="a bare view that joins the same page from fragments in Redis",
         unit="pages/s",
         sense=Sense.SHARE,
-        gate=0.25,
-        goal=0.50,
+        gate=0.48,
+        goal=0.96,
         prepare=prepare_feed,
         rounds=31,
     ),

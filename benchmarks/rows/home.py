@@ -26,7 +26,7 @@ def prepare(testbed: Testbed) -> Comparison:
         if answer.status != 200 or newest[index] not in answer.body:
             raise CheckFailed(f"unexpected page with status {answer.status}")
 
-    measure = partial(testbed.time_requests, connection, with_servers=False)
+    measure = partial(testbed.time_requests, connection)
     return Comparison(
         ours=lambda: measure(pages, check),
         limit=lambda: measure(feeds, expect_bodies(bodies)),

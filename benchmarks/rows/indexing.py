@@ -8,6 +8,7 @@ from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.http_load import request
 from benchmarks.rows.search import count_indexed, elasticsearch_index, record_requests
 from benchmarks.samples import CheckFailed, Sample
+from benchmarks.server_pids import ELASTICSEARCH, POSTGRES, REDIS
 from benchmarks.testbed import Testbed
 from common.batches import batched
 from messaging.worker import Delivery
@@ -37,7 +38,7 @@ def prepare(testbed: Testbed) -> Comparison:
     def rate(work: Callable[[], None]) -> Sample:
         index().clear()
         WORKER.process(deliveries[:1])  # creates the index
-        watch = testbed.start_watch(here=True)
+        watch = testbed.start_watch(ELASTICSEARCH, POSTGRES, REDIS, here=True)
         work()
         sample = watch.stop(len(deliveries))
         if (found := count_indexed()) != len(deliveries):

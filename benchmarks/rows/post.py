@@ -3,6 +3,7 @@ from benchmarks.datasets import token
 from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.http_load import Load, expect_ok, post_request
 from benchmarks.samples import CheckFailed, Sample
+from benchmarks.server_pids import POSTGRES, REDIS
 from benchmarks.testbed import LIMIT_SETTINGS, Testbed
 from common.ids import new_id
 
@@ -30,7 +31,7 @@ def prepare(testbed: Testbed) -> Comparison:
 
     def measure(load: Load, *tables: str) -> Sample:
         before = {table: count(table) for table in tables}
-        watch = testbed.start_watch()
+        watch = testbed.start_watch(POSTGRES, REDIS)
         answered = load.run(posts, _SECONDS, expect_ok)
         sample = watch.stop(answered)
         for table in tables:
@@ -57,8 +58,8 @@ ROW = Row(
     limit="a bare view that reads the author from Redis and inserts both rows",
     unit="tweets/s",
     sense=Sense.SHARE,
-    gate=0.20,
-    goal=0.40,
+    gate=0.39,
+    goal=0.78,
     prepare=prepare,
     rounds=11,
 )

@@ -5,6 +5,7 @@ from django.utils import timezone
 from benchmarks import amqp
 from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.samples import CheckFailed, Sample, wait_until
+from benchmarks.server_pids import POSTGRES, RABBITMQ
 from benchmarks.testbed import Testbed
 from common.ids import new_id, new_ids
 from feed.handlers import WORKER
@@ -32,7 +33,7 @@ def prepare(testbed: Testbed) -> Comparison:
             )
             cursor.execute("ANALYZE messaging_outboxevent")
             cursor.execute("NOTIFY outbox")
-            watch = testbed.start_watch()
+            watch = testbed.start_watch(POSTGRES, RABBITMQ)
         _wait_until_published(cursor, ids[-1])
         sample = watch.stop(EVENTS)
         _check_queue({str(id) for id in ids})
@@ -43,7 +44,7 @@ def prepare(testbed: Testbed) -> Comparison:
         ids = [str(id) for id in new_ids(EVENTS)]
         body = _body().encode()
         messages = [(amqp.properties(id, ROUTING_KEY), body) for id in ids]
-        watch = testbed.start_watch(here=True)
+        watch = testbed.start_watch(RABBITMQ, here=True)
         amqp.publish(EXCHANGE, ROUTING_KEY, messages)
         sample = watch.stop(EVENTS)
         _check_queue(set(ids))

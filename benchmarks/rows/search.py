@@ -15,6 +15,7 @@ from benchmarks.datasets import token
 from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.http_load import bearer, expect_ok, request
 from benchmarks.samples import CheckFailed
+from benchmarks.server_pids import ELASTICSEARCH, REDIS
 from benchmarks.testbed import Testbed
 from common.backoff import waits
 from common.batches import batched
@@ -56,8 +57,8 @@ def prepare(testbed: Testbed) -> Comparison:
             raise CheckFailed(f"the results for {text!r} differ from Elasticsearch's")
 
     return Comparison(
-        ours=lambda: testbed.time_requests(web, ours, expect_ok, with_servers=True),
-        limit=lambda: testbed.time_requests(elasticsearch, raw, expect_ok, with_servers=True),
+        ours=lambda: testbed.time_requests(web, ours, expect_ok, ELASTICSEARCH, REDIS),
+        limit=lambda: testbed.time_requests(elasticsearch, raw, expect_ok, ELASTICSEARCH, REDIS),
         pid=process.pid,
     )
 

@@ -26,6 +26,7 @@ from benchmarks.rows.feed import read_feeds
 from benchmarks.rows.post import AUTHORS, CLIENTS, THREADS, WORKERS, delete_posts_afterwards
 from benchmarks.rows.search import count_indexed
 from benchmarks.samples import CheckFailed, NotReady, Sample, wait_until
+from benchmarks.server_pids import POSTGRES, RABBITMQ, REDIS
 from benchmarks.testbed import LIMIT_SETTINGS, Testbed
 from messaging.models import OutboxEvent
 from search.index import index
@@ -103,7 +104,7 @@ def _find_servers() -> dict[str, int]:
     found = server_pids.find()
     if found is None:
         raise NotReady("a server's processes are not visible: run the servers outside containers")
-    commands = {"PostgreSQL": "postgres", "Redis": "redis-server", "RabbitMQ": "beam.smp"}
+    commands = {"PostgreSQL": POSTGRES, "Redis": REDIS, "RabbitMQ": RABBITMQ}
     return {name: found[command] for name, command in commands.items()}
 
 
@@ -142,7 +143,7 @@ ROW = Row(
     limit="the same for a bare view and the bare statements, messages and commands",
     unit="ms/tweet",
     sense=Sense.SIZE,
-    gate=7.0,
-    goal=3.3,
+    gate=3.5,
+    goal=1.7,
     prepare=prepare,
 )
