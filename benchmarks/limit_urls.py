@@ -36,19 +36,19 @@ _FRAGMENT_START = b'{"id"'  # of a tweet and of its author
 
 
 def store_page(user_id: int, body: bytes) -> None:
-    _redis().rpush(f"bare:page:{user_id}", *body.split(_FRAGMENT_START))
+    _ask_redis("RPUSH", f"bare:page:{user_id}", *body.split(_FRAGMENT_START))
 
 
 def feed(request: HttpRequest) -> HttpResponse:
     user_id = _user_id(request.META["HTTP_AUTHORIZATION"])
-    fragments: Any = _redis().lrange(f"bare:page:{user_id}", 0, -1)
+    fragments = _ask_redis("LRANGE", f"bare:page:{user_id}", 0, -1)
     return HttpResponse(_FRAGMENT_START.join(fragments), content_type="application/json")
 
 
 def post(request: HttpRequest) -> HttpResponse:
     """Needs the tables and keys of `benchmarks.bare_tweets`."""
     user_id = _user_id(request.META["HTTP_AUTHORIZATION"])
-    author: Any = _redis().get(f"bare:author:{user_id}")
+    author = _ask_redis("GET", f"bare:author:{user_id}")
     tweet = orjson.loads(request.body)
     tweet |= {"id": new_id(), "user_id": user_id, "created_at": timezone.now()}
     _cursor(threading.get_ident()).execute(_POST, tweet | {"body": orjson.dumps(tweet).decode()})
@@ -71,9 +71,17 @@ def _user_id(authorization: str) -> int:
     return int(jwt.decode(authorization.split()[1], options={"verify_signature": False})["user_id"])
 
 
+def _ask_redis(*command: object) -> Any:
+    """By the same system calls as ours. redis-py's pool would add several to each command."""
+    connection = _redis(threading.get_ident())
+    connection.send_command(*command)
+    return connection.read_response()
+
+
 @cache
-def _redis() -> redis.Redis:
-    return redis.Redis.from_url(str(settings.REDIS_URL))
+def _redis(thread_id: int) -> Any:
+    pool = redis.ConnectionPool.from_url(str(settings.REDIS_URL), socket_timeout=5)
+    return pool.make_connection()
 
 
 @cache

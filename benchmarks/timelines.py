@@ -4,16 +4,14 @@ import subprocess
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
-from typing import Any
 from urllib.parse import urlsplit
 
 import redis
 from django.conf import settings
 
-from benchmarks import amqp, events
 from benchmarks.datasets import FOLLOWERS
 from benchmarks.samples import CheckFailed, Sample, wait_until
-from benchmarks.server_pids import POSTGRES, RABBITMQ, REDIS
+from benchmarks.server_pids import REDIS
 from benchmarks.testbed import Testbed
 from common.batches import batched
 from common.ids import RANDOM_BITS
@@ -23,7 +21,6 @@ SHOWN = settings.FEED_SHOWN
 TOLERATED = SHOWN + 64
 # Pushes that a list may get before it is trimmed: a batch of messages, at most.
 _UNTRIMMED = 100
-_QUEUE = "bare_worker"
 _A_YEAR_AGO = (200_000_000_000 << RANDOM_BITS) - 1  # older than all entries that the rows push
 
 
@@ -110,7 +107,7 @@ def check(client: redis.Redis, newest: Mapping[int, Collection[int]]) -> None:
 
 
 def fill_limit(client: redis.Redis) -> None:
-    """The lists of the limits, as full as ours are at first."""
+    """The lists of `lpush_limit`, as full as ours are at first."""
     _fill(client, _limit_keys())
 
 
@@ -130,33 +127,6 @@ def lpush_limit(testbed: Testbed, tweets: int) -> Sample:
         raise CheckFailed("redis-benchmark did not push all entries")
     # its own figure leaves out its start
     return replace(sample, figure=float(answer.stdout.splitlines()[-1].split(",")[1].strip('"')))
-
-
-def worker_limit(testbed: Testbed, sql: Any, author_ids: Sequence[int]) -> Sample:
-    """A bare worker: it reads a message of each author, then the followers, and pushes to as many
-    lists by packed commands.
-    """
-    with amqp.open_channel() as channel:
-        channel.queue_declare(_QUEUE, durable=True, arguments={"x-queue-type": "quorum"})
-    amqp.publish("", _QUEUE, [events.message(events.created(id, id)) for id in author_ids])
-    push = b"*3\r\n$6\r\nLPUSHX\r\n$17\r\nfeed:%%012d\r\n$18\r\n%d\r\n" % _A_YEAR_AGO
-    pushes, before = 0, _entries(testbed.redis)
-    connection = testbed.redis.connection_pool.get_connection()
-
-    watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ, here=True)
-    for id in amqp.consume(_QUEUE, len(author_ids)):
-        sql.execute("SELECT follower_id FROM accounts_follow WHERE following_id = %s", [id])
-        commands = [push % number for number, _ in enumerate(sql.fetchall())]
-        packed = b"CLIENT REPLY OFF\r\n%bCLIENT REPLY ON\r\n" % b"".join(commands)
-        connection.send_packed_command([packed])
-        connection.read_response()
-        pushes += len(commands)
-    sample = watch.stop(pushes)
-
-    testbed.redis.connection_pool.release(connection)
-    if _entries(testbed.redis) - before != pushes:
-        raise CheckFailed("the bare worker did not push all entries")
-    return sample
 
 
 def _limit_keys() -> list[str]:

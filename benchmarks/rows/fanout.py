@@ -1,7 +1,6 @@
 """Fan-out to 10,000 timelines: the writes alone, and the whole feed worker."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from unittest.mock import patch
 
 from benchmarks import amqp, events, timelines
@@ -52,9 +51,7 @@ def prepare_worker(testbed: Testbed) -> Comparison:
 
 def prepare_mixed(testbed: Testbed) -> Comparison:
     """Most authors have few followers, but a message costs the same."""
-    followers, sql = testbed.ranked_authors.follower_ids, testbed.sql()
-    comparison = _compare_worker(testbed, followers, tweets_each=1)
-    return replace(comparison, limit=lambda: timelines.worker_limit(testbed, sql, list(followers)))
+    return _compare_worker(testbed, testbed.ranked_authors.follower_ids, tweets_each=1)
 
 
 def _push(testbed: Testbed, entries: Sequence[int]) -> Sample:
@@ -141,7 +138,7 @@ ROWS = [
     Row(
         name="mixed",
         quantity="whole worker, 100 authors with 10,000 to no followers by a power law",
-        limit="a bare worker: the same messages, followers by SQL, packed pushes",
+        limit="redis-benchmark -P 1000 -c 1 LPUSH, lists as full",
         unit="deliveries/s",
         sense=Sense.SHARE,
         gate=0.30,

@@ -58,8 +58,8 @@ ROW = Row(
     limit="a bare view that reads the author from Redis and inserts both rows",
     unit="tweets/s",
     sense=Sense.SHARE,
-    gate=0.39,
-    goal=0.78,
+    gate=0.36,
+    goal=0.72,
     prepare=prepare,
     rounds=11,
 )
