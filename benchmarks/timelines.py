@@ -15,7 +15,7 @@ from benchmarks.server_pids import REDIS
 from benchmarks.testbed import Testbed
 from common.batches import batched
 from common.ids import RANDOM_BITS
-from feed.lists import key
+from feed.keys import timeline
 
 SHOWN = settings.FEED_SHOWN
 TOLERATED = SHOWN + 64
@@ -25,7 +25,7 @@ _A_YEAR_AGO = (200_000_000_000 << RANDOM_BITS) - 1  # older than all entries tha
 
 
 def fill(client: redis.Redis, user_ids: Sequence[int]) -> None:
-    _fill(client, [key(id) for id in user_ids])
+    _fill(client, [timeline(id) for id in user_ids])
 
 
 def _fill(client: redis.Redis, keys: Sequence[str]) -> None:
@@ -81,7 +81,7 @@ def _for_ranges(
 
 
 def is_headed(client: redis.Redis, user_id: int, entry_id: int) -> bool:
-    return client.lindex(key(user_id), 0) == str(entry_id).encode()
+    return client.lindex(timeline(user_id), 0) == str(entry_id).encode()
 
 
 def wait_for(client: redis.Redis, user_id: int, entry_id: int) -> None:
@@ -95,8 +95,8 @@ def check(client: redis.Redis, newest: Mapping[int, Collection[int]]) -> None:
     for part in batched(newest.items(), 1000):
         pipeline = client.pipeline(transaction=False)
         for user_id, entries in part:
-            pipeline.lrange(key(user_id), 0, len(entries))
-            pipeline.llen(key(user_id))
+            pipeline.lrange(timeline(user_id), 0, len(entries))
+            pipeline.llen(timeline(user_id))
         answers = pipeline.execute()
         for (_, entries), head, length in zip(part, answers[::2], answers[1::2], strict=True):
             expected = {str(id).encode() for id in entries}

@@ -20,7 +20,7 @@ from common.ids import new_ids
 from common.redis.client import redis_client
 from common.redis.commands import run_all
 from deploy.local.redis_cluster import RedisClusterServers
-from feed import lists
+from feed import keys
 from feed.handlers import WORKER
 
 TWEETS = 10  # in a round
@@ -29,7 +29,7 @@ _NODE_TIMEOUT_SECONDS = 15.0
 
 def prepare(testbed: Testbed) -> Comparison:
     author = testbed.popular_author
-    names = [lists.key(id) for id in author.follower_ids]
+    names = [keys.timeline(id) for id in author.follower_ids]
     timelines.fill(testbed.redis, author.follower_ids)
     filled = run_all([("DUMP", name) for name in names])
     one = {"redis": redis_client().info("server")["process_id"]}

@@ -5,7 +5,7 @@ from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.testbed import Testbed
 from common.ids import new_ids
-from feed import lists, rebuilding, writes
+from feed import keys, rebuilding, writes
 from feed.writes import Delivery
 
 TIMELINES = 100
@@ -34,7 +34,7 @@ def prepare(testbed: Testbed) -> Comparison:
 
 
 def _measure(testbed: Testbed, user_id: int, new: list[int]) -> int:
-    name = lists.key(user_id)
+    name = keys.timeline(user_id)
     if (length := testbed.redis.llen(name)) != timelines.SHOWN:
         raise CheckFailed(f"a timeline has {length} entries instead of {timelines.SHOWN}")
     if not timelines.is_headed(testbed.redis, user_id, new[-1]):
