@@ -1,5 +1,6 @@
 // The page works without scripts. These modules make it quicker and livelier.
 import { startComposers } from "./composer.js";
+import { startDialog } from "./dialog.js";
 import { startKeys } from "./keys.js";
 import { startLive } from "./live.js";
 import { startMarks } from "./marks.js";
@@ -7,7 +8,7 @@ import { startRestoring } from "./restore.js";
 import { startTimes } from "./times.js";
 import { toast } from "./toast.js";
 
-const parts = [startAfresh, startRestoring, startTimes, startMarks, startComposers, startMenus, startPlaces, startKeys, startLive];
+const parts = [startAfresh, startRestoring, startTimes, startMarks, startComposers, startDialog, startMenus, startPlaces, startKeys, startLive];
 
 for (const start of parts) {
   try {
