@@ -8,6 +8,7 @@ from django.urls.converters import StringConverter
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from web.views import (
+    composing,
     design,
     live,
     notifications,
@@ -40,7 +41,7 @@ READ = {
     "home": timelines.home,
     "explore": timelines.explore,
     "sidebar": timelines.sidebar,
-    "complete": tweets.complete,
+    "complete": composing.complete,
     "bookmarks": timelines.bookmarks,
     "likes": timelines.likes,
     "tags": timelines.tags,
@@ -71,7 +72,7 @@ FORMS = {
     "signup": sessions.sign_up,
     "login": sessions.log_in,
     "forgot": sessions.forgot,
-    "compose": tweets.compose,
+    "compose": composing.compose,
     "t/<tweet:tweet_id>/folder": tweets.folder,
     "settings/profile": settings.profile,
     "settings/privacy": settings.privacy,
