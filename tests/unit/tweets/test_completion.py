@@ -13,6 +13,8 @@ from tests.support.tweets import write
 from tweets.models import Completion, ThreadMute, Tweet, TweetTag
 from tweets.services import complete_old_tweets, completion
 
+pytestmark = pytest.mark.embedded
+
 
 @pytest.fixture(autouse=True)
 def _one_page_a_call(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -12,6 +13,8 @@ from tests.support.factories import TweetFactory, UserFactory
 from tests.support.responses import published
 from tweets import selectors, services
 from tweets.models import Like, Tweet
+
+pytestmark = pytest.mark.embedded
 
 person = st.integers(0, 2)
 which = st.integers(0, 30)

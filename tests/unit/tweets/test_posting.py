@@ -22,6 +22,8 @@ from tests.support.responses import assert_refused, published
 from tweets import services
 from tweets.models import IdempotencyKey, Tweet
 
+pytestmark = pytest.mark.embedded
+
 HEADER = "Idempotency-Key"
 
 

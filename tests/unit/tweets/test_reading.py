@@ -20,6 +20,8 @@ from tweets import selectors, services
 from tweets.models import Tweet
 from tweets.services.counters import write_reply
 
+pytestmark = pytest.mark.embedded
+
 
 def ids(tweets: list[dict[str, Any]]) -> list[int]:
     return [int(tweet["id"]) for tweet in tweets]

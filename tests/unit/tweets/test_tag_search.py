@@ -12,6 +12,8 @@ from tests.support.factories import TweetFactory, UserFactory
 from tweets.models import Tweet, TweetTag
 from tweets.services import post_tweet
 
+pytestmark = pytest.mark.embedded
+
 SignIn = Callable[[User], APIClient]
 
 

@@ -14,6 +14,8 @@ from tests.support.tweets import write
 from tweets import services
 from tweets.models import Tweet
 
+pytestmark = pytest.mark.embedded
+
 
 def make(parents: list[int | None], author: User) -> list[int]:
     """Rows of a thread: `parents` has the position of each one's parent."""
