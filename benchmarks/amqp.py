@@ -47,7 +47,7 @@ def consume(queue: str, count: int) -> set[str]:
 
     def receive(channel: Any, method: Any, message_properties: BasicProperties, _: bytes) -> None:
         seen.add(str(message_properties.message_id))
-        if len(seen) % ACK_EVERY == 0 or len(seen) == count:
+        if len(seen) % ACK_EVERY == 0:
             channel.basic_ack(method.delivery_tag, multiple=True)
         if len(seen) == count:
             channel.stop_consuming()

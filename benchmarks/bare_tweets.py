@@ -13,9 +13,7 @@ from accounts.models import User
 from benchmarks import amqp
 from benchmarks.samples import CheckFailed
 from benchmarks.testbed import Testbed
-from common.batches import batched
 from hydration.shapes import TWEET_EXAMPLE
-from messaging.worker import BATCH as HANDLED
 
 _EXCHANGE = "bare"
 _QUEUES = ("bare_feed", "bare_tweets", "bare_search")
@@ -65,36 +63,48 @@ def make_queues() -> None:
             channel.queue_bind(queue, _EXCHANGE, "tweet.created")
 
 
-def handle_events(sql: Any, client: redis.Redis) -> int:
-    """Does the work of the relay and the workers, in full batches. Returns the number of tweets."""
-    rows = _publish(sql)
-    for queue in _QUEUES:
-        if amqp.consume(queue, len(rows)) != {str(row["id"]) for row in rows}:
+def handle_events(sql: Any, client: redis.Redis, *, batch: int) -> int:
+    """Does the work of the relay and the workers. Returns the number of tweets."""
+    handled = 0
+    with amqp.open_channel() as publisher:
+        publisher.tx_select()  # a commit confirms the whole batch
+        channels = {queue: publisher.connection.channel() for queue in _QUEUES}
+        while ids := _publish(sql, publisher, batch):
+            for queue, channel in channels.items():
+                rows = _consume(channel, queue, ids)
+            user_ids = [row["user_id"] for row in rows]
+            sql.execute(_FOLLOWERS, [list(set(user_ids))])
+            pushes = client.pipeline(transaction=False)
+            for row in rows:
+                pushes.lpushx(f"bare:feed:{row['user_id']}", row["id"])
+                pushes.ltrim(f"bare:feed:{row['user_id']}", 0, _SHOWN)
+            pushes.execute()
+            sql.execute(_COUNT, [ids, user_ids])
+            handled += len(ids)
+    return handled
+
+
+def _publish(sql: Any, channel: Any, batch: int) -> list[int]:
+    """Publishes one batch, as the relay does. Returns its ids."""
+    sql.execute("BEGIN")
+    sql.execute(_PENDING, [batch])
+    ids = []
+    for id, key, body, *_ in sql.fetchall():
+        channel.basic_publish(_EXCHANGE, key, body, amqp.properties(str(id), key))
+        ids.append(id)
+    channel.tx_commit()
+    sql.execute("UPDATE bare_event SET published_at = now() WHERE id = ANY(%s)", [ids])
+    sql.execute("COMMIT")
+    return ids
+
+
+def _consume(channel: Any, queue: str, ids: list[int]) -> list[dict[str, Any]]:
+    """Reads and acknowledges the events with these ids."""
+    messages = channel.consume(queue, inactivity_timeout=30)
+    rows = []
+    for id, (method, _, body) in zip(ids, messages, strict=False):
+        if method is None or (row := orjson.loads(body))["id"] != id:
             raise CheckFailed("a bare queue does not hold each event once")
-    for batch in batched(rows, HANDLED):
-        ids, user_ids = [row["id"] for row in batch], [row["user_id"] for row in batch]
-        sql.execute(_FOLLOWERS, [list(set(user_ids))])
-        pushes = client.pipeline(transaction=False)
-        for row in batch:
-            pushes.lpushx(f"bare:feed:{row['user_id']}", row["id"])
-            pushes.ltrim(f"bare:feed:{row['user_id']}", 0, _SHOWN)
-        pushes.execute()
-        sql.execute(_COUNT, [ids, user_ids])
-    return len(rows)
-
-
-def _publish(sql: Any) -> list[dict[str, Any]]:
-    """As the relay does. Returns the events' bodies."""
-    published: list[dict[str, Any]] = []
-    while True:
-        sql.execute("BEGIN")
-        sql.execute(_PENDING, [amqp.BATCH])
-        if not (events := sql.fetchall()):
-            sql.execute("COMMIT")
-            return published
-        messages = [(amqp.properties(str(id), key), body.encode()) for id, key, body, *_ in events]
-        amqp.publish(_EXCHANGE, "tweet.created", messages)
-        ids = [id for id, *_ in events]
-        sql.execute("UPDATE bare_event SET published_at = now() WHERE id = ANY(%s)", [ids])
-        sql.execute("COMMIT")
-        published += [orjson.loads(body) for _, body in messages]
+        rows.append(row)
+    channel.basic_ack(method.delivery_tag, multiple=True)
+    return rows

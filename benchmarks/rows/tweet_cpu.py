@@ -33,6 +33,9 @@ from search.index import index
 from tweets.models import Tweet
 
 _SECONDS = 2
+# The relay is woken every 20 ms, so a slower machine has smaller batches and pays more for each
+# tweet. The limit's batches shrink in the same way.
+_BATCHES = _SECONDS * 50
 _CONTENT = "The first snow of the year lies on the hills."
 
 # The tweets of a round, by author.
@@ -78,9 +81,9 @@ def prepare(testbed: Testbed) -> Comparison:
     def limit() -> Sample:
         bare_pids = {"web": bare_web.pid} | servers
         before = cpu.read_trees(bare_pids)
-        tweets = bare_load.run(posts, _SECONDS / 2, expect_ok)
+        tweets = bare_load.run(posts, _SECONDS, expect_ok)
         before["workers"] = time.process_time()
-        if bare_tweets.handle_events(sql, testbed.redis) != tweets:
+        if bare_tweets.handle_events(sql, testbed.redis, batch=tweets // _BATCHES + 1) != tweets:
             raise CheckFailed("the bare view did not write an event for each tweet")
         after = {"workers": time.process_time()} | cpu.read_trees(bare_pids)
         return _sample(before, after, tweets, limit_split)
@@ -143,7 +146,7 @@ ROW = Row(
     limit="the same for a bare view and the bare statements, messages and commands",
     unit="ms/tweet",
     sense=Sense.SIZE,
-    gate=3.5,
-    goal=1.7,
+    gate=2.55,
+    goal=1.2,
     prepare=prepare,
 )
