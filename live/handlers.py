@@ -187,7 +187,7 @@ class _Readers:
         found = self.of_author(tweet.user_id)
         if tweet.visibility == tweets.PUBLIC:
             found = found | accounts.find_tag_followers(
-                self._followed_tags.intersection(tags), tweet_id=tweet.id, among=self._connected
+                self._followed_tags.intersection(tags), among=self._connected
             )
         return found
 

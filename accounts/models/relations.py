@@ -119,7 +119,7 @@ class Note(Directed):
 
 
 class TagFollow(models.Model):
-    """A user follows a hashtag: its public tweets with a greater id come into the feed."""
+    """A user follows a hashtag: its public tweets come into the feed."""
 
     id = models.BigIntegerField(primary_key=True)
     user = models.ForeignKey(

@@ -61,7 +61,7 @@ def search_people(person: Person, q: str, limit: int = DEFAULT_LIMIT) -> Json:
 def follow_tag(person: Person, tag: str) -> Json:
     """Follow a hashtag.
 
-    Its public tweets from now on come into your feed. Case and accents do not matter. You can
+    Its public tweets, old and new, come into your feed. Case and accents do not matter. You can
     follow 100 hashtags.
     """
     folded = require_hashtag(tag)

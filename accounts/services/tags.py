@@ -1,4 +1,4 @@
-"""Hashtags that users follow: their new public tweets come into the feed."""
+"""Hashtags that users follow: their public tweets come into the feed."""
 
 from django.utils import timezone
 

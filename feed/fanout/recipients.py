@@ -1,7 +1,7 @@
 """Recipients of a tweet besides the author's followers, or in place of them.
 
-Followers of a hashtag get its public tweets that are newer than the follow. A tweet for the
-mentioned only goes to its author and to those mentioned who follow the author.
+Followers of a hashtag get its public tweets. A tweet for the mentioned only goes to its author and
+to those mentioned who follow the author.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -25,7 +25,7 @@ def deliveries_to_mentioned(events: Iterable[TweetCreated]) -> Iterator[Delivery
 
 
 def deliveries_by_tags(tags: Mapping[int, Collection[str]]) -> Iterator[Delivery]:
-    """To the users who followed one of a tweet's hashtags before it; `tags` has them by tweet.
+    """To the followers of a tweet's hashtags; `tags` has them by tweet.
 
     Tweets with the same hashtags are delivered together. Readers drop an entry that arrives twice.
     """
@@ -35,15 +35,8 @@ def deliveries_by_tags(tags: Mapping[int, Collection[str]]) -> Iterator[Delivery
     for names, ids in tweet_ids.items():
         after_id: int | None = 0
         while names and after_id is not None:
-            page, follow_ids = accounts.get_tag_follower_ids(
-                sorted(names)[:MAX_TAGS], tweet_id=max(ids), after_id=after_id
-            )
-            if max(follow_ids, default=0) < min(ids):
-                yield Delivery(None, ids, page.items)
-            else:  # some users followed after the first of the tweets
-                for id in ids:
-                    follows = zip(page.items, follow_ids, strict=True)
-                    yield Delivery(None, [id], [user_id for user_id, f in follows if f < id])
+            page = accounts.get_tag_follower_ids(sorted(names)[:MAX_TAGS], after_id=after_id)
+            yield Delivery(None, ids, page.items)
             after_id = page.next
 
 
@@ -103,7 +96,7 @@ def _apply_edit(tweet: Tweet, changed_tags: Collection[str]) -> None:
     """Changes no timeline that has the tweet by its author or another hashtag."""
     tags = tags_of(tweet)
     for former in deliveries_by_tags({tweet.id: set(changed_tags).difference(tags)}):
-        kept = accounts.find_tag_followers(tags, tweet_id=tweet.id, among=former.user_ids)
+        kept = accounts.find_tag_followers(tags, among=former.user_ids)
         user_ids = _without_followers(tweet.user_id, former.user_ids)
         writes.unmerge(replace(former, user_ids=[id for id in user_ids if id not in kept]))
     for new in deliveries_by_tags({tweet.id: set(changed_tags).intersection(tags)}):

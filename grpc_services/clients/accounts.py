@@ -1,6 +1,6 @@
 """The client of accounts: ids in, frozen dataclasses out. Lists of ids may have any length."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cache
@@ -11,6 +11,7 @@ import grpc
 from common.batches import batched
 from common.errors import NotFound
 from common.http.pagination import Page
+from common.ids import MAX_ID
 from common.times import from_ms
 from grpc_services.channels import channel
 from grpc_services.clients.calls import MAX_IDS, call, call_batches
@@ -263,31 +264,26 @@ def find_followed_tags(tags: Collection[str]) -> set[str]:
 
 
 def get_tag_follower_ids(
-    tags: Collection[str], *, tweet_id: int, after_id: int = 0, limit: int = MAX_FOLLOWER_IDS
-) -> tuple[Page[int], Sequence[int]]:
-    """A page of the users who followed one of the hashtags before the tweet, ascending.
-
-    The second value has the id of each one's first such follow.
-    """
-    request = pb.GetTagFollowerIdsReq(
-        tags=tags, tweet_id=str(tweet_id), cursor=after_id, limit=limit
-    )
+    tags: Collection[str], *, after_id: int = 0, limit: int = MAX_FOLLOWER_IDS
+) -> Page[int]:
+    """A page of the users who follow one of the hashtags, ascending."""
+    request = pb.GetTagFollowerIdsReq(tags=tags, tweet_id=str(MAX_ID), cursor=after_id, limit=limit)
     answer = call(stub().GetTagFollowerIds, request, SERVICE)
-    return Page(answer.follower_ids, answer.next_cursor or None), answer.follow_ids
+    return Page(answer.follower_ids, answer.next_cursor or None)
 
 
-def find_tag_followers(tags: Collection[str], *, tweet_id: int, among: Collection[int]) -> set[int]:
-    """Those of the users who followed one of the hashtags before the tweet."""
+def find_tag_followers(tags: Collection[str], *, among: Collection[int]) -> set[int]:
+    """Those of the users who follow one of the hashtags."""
     found: set[int] = set()
     for asked in batched(tags, MAX_TAGS):
         for user_ids in batched(among, MAX_IDS):
-            request = pb.GetTagFollowerIdsReq(tags=asked, tweet_id=str(tweet_id), user_ids=user_ids)
+            request = pb.GetTagFollowerIdsReq(tags=asked, tweet_id=str(MAX_ID), user_ids=user_ids)
             found.update(call(stub().GetTagFollowerIds, request, SERVICE).follower_ids)
     return found
 
 
 def get_followed_tags(user_id: int) -> dict[str, int]:
-    """The id of the follow by hashtag: its tweets with a greater id come into the user's feed."""
+    """The id of the follow by hashtag."""
     answer = call(stub().GetFollowedTags, pb.GetFollowedTagsReq(user_id=str(user_id)), SERVICE)
     return {found.tag: int(found.id) for found in answer.tags}
 

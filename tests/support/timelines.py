@@ -139,16 +139,14 @@ def expected_entries(user_id: int) -> list[int]:
     active = set(User.objects.filter(suspended_at=None).values_list("id", flat=True))
     follows = Follow.objects.filter(follower_id=user_id).values_list("following_id", flat=True)
     followed = {user_id, *active.intersection(follows)}
-    tags = dict(TagFollow.objects.filter(user_id=user_id).values_list("tag", "id"))
+    tags = list(TagFollow.objects.filter(user_id=user_id).values_list("tag", flat=True))
     hidden = _blocked_or_muted(user_id)
     rows = Tweet.objects.in_bulk()
 
     def is_brought(entry: Tweet) -> bool:
         """Whether the user follows the author, the reposter or a hashtag of the entry."""
         words = entry.content.split() if entry.visibility == PUBLIC else []
-        return entry.user_id in followed or any(
-            f"#{tag}" in words and entry.id > follow_id for tag, follow_id in tags.items()
-        )
+        return entry.user_id in followed or any(f"#{tag}" in words for tag in tags)
 
     def is_shown(entry: Tweet) -> bool:
         tweet = rows.get(entry.repost_of_id or entry.id)

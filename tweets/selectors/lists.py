@@ -43,8 +43,8 @@ def list_entries(
     )
     found = _entries(by_author, before_id, limit) if author_ids else []
     if tags:
-        ids = _tagged(tags, before_id).values_list("tweet_id", flat=True).distinct()[:limit]
-        found += _entries(Tweet.objects.filter(id__in=list(ids)), before_id, limit)
+        ids = _newest_tagged(tags, before_id, limit)
+        found += _entries(Tweet.objects.filter(id__in=ids), before_id, limit)
         found = sorted(set(found), key=lambda entry: entry.id, reverse=True)[:limit]
     return found
 
@@ -57,12 +57,20 @@ def _entries(tweets: QuerySet[Tweet], before_id: int | None, limit: int) -> list
     ]
 
 
-def _tagged(tags: Iterable[FollowedTag], before_id: int | None) -> QuerySet[TweetTag]:
-    of_any = Q()
-    for one in tags:
-        of_any |= Q(tag=one.tag, tweet_id__gt=one.after_id)
-    rows = TweetTag.objects.filter(of_any, tweet_id__lt=before_id or MAX_ID)
-    return rows.order_by("-tweet_id")
+def _newest_tagged(tags: Iterable[FollowedTag], before_id: int | None, limit: int) -> list[int]:
+    """One query, which reads `limit` rows of each hashtag at most, however many tweets it has."""
+    # SQLite allows a limit within a union only in a subquery.
+    first, *others = (
+        TweetTag.objects.filter(id__in=_tagged(one, before_id)[:limit]).values_list("tweet_id")
+        for one in tags
+    )
+    rows = first.union(*others) if others else first
+    return [id for (id,) in rows.order_by("-tweet_id")[:limit]]
+
+
+def _tagged(tag: FollowedTag, before_id: int | None) -> QuerySet[TweetTag]:
+    rows = TweetTag.objects.filter(tag=tag.tag, tweet_id__gt=tag.after_id)
+    return rows.filter(tweet_id__lt=before_id or MAX_ID).order_by("-tweet_id")
 
 
 def _concerns(user_id: int | None) -> Q:
@@ -106,7 +114,7 @@ def public(key: int | None, limit: int) -> list[Listed]:
 
 
 def tagged(tag: str, key: int | None, limit: int) -> list[Listed]:
-    ids = _tagged([FollowedTag(tag=tag, after_id=0)], key).values_list("tweet_id", flat=True)
+    ids = _tagged(FollowedTag(tag=tag, after_id=0), key).values_list("tweet_id", flat=True)
     return [Listed(id, id) for id in ids[:limit]]
 
 

@@ -112,17 +112,21 @@ class TestHashtags:
         deliver(created)
         expect_feed(outsider)
 
-    def test_a_batch_of_tweets_comes_to_those_who_followed_before_each(
-        self, writer, outsider, follower, carol_follows_cats
-    ):
-        follower.feed()
-        tweets = [writer.post("#cats #dogs")]
-        created = pending()
-        follower.follow_tag("cats")
-        tweets = [writer.post("#cats"), writer.post("#cats #dogs"), *tweets]
-        deliver([*created, *(one for one in pending() if one.routing_key == "tweet.created")])
-        assert raw(outsider.id) == [tweets[1], tweets[0], tweets[2], 0]
-        assert raw(follower.id) == [tweets[1], tweets[0], 0]
+    def test_a_follow_brings_earlier_tweets_until_the_unfollow(self, writer, outsider):
+        kept, edited, deleted = (writer.post("#cats") for _ in range(3))
+        writer.post("#cats", visibility="unlisted")
+        deliver_all()
+        expect_feed(outsider)
+        outsider.follow_tag("cats")
+        deliver_all()
+        expect_feed(outsider, deleted, edited, kept)
+        writer.edit(edited, "dogs")
+        writer.delete(deleted)
+        deliver_all()
+        assert raw(outsider.id) == [kept, 0]
+        outsider.unfollow_tag("cats")
+        deliver_all()
+        expect_feed(outsider)
 
     def test_the_followers_are_read_once_for_a_batch(self, writer, outsider, carol_follows_cats):
         tweets = [writer.post(f"#cats #dogs{number % 3}") for number in range(6)]

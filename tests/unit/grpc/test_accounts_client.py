@@ -259,19 +259,19 @@ def test_get_follower_ids_returns_ascending_ids(alice: UserRow) -> None:
     assert (list(last.items), last.next) == (ids[3:], None)
 
 
-def test_followers_of_hashtags_are_those_from_before_the_tweet(
+def test_followers_of_hashtags_come_once_and_in_pages(
     alice: UserRow, bob: UserRow, carol: UserRow
 ) -> None:
     for id, user, tag in [(5, alice, "a"), (6, alice, "b"), (7, bob, "b"), (9, carol, "a")]:
         TagFollow.objects.create(id=id, user=user, tag=tag)
-    first, follow_ids = accounts.get_tag_follower_ids(["a", "b"], tweet_id=8, limit=1)
-    assert (list(first.items), list(follow_ids)) == ([alice.id], [5])
-    last, follow_ids = accounts.get_tag_follower_ids(["a", "b"], tweet_id=8, after_id=alice.id)
-    assert (list(last.items), list(follow_ids), last.next) == ([bob.id], [7], None)
+    first = accounts.get_tag_follower_ids(["a", "b"], limit=1)
+    assert list(first.items) == [alice.id]
+    last = accounts.get_tag_follower_ids(["a", "b"], after_id=alice.id)
+    assert (list(last.items), last.next) == ([bob.id, carol.id], None)
     among = [bob.id, carol.id, 7]
-    assert accounts.find_tag_followers(["a", "b"], tweet_id=8, among=among) == {bob.id}
-    assert accounts.find_tag_followers([], tweet_id=8, among=among) == set()
-    assert accounts.find_tag_followers(["a"], tweet_id=8, among=[]) == set()
+    assert accounts.find_tag_followers(["a", "b"], among=among) == {bob.id, carol.id}
+    assert accounts.find_tag_followers([], among=among) == set()
+    assert accounts.find_tag_followers(["a"], among=[]) == set()
     assert accounts.find_followed_tags(["a", "c", "b", "\0"]) == {"a", "b"}
     assert accounts.find_followed_tags([]) == set()
 
