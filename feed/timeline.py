@@ -14,8 +14,8 @@ from hydration.read import complete, load
 
 # A page by cursor is filled up after the rules have removed tweets, in this many rounds at most,
 # each of this many entries. A page that is still short has a cursor, too.
-_ROUNDS = 10
-_MOST = 300
+ROUNDS = 10
+MOST_ENTRIES = 300
 
 
 @dataclass(slots=True)
@@ -37,7 +37,7 @@ def read_by_cursor(viewer_id: int, *, before_id: int, limit: int) -> FeedPage:
     page = FeedPage(next=before_id)
     shown: set[int] = set()
     asked = missing = limit
-    for _ in range(_ROUNDS):
+    for _ in range(ROUNDS):
         assert page.next is not None
         skeleton = skeleton_below(viewer_id, page.next, asked)
         kept = rules(hydrate(skeleton, viewer_id), shown)[:missing]
@@ -50,7 +50,7 @@ def read_by_cursor(viewer_id: int, *, before_id: int, limit: int) -> FeedPage:
         if page.next is None or not missing:
             break
         # enough if the rules remove as many as so far
-        asked = min(missing * page.count // max(len(page.tweets), 1) + 1, _MOST)
+        asked = min(missing * page.count // max(len(page.tweets), 1) + 1, MOST_ENTRIES)
     return page
 
 

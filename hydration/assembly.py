@@ -18,7 +18,7 @@ from hydration.codec import (
 from hydration.visibility import People
 
 # Assembled tweets that a process remembers, some 3 kB each with the values they are made of.
-_MEMOIZED = 8192
+MEMOIZED = 8192
 
 
 class HydratedTweet(NamedTuple):
@@ -29,6 +29,7 @@ class HydratedTweet(NamedTuple):
     is_visible: bool  # the viewer may see the tweet and the repost
     left_out_until: float  # of timelines: see `People.left_out_until`
     json: bytes
+    follows_author: bool
 
 
 @dataclass(slots=True)
@@ -117,6 +118,7 @@ class Parts:
             people.may_see(tweet.audience, author_id=tweet.user_id, reposter_id=reposter_id),
             people.left_out_until(self.people_of(entry, tweet)),
             json + b"}",
+            people.follows(tweet.user_id),
         )
 
     def _find_quoted(self, tweet: Entry) -> Entry | None:
@@ -130,7 +132,7 @@ class Parts:
         return b'%b,"author":%b}' % (quoted.json, self.people.show(quoted.user_id))
 
 
-@lru_cache(_MEMOIZED)
+@lru_cache(MEMOIZED)
 def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
     """The tweet, or None if some part is not cached or the entry does not exist.
 

@@ -25,6 +25,7 @@ from grpc_services.clients.accounts import Pair
 from hydration.assembly import HydratedTweet
 from hydration.audiences import load_for_viewers
 from hydration.people import show_people_to
+from hydration.replies import find_reply, is_side_talk
 from hydration.shapes import Json
 from live.positions import EventId
 from live.subscriber import Event, Subscriber
@@ -69,6 +70,7 @@ def present(matched: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
     Takes a fixed number of calls to the services for all tweets.
     """
     tweets = _load_tweets(matched)
+    side_talk = _find_side_talk(matched, tweets)
     received = _load_notifications(matched)
     unread = _count_unread(matched)
     asking = _load_asking(matched)
@@ -79,8 +81,10 @@ def present(matched: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
             if EVERYTHING in topics:
                 topics = tuple(sorted(subscriber.topics))
             if record.event in (TWEET, EDITED):
-                tweet = tweets.get((record.subject_id, subscriber.viewer_id))
-                data, topics = _show_tweet(tweet, topics)
+                key = (record.subject_id, subscriber.viewer_id)
+                data, topics = _show_tweet(tweets.get(key), topics)
+                if data and record.event == TWEET and HOME in topics and key in side_talk:
+                    data = data[:-1] + b',"side_talk":true}'
             elif record.event == NOTIFICATION:
                 data = received.get(record.subject_id)
             elif record.event == UNREAD:
@@ -122,6 +126,28 @@ def _load_tweets(matched: Sequence[Matched]) -> Tweets:
             found = viewers.setdefault(record.subject_id, set())
             found.update(one.viewer_id for one in subscribers)
     return load_for_viewers(viewers)
+
+
+def _find_side_talk(matched: Sequence[Matched], tweets: Tweets) -> set[tuple[int, int]]:
+    """The new entries of timelines that the view `conversations` leaves out, with their viewers."""
+    new = {
+        (record.subject_id, subscriber.viewer_id)
+        for _, record, subscribers in matched
+        if record.event == TWEET and HOME in record.topics
+        for subscriber in subscribers
+    }
+    replies = {key: reply for key in new & tweets.keys() if (reply := find_reply(tweets[key]))}
+    viewers: dict[int, set[int]] = {}
+    for (_, viewer_id), reply in replies.items():
+        viewers.setdefault(reply.parent_id, set()).add(viewer_id)
+    parents = load_for_viewers(viewers)
+    return {
+        (id, viewer_id)
+        for (id, viewer_id), reply in replies.items()
+        if is_side_talk(
+            tweets[id, viewer_id], parents.get((reply.parent_id, viewer_id)), viewer_id=viewer_id
+        )
+    }
 
 
 def _load_notifications(matched: Sequence[Matched]) -> dict[int, bytes]:

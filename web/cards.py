@@ -24,7 +24,7 @@ _MEMOIZED = 4096
 def show_cards(tweets: Iterable[Json | None], *, viewer_id: int | None, **options: str) -> Markup:
     """With the options of `show_card`."""
     shown = list(tweets)
-    names = {} if options.get("among") else _find_answered(shown, viewer_id)
+    names = {} if options.get("among") else find_answered(shown, viewer_id)
     cards = [
         show_card(
             tweet,
@@ -37,7 +37,7 @@ def show_cards(tweets: Iterable[Json | None], *, viewer_id: int | None, **option
     return Markup("".join(cards))  # noqa: S704 cards are HTML
 
 
-def _find_answered(tweets: Iterable[Json | None], viewer_id: int | None) -> dict[str, str]:
+def find_answered(tweets: Iterable[Json | None], viewer_id: int | None) -> dict[str, str]:
     """The usernames of those whom the tweets reply to, by id."""
     ids = {int(id) for tweet in tweets if tweet and (id := tweet["parent_user_id"])}
     if not ids:

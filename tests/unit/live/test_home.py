@@ -20,6 +20,22 @@ def test_a_followed_authors_tweet_arrives_as_the_feed_shows_it(
     assert event["data"]["id"] == str(tweet_id)
 
 
+def test_a_reply_says_if_the_conversations_leave_it_out(
+    process: LiveProcess, writer: Person, follower: Person, bob: User, carol: User
+) -> None:
+    parents = [one.post() for one in (Person(carol), writer, follower)]
+    deliver_all()
+    client = Client(process, bob)
+    assert client.next()["event"] == "subscribed"
+
+    replies = [*map(writer.reply, parents), follower.reply(parents[1])]
+    deliver_all()
+
+    arrived = [client.next()["data"] for _ in replies]
+    assert [int(one["id"]) for one in arrived if one.get("side_talk")] == replies[:1]
+    assert set(replies) - set(follower.feed_ids(view="conversations")) == {replies[0]}
+
+
 def test_an_edit_resets_nobody_who_has_the_tweet(
     process: LiveProcess, writer: Person, follower: Person, bob: User, carol: User
 ) -> None:

@@ -103,6 +103,13 @@ def react(field: str, *, by: str = "friend") -> Callable[..., Made]:
     return prepare
 
 
+def repost_replies(scenario: Scenario, tweets: Sequence[Tweet]) -> Made:
+    """The friend answers each tweet and reposts the answer, so that no feed leaves it out."""
+    replies = react("parent_id")(scenario, tweets)
+    reposts = react("repost_of_id")(scenario, Tweet.objects.filter(id__in=replies.values()))
+    return {id: reposts[reply_id] for id, reply_id in replies.items()}
+
+
 def turn_to_topic(field: str) -> Callable[..., Made]:
     """The tweets become quotes of the topic, or replies to it."""
 
@@ -198,6 +205,8 @@ SHOWN: dict[str, tuple[Callable[..., Made], str]] = {
     "GET /feed: by cursor": (deliver(), f"/feed?limit=100&cursor={MAX_ID}"),
     "GET /feed: reposts": (deliver(react("repost_of_id")), "/feed?limit=100"),
     "GET /feed: quoted": (deliver(react("quote_of")), "/feed?limit=100"),
+    "GET /feed: conversations": (deliver(), "/feed?limit=100&view=conversations"),
+    "GET /feed: above a reply": (deliver(repost_replies), "/feed?limit=100&view=conversations"),
     "GET /search": (index_all, "/search?q=hello&limit=100"),
     "GET /public": (nothing, "/public?limit=100"),
     "GET /tags/<tag>/tweets": (nothing, "/tags/snow/tweets?limit=100"),

@@ -60,6 +60,8 @@ pufm puf-     pu--      pu--     pufm      pufm  ----   ----    ----     ----   
     GET    /feed: by cursor
     GET    /feed: reposts
     GET    /feed: quoted
+    GET    /feed: conversations
+    GET    /feed: above a reply
 
 # Only public tweets are found by people who do not know the author.
 p--- p---     p---      p---     p---      p---  p---   ----    ----     ----      401

@@ -32,13 +32,13 @@ export async function countUnread() {
 
 // The button that loads what arrived. Each page has one at most, for tweets, notifications or requests.
 const waiting = {
-  ids: new Set(),
+  ids: new Map(), // what each entry shows: a tweet counts once, however many repost it
   others: false, // some that have no number
 
   isFor: (kind) => button()?.dataset.event === kind,
-  add(kind, id) {
+  add(kind, id, shown = id) {
     if (!this.isFor(kind) || document.getElementById(`t${id}`)) return;
-    this.ids.add(id);
+    this.ids.set(id, shown);
     this.show();
   },
   remove(...ids) {
@@ -51,7 +51,7 @@ const waiting = {
   },
   show() {
     if (!button()) return;
-    const [{ noun }, number] = [button().dataset, this.ids.size];
+    const [{ noun }, number] = [button().dataset, new Set(this.ids.values()).size];
     button().hidden = !number && !this.others;
     button().querySelector("span").textContent = number ? `${number} new ${noun}${number > 1 ? "s" : ""}` : `New ${noun}s`;
   },
@@ -82,7 +82,8 @@ export const handlers = {
   tweet(tweet, to) {
     const { visitor } = document.body.dataset;
     if (tweet.reposted_by?.username === visitor || !to.includes(topic())) return;
-    const add = () => waiting.add("tweet", tweet.entry_id || tweet.id);
+    if (tweet.side_talk && topic() === "home") return;
+    const add = () => waiting.add("tweet", tweet.entry_id || tweet.id, tweet.id);
     if (tweet.author?.username !== visitor) add();
     else setTimeout(add, OWN_PAUSE);
   },
@@ -148,7 +149,7 @@ export const handlers = {
 export function startUpdates() {
   let loaded = [];
   document.addEventListener("htmx:beforeRequest", ({ target }) => {
-    if (target.matches?.(".fresh")) loaded = [...waiting.ids];
+    if (target.matches?.(".fresh")) loaded = [...waiting.ids.keys()];
   });
   document.addEventListener("htmx:afterRequest", ({ target, detail }) => {
     if (!target.matches?.(".fresh") || !detail.successful) return;

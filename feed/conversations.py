@@ -1,0 +1,151 @@
+"""Reads a feed as conversations: each reply with the tweets that it answers.
+
+Tweets of a page that answer each other are one conversation, at the place of its newest entry. So a
+page shows some tweets before their own entries come. The cursor names them, and later pages skip
+them.
+"""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from feed.reading_order import Conversation, arrange
+from feed.timeline import MOST_ENTRIES, ROUNDS, hydrate, skeleton_below
+from hydration.assembly import HydratedTweet
+from hydration.read import load
+from hydration.replies import continues_thread, find_reply, is_in_timelines, is_side_talk
+
+# Tweets that a cursor names: 2 kB, half of the request line that gunicorn takes.
+MOST_REMEMBERED = 100
+# A page ends early with this many tweets, so that an endless talk makes no endless page.
+_MOST_TWEETS = 300
+# Reads that a page spends on earlier parts of threads. Each goes one part up in all its threads.
+_MOST_CLIMBS = 25
+
+
+class Cursor(NamedTuple):
+    before_id: int
+    shown_ids: Sequence[int]  # older tweets that earlier pages had
+
+    @classmethod
+    def parse(cls, text: str) -> "Cursor":
+        """Of a text that `FeedQuery` validated."""
+        before_id, *shown_ids = map(int, text.split("."))
+        return cls(before_id, shown_ids)
+
+    def __str__(self) -> str:
+        return ".".join(map(str, [self.before_id, *self.shown_ids]))
+
+
+@dataclass(frozen=True, slots=True)
+class ConversationsPage:
+    count: int  # entries before hydration
+    conversations: list[Conversation]
+    next: Cursor | None
+
+
+def read_conversations(viewer_id: int, *, cursor: Cursor, limit: int) -> ConversationsPage:
+    """The newest `limit` conversations below the cursor."""
+    page = _Page(viewer_id, cursor.shown_ids, limit)
+    before_id: int | None = cursor.before_id
+    count = 0
+    asked = limit + limit // 2  # usually enough for one round
+    for _ in range(ROUNDS):
+        assert before_id is not None
+        skeleton = skeleton_below(viewer_id, before_id, asked)
+        if refused_id := page.fill(hydrate(skeleton, viewer_id)):
+            count += skeleton.entries.index(refused_id)
+            before_id = refused_id + 1
+            break
+        count += len(skeleton.entries)
+        before_id = skeleton.cursor
+        if before_id is None or page.size == limit:
+            break
+        asked = min(count, MOST_ENTRIES)
+    following = None if before_id is None else page.cursor_at(before_id)
+    return ConversationsPage(count, arrange(page.tweets), following)
+
+
+class _Page:
+    """Collects the tweets of a page."""
+
+    def __init__(self, viewer_id: int, shown_ids: Collection[int], limit: int) -> None:
+        self._viewer_id = viewer_id
+        self._shown_ids = set(shown_ids)
+        self._limit = limit
+        self._known: dict[int, HydratedTweet | None] = {}  # by entry; None is hidden or deleted
+        self._climbs = 0
+        self.tweets: dict[int, HydratedTweet] = {}  # by id
+        # The first tweet of each conversation, and the id of its parent, which may yet join it.
+        self._firsts: dict[int, int | None] = {}
+
+    @property
+    def size(self) -> int:
+        """In conversations."""
+        return len(self._firsts)
+
+    def fill(self, found: Sequence[HydratedTweet]) -> int | None:
+        """Adds the entries, newest first. Returns the first one for which the page has no room."""
+        entries = [
+            one for one in found if is_in_timelines(one) and one.tweet_id not in self._shown_ids
+        ]
+        self._known.update({one.entry_id: one for one in entries})
+        self._read_parents(entries)
+        entries = [
+            one
+            for one in entries
+            if not is_side_talk(one, self._find_parent(one), viewer_id=self._viewer_id)
+        ]
+        self._read_threads(entries)
+        for entry in entries:
+            if not self._add(self._with_context(entry)):
+                return entry.entry_id
+        return None
+
+    def cursor_at(self, before_id: int) -> Cursor:
+        """Newer tweets can't come again: their replies and reposts are newer still."""
+        older = [id for id in (*self._shown_ids, *self.tweets) if id < before_id]
+        return Cursor(before_id, sorted(older, reverse=True)[:MOST_REMEMBERED])
+
+    def _add(self, chain: Sequence[HydratedTweet]) -> bool:
+        """Adds tweets of which each answers the next, if there is room."""
+        new = {one.tweet_id: one for one in chain if one.tweet_id not in self.tweets}
+        firsts = {id: parent for id, parent in self._firsts.items() if parent not in new}
+        reply = find_reply(chain[-1])
+        parent_id = reply.parent_id if reply else None
+        if parent_id not in self.tweets:
+            firsts[chain[-1].tweet_id] = parent_id
+        if len(firsts) > self._limit or len(self.tweets) >= _MOST_TWEETS:
+            return False
+        self._firsts = firsts
+        self.tweets |= new
+        return True
+
+    def _with_context(self, entry: HydratedTweet) -> list[HydratedTweet]:
+        """The entry, its parent, and the earlier parts of the parent's thread."""
+        chain = [entry]
+        while (parent := self._find_parent(chain[-1])) and parent.tweet_id not in self._shown_ids:
+            chain.append(parent)
+            if not continues_thread(parent) or len(chain) == _MOST_TWEETS:
+                break
+        return chain
+
+    def _find_parent(self, tweet: HydratedTweet) -> HydratedTweet | None:
+        reply = find_reply(tweet)
+        return self._known.get(reply.parent_id) if reply else None
+
+    def _read_threads(self, entries: Sequence[HydratedTweet]) -> None:
+        tops = {one for one in entries if find_reply(one)}
+        while tops and self._climbs < _MOST_CLIMBS:
+            tops = set(filter(continues_thread, (self._with_context(one)[-1] for one in tops)))
+            if not self._read_parents(tops):
+                return
+            self._climbs += 1
+
+    def _read_parents(self, tweets: Collection[HydratedTweet]) -> bool:
+        """Returns whether any of them was unknown."""
+        ids = {reply.parent_id for reply in map(find_reply, tweets) if reply} - self._known.keys()
+        self._known.update(dict.fromkeys(ids))
+        found = load(list(ids), viewer_id=self._viewer_id)
+        self._known.update({one.entry_id: one for one in found if is_in_timelines(one)})
+        return bool(ids)

@@ -1,0 +1,56 @@
+"""The HTML of the home feed, in which the tweets of a conversation stand together."""
+
+from collections.abc import Collection, Mapping, Sequence
+
+from markupsafe import Markup
+
+from hydration.shapes import Json
+from web.cards import find_answered, show_card
+
+_GAP = Markup('<a class="rest" href="/t/{}">Show this thread</a>')
+
+
+def show_stories(feed: Json, *, viewer_id: int | None) -> Markup:
+    """Takes an answer of `GET /feed?view=conversations`."""
+    tweets = {tweet["id"]: tweet for tweet in feed["tweets"]}
+    names = _find_names(feed["tweets"], viewer_id)
+    # During an upgrade, an older feed service ignores the view.
+    conversations = feed.get("conversations") or [
+        {"tweet_ids": [id], "gaps_after": []} for id in tweets
+    ]
+    stories = [
+        _show_story([tweets[id] for id in one["tweet_ids"]], one["gaps_after"], names, viewer_id)
+        for one in conversations
+    ]
+    return Markup("".join(stories))  # noqa: S704 cards are HTML
+
+
+def _find_names(tweets: Sequence[Json], viewer_id: int | None) -> dict[str, str]:
+    """The usernames of those who are answered, by id. Most are authors on the page."""
+    names = {tweet["user_id"]: tweet["author"]["username"] for tweet in tweets if tweet["author"]}
+    others = [tweet for tweet in tweets if tweet["parent_user_id"] not in names]
+    return names | find_answered(others, viewer_id)
+
+
+def _show_story(
+    tweets: Sequence[Json],
+    gaps_after: Collection[str],
+    names: Mapping[str, str],
+    viewer_id: int | None,
+) -> str:
+    """A line joins the tweets of a chain. A reply that begins a chain says whom it answers."""
+    chains: list[list[str]] = []
+    above = ""
+    for tweet in tweets:
+        if tweet["parent_id"] == above or above in gaps_after:
+            chains[-1].append(show_card(tweet, viewer_id=viewer_id, among="thread"))
+        else:
+            answered = names.get(tweet["parent_user_id"], "")
+            chains.append([show_card(tweet, viewer_id=viewer_id, answered=answered)])
+        above = tweet["id"]
+        if above in gaps_after:
+            chains[-1].append(_GAP.format(above))
+    if len(tweets) == 1:
+        return chains[0][0]
+    joined = "".join(f"<div>{''.join(chain)}</div>" for chain in chains)
+    return f'<div class="story" role="group" aria-label="Conversation">{joined}</div>'
