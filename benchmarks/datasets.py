@@ -2,7 +2,8 @@
 
 import html
 import random
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -32,6 +33,8 @@ AUTHORS_WITH_FOLLOWERS, AUTHORS_WITHOUT = 80, 20
 # Beside the author with a million followers.
 _SMALL_AUTHORS, _SMALL_FOLLOWERS = 10, 10
 _SEED = 98
+# Shares of the tweets that continue their author's last one, and that answer a friend's last one.
+_CONTINUING, _ANSWERING = 0.1, 0.3
 _SHORT = 140  # characters; within the limit for any weights
 
 
@@ -128,6 +131,30 @@ class SocialGraph:
     def readers(self, count: int) -> list[User]:
         """A sample of users, who follow many or few authors."""
         return random.Random(_SEED).sample(list(self.users), count)
+
+    @contextmanager
+    def with_replies(self) -> Iterator[None]:
+        """Turns some tweets into replies, and back at the end: other rows share the graph."""
+        draw = random.Random(_SEED)
+        friends: dict[int, list[int]] = {user.id: [] for user in self.users}
+        for follow in Follow.objects.filter(follower_id__in=friends).order_by("id"):
+            friends[follow.follower_id].append(follow.following_id)
+        last: dict[int, Tweet] = {}
+        replies = []
+        for tweet in Tweet.objects.filter(user_id__in=friends).order_by("id"):
+            kind, friend_id = draw.random(), draw.choice(friends[tweet.user_id])
+            parent = last.get(tweet.user_id if kind < _CONTINUING else friend_id)
+            if parent and kind < _CONTINUING + _ANSWERING:
+                tweet.parent_id, tweet.parent_user_id = parent.id, parent.user_id
+                tweet.root_id = parent.root_id or parent.id
+                replies.append(tweet)
+            last[tweet.user_id] = tweet
+        fields = ["parent_id", "parent_user_id", "root_id"]
+        Tweet.objects.bulk_update(replies, fields, batch_size=200)
+        try:
+            yield
+        finally:
+            Tweet.objects.filter(id__in=[one.id for one in replies]).update(**dict.fromkeys(fields))
 
 
 def token(user: User) -> str:
