@@ -21,7 +21,9 @@ from notifications.models import Group, Inbox, Notification, State
 
 _SHOWN = Notification.objects.filter(state=State.SHOWN).order_by()
 _OF_GROUP = _SHOWN.filter(group=OuterRef("pk")).values("group")
-_UNREAD = _SHOWN.filter(user_id=OuterRef("pk"), id__gt=OuterRef("read_up_to")).values("user_id")
+_UNREAD = _SHOWN.filter(
+    user_id=OuterRef("pk"), id__gt=OuterRef("read_up_to"), marked_read=False
+).values("user_id")
 _NUM_SHOWN = Coalesce(Subquery(_OF_GROUP.annotate(counted=Count("id")).values("counted")), 0)
 _NEWEST_ID = Subquery(_OF_GROUP.annotate(counted=Max("id")).values("counted"))
 _NUM_UNREAD = Coalesce(Subquery(_UNREAD.annotate(counted=Count("id")).values("counted")), 0)

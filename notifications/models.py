@@ -34,7 +34,7 @@ class Inbox(models.Model):
     newest_id = models.BigIntegerField(default=0)
     # the recipient has read the notifications up to this id
     read_up_to = models.BigIntegerField(default=0)
-    # the number of shown notifications with greater ids
+    # the number of shown notifications with greater ids that are not `marked_read`
     num_unread = models.BigIntegerField(default=0)
 
     objects = InboxQuerySet.as_manager()
@@ -101,6 +101,8 @@ class Notification(models.Model):
     user_id = models.BigIntegerField()
     kind = models.CharField(max_length=15, choices=[(kind, kind) for kind in KINDS])
     state = models.SmallIntegerField(choices=State.choices, default=State.SHOWN)
+    # marked as read by its own id; those up to `Inbox.read_up_to` are read without this mark
+    marked_read = models.BooleanField(default=False, db_default=False)
 
     class Meta:
         constraints: ClassVar = [

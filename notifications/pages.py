@@ -102,7 +102,7 @@ def _show_item(
             "actors": actors,
             "count": item.num_actors,
             "created_at": format_time(created_at(item.id)),
-            "read": item.id <= read_up_to,
+            "read": item.marked_read or item.id <= read_up_to,
         }
     )
     return b'%b,"tweet":%b}' % (facts[:-1], tweet.json if tweet else b"null")

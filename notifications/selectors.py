@@ -21,7 +21,7 @@ JOIN notifications_group own ON own.subject_id = asked.subject_id
 """
 _FIND_ROWS = """
 WITH asked (group_id, actor_id) AS ({rows})
-SELECT asked.actor_id, stored.id, stored.group_id, stored.user_id, stored.state
+SELECT asked.actor_id, stored.id, stored.group_id, stored.user_id, stored.state, stored.marked_read
 FROM asked
 JOIN notifications_notification stored
     ON stored.group_id = asked.group_id AND stored.actor_id = asked.actor_id
@@ -42,7 +42,7 @@ _OF_KIND = """SELECT * FROM (
     ORDER BY {id} DESC LIMIT %s
 ) of_kind"""
 _SINGLE = """
-SELECT listed.id, listed.kind, own.subject_id, 1, listed.actor_id
+SELECT listed.id, listed.kind, own.subject_id, 1, listed.marked_read, listed.actor_id
 FROM ({listed} ORDER BY id DESC LIMIT %s) listed
 JOIN notifications_group own ON own.id = listed.group_id
 ORDER BY listed.id DESC
@@ -52,7 +52,8 @@ _ACTOR = """(
     WHERE group_id = listed.id AND state = 0 ORDER BY id DESC LIMIT 1 OFFSET {position}
 )"""
 _GROUPED = """
-SELECT newest_id, kind, subject_id, num_shown, {actors}
+SELECT newest_id, kind, subject_id, num_shown,
+    (SELECT marked_read FROM notifications_notification WHERE id = listed.newest_id), {actors}
 FROM ({listed} ORDER BY newest_id DESC LIMIT %s) listed
 ORDER BY newest_id DESC
 """
@@ -71,6 +72,7 @@ class Row(NamedTuple):
     group_id: int
     user_id: int
     state: int
+    marked_read: bool = False
 
 
 class Item(NamedTuple):
@@ -81,6 +83,7 @@ class Item(NamedTuple):
     subject_id: int
     num_actors: int
     actor_ids: Sequence[int]  # the newest first, `NAMED` at most
+    marked_read: bool
 
     @property
     def tweet_id(self) -> int | None:
@@ -167,11 +170,11 @@ def find_read_up_to(user_ids: Collection[int]) -> dict[int, int]:
 def find_received(ids: Collection[int]) -> list[tuple[int, Item]]:
     """Those of the notifications that are shown, each with its recipient."""
     rows = Notification.objects.filter(id__in=ids, state=State.SHOWN).values_list(
-        "user_id", "id", "kind", "group__subject_id", "actor_id"
+        "user_id", "id", "kind", "group__subject_id", "actor_id", "marked_read"
     )
     return [
-        (user_id, Item(id, cast(Kind, kind), subject_id, 1, [actor_id]))
-        for user_id, id, kind, subject_id, actor_id in rows
+        (user_id, Item(id, cast(Kind, kind), subject_id, 1, [actor_id], marked))
+        for user_id, id, kind, subject_id, actor_id, marked in rows
     ]
 
 
@@ -196,6 +199,13 @@ def list_items(
     values = [value for kind in kinds for value in (user_id, kind, before, limit)]
     rows = execute("notifications", statement, [*values, limit])
     return [
-        Item(newest_id, kind, subject_id, num_actors, [id for id in actors if id is not None])
-        for newest_id, kind, subject_id, num_actors, *actors in rows
+        Item(
+            newest_id,
+            kind,
+            subject_id,
+            num_actors,
+            [id for id in actors if id is not None],
+            bool(marked),
+        )
+        for newest_id, kind, subject_id, num_actors, marked, *actors in rows
     ]

@@ -53,6 +53,12 @@ class ReadBody(StrictSerializer):
     up_to = TextField(help_text="the id of the newest notification that you have seen")
 
 
+class ReadEachBody(StrictSerializer):
+    ids = serializers.ListField(
+        child=TextField(), max_length=100, help_text="the notifications that you have seen"
+    )
+
+
 class NotificationSerializer(serializers.Serializer[Any]):
     id = serializers.CharField(help_text="of a group, its newest notification's")
     kind = serializers.ChoiceField(KINDS)

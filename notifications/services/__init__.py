@@ -1,7 +1,7 @@
 """Every write of notifications."""
 
 from notifications.services.pruning import prune_notifications
-from notifications.services.recipients import drop, drop_older, mark_read
+from notifications.services.recipients import drop, drop_older, mark_each_read, mark_read
 from notifications.services.slicing import (
     delete_received,
     notify_of_edit,

@@ -23,7 +23,7 @@ def prune_notifications() -> int:
     with atomic("notifications"):
         changes = Changes(set(found.values()))
         left = Notification.objects.filter(id__in=found)
-        rows = left.values_list("id", "group_id", "user_id", "state")
+        rows = left.values_list("id", "group_id", "user_id", "state", "marked_read")
         changes.delete([Row(*row) for row in rows])
         changes.save()
     announce_unread(set(found.values()))

@@ -1,5 +1,7 @@
 """Recipients read and delete their notifications."""
 
+from collections.abc import Collection
+
 from django.db.models import QuerySet
 from django.utils import timezone
 
@@ -27,9 +29,22 @@ def mark_read(*, user_id: int, up_to: int) -> int:
             return 0
         up_to = min(up_to, inbox.newest_id)
         if up_to > inbox.read_up_to:
-            later = _shown(user_id).filter(kind__in=KINDS, id__gt=up_to)
+            later = _shown(user_id).filter(kind__in=KINDS, id__gt=up_to, marked_read=False)
             inbox.read_up_to, inbox.num_unread = up_to, later.count()
             inbox.save(update_fields=["read_up_to", "num_unread"])
+    announce_unread([user_id])
+    return inbox.num_unread
+
+
+def mark_each_read(*, user_id: int, ids: Collection[int]) -> int:
+    """Marks these notifications as read, if they are the user's. Returns the number left unread."""
+    with atomic("notifications"):
+        inbox = Inbox.objects.lock([user_id]).get(user_id)
+        if inbox is None:
+            return 0
+        unread = _shown(user_id).filter(id__in=ids, id__gt=inbox.read_up_to, marked_read=False)
+        inbox.num_unread -= unread.update(marked_read=True)
+        inbox.save(update_fields=["num_unread"])
     announce_unread([user_id])
     return inbox.num_unread
 
@@ -55,8 +70,8 @@ def _drop_newest(user_id: int, notifications: QuerySet[Notification]) -> int:
     """
     with atomic("notifications"):
         changes = Changes([user_id])
-        found = notifications.order_by("-id").values_list("id", "group_id")[:BATCH]
-        rows = [Row(id, group_id, user_id, State.SHOWN) for id, group_id in found]
+        found = notifications.order_by("-id").values_list("id", "group_id", "marked_read")[:BATCH]
+        rows = [Row(id, group_id, user_id, State.SHOWN, marked) for id, group_id, marked in found]
         changes.update(rows, State.DROPPED)
         changes.save()
         if len(rows) == BATCH:

@@ -142,7 +142,7 @@ class Changes:
     def _count(self, row: Row, shown: int) -> None:
         self._shown[row.group_id] += shown
         inbox = self.inboxes[row.user_id]
-        if row.id > inbox.read_up_to:
+        if row.id > inbox.read_up_to and not row.marked_read:
             inbox.num_unread += shown
 
 

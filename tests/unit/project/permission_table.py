@@ -90,6 +90,7 @@ GET     /public                                             200     200    200  
 GET     /users/me/notifications                             401     200    200    401        200
 GET     /users/me/notifications/unread                      401     200    200    401        200
 POST    /users/me/notifications/read                        401     200    200    401        200
+POST    /users/me/notifications/read-each                   401     200    200    401        200
 DELETE  /users/me/notifications/<notification_id>           401     204    404    401        404
 
 GET     /feed                                               401     200    200    401        200

@@ -214,6 +214,7 @@ class Scenario:
             "DELETE /users/me": {"password": PASSWORD},
             "POST /users/me/password": {"password": PASSWORD, "new_password": "pass1234"},
             "POST /users/<name>/note": {"note": "hello"},
+            "POST /users/me/notifications/read-each": {"ids": [str(self.notification.id)]},
             "POST /users/me/notifications/read": {"up_to": str(self.notification.id)},
             "POST /follow": {"following_id": str(self.owner.id)},
             "POST /tweet": content,
