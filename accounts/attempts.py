@@ -45,8 +45,10 @@ def counted(*, account: str, address: str, is_signed_in: bool = False) -> Iterat
         return
     taken = take(buckets)
     if not taken.tokens:
+        minutes = math.ceil(taken.wait / 60)
+        wait = f"{minutes} minutes" if minutes > 1 else "a minute"
         raise TooMany(
-            "too many wrong passwords; try again later", retry_after=math.ceil(taken.wait)
+            f"too many wrong passwords; try again in {wait}", retry_after=math.ceil(taken.wait)
         )
     try:
         yield

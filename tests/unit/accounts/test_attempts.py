@@ -49,6 +49,7 @@ def test_guesses_from_one_address_are_limited_in_any_spelling_of_the_email(
     response = log_in(api, password=PASSWORD)
     assert_refused(response, 429)
     assert 1190 < int(response["Retry-After"]) <= 1200
+    assert response.json()["error"]["message"].endswith("try again in 20 minutes")
 
 
 @pytest.mark.usefixtures("limited")
