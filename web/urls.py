@@ -78,6 +78,8 @@ FORMS = {
     "settings/privacy": settings.privacy,
     "settings/password": settings.password,
     "settings/delete": settings.delete,
+    f"{_PERSON}/block": people.block,
+    f"{_PERSON}/unfollow": people.unfollow,
     f"{_PERSON}/mute": people.mute,
     f"{_PERSON}/note": people.note,
     f"{_TWEET}/edit": tweets.edit,

@@ -262,7 +262,7 @@ def test_a_draft_keeps_its_audience(open_browser: OpenBrowser) -> None:
 def test_a_thread_opens_at_its_tweet_and_leads_back(open_browser: OpenBrowser) -> None:
     page = open_browser(viewport={"width": 390, "height": 700}).log_in("alice").page
     page.goto("/notifications?kinds=reply")
-    answer = page.locator(".notice a.content").first
+    answer = page.locator(".said .content").first
     text = answer.inner_text()
     answer.click()
 

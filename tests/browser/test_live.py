@@ -79,14 +79,14 @@ def test_counts_edits_and_deletions_show_without_moving_the_page(
 
     upper.get_by_label("More").click()
     upper.get_by_role("link", name="Edit").click()
-    alice.page.get_by_role("main").get_by_role("textbox").first.fill("The upper one")
+    alice.page.get_by_role("dialog").get_by_role("textbox").first.fill("The upper one")
     alice.page.get_by_role("button", name="Save").click()
     edited = bob.tweet("The upper one")
     expect(edited).to_contain_text("edited")
 
     alice.tweet("The upper one").get_by_label("More").click()
     alice.tweet("The upper one").get_by_role("link", name="Delete").click()
-    alice.page.get_by_role("main").get_by_role("button", name="Delete").click()
+    alice.page.get_by_role("dialog").get_by_role("button", name="Delete").click()
     expect(edited.get_by_text("This tweet was deleted.")).to_be_visible()
     expect(edited.get_by_text("The upper one")).not_to_be_visible()
     assert top_of(lower) == top
@@ -100,7 +100,7 @@ def test_an_edited_tweet_looks_the_same_on_its_page(alice: Visitor, bob: Visitor
 
     tweet.get_by_label("More").click()
     tweet.get_by_role("link", name="Edit").click()
-    alice.page.get_by_role("main").get_by_role("textbox").first.fill("The first")
+    alice.page.get_by_role("dialog").get_by_role("textbox").first.fill("The first")
     alice.page.get_by_role("button", name="Save").click()
 
     expect(focus).to_contain_text("The first")

@@ -30,7 +30,7 @@ SIGNED_IN = [
     "{thread}/likes", "{thread}/quotes", "{thread}/history", "{thread}/edit", "{thread}/delete",
     "/@bob", "/@bob/mute", "/@bob/note", "/@alice/followers", "/requests",
     "/settings", "/settings/profile", "/settings/privacy", "/settings/password", "/settings/delete",
-    "/blocks",
+    "/blocks", "/@bob/block", "/@bob/unfollow",
 ]  # fmt: skip
 
 

@@ -1,15 +1,22 @@
 """Signing up, logging in and out; forgotten passwords."""
 
+import re
 from collections.abc import Callable
+from urllib.parse import urlencode
 
+from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import ServiceError
+from common.http.throttling import client_address
+from grpc_services.people import acting
 from hydration.shapes import Json
 from web.pages import back, page, problems, show
 from web.visitors import Request, sign_in, sign_out
+
+_USERNAME = re.compile(r"[A-Za-z0-9_.-]{1,30}")
 
 
 @page
@@ -69,15 +76,36 @@ def _enter(
     """A refused form is shown again with what was typed, but for the password."""
     if request.visitor:
         return redirect("/home")
-    target = request.POST.get("next") or request.GET.get("next", "")
+    purpose = _read_purpose(request)
+    # The links between the log-in and the sign-up keep the purpose.
+    context: Json = {**purpose, "onward": f"?{urlencode(purpose)}" if purpose else ""}
     if request.method != "POST":
-        return show(request, template, next=target)
+        return show(request, template, **context)
     typed = {name: request.POST.get(name, "") for name in names}
     try:
         session = enter(**typed)
     except ServiceError as error:
         typed["password"] = ""
-        return show(request, template, status=422, errors=problems(error), next=target, **typed)
+        return show(request, template, status=422, errors=problems(error), **context, **typed)
+    if "follow" in purpose:
+        _follow(request, purpose["follow"], token=session["token"])
     response = back(request, start)
     sign_in(request, response, session)
     return response
+
+
+def _read_purpose(request: Request) -> dict[str, str]:
+    """The page that comes `next`, and the person to `follow`, if the request names them."""
+    said = {name: request.POST.get(name) or request.GET.get(name) for name in ("next", "follow")}
+    if not _USERNAME.fullmatch(said["follow"] or ""):
+        del said["follow"]
+    return {name: value for name, value in said.items() if value}
+
+
+def _follow(request: Request, name: str, *, token: str) -> None:
+    """A refused follow does not stop the log-in."""
+    try:
+        with acting(token=token, address=client_address(request)):
+            accounts.follow_user(name)
+    except ServiceError as error:
+        messages.error(request, f"You don't follow @{name}: {error.message}.")

@@ -133,7 +133,9 @@ def test_the_next_page_is_a_link_and_a_part(alice: User) -> None:
 def test_a_profile_offers_everyone_to_follow(alice: User) -> None:
     page = read(Client().get("/@alice"))
 
-    assert 'href="/login?next=/@alice" aria-label="Log in to follow @alice"' in page
+    assert (
+        'href="/login?next=/@alice&amp;follow=alice" aria-label="Log in to follow @alice"' in page
+    )
 
 
 def test_a_hashtag_is_followed_and_unfollowed(alice: User, visit: Visit) -> None:

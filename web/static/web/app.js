@@ -1,6 +1,7 @@
 // The page works without scripts. These modules make it quicker and livelier.
 import { startComposers } from "./composer.js";
 import { startDialog } from "./dialog.js";
+import { startForms } from "./forms.js";
 import { startKeys } from "./keys.js";
 import { startLive } from "./live.js";
 import { startMarks } from "./marks.js";
@@ -8,7 +9,7 @@ import { startRestoring } from "./restore.js";
 import { startTimes } from "./times.js";
 import { toast } from "./toast.js";
 
-const parts = [startAfresh, startRestoring, startTimes, startMarks, startComposers, startDialog, startMenus, startPlaces, startKeys, startLive];
+const parts = [startAfresh, startRestoring, startTimes, startMarks, startComposers, startDialog, startForms, startMenus, startPlaces, startKeys, startLive];
 
 for (const start of parts) {
   try {
@@ -66,16 +67,20 @@ function startAfresh() {
   });
 }
 
+const DOUBLE_CLICK = 300; // milliseconds that a click on text waits for a second one, which selects a word
 const INTERACTIVE = "a, button, summary, input, textarea, select, label, .menu, .warning:not([open])";
 
 // A tweet opens its thread, a thread opens at its tweet, and the arrow returns to the previous page.
 function startPlaces() {
+  let opening;
+  document.addEventListener("pointerdown", () => clearTimeout(opening));
   document.addEventListener("click", (event) => {
     const tweet = event.target.closest(".tweet:not(.focus)");
     if (tweet && !event.target.closest(INTERACTIVE) && getSelection().isCollapsed) {
       const link = tweet.querySelector("a.when");
       if (event.ctrlKey || event.metaKey) window.open(link.href);
-      else link.click();
+      else if (event.pointerType === "touch" || !event.target.closest(".content")) link.click();
+      else opening = setTimeout(() => link.click(), DOUBLE_CLICK);
     }
     const cameFromHere = document.referrer.startsWith(`${location.origin}/`) && history.length > 1;
     if (event.target.closest("[data-back]") && cameFromHere) {

@@ -109,12 +109,13 @@ function prepare(form) {
 
 function prepareAll(root) {
   for (const form of root.querySelectorAll("form.composer")) prepare(form);
+  for (const edited of root.querySelectorAll("form.form:has(.counter)")) {
+    showLeft(edited);
+    edited.oninput = () => showLeft(edited);
+  }
 }
 
 export function startComposers() {
   prepareAll(document);
-  const edited = document.querySelector(".form .counter")?.closest("form");
-  if (edited) showLeft(edited);
-  edited?.addEventListener("input", () => showLeft(edited));
   document.addEventListener("htmx:load", (event) => prepareAll(event.target.parentElement || document));
 }

@@ -1,40 +1,81 @@
-// The dialog, which shows a form above the page.
+// The dialog, which shows a form above the page. It has an entry in the history, so Back closes it.
 import { toast } from "./toast.js";
 
-let opening = new AbortController();
+const LOADING = `<div class="bar"><h2 id="dialog-title">Loading…</h2>
+  <button class="plain" data-close aria-label="Close"><i class="i close" aria-hidden="true"></i></button></div>
+  <div class="empty"><progress aria-labelledby="dialog-title"></progress></div>`;
+
+const dialog = document.getElementById("dialog");
+let loading = new AbortController();
+let leaving = Promise.resolve();
+
+// Resolves when the history is back at the page's entry. That step would cancel an earlier navigation.
+export function closeDialog() {
+  loading.abort();
+  dialog.close();
+  dialog.removeAttribute("aria-busy");
+  if (history.state?.dialog) {
+    history.replaceState(null, "");
+    leaving = new Promise((resolve) => window.addEventListener("popstate", resolve, { once: true }));
+    history.back();
+  }
+  return leaving;
+}
 
 async function openDialog(address) {
-  if (!window.htmx) return location.assign(address);
-  opening.abort(); // the last press counts
-  opening = new AbortController();
-  const { signal } = opening;
-  const dialog = document.getElementById("dialog");
+  await closeDialog();
+  loading = new AbortController();
+  const { signal } = loading;
+  history.pushState({ dialog: true }, "");
+  dialog.innerHTML = LOADING;
+  dialog.setAttribute("aria-busy", "true");
+  dialog.showModal();
+  dialog.focus(); // on the close button, a space that is typed early would press it
+
   const answer = await fetch(address, { headers: { "HX-Request": "true" }, signal }).catch(() => {});
+  const html = await answer?.text().catch(() => {});
   if (signal.aborted) return;
-  if (!answer) return toast("You seem to be offline. Try again.");
-  if (!answer.ok || answer.redirected) return location.assign(address);
-  dialog.innerHTML = await answer.text();
+  if (html && answer.ok && !answer.redirected) return fill(html);
+  await closeDialog();
+  if (html === undefined) toast("You seem to be offline. Try again.");
+  else location.assign(address); // the page says what is wrong
+}
+
+function fill(html) {
+  dialog.innerHTML = html;
+  dialog.removeAttribute("aria-busy");
   window.htmx.process(dialog);
   window.htmx.trigger(dialog, "htmx:load");
-  dialog.showModal();
-  const text = dialog.querySelector("textarea");
-  text?.focus();
-  text?.setSelectionRange(text.value.length, text.value.length);
+  const first = dialog.querySelector("textarea, .field input, [data-cancel]");
+  first?.focus();
+  if (first?.matches("textarea")) first.setSelectionRange(first.value.length, first.value.length);
+}
+
+function addressOf(opener) {
+  const { compose, composeQuote } = opener.dataset;
+  if (composeQuote) return `/compose?quote=${composeQuote}`;
+  return compose ? `/compose?reply=${compose}` : opener.href;
 }
 
 export function startDialog() {
+  if (history.state?.dialog) history.replaceState(null, ""); // the page was reloaded
+  dialog.tabIndex = -1;
+  window.addEventListener("popstate", () => dialog.close());
+  dialog.addEventListener("close", () => dialog.open || closeDialog());
   let pressed; // a selection of text may end outside the dialog
   document.addEventListener("pointerdown", ({ target }) => (pressed = target));
   document.addEventListener("click", (event) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.button) return;
-    const opener = event.target.closest("[data-compose], [data-compose-quote]");
-    if (event.target.closest("[data-close]") || (event.target.id === "dialog" && pressed === event.target)) {
+    // The second click of a double click on the opener lands beside the dialog.
+    const isBeside = event.target === dialog && pressed === dialog && event.detail < 2;
+    if (isBeside || event.target.closest("[data-close], dialog [data-cancel]")) {
       event.preventDefault();
-      document.getElementById("dialog").close();
+      closeDialog();
     }
-    if (!opener || !document.body.dataset.visitor) return;
+    const opener = event.target.closest("[data-dialog], [data-compose], [data-compose-quote]");
+    if (!opener || !document.body.dataset.visitor || !window.htmx || location.pathname === "/compose") return;
     event.preventDefault();
-    const { compose, composeQuote } = opener.dataset;
-    openDialog(`/compose${composeQuote ? `?quote=${composeQuote}` : compose ? `?reply=${compose}` : ""}`);
+    opener.closest("details.menu")?.querySelector("summary").focus(); // the focus returns there
+    openDialog(addressOf(opener));
   });
 }

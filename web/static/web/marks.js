@@ -99,4 +99,6 @@ function showRelation(form) {
   if (isFocusLost()) form.focus({ preventScroll: true });
   const link = document.querySelector(`.profile a[href="${form.getAttribute("action")}ers"]`);
   if (link) showNumber(link, Number(form.dataset.followers), "follower");
+  const { unfollowed } = form.dataset;
+  if (unfollowed) toast(`You unfollowed @${unfollowed}`, { undo: () => form.querySelector("button").click() });
 }
