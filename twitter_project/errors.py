@@ -4,6 +4,7 @@ from typing import cast
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, HttpResponseRedirect
 from django.urls import is_valid_path
+from django.utils.encoding import escape_uri_path
 
 from common import errors
 from common.http import exceptions
@@ -14,10 +15,12 @@ from web.visitors import Request
 
 
 def not_found(request: HttpRequest, exception: Exception | None = None) -> HttpResponseBase:
-    """People who add a slash to a page's address are led to the page."""
+    """A page's address with a slash at its end leads to the page, also for link previews."""
     page = f"/{request.path_info.strip('/')}"
-    if page != request.path_info and _is_browser(request) and is_valid_path(page):
-        return HttpResponseRedirect(page)
+    match = is_valid_path(page) if page != request.path_info else None
+    if match and (_is_browser(request) or match.func.__module__.startswith("web.")):
+        query = request.GET.urlencode()
+        return HttpResponseRedirect(escape_uri_path(page) + (f"?{query}" if query else ""))
     return _answer(request, exceptions.not_found(request), errors.NotFound("there is no such page"))
 
 

@@ -1,21 +1,15 @@
-"""Faces for people without a picture, drawn from their id: the same for ever."""
+"""Faces and banners for people without a picture, drawn from their id: the same for ever."""
 
 import random
 from functools import lru_cache
 
-# Backgrounds and bodies whose contrast holds in both themes.
-_COLOURS = (
-    ("#f4a259", "#5b8e7d"),
-    ("#5b8e7d", "#f4e285"),
-    ("#bc4b51", "#f4e285"),
-    ("#6a7fdb", "#f7c1bb"),
-    ("#2b4162", "#45cb85"),
-    ("#e0777d", "#4c86a8"),
-    ("#8e7dbe", "#f1e3d3"),
-    ("#78586f", "#f2c14e"),
-    ("#4d9078", "#f78154"),
-    ("#3d5a80", "#ee6c4d"),
-)
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
+
+_BANNER = """<svg class="banner" viewBox="0 0 600 128" preserveAspectRatio="xMidYMid slice"
+ aria-hidden="true"><rect width="600" height="128" fill="{back}"/><g fill="{body}">
+<circle cx="{far}" cy="270" r="230" opacity=".35"/><circle cx="{near}" cy="230" r="170"/>
+</g></svg>"""
 _SVG = """<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 48 48" width="96" height="96">
 <rect width="48" height="48" fill="{back}"/>
 <rect x="{x}" y="{y}" width="48" height="48" rx="{radius}" fill="{body}"
@@ -32,7 +26,7 @@ _SVG = """<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 48 48" width="96"
 def draw(user_id: int) -> str:
     """An SVG of about 700 bytes."""
     pick = random.Random(user_id)  # noqa: S311 a drawing
-    back, body = pick.choice(_COLOURS)
+    back, body = _colours(user_id)
     gap, width = pick.randint(5, 8), pick.randint(6, 10)
     return _SVG.format(
         back=back,
@@ -52,3 +46,23 @@ def draw(user_id: int) -> str:
         smile=pick.randint(3, 6),
         mouth=pick.choice(("none", "#1b1f24")),
     )
+
+
+def draw_banner(user_id: int) -> SafeString:
+    """An SVG element in the colours of the face."""
+    pick = random.Random(user_id)  # noqa: S311 a drawing
+    back, body = _colours(user_id)
+    return format_html(
+        _BANNER, back=back, body=body, far=pick.randint(260, 400), near=pick.randint(460, 580)
+    )
+
+
+def _colours(user_id: int) -> tuple[str, str]:
+    """A deep background and a light body, on which the eyes show. The id is the body's hue.
+
+    In OKLCH, equal steps of hue look equally far apart, and all hues look equally light.
+    """
+    pick = random.Random(f"colours {user_id}")  # noqa: S311 a drawing
+    hue = user_id % 360
+    back = f"oklch({pick.randint(38, 58)}% 0.11 {(hue + pick.randint(50, 310)) % 360})"
+    return back, f"oklch({pick.randint(74, 86)}% 0.13 {hue})"

@@ -1,7 +1,7 @@
 """The HTML of what users write. Only this module marks their text as safe, after escaping it."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Collection, Iterator, Mapping
 from urllib.parse import quote
 
 from django.utils.html import escape, format_html
@@ -10,39 +10,64 @@ from django.utils.safestring import SafeString, mark_safe
 from common.text.hashtags import find_hashtags
 from common.text.links import find_links
 from common.text.mentions import find_mentions
+from grpc_services.clients.accounts import get_users_named
 from hydration.shapes import Json
 
 _SHOWN_URL = 34  # characters
+_URL_START = re.compile(r"(https?://)?(www\.)?", re.IGNORECASE)
 _EMPTY_LINES = re.compile(r"\n(\s*\n){2,}")  # one is enough to separate paragraphs
 
 
 def show_content(tweet: Json) -> SafeString:
     """The content with its mentions, hashtags and links. While tweets is down, search has none."""
-    html = "".join(_parts(tweet["content"] or "", tweet["entities"] or {}))
+    html = "".join(_parts(tweet["content"] or "", tweet["entities"] or {}, _LINKS))
     return mark_safe(_EMPTY_LINES.sub("\n\n", html))  # noqa: S308 escaped
 
 
-def show_text(text: str) -> SafeString:
-    """A text whose entities are not stored, such as a bio. Mentions may name nobody."""
+def show_text(text: str, usernames: Collection[str]) -> SafeString:
+    """A text whose entities are not stored, such as a bio. Mentions of other names stay text."""
+
+    def mention(link: Json, text: str) -> str:
+        return (_mention if link["username"].lower() in usernames else _isolate)(link, text)
+
+    html = "".join(_parts(text, _find_entities(text), _LINKS | {"mentions": mention}))
+    return mark_safe(_EMPTY_LINES.sub("\n\n", html))  # noqa: S308 escaped
+
+
+def show_unlinked(text: str) -> SafeString:
+    """A text without links. As in a tweet, its entities don't decide its direction."""
+    html = "".join(_parts(text, _find_entities(text), dict.fromkeys(_LINKS, _isolate)))
+    return mark_safe(html)  # noqa: S308 escaped
+
+
+def find_mentioned(user: Json) -> Collection[str]:
+    """The existing usernames that a profile mentions, in lower case."""
+    texts = [user["bio"], *(field["value"] for field in user["fields"])]
+    names = {text[start + 1 : end].lower() for text in texts for start, end in find_mentions(text)}
+    return get_users_named(names).keys() if names else ()
+
+
+def _find_entities(text: str) -> Json:
     finders = {"mentions": find_mentions, "hashtags": find_hashtags, "urls": find_links}
-    entities = {
+    return {
         kind: [
             {"start": start, "end": end, _NAMES[kind]: text[start + 1 : end]}
             for start, end in find(text)
         ]
         for kind, find in finders.items()
     }
-    return show_content({"content": text, "entities": entities})
 
 
-def _parts(content: str, entities: Json) -> Iterator[str]:
+def _parts(
+    content: str, entities: Json, show: Mapping[str, Callable[[Json, str], str]]
+) -> Iterator[str]:
     found = [(link, kind) for kind, links in entities.items() for link in links]
     position = 0
     for link, kind in sorted(found, key=lambda pair: pair[0]["start"]):
         if link["start"] < position:  # a mention inside a link
             continue
         yield escape(content[position : link["start"]])
-        yield _LINKS[kind](link, content[link["start"] : link["end"]])
+        yield show[kind](link, content[link["start"] : link["end"]])
         position = link["end"]
     yield escape(content[position:])
 
@@ -59,17 +84,31 @@ def _url(link: Json, text: str) -> str:
     return external_link(text)
 
 
+def _isolate(link: Json, text: str) -> str:
+    return format_html("<bdi>{}</bdi>", text)
+
+
 _NAMES = {"mentions": "username", "hashtags": "tag", "urls": "url"}
 _LINKS = {"mentions": _mention, "hashtags": _hashtag, "urls": _url}
 
 
 def external_link(url: str) -> SafeString:
-    """Shortened, and without passing on reputation or the page that it is on."""
+    """Looks shortened and is copied whole. Passes on neither reputation nor the referring page."""
     target = url if url.lower().startswith(("http://", "https://")) else f"http://{url}"
-    shown = url.partition("://")[2] or url
-    shown = shown.removeprefix("www.").rstrip("/")
-    if len(shown) > _SHOWN_URL:
-        shown = f"{shown[: _SHOWN_URL - 1]}…"
+    rest = _URL_START.sub("", url, count=1)
+    shown = rest.rstrip("/")
+    is_long = len(shown) > _SHOWN_URL
+    if is_long:
+        shown = shown[: _SHOWN_URL - 1]
     return format_html(
-        '<a href="{}" dir="auto" rel="nofollow noopener ugc" target="_blank">{}</a>', target, shown
+        '<a href="{}" class="{}" dir="auto" rel="nofollow noopener ugc" target="_blank">{}{}{}</a>',
+        target,
+        "shortened" if is_long else "",
+        _unseen(url.removesuffix(rest)),
+        shown,
+        _unseen(rest.removeprefix(shown)),
     )
+
+
+def _unseen(text: str) -> str:
+    return format_html('<span class="unseen">{}</span>', text) if text else ""

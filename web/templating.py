@@ -13,7 +13,8 @@ from jinja2 import ChainableUndefined, Environment
 
 from common.times import parse_time
 from hydration.shapes import Json
-from web.content import external_link, show_content, show_text
+from web.avatars import draw_banner
+from web.content import external_link, show_content, show_text, show_unlinked
 
 _AUDIENCES = {
     "unlisted": "Everyone with the link; in no search",
@@ -41,6 +42,8 @@ def environment(**options: Any) -> Environment:
         "address": address,
         "audience": audience,
         "badge": badge,
+        "banner": draw_banner,
+        "byline": byline,
         "capfirst": capfirst,
         "content": show_content,
         "icon": icon,
@@ -53,6 +56,7 @@ def environment(**options: Any) -> Environment:
         "static": static,
         "time": time,
         "truncatechars": truncatechars,
+        "unlinked": show_unlinked,
     }
     # Importing the macro in each template would take a fiftieth of a page's time.
     made.globals["fresh"] = vars(made.get_template("web/fresh.html").module)["fresh"]
@@ -85,6 +89,10 @@ def time(moment: str | None) -> str:
 def address(tweet: Json) -> str:
     author = tweet.get("author")
     return f"/@{author['username']}/{tweet['id']}" if author else f"/t/{tweet['id']}"
+
+
+def byline(user: Json | None) -> str:
+    return f"{user['display_name']} (@{user['username']})" if user else "Author unavailable"
 
 
 def preview(tweet: Json) -> str:

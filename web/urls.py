@@ -54,6 +54,7 @@ READ = {
     "t/<tweet:tweet_id>": tweets.by_id,
     _PERSON: people.profile,
     f"{_PERSON}/rss": site.rss,
+    "tags/<str:tag>/rss": site.hashtag_rss,
     _TWEET: tweets.thread,
     f"{_TWEET}/quotes": tweets.quotes,
     f"{_TWEET}/history": tweets.history,

@@ -157,8 +157,10 @@ def _users(people: Iterable[Person], since: datetime, draw: random.Random) -> di
     users: dict[str, User] = {}
     for person in people:
         since += timedelta(minutes=draw.uniform(5, 600))
+        # A drawn face has the hue `id % 360`. The golden angle keeps the demo's faces apart.
+        hue = len(users) * 137 % 360
         users[person.username] = User(
-            id=id_at(since, draw),
+            id=id_at(since, draw) // 360 * 360 + hue,
             username=person.username,
             email=email_of(person.username),
             password=password,

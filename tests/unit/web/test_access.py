@@ -12,7 +12,7 @@ from web import urls
 OPEN = {
     "", "about", "about/design", "explore", "forgot", "login", "logout", "settings",
     "settings/theme", "sidebar", "signup", "avatars/<int:user_id>.svg", "t/<tweet:tweet_id>",
-    "tags/<str:tag>", "@<username:name>",
+    "tags/<str:tag>", "tags/<str:tag>/rss", "@<username:name>",
     "@<username:name>/rss", "@<username:name>/followers", "@<username:name>/following",
     "@<username:name>/<tweet:tweet_id>", "@<username:name>/<tweet:tweet_id>/quotes",
     "@<username:name>/<tweet:tweet_id>/history", "@<username:name>/<tweet:tweet_id>/likes",
@@ -74,7 +74,7 @@ def test_a_slash_at_the_end_leads_to_the_page(db: None) -> None:
 
     assert browser.get("/explore/")["Location"] == "/explore"
     assert browser.get("/nowhere/").status_code == 404
-    assert Client().get("/explore/").status_code == 404
+    assert Client().get("/feed/").status_code == 404
 
 
 @pytest.mark.parametrize(

@@ -39,14 +39,16 @@ def test_texts_appear_as_they_were_typed(alice: User, visit: Visit, text: str) -
         assert "14" not in re.findall(r'<div class="content"[^>]*>([^<]*)</div>', html)
 
 
-def test_a_bio_has_links(alice: User) -> None:
-    User.objects.filter(id=alice.id).update(bio="Bakes #bread with @bob: example.com <b>")
+def test_a_bio_has_links(alice: User, bob: User) -> None:
+    User.objects.filter(id=alice.id).update(
+        bio="Bakes #bread with @bob: example.com <b> @bea.photo"
+    )
 
     page = Client().get("/@alice").content.decode()
 
     for link in ('href="/tags/bread"', 'href="/@bob"', 'href="http://example.com"'):
         assert link in page
-    assert "&lt;b&gt;" in page
+    assert "&lt;b&gt; <bdi>@bea.photo</bdi>" in page
 
 
 def test_links_to_other_sites_pass_nothing_on() -> None:
@@ -54,7 +56,7 @@ def test_links_to_other_sites_pass_nothing_on() -> None:
 
     assert 'rel="nofollow noopener ugc"' in html
     assert ">example.com/" in html
-    assert html.endswith("…</a>")
+    assert 'class="shortened"' in html
     assert 'href="http://javascript:alert(1)"' in external_link("javascript:alert(1)")
 
 

@@ -54,7 +54,6 @@ def test_a_warning_hides_the_content_everywhere(alice: User, bob: User, visit: V
     title = read(client.get(f"/@alice/{warned.id}")).partition("</title>")[0]
     assert "The film" in title
     assert "He dies" not in title
-    assert "He dies" not in read(client.get("/@alice/rss"))
 
 
 def test_a_reply_names_whom_it_answers(alice: User, bob: User, visit: Visit) -> None:
@@ -246,7 +245,7 @@ def test_a_feed_for_readers_has_html_for_other_addresses(alice: User) -> None:
 
     warned, tagged = read_items(Client().get("/@alice/rss"))
 
-    assert warned == "Content warning: &lt;img src=x&gt;"
+    assert warned.startswith("<p><b>Content warning: &lt;img src=x&gt;</b></p><hr>")
     assert tagged == 'Snow<br><a href="http://testserver/tags/ice" dir="auto">#ice</a>'
 
 
