@@ -2,8 +2,7 @@
 
 import html
 import random
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -132,9 +131,8 @@ class SocialGraph:
         """A sample of users, who follow many or few authors."""
         return random.Random(_SEED).sample(list(self.users), count)
 
-    @contextmanager
-    def with_replies(self) -> Iterator[None]:
-        """Turns some tweets into replies, and back at the end: other rows share the graph."""
+    def make_replies(self) -> Callable[[], object]:
+        """Turns some tweets into replies. Returns the undo, because other rows share the graph."""
         draw = random.Random(_SEED)
         friends: dict[int, list[int]] = {user.id: [] for user in self.users}
         for follow in Follow.objects.filter(follower_id__in=friends).order_by("id"):
@@ -151,10 +149,8 @@ class SocialGraph:
             last[tweet.user_id] = tweet
         fields = ["parent_id", "parent_user_id", "root_id"]
         Tweet.objects.bulk_update(replies, fields, batch_size=200)
-        try:
-            yield
-        finally:
-            Tweet.objects.filter(id__in=[one.id for one in replies]).update(**dict.fromkeys(fields))
+        changed = Tweet.objects.filter(id__in=[one.id for one in replies])
+        return lambda: changed.update(**dict.fromkeys(fields))
 
 
 def token(user: User) -> str:

@@ -1,13 +1,15 @@
+import json
+import re
 from functools import partial
 
 from django.http import HttpResponse
 from django.test import RequestFactory
 
 from accounts.models import User
-from benchmarks.datasets import newest_entries, token
+from benchmarks.datasets import token
 from benchmarks.harness import Comparison, Row, Sense
-from benchmarks.http_load import Answer, expect_bodies, request
-from benchmarks.rows.feed import READERS, read_feeds
+from benchmarks.http_load import Answer, bearer, expect_bodies, request
+from benchmarks.rows.feed import PAGE, READERS
 from benchmarks.samples import CheckFailed
 from benchmarks.testbed import Testbed
 from common.live import presence
@@ -16,14 +18,23 @@ from web.visitors import sign_in
 
 def prepare(testbed: Testbed) -> Comparison:
     readers = testbed.social_graph.readers(READERS)
+    testbed.defer(testbed.social_graph.make_replies())
     address, process = testbed.web(threads=4)
-    feeds, bodies = read_feeds(testbed, address, readers)
+    path = f"/feed?view=conversations&limit={PAGE}"
+    feeds = [request("GET", path, headers=bearer(token(user))) for user in readers]
     pages = [request("GET", "/home", headers={"Cookie": _cookies(user)}) for user in readers]
-    newest = [f'data-id="{newest_entries(user.id, 1)[0]}"'.encode() for user in readers]
     connection = testbed.connect(address)
+    bodies = [connection.ask(feed).body for feed in feeds]
+    shown = [[tweet["id"].encode() for tweet in json.loads(body)["tweets"]] for body in bodies]
+    if max(map(len, shown)) <= PAGE:
+        raise CheckFailed("no reader has a full page with a reply")
+    for page, ids in zip(pages, shown, strict=True):
+        if re.findall(rb'data-id="(\d+)"', connection.ask(page).body) != ids:
+            raise CheckFailed("a home page differs from its feed")
+    first = [b'data-id="%b"' % ids[0] for ids in shown]
 
     def check(index: int, answer: Answer) -> None:
-        if answer.status != 200 or newest[index] not in answer.body:
+        if answer.status != 200 or first[index] not in answer.body:
             raise CheckFailed(f"unexpected page with status {answer.status}")
 
     measure = partial(testbed.time_requests, connection)
