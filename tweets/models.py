@@ -2,7 +2,7 @@ from collections.abc import Collection
 from typing import ClassVar
 
 from django.db import models
-from django.db.models import Q
+from django.db.models import F, Q
 from django.utils import timezone
 
 from grpc_services.words import PUBLIC
@@ -110,10 +110,30 @@ class Tweet(models.Model):
                 condition=Q(quote_of__isnull=False),
                 name="tweets_tweet_quotes",
             ),
+            models.Index(
+                fields=["root_id", "user_id", "id"],
+                condition=Q(parent_user_id=F("user_id")),
+                name="tweets_tweet_parts",
+            ),
         ]
 
     def __str__(self) -> str:
         return self.content[:50] or f"repost of {self.repost_of_id}"
+
+
+class Gap(models.Model):
+    """The place of a deleted reply that has replies. It holds their thread together."""
+
+    # these three are the deleted reply's
+    id = models.BigIntegerField(primary_key=True)
+    parent_id = models.BigIntegerField(db_index=True)
+    root_id = models.BigIntegerField()
+
+    class Meta:
+        indexes: ClassVar = [models.Index(fields=["root_id", "id"], name="tweets_gap_of_thread")]
+
+    def __str__(self) -> str:
+        return f"gap below {self.parent_id}"
 
 
 class Like(models.Model):

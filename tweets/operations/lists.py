@@ -61,11 +61,16 @@ def list_liked(person: Person, cursor: Cursor = None, limit: int = DEFAULT_LIMIT
 @lists_tweets(
     "GET /users/{name}/tweets",
     id="list_tweets_of_user",
+    query=shapes.ProfileQuery,
     answer=shapes.ProfileTweetsAnswer,
     shows=examples.page(examples.REPOSTED, TWEET_EXAMPLE) | {"pinned": []},
 )
 def list_of_user(
-    visitor: Visitor, name: str, cursor: Cursor = None, limit: int = DEFAULT_LIMIT
+    visitor: Visitor,
+    name: str,
+    cursor: Cursor = None,
+    limit: int = DEFAULT_LIMIT,
+    only: lists.Only | None = None,
 ) -> bytes:
     """A user's tweets.
 
@@ -87,6 +92,7 @@ def list_of_user(
         viewer_id=viewer_id,
         follows=people.follows(author_id),
         is_locked=author is None or author["locked"],
+        only=only,
     )
     tweets = read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit)
     show = show_own_page if viewer_id == author_id else show_page

@@ -2,8 +2,9 @@
 
 from collections.abc import Callable
 from functools import partial
-from typing import Any, Literal, TypedDict, Unpack
+from typing import Any, TypedDict, Unpack
 
+import orjson
 from drf_spectacular.utils import OpenApiParameter
 
 from common.http.pagination import DEFAULT_LIMIT
@@ -14,6 +15,7 @@ from hydration.shapes import TWEET_EXAMPLE, Json
 from operations.declaring import Person, Visitor, operation
 from tweets import examples, selectors, services
 from tweets import serializers as shapes
+from tweets.conversations import Sort, read_conversation
 from tweets.operations.shared import Cursor, lists_tweets
 from tweets.pages import read_page
 from tweets.presentation import show_one, show_own_page, show_thread
@@ -101,21 +103,33 @@ def list_own(person: Person, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) 
 def get_thread(
     visitor: Visitor,
     tweet_id: str,
-    sort: Literal["oldest", "newest", "top"] = "oldest",
+    sort: Sort = "oldest",
     cursor: Cursor = None,
     limit: int = DEFAULT_LIMIT,
+    depth: int | None = None,
 ) -> bytes:
     """A tweet in its thread.
 
     With the tweets that it answers, and a page of its replies. The id of a repost gives its
     original. An ancestor that you may not see is null.
+
+    With `depth`, each reply has its oldest `replies`, and the number of `more`: ask for that reply
+    to get them. The first page begins with up to 50 replies by which the author continues the
+    tweet; they count for neither `depth` nor `limit`. A deleted ancestor is null, too. The replies
+    to a deleted reply take its place, with `parent_deleted`.
     """
     viewer_id = visitor.viewer_id
     tweet = selectors.get_tweet(require_id(tweet_id, "tweet"), viewer_id=viewer_id)
+    if depth is not None:
+        return orjson.dumps(
+            read_conversation(
+                tweet, viewer_id=viewer_id, depth=depth, sort=sort, cursor=cursor, limit=limit
+            )
+        )
     find = {
         "oldest": partial(lists.replies_to, tweet.id, newest_first=False),
         "newest": partial(lists.replies_to, tweet.id, newest_first=True),
-        "top": partial(lists.top_replies_to, tweet.id),
+        "top": partial(lists.top_replies_to, [tweet.id]),
     }[sort]
     replies = read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit)
     return show_thread(tweet, replies, viewer_id=viewer_id)

@@ -6,7 +6,7 @@ rule would drop in bulk.
 """
 
 from collections.abc import Collection, Iterable
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from django.db.models import F, Q, QuerySet
 
@@ -17,6 +17,9 @@ from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Entry, Fo
 from tweets.models import Bookmark, Like, Pin, Tweet, TweetTag
 
 MAX_FOLDERS = 100
+
+# The tabs of a profile. Tweets include reposts.
+Only = Literal["tweets", "replies"]
 
 
 class Listed(NamedTuple):
@@ -89,6 +92,7 @@ def of_author(
     viewer_id: int | None,
     follows: bool,
     is_locked: bool = False,
+    only: Only | None = None,
 ) -> list[Listed]:
     """Tweets, replies and reposts. `follows` says whether the viewer follows the author.
 
@@ -97,6 +101,8 @@ def of_author(
     is_close = follows or viewer_id == author_id
     hidden = [MENTIONED] if is_close else [MENTIONED, FOLLOWERS]
     entries = Tweet.objects.filter(user_id=author_id)
+    if only:
+        entries = entries.filter(parent_id__isnull=only == "tweets")
     if is_locked and not is_close:
         entries = entries.filter(repost_of=None)
     return _newest(entries.filter(~Q(visibility__in=hidden) | _concerns(viewer_id)), key, limit)
@@ -150,13 +156,13 @@ def replies_to(tweet_id: int, key: int | None, limit: int, *, newest_first: bool
     return [Listed(id, id) for id in ids[:limit]]
 
 
-def top_replies_to(tweet_id: int, key: int | None, limit: int) -> list[Listed]:
+def top_replies_to(tweet_ids: Collection[int], key: int | None, limit: int) -> list[Listed]:
     """Those with the most likes, replies, reposts and quotes first. The key is a position.
 
     Ranks change while a client reads, so a later page may repeat or miss a reply.
     """
     rank = F("num_likes") + F("num_replies") + F("num_reposts") + F("num_quotes")
-    replies = Tweet.objects.filter(parent_id=tweet_id).order_by(rank.desc(), "id")
+    replies = Tweet.objects.filter(parent_id__in=tweet_ids).order_by(rank.desc(), "id")
     first = key or 0
     ids = replies.values_list("id", flat=True)[first : first + limit]
     return [Listed(position, id) for position, id in enumerate(ids, start=first + 1)]

@@ -22,7 +22,7 @@ from messaging.events import RemainsSliced, RemovalSliced, TweetDeleted
 from messaging.outbox import publish
 from tweets import permissions, selectors
 from tweets.entities import find_tags, load_mentions
-from tweets.models import Bookmark, Like, Pin, ThreadMute, Tweet, TweetTag, TweetVersion
+from tweets.models import Bookmark, Gap, Like, Pin, ThreadMute, Tweet, TweetTag, TweetVersion
 from tweets.services.counters import uncount
 from tweets.services.likes import unlike_locked
 from tweets.services.reposts import delete_entries, undo_reposts_locked
@@ -156,6 +156,7 @@ def _remove(tweet_ids: Collection[int]) -> int:
             return 0
         removed_ids = [tweet.id for tweet in removed]
         Tweet.objects.filter(id__in=removed_ids).delete()
+        _leave_gaps(removed)
         drop_after_commit("tweets", Change(entries=removed_ids))
         # `parent_deleted` changes in the replies. The worker drops those beyond the first batch.
         drop_after_commit(
@@ -169,6 +170,17 @@ def _remove(tweet_ids: Collection[int]) -> int:
         now = timezone.now()
         publish(*(_event(tweet, now) for tweet in removed), service="tweets")
     return len(removed)
+
+
+def _leave_gaps(removed: Collection[Tweet]) -> None:
+    replies = [tweet for tweet in removed if tweet.parent_id]
+    gaps_below = Gap.objects.filter(parent_id__in=[reply.id for reply in replies])
+    above_gaps = set(gaps_below.values_list("parent_id", flat=True).distinct())
+    Gap.objects.bulk_create(
+        Gap(id=reply.id, parent_id=reply.parent_id, root_id=reply.root_id or reply.parent_id)
+        for reply in replies
+        if reply.parent_id and (reply.num_replies or reply.id in above_gaps)
+    )
 
 
 def _event(tweet: Tweet, deleted_at: datetime) -> TweetDeleted:

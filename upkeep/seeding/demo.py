@@ -45,7 +45,7 @@ _UNREAD = 3
 
 _PERSON = re.compile(r"@(\w+) \| ([^|]+) \| ([^|]+)(?: \| follows (.+))?")
 _HASHTAG = re.compile(r"#(\w+)")
-_LINE = re.compile(r"(    )?(> )?(\w+): (.+)")
+_LINE = re.compile(r"((?:    )*)(> )?(\w+): (.+)")
 
 
 @dataclass(frozen=True)
@@ -69,6 +69,7 @@ class Answer(NamedTuple):
     author: str
     content: str
     is_quote: bool
+    level: int  # 1 answers the thread's tweet, 2 the last answer of level 1
 
 
 def read() -> tuple[list[Person], list[Thread]]:
@@ -79,9 +80,9 @@ def read() -> tuple[list[Person], list[Thread]]:
             username, display_name, bio, follows = person.groups()
             people.append(Person(username, display_name, bio, (follows or "").split()))
         elif written := _LINE.fullmatch(line):
-            is_answer, is_quote, author, content = written.groups()
-            if is_answer:
-                threads[-1].answers.append(Answer(author, content, bool(is_quote)))
+            indent, is_quote, author, content = written.groups()
+            if level := len(indent) // 4:
+                threads[-1].answers.append(Answer(author, content, bool(is_quote), level))
             else:
                 threads.append(Thread(author, content))
     return people, threads
@@ -196,17 +197,21 @@ def _tweets(
     tweets: list[Tweet] = []
     for thread in threads:
         at = now - _WRITTEN_WITHIN * draw.uniform(0.01, 1)
-        tweet = _tweet(users, thread.author, thread.content, id_at(at, draw))
-        tweets.append(tweet)
-        for author, content, is_quote in thread.answers:
-            at += (now - at) * draw.uniform(0.002, 0.1)
-            answer = _tweet(users, author, content, id_at(at, draw))
+        root = _tweet(users, thread.author, thread.content, id_at(at, draw))
+        tweets.append(root)
+        last_of_level = {0: root}
+        for author, content, is_quote, level in thread.answers:
+            tweet = last_of_level[level - 1]
+            pause = (now - at) * draw.uniform(0.002, 0.1)
+            is_part = users[author].id == tweet.user_id
+            at += min(pause, timedelta(minutes=1)) if is_part else pause
+            answer = last_of_level[level] = _tweet(users, author, content, id_at(at, draw))
             tweets.append(answer)
             if is_quote:
                 answer.quote_of, answer.quote_user_id = tweet.id, tweet.user_id
                 tweet.num_quotes += 1
             else:
-                answer.parent_id = answer.root_id = tweet.id
+                answer.parent_id, answer.root_id = tweet.id, root.id
                 answer.parent_user_id = tweet.user_id
                 tweet.num_replies += 1
     return tweets

@@ -183,6 +183,8 @@ SHOWN: dict[str, tuple[Callable[..., Made], str]] = {
     "GET /tweet": (react("repost_of_id", by="viewer"), "/tweet?limit=100"),
     "GET /tweet/<tweet_id>: by the id of a repost": (react("repost_of_id"), "/tweet/{made}"),
     "GET /tweet/<tweet_id>: ancestors": (react("parent_id"), "/tweet/{made}"),
+    "GET /tweet/<tweet_id>: above": (react("parent_id"), "/tweet/{made}?depth=3"),
+    "GET /tweet/<tweet_id>: below": (turn_to_topic("parent_id"), "/tweet/{topic}?depth=3&limit=99"),
     "GET /tweet/<tweet_id>: quoted": (react("quote_of"), "/tweet/{made}"),
     "GET /tweet/<tweet_id>: replies": (turn_to_topic("parent_id"), "/tweet/{topic}?limit=100"),
     "GET /tweet/<tweet_id>/quotes: of another tweet": (

@@ -24,6 +24,8 @@ pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----   
     GET    /tweet/<tweet_id>: by the id of a repost
     GET    /tweet/<tweet_id>: ancestors
     GET    /tweet/<tweet_id>: replies
+    GET    /tweet/<tweet_id>: above
+    GET    /tweet/<tweet_id>: below
     GET    /tweet/<tweet_id>: quoted
     GET    /tweet/<tweet_id>/history
     GET    /tweet/<tweet_id>/likes

@@ -1,0 +1,19 @@
+from django.db import migrations, models
+
+from common.indexes import AddIndexOnline
+
+
+class Migration(migrations.Migration):
+
+    atomic = False
+
+    dependencies = [
+        ('tweets', '0010_gap'),
+    ]
+
+    operations = [
+        AddIndexOnline(
+            model_name='tweet',
+            index=models.Index(condition=models.Q(('parent_user_id', models.F('user_id'))), fields=['root_id', 'user_id', 'id'], name='tweets_tweet_parts'),
+        ),
+    ]
