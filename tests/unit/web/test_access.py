@@ -12,7 +12,7 @@ from web import urls
 OPEN = {
     "", "about", "about/design", "explore", "forgot", "login", "logout", "settings",
     "settings/theme", "sidebar", "signup", "avatars/<int:user_id>.svg", "t/<tweet:tweet_id>",
-    "tags/<str:tag>", "tags/<str:tag>/rss", "@<username:name>",
+    "tags/<str:tag>", "tags/<str:tag>/rss", "@<username:name>", "@<username:name>/replies",
     "@<username:name>/rss", "@<username:name>/followers", "@<username:name>/following",
     "@<username:name>/<tweet:tweet_id>", "@<username:name>/<tweet:tweet_id>/quotes",
     "@<username:name>/<tweet:tweet_id>/history", "@<username:name>/<tweet:tweet_id>/likes",

@@ -61,7 +61,7 @@ def test_a_reply_names_whom_it_answers(alice: User, bob: User, visit: Visit) -> 
     client = visit(bob)
     client.post("/compose", {"content": "Hi!", "reply": tweet.id})
 
-    assert "Reply to @alice" in read(client.get("/@bob"))
+    assert "Reply to @alice" in read(client.get("/@bob/replies"))
 
 
 def test_a_tweet_is_answered_edited_and_deleted(alice: User, bob: User, visit: Visit) -> None:

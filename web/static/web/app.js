@@ -6,10 +6,11 @@ import { startKeys } from "./keys.js";
 import { startLive } from "./live.js";
 import { startMarks } from "./marks.js";
 import { startRestoring } from "./restore.js";
+import { startThreads } from "./threads.js";
 import { startTimes } from "./times.js";
 import { toast } from "./toast.js";
 
-const parts = [startAfresh, startRestoring, startTimes, startMarks, startComposers, startDialog, startForms, startMenus, startPlaces, startKeys, startLive];
+const parts = [startAfresh, startRestoring, startTimes, startMarks, startComposers, startDialog, startForms, startMenus, startPlaces, startThreads, startKeys, startLive];
 
 for (const start of parts) {
   try {

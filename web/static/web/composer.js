@@ -1,5 +1,6 @@
 // The composer: counts as the server does, and keeps what was typed.
 import { startCompleting } from "./complete.js";
+import { showOwnReply } from "./threads.js";
 import { toast } from "./toast.js";
 
 const MOST = 280;
@@ -45,8 +46,8 @@ function keep(form, key) {
 function show(form, card) {
   const address = card.match(/class="when" href="([^"]+)"/)[1];
   if (location.pathname === "/compose") return location.assign(address); // there is nothing else on it
-  const reply = form.elements.reply?.value;
-  if (document.querySelector("[data-live]")?.dataset.live === (reply ? `tweet:${reply}` : "home")) {
+  if (form.elements.reply) showOwnReply(card);
+  else if (document.querySelector("[data-live]")?.dataset.live === "home") {
     document.querySelector("#feed > .empty")?.remove();
     window.htmx.swap("#feed", card, { swapStyle: "afterbegin" });
   }

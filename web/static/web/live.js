@@ -1,4 +1,5 @@
 // The connection to live updates. Each page has one, which resumes after an interruption.
+import { replyTopics } from "./threads.js";
 import { countUnread, handlers, startUpdates, topic, watched } from "./updates.js";
 
 const FIRST_PAUSE = 1000;
@@ -12,6 +13,8 @@ let pause = FIRST_PAUSE;
 let silence; // a timer
 const page = document.body.dataset; // `position` is the id of the last event, first of the page itself
 let watching = "";
+let replies = []; // the subscriptions to replies of replies
+let isRefused = false; // one of those replies is gone, so the page follows its own tweet alone
 
 const sender = JSON.parse(document.body.getAttribute("hx-headers") || "{}");
 const isOpen = () => socket?.readyState === WebSocket.OPEN;
@@ -34,7 +37,8 @@ async function connect() {
   const since = Date.now();
   socket.onopen = () => {
     watching = JSON.stringify(watched());
-    const subscribe = topic() ? [topic()] : [];
+    replies = isRefused ? [] : replyTopics();
+    const subscribe = topic() ? [topic(), ...replies] : [];
     const resume = page.position ? { resume: page.position } : {};
     socket.send(JSON.stringify({ unsubscribe: ["home"], subscribe, watch: watched(), ...resume }));
   };
@@ -43,6 +47,10 @@ async function connect() {
     expectMore();
     const event = JSON.parse(data);
     if (event.event === "error" && TEMPORARY.includes(event.data.code)) return socket.close(); // not subscribed
+    if (event.event === "error" && replies.length) {
+      isRefused = true;
+      return socket.close();
+    }
     page.position = event.id || page.position;
     if (isOnPage(event)) return;
     handlers[event.event]?.(event.data, event.to);
@@ -83,7 +91,9 @@ function watch() {
   const ids = JSON.stringify(watched());
   if (!isOpen() || ids === watching) return;
   watching = ids;
-  socket.send(`{"watch":${ids}}`);
+  const unsubscribe = replies;
+  replies = isRefused ? [] : replyTopics();
+  socket.send(JSON.stringify({ unsubscribe, subscribe: replies, watch: watched() }));
 }
 
 // The next page continues from here: its live updates begin after the last event of this one.

@@ -1,8 +1,11 @@
 // Changes the page when live events arrive. Nothing moves while one reads: new tweets wait behind a button,
 // and a tweet that is gone leaves its place empty.
+import { conversation, showReplies } from "./threads.js";
 import { showTimes } from "./times.js";
+import { toast } from "./toast.js";
 
 const MOST_WATCHED = 100;
+const MOST_PLACED = 20; // replies that are loaded one by one; more load the thread anew
 const OWN_PAUSE = 3000; // milliseconds in which the page shows what was written here
 const short = new Intl.NumberFormat("en", { notation: "compact", maximumFractionDigits: 1 });
 
@@ -81,7 +84,8 @@ function showCount(button, number) {
 export const handlers = {
   tweet(tweet, to) {
     const { visitor } = document.body.dataset;
-    if (tweet.reposted_by?.username === visitor || !to.includes(topic())) return;
+    const isForPage = to.includes(topic()) || to.includes(`tweet:${tweet.parent_id}`);
+    if (tweet.reposted_by?.username === visitor || !isForPage) return;
     if (tweet.side_talk && topic() === "home") return;
     const add = () => waiting.add("tweet", tweet.entry_id || tweet.id, tweet.id);
     if (tweet.author?.username !== visitor) add();
@@ -145,8 +149,17 @@ export const handlers = {
   },
 };
 
+// In a thread the button adds the new replies, so that open branches stay open.
+function placeReplies(event) {
+  if (event.target !== button() || !conversation() || waiting.others || waiting.ids.size > MOST_PLACED) return;
+  event.preventDefault();
+  const ids = [...waiting.ids.keys()];
+  showReplies(ids).then(() => waiting.remove(...ids), () => toast("The replies could not be loaded. Try again."));
+}
+
 // The button still offers tweets that arrive while the page loads earlier ones.
 export function startUpdates() {
+  document.addEventListener("htmx:confirm", placeReplies);
   let loaded = [];
   document.addEventListener("htmx:beforeRequest", ({ target }) => {
     if (target.matches?.(".fresh")) loaded = [...waiting.ids.keys()];

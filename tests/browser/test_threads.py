@@ -1,0 +1,72 @@
+"""Reading and joining a conversation, and the keyboard."""
+
+import re
+from collections.abc import Callable
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.support.browsing import Visitor
+
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
+
+
+def say(visitor: Visitor, text: str, parent_id: str = "", **fields: str) -> str:
+    """Posts as another tab would, and returns the id."""
+    address: str = visitor.page.evaluate(
+        """async (fields) => {
+            const visitor = document.querySelector("[name=visitor]").value;
+            const body = new URLSearchParams({ visitor, ...fields });
+            return (await fetch("/compose", { method: "POST", body })).url;
+        }""",
+        {"content": text, "reply": parent_id, "visibility": "unlisted", **fields},
+    )
+    return address.rpartition("/")[2]
+
+
+def test_a_conversation_grows_in_place(open_browser: Callable[..., Visitor]) -> None:
+    alice, bob = open_browser().sign_up(), open_browser().sign_up()
+    root = say(alice, "first part")
+    middle = say(alice, "second part", root)
+    say(alice, "third part", middle)
+    question = say(bob, "a question", middle)
+    page = alice.page
+    page.goto(f"/t/{root}")
+    texts = page.locator("#feed .content")
+
+    page.get_by_role("link", name="Show 1 reply").click()
+    expect(texts).to_have_text(["second part", "a question", "third part"])
+    expect(alice.tweet("a question")).to_be_focused()
+
+    alice.tweet("a question").locator("a.reply").click()
+    page.locator("dialog textarea").fill("an answer")
+    page.keyboard.press("Control+Enter")
+    expect(texts).to_have_text(["second part", "a question", "an answer", "third part"])
+
+    say(bob, "never mind", question)
+    page.get_by_role("button", name="1 new tweet").click()
+    expect(page.locator(f"#t{question} + .below .content")).to_have_text(
+        ["never mind", "an answer"]
+    )
+    expect(page.locator(".fresh")).to_be_hidden()
+
+
+def test_keys_work_in_any_layout_and_name_the_text(open_browser: Callable[..., Visitor]) -> None:
+    alice = open_browser(viewport={"width": 700, "height": 900}).sign_up()
+    root = say(alice, "a film")
+    say(alice, "the butler", root, content_warning="the ending")
+    page = alice.page
+    page.goto(f"/t/{root}")
+    focused = page.locator(":focus")
+
+    def press(key: str, code: str) -> None:
+        page.dispatch_event("body", "keydown", {"key": key, "code": code})
+
+    press("\N{CYRILLIC SMALL LETTER O}", "KeyJ")
+    expect(focused).to_have_accessible_name(re.compile(f"{alice.username}.*a film"))
+    press("J", "KeyJ")  # Caps Lock
+    expect(focused).to_have_accessible_name(re.compile("the ending$"))
+    press("k", "KeyV")  # Dvorak
+    expect(alice.tweet("a film")).to_be_focused()
+    press(".", "Slash")  # Russian
+    expect(page.locator("main input[type=search]")).to_be_focused()
