@@ -64,5 +64,6 @@ def _colours(user_id: int) -> tuple[str, str]:
     """
     pick = random.Random(f"colours {user_id}")  # noqa: S311 a drawing
     hue = user_id % 360
-    back = f"oklch({pick.randint(38, 58)}% 0.11 {(hue + pick.randint(50, 310)) % 360})"
+    back_hue = (5 * hue + 250) % 360  # similar bodies get different backgrounds
+    back = f"oklch({pick.randint(38, 58)}% 0.11 {back_hue})"
     return back, f"oklch({pick.randint(74, 86)}% 0.13 {hue})"
