@@ -49,9 +49,8 @@ def test_the_dialog_opens_before_its_form_and_back_closes_it(open_browser: OpenB
     page.route("**/compose", held.append)
     dialog = page.get_by_role("dialog")
 
-    with page.expect_request("**/compose"):
-        page.keyboard.press("n")
-    expect(dialog.get_by_role("progressbar")).to_be_visible()
+    page.keyboard.press("n")
+    wait_until(lambda: dialog.get_by_role("progressbar").is_visible() and held)
     held[0].continue_()
     expect(dialog.locator("textarea")).to_be_focused()
     page.go_back()

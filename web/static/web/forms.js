@@ -4,6 +4,8 @@ import { closeDialog } from "./dialog.js";
 import { toast } from "./toast.js";
 import { handlers } from "./updates.js";
 
+const SAVED = 204;
+const SIGNED_OUT = 401;
 const REFUSED = 422;
 
 // By the last part of the form's address. `id` is of the tweet or the person; `sent` has the fields.
@@ -49,9 +51,11 @@ async function logIn(form) {
 export function startForms() {
   document.addEventListener("htmx:beforeSwap", ({ target, detail }) => {
     if (!target.matches("form.form")) return;
-    if (detail.xhr.status === REFUSED) Object.assign(detail, { shouldSwap: true, isError: false });
-    else if (detail.xhr.status === 401) logIn(target);
-    else if (detail.xhr.status === 204) finish(target, detail);
+    const { status } = detail.xhr;
+    if (status === REFUSED || status === SIGNED_OUT) detail.isError = false; // no toast
+    if (status === REFUSED) detail.shouldSwap = true;
+    else if (status === SIGNED_OUT) logIn(target);
+    else if (status === SAVED) finish(target, detail);
   });
   document.addEventListener("htmx:load", ({ target }) => {
     if (!target.matches?.("form.form")) return;
