@@ -196,7 +196,7 @@ class SuggestionsQuery(serializers.Serializer[Any]):
 
 
 class PeopleQuery(serializers.Serializer[Any]):
-    q = TextField(max_length=50, help_text="the beginning of a username or display name")
+    q = TextField(max_length=50, help_text="beginnings of words of a username or display name")
     limit = LimitField()
 
 
@@ -221,8 +221,12 @@ class TagSerializer(serializers.Serializer[Any]):
     following = serializers.BooleanField()
 
 
+class FollowedTagSerializer(TagSerializer):
+    name = serializers.CharField(help_text="as you wrote it")
+
+
 class TagsAnswer(serializers.Serializer[Any]):
-    tags = TagSerializer(many=True)
+    tags = FollowedTagSerializer(many=True)
 
 
 class FollowSerializer(ShapeSerializer):

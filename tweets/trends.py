@@ -19,6 +19,7 @@ from common.errors import Unavailable
 from common.ids import first_id_at
 from grpc_services.clients import accounts
 from grpc_services.clients.calls import MAX_IDS
+from tweets.selectors.spellings import find_spellings
 
 log = logging.getLogger(__name__)
 
@@ -62,9 +63,15 @@ class Trend(NamedTuple):
     num_authors: int
 
 
-def read() -> list[Trend]:
-    """The highest score first."""
-    return [Trend(*trend) for trend in once_a_minute("trends", calculate)]
+def read() -> dict[str, Trend]:
+    """By the hashtag as most people write it, the highest score first."""
+    return once_a_minute("named-trends", _calculate_named)
+
+
+def _calculate_named() -> dict[str, Trend]:
+    trends = calculate()
+    names = find_spellings([trend.tag for trend in trends], viewer_id=None)
+    return {names.get(trend.tag, trend.tag): trend for trend in trends}
 
 
 def calculate() -> list[Trend]:

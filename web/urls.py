@@ -89,6 +89,7 @@ FORMS = {
     f"{_TWEET}/delete": tweets.delete,
 }
 ACTIONS = {
+    "compose/lengths": composing.lengths,
     "ticket": live.ticket,
     "logout": sessions.log_out,
     "settings/sessions": settings.end_sessions,

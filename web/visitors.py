@@ -34,7 +34,7 @@ from web.models import Session
 
 LIFETIME: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
 # Browsers keep no cookie longer. The session ends earlier, unless it is used.
-_COOKIE_LIFETIME = timedelta(days=400)
+COOKIE_LIFETIME = timedelta(days=400)
 _EARLY = timedelta(seconds=60)
 _REMEMBERED = timedelta(seconds=30)
 
@@ -88,11 +88,25 @@ def sign_in(request: HttpRequest, response: HttpResponse, answer: Json) -> None:
     response.set_cookie(
         cookie_name(request),
         secret,
-        max_age=_COOKIE_LIFETIME,
+        max_age=COOKIE_LIFETIME,
         httponly=True,
         samesite="Lax",
         secure=request.is_secure(),
     )
+    remember_locked(response, answer["user"]["locked"])
+
+
+def remember_locked(response: HttpResponse, is_locked: bool) -> None:
+    """The cookie lets a page's composer name the audience without a query."""
+    if is_locked:
+        response.set_cookie("locked", "1", max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")
+    else:
+        response.delete_cookie("locked")
+
+
+def was_locked(request: HttpRequest) -> bool:
+    """Out of date after a change on another device."""
+    return bool(request.COOKIES.get("locked"))
 
 
 def sign_out(request: HttpRequest, response: HttpResponse) -> None:

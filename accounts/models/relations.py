@@ -127,6 +127,8 @@ class TagFollow(models.Model):
     )
     # folded, see `common.text.folding`
     tag = models.TextField()
+    # as the user wrote it; where it is empty, the tag is shown
+    name = models.TextField(blank=True, default="", db_default="")
 
     class Meta:
         constraints: ClassVar = [

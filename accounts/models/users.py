@@ -1,22 +1,26 @@
 """Accounts."""
 
+import re
 from typing import Any, ClassVar
 
 from django.contrib.auth.hashers import check_password, make_password
 from django.contrib.auth.models import AbstractBaseUser, BaseUserManager, PermissionsMixin
 from django.core.exceptions import ValidationError
-from django.db import models
+from django.db import connections, models
 from django.db.models import Func, Q, Value
 from django.db.models.functions import Lower
 from django.utils import timezone
 from django.utils.crypto import salted_hmac
 
 from accounts.models.former_usernames import FormerUsername
+from accounts.models.name_words import SEPARATORS, HasPrefixes, Names, WordIndex, Words
 from accounts.passwords import compose
 from accounts.usernames import MAX_LENGTH, is_reserved, is_username
 from common.ids import new_id
 
 _LAST_CHARACTER = "\U0010ffff"
+_NAMES = Names("username", "display_name")
+_SEPARATOR = f"[{re.escape(SEPARATORS)}]"
 
 
 class Bytewise(Func):
@@ -70,6 +74,23 @@ class UserQuerySet(models.QuerySet["User"]):
             lower_display_name__gte=Lower(Value(prefix)),
             lower_display_name__lt=Lower(Value(prefix + _LAST_CHARACTER)),
         )
+
+    def with_words(self, text: str) -> "UserQuerySet":
+        """Each word of the text begins a word of the username or display name, ignoring case."""
+        prefixes = [word for word in re.split(_SEPARATOR, text) if word]
+        # A single letter matches too much of the index, and signs are not in it.
+        if not re.search(r"[^\W_][^ ._-]", text):
+            return self.none()
+        users = self.alias(names=_NAMES)
+        if connections[self.db].vendor == "postgresql":
+            users = users.filter(HasPrefixes(Words(_NAMES), prefixes))
+        for prefix in prefixes:
+            users = users.filter(names__iregex=f"(^|{_SEPARATOR}){re.escape(prefix)}")
+        return users
+
+    def containing(self, text: str) -> "UserQuerySet":
+        """Matches anywhere in the username or display name. No index serves it."""
+        return self.alias(names=_NAMES).filter(names__iregex=re.escape(text))
 
 
 class UserManager(BaseUserManager["User"].from_queryset(UserQuerySet)):  # type: ignore[misc]
@@ -157,6 +178,8 @@ class User(AbstractBaseUser, PermissionsMixin):
         indexes: ClassVar = [
             # for `shown_as`
             models.Index(Bytewise(Lower("display_name")), name="accounts_user_display_name"),
+            # for `with_words`
+            WordIndex(Words(_NAMES), name="accounts_user_name_words"),
             # for the admin's filters, which match few rows
             models.Index(
                 fields=["-id"],

@@ -65,7 +65,7 @@ def follow_tag(person: Person, tag: str) -> Json:
     follow 100 hashtags.
     """
     folded = require_hashtag(tag)
-    services.follow_tag(user_id=person.viewer_id, tag=folded)
+    services.follow_tag(user_id=person.viewer_id, tag=folded, name=tag)
     return show_tag(folded, following=True)
 
 
@@ -90,11 +90,12 @@ def unfollow_tag(person: Person, tag: str) -> Json:
     tag="follows",
     scope="read",
     answer=shapes.TagsAnswer,
-    shows={"tags": [_TAG]},
+    shows={"tags": [_TAG | {"name": "Snow"}]},
 )
 def list_tags(person: Person) -> Json:
     """List the hashtags I follow.
 
     The last one first.
     """
-    return {"tags": list(map(show_tag, selectors.get_followed_tags(person.viewer_id)))}
+    names = selectors.get_tag_names(person.viewer_id)
+    return {"tags": [show_tag(tag) | {"name": name} for tag, name in names.items()]}

@@ -12,6 +12,7 @@ from accounts.selectors.follows import (
     get_followers,
     get_following,
     get_tag_follower_ids,
+    get_tag_names,
     list_follows,
 )
 from accounts.selectors.people import (

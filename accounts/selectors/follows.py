@@ -164,3 +164,9 @@ def get_followed_tags(user_id: int) -> dict[str, int]:
     """The id of the follow by hashtag, newest first."""
     rows = models.TagFollow.objects.filter(user_id=user_id).order_by("-id")
     return dict(rows.values_list("tag", "id")[:MAX_TAGS])
+
+
+def get_tag_names(user_id: int) -> dict[str, str]:
+    """How the user wrote each followed hashtag, newest first."""
+    rows = models.TagFollow.objects.filter(user_id=user_id).order_by("-id")
+    return {tag: name or tag for tag, name in rows.values_list("tag", "name")[:MAX_TAGS]}

@@ -1,4 +1,4 @@
-"""Finds users by the beginning of their names, while a name is being typed."""
+"""Finds users by a part of their names, while a name is being typed."""
 
 from accounts.models import Follow, User
 from accounts.selectors.people import Person, get_people
@@ -10,10 +10,11 @@ _SPARE = 10
 
 
 def find_people(text: str, *, viewer_id: int, limit: int) -> list[Person]:
-    """Usernames and display names that begin with the text, in any case, in six queries.
+    """Users whose names, or words of them, begin with the text, in any case, in nine queries.
 
     Whom the viewer follows comes first, then a username that is the text, then who has the most
-    followers. Leaves out who blocks the viewer or is blocked.
+    followers. Followed users who have the text inside a word come last. Leaves out who
+    blocks the viewer or is blocked.
     """
     text = text.removeprefix("@")
     active = User.objects.active()
@@ -21,13 +22,15 @@ def find_people(text: str, *, viewer_id: int, limit: int) -> list[Person]:
     by_display_name = active.shown_as(text).order_by("lower_display_name")
     followed = Follow.objects.filter(follower_id=viewer_id).values("following_id")
     ranks: dict[int, tuple[bool, bool, int]] = {}
-    for users in (by_username, by_display_name):
+    for users in (by_username, by_display_name, active.with_words(text)):
         for is_followed, kind in ((True, users.filter(id__in=followed).order_by()), (False, users)):
             rows = kind.values_list("id", "username", "num_followers")[:_CANDIDATES]
             for id, username, num_followers in rows:
                 rank = (not is_followed, username.lower() != text.lower(), -num_followers)
                 ranks[id] = min(rank, ranks.get(id, rank))
     best = sorted(ranks, key=lambda id: (ranks[id], id))[: limit + _SPARE]
+    inside = active.filter(id__in=followed).containing(text).exclude(id__in=best)
+    best += sorted(inside.values_list("id", flat=True)[:limit])
     people = get_people(best, viewer_id=viewer_id)
     met = [people[id] for id in best if id in people and not _is_blocked(people[id])]
     return met[:limit]

@@ -10,8 +10,8 @@ from messaging import outbox
 from messaging.events import TagFollowed
 
 
-def follow_tag(*, user_id: int, tag: str) -> None:
-    """Idempotent. The tag is folded. Raises `Invalid` beyond `MAX_TAGS`."""
+def follow_tag(*, user_id: int, tag: str, name: str = "") -> None:
+    """Idempotent. The tag is the folded name. Raises `Invalid` beyond `MAX_TAGS`."""
 
     def write(id: int) -> None:
         with atomic("accounts"):
@@ -20,7 +20,7 @@ def follow_tag(*, user_id: int, tag: str) -> None:
             if followed.filter(tag=tag).exists():
                 return
             permissions.follow_one_more_tag.check(num_followed=followed.count(), limit=MAX_TAGS)
-            TagFollow(id=id, user_id=user_id, tag=tag).save(force_insert=True)
+            TagFollow(id=id, user_id=user_id, tag=tag, name=name).save(force_insert=True)
             _publish(user_id, tag)
 
     with_new_id(write, model=TagFollow)

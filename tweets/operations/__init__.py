@@ -8,6 +8,7 @@ from tweets.operations.lists import (
     list_of_user,
     list_public,
     list_trends,
+    name_tags,
     search_tags,
 )
 from tweets.operations.marks import (

@@ -19,6 +19,7 @@ from tweets.pages import read_entries, read_page
 from tweets.presentation import join, show_own_page, show_page
 from tweets.selectors import lists
 from tweets.selectors.lists import Listed
+from tweets.selectors.spellings import find_spellings
 
 
 @operation(
@@ -128,7 +129,7 @@ def list_of_hashtag(
     id="search_hashtags",
     query=shapes.TagsQuery,
     answer=shapes.FoundTagsAnswer,
-    shows={"tags": ["snow", "snowboard"]},
+    shows={"tags": ["snow", "snowboard"], "names": ["snow", "SnowBoard"]},
 )
 def search_tags(person: Person, q: str, limit: int = DEFAULT_LIMIT) -> Json:
     """Find hashtags by their beginning.
@@ -136,23 +137,48 @@ def search_tags(person: Person, q: str, limit: int = DEFAULT_LIMIT) -> Json:
     For suggestions while one types. Those that many people use now come first.
     """
     prefix = fold(q.removeprefix("#"))
-    popular = [trend.tag for trend in trends.read() if trend.tag.startswith(prefix)]
+    popular = [trend.tag for trend in trends.read().values() if trend.tag.startswith(prefix)]
     found = selectors.find_tags(prefix, viewer_id=person.viewer_id)
-    return {"tags": list(dict.fromkeys([*popular, *found]))[:limit]}
+    tags = list(dict.fromkeys([*popular, *found]))[:limit]
+    names = find_spellings(tags, viewer_id=person.viewer_id)
+    return {"tags": tags, "names": [names.get(tag, tag) for tag in tags]}
+
+
+@operation(
+    "GET /search/tags/names",
+    scope="read",
+    id="name_hashtags",
+    query=shapes.TagNamesQuery,
+    answer=shapes.TagNamesAnswer,
+    shows={"names": ["SnowBoard"]},
+)
+def name_tags(person: Person, q: str) -> Json:
+    """Spell hashtags as most people write them.
+
+    In the order of `q`. A hashtag that nobody uses stays as it is given.
+    """
+    given = q.split()[: accounts.MAX_TAGS]
+    names = find_spellings(set(map(fold, given)), viewer_id=person.viewer_id)
+    return {"names": [names.get(fold(tag), tag) for tag in given]}
 
 
 @operation(
     "GET /trends",
     scope="read",
     answer=shapes.TrendsAnswer,
-    shows={"trends": [{"tag": "snow", "num_authors": 12}]},
+    shows={"trends": [{"tag": "snow", "name": "Snow", "num_authors": 12}]},
 )
 def list_trends(visitor: Visitor) -> Json:
     """The hashtags that most people use now.
 
     Counts authors, not tweets. Leaves out sensitive tweets.
     """
-    return {"trends": [{"tag": one.tag, "num_authors": one.num_authors} for one in trends.read()]}
+    return {
+        "trends": [
+            {"tag": one.tag, "name": name, "num_authors": one.num_authors}
+            for name, one in trends.read().items()
+        ]
+    }
 
 
 @lists_tweets("GET /public", id="list_public_tweets")

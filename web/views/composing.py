@@ -3,19 +3,21 @@
 from functools import partial
 from hashlib import sha256
 
-from django.http import HttpResponse, QueryDict
+from django.http import HttpResponse, JsonResponse, QueryDict
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
-from common.errors import NotFound, ServiceError, Unauthenticated
+from common.errors import OUTAGES, Invalid, NotFound, ServiceError, Unauthenticated
+from common.text.length import MAX_CHARACTERS, measure
 from hydration.shapes import Json
 from tweets import operations as tweets
+from web import languages
 from web.cards import show_card
 from web.composer import TYPED, composer
 from web.pages import is_part, problems, show, signed_in
 from web.templating import address
 from web.unsent import form_page
-from web.visitors import Request
+from web.visitors import Request, remember_locked, was_locked
 
 _OPTIONS = 6
 
@@ -26,13 +28,27 @@ def compose(request: Request) -> HttpResponse:
         return _post(request)
     unsent = request.unsent
     said = unsent or request.GET
+    is_locked = _is_locked(request)
     context = composer(
+        request,
         reply_to=_find(said.get("reply"), may_be_gone=bool(unsent)),
         quoted=_find(said.get("quote"), may_be_gone=bool(unsent)),
-        viewer_id=request.viewer_id,
-        **{name: said.get(name, "") for name in TYPED},
+        is_locked=is_locked,
+        typed={name: said.get(name, "") for name in TYPED if name in said},
     )
-    return show(request, "compose_dialog.html" if is_part(request) else "compose.html", **context)
+    template = "compose_dialog.html" if is_part(request) else "compose.html"
+    response = show(request, template, **context)
+    remember_locked(response, is_locked)
+    return response
+
+
+@signed_in
+def lengths(request: Request) -> HttpResponse:
+    """The length of each word, for the counter. A POST keeps the words out of logs."""
+    words = request.POST.get("words", "")
+    if len(words) > MAX_CHARACTERS:
+        raise Invalid(f"words: must be at most {MAX_CHARACTERS} characters long")
+    return JsonResponse({"lengths": [measure(word) for word in words.split(" ")]})
 
 
 @signed_in
@@ -46,7 +62,7 @@ def complete(request: Request) -> HttpResponse:
         people=accounts.search_people(name, limit=_OPTIONS)["users"]
         if sign == "@" and name
         else (),
-        tags=tweets.search_tags(name, limit=_OPTIONS)["tags"] if sign == "#" and name else (),
+        tags=tweets.search_tags(name, limit=_OPTIONS)["names"] if sign == "#" and name else (),
     )
 
 
@@ -65,6 +81,7 @@ def _post(request: Request) -> HttpResponse:
             quote_of=said.get("quote"),
             visibility=typed["visibility"] or None,
             content_warning=typed["content_warning"].strip() or None,
+            language=typed["language"] or None,
             idempotency_key=_find_key(said),
         )["tweet"]
     except Unauthenticated:
@@ -75,17 +92,34 @@ def _post(request: Request) -> HttpResponse:
         if "key" in said:
             typed["key"] = said["key"]
         context = composer(
+            request,
             reply_to=_find(said.get("reply"), may_be_gone=True),
             quoted=_find(said.get("quote"), may_be_gone=True),
-            viewer_id=request.viewer_id,
-            **typed,
+            typed=typed,
         )
         errors = problems(error, "content")
         return show(request, "compose.html", status=422, errors=errors, **context)
+    response = _show_posted(request, tweet)
+    languages.remember(response, typed["language"])
+    if not typed["visibility"] and tweet["visibility"] == "followers" and not tweet["parent_id"]:
+        remember_locked(response, True)
+    return response
+
+
+def _show_posted(request: Request, tweet: Json) -> HttpResponse:
     if is_part(request):  # only a thread shows a new reply at once
         among = "thread" if tweet["parent_id"] else ""
         return HttpResponse(show_card(tweet, viewer_id=request.viewer_id, among=among))
     return redirect(address(tweet))
+
+
+def _is_locked(request: Request) -> bool:
+    try:
+        return bool(accounts.get_user(str(request.viewer_id))["user"]["locked"])
+    except Unauthenticated:
+        raise
+    except (ServiceError, *OUTAGES):  # people can write while accounts is down
+        return was_locked(request)
 
 
 def _find_key(said: QueryDict) -> str | None:

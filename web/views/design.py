@@ -31,7 +31,7 @@ def design(request: Request) -> HttpResponse:
         icons=_find("icons.css", r"^\.i\.(\w+)"),
         someone=_SOMEONE,
         person=_PERSON,
-        **composer(viewer_id=None),
+        **composer(request),
     )
 
 

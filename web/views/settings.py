@@ -10,7 +10,7 @@ from accounts import operations as accounts
 from common.errors import Invalid
 from web.pages import back, page, show, signed_in, submit
 from web.unsent import form_page
-from web.visitors import Request, sign_out
+from web.visitors import Request, remember_locked, sign_out
 
 _THEMES = {"": "Those of the device", "light": "Light", "dark": "Dark"}
 _TEXTS = ("display_name", "bio", "website", "location")
@@ -51,7 +51,9 @@ def privacy(request: Request) -> HttpResponse:
     def save() -> HttpResponse:
         accounts.update_profile(locked="locked" in request.POST)
         messages.success(request, "Your choice is saved.")
-        return redirect("/settings")
+        response = redirect("/settings")
+        remember_locked(response, "locked" in request.POST)
+        return response
 
     return submit(request, "settings_privacy.html", save, user=accounts.get_account()["user"])
 

@@ -66,7 +66,7 @@ def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
         more=found.get("more", 0),
         sort=sort,
         sorts=_SORTS.items() if len(replies) > 1 and not is_rest else (),
-        **composer(reply_to=tweet, viewer_id=viewer_id),
+        **composer(request, reply_to=tweet),
     )
 
 

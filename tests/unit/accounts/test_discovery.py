@@ -136,7 +136,10 @@ def test_a_hashtag_is_followed_by_its_folded_name(sign_in: SignIn, alice: User, 
     for name in ("Café", "cafe", "snow"):
         answer = client.post(f"/tags/{name}/follow")
         assert answer.json() == {"tag": name.lower().replace("é", "e"), "following": True}
-    tags = [{"tag": "snow", "following": True}, {"tag": "cafe", "following": True}]
+    tags = [
+        {"tag": "snow", "name": "snow", "following": True},
+        {"tag": "cafe", "name": "Café", "following": True},
+    ]
     assert client.get("/users/me/tags").json() == {"tags": tags}
     assert sign_in(bob).get("/users/me/tags").json() == {"tags": []}
     assert published() == ["tag.followed", "tag.followed"]

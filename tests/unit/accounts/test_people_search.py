@@ -43,7 +43,18 @@ def test_display_names_count_too(sign_in: SignIn, alice: User) -> None:
 
     assert find(client, "Łucja n") == ["x1"]
     assert find(client, "Zo") == ["x2"]
-    assert find(client, "Nowak") == []
+
+
+@pytest.mark.parametrize("q", ["Brandt", "bra", "brandt eva", "marie", "O'Ne", "photo", "Müll"])
+def test_each_word_of_a_name_counts(sign_in: SignIn, alice: User, q: str) -> None:
+    UserFactory.create(username="em.photo", display_name="Eva-Marie O'Neil Brandt (Müller)")
+    assert find(sign_in(alice), q) == ["em.photo"]
+
+
+def test_the_followed_are_found_by_the_middle_of_a_word(sign_in: SignIn, alice: User) -> None:
+    taro = UserFactory.create(username="taro", display_name="山田太郎")
+    FollowFactory.create(follower=alice, following=taro)
+    assert find(sign_in(alice), "太郎") == ["taro"]
 
 
 def test_a_followed_user_is_found_among_many(sign_in: SignIn, alice: User) -> None:
@@ -67,7 +78,7 @@ def test_hidden_users_are_not_found(sign_in: SignIn, alice: User, bob: User, car
     assert find(sign_in(bob), "same") == ["blocking", "blocked"]
 
 
-@pytest.mark.parametrize("q", ["%", "_", "\\", "a%"])
+@pytest.mark.parametrize("q", ["%", "_", "\\", "a%", "al'", "al\\", "al:* | !", "al["])
 def test_wildcards_are_ordinary_characters(sign_in: SignIn, alice: User, q: str) -> None:
     assert find(sign_in(alice), q) == []
 
@@ -79,7 +90,7 @@ def test_the_number_of_queries_is_fixed(
     client = sign_in(alice)
     find(client, "x")
 
-    with django_assert_num_queries(6):
+    with django_assert_num_queries(9):
         assert len(find(client, "user")) == 9
 
 

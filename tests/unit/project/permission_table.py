@@ -84,6 +84,7 @@ GET     /users/me/likes                                     401     200    200  
 GET     /tags/<tag>/tweets                                  200     200    200    401        200
 GET     /search/users                                       401     200    200    401        200
 GET     /search/tags                                        401     200    200    401        200
+GET     /search/tags/names                                  401     200    200    401        200
 GET     /trends                                             200     200    200    401        200
 GET     /public                                             200     200    200    401        200
 

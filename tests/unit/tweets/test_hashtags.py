@@ -100,7 +100,10 @@ def test_a_trend_counts_authors_and_not_tweets(api: APIClient, people: list[User
     use("snow", *people)
     use("ice", *people[:3], *people[:3])
     assert api.get("/trends").json() == {
-        "trends": [{"tag": "snow", "num_authors": 4}, {"tag": "ice", "num_authors": 3}]
+        "trends": [
+            {"tag": "snow", "name": "snow", "num_authors": 4},
+            {"tag": "ice", "name": "ice", "num_authors": 3},
+        ]
     }
 
 
@@ -141,7 +144,7 @@ def test_one_request_a_minute_calculates_the_trends(
     use("rain", *people)
     with django_assert_num_queries(0):
         assert api.get("/trends").json() == first
-    caches["default"].delete("trends:fresh")  # as after a minute
+    caches["default"].delete("named-trends:fresh")  # as after a minute
     assert len(api.get("/trends").json()["trends"]) == 2
     with django_assert_num_queries(0):
         assert len(api.get("/trends").json()["trends"]) == 2

@@ -44,7 +44,7 @@ def test_popular_hashtags_cost_as_much_as_others(
     client = sign_in(alice)
     assert find(client, "new") == ["newa", "newb", "newc"]
 
-    with django_assert_num_queries(1):
+    with django_assert_num_queries(2):
         find(client, "new")
 
 

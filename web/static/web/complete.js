@@ -1,9 +1,14 @@
 // Offers people after "@" and hashtags after "#" while one types. The focus stays in the text.
-const TYPED = /(?:^|[^\p{L}\p{N}_@#/&])([@#][\p{L}\p{N}_][\p{L}\p{N}\p{M}_.-]*)$/u;
+const MENTION = /(?<![\w@＠#＃/&!$%*\p{sc=Latin}])[@＠][\p{L}\p{N}_][\p{L}\p{N}\p{M}_.-]{0,49}$/u;
+const HASHTAG = /(?<![\w@＠#＃/&\p{sc=Latin}])[#＃][\p{L}\p{N}_][\p{L}\p{N}\p{M}_]{0,99}$/u;
+const ENDS_IN_WORD = /[\p{L}\p{M}\p{N}]$/u;
+const COMPOSING = 229; // the only sign of Safari's Enter that ends a composition
 const PAUSE = 150;
 
+let lists = 0;
+
 export function startCompleting(text) {
-  const list = Object.assign(document.createElement("ul"), { id: `${text.id}-options`, className: "options" });
+  const list = Object.assign(document.createElement("ul"), { id: `options-${++lists}`, className: "options" });
   const status = Object.assign(document.createElement("p"), { className: "hidden" });
   list.role = "listbox";
   list.ariaLabel = "Suggestions";
@@ -13,9 +18,16 @@ export function startCompleting(text) {
   text.setAttribute("aria-autocomplete", "list");
   text.setAttribute("aria-haspopup", "listbox");
   let waiting;
+  let offered;
+  let isComposing = false;
   let asking = new AbortController();
 
-  const typed = () => text.selectionStart === text.selectionEnd && TYPED.exec(text.value.slice(0, text.selectionEnd))?.[1];
+  function typed() {
+    if (text.selectionStart !== text.selectionEnd) return undefined;
+    const before = text.value.slice(0, text.selectionEnd);
+    return (MENTION.exec(before) || HASHTAG.exec(before))?.[0];
+  }
+
   const chosen = () => list.querySelector("[aria-selected=true]");
 
   function close() {
@@ -34,19 +46,32 @@ export function startCompleting(text) {
   }
 
   function insert(option) {
-    const end = text.selectionEnd;
-    text.setRangeText(`${option.dataset.text} `, end - typed().length, end, "end");
+    if (isComposing) {
+      text.blur(); // ends the composition, or the keyboard would write its word again
+      text.focus();
+    }
     close();
+    if (typed() !== offered) return; // the caret has moved
+    const start = text.selectionEnd - offered.length;
+    const end = text.selectionEnd + (text.value[text.selectionEnd] === " " ? 1 : 0);
+    // A mention may follow Japanese text directly, a hashtag may not.
+    const needsSpace = option.dataset.text[0] === "#" && ENDS_IN_WORD.test(text.value.slice(0, start));
+    const inserted = `${needsSpace ? " " : ""}${option.dataset.text} `;
+    text.setSelectionRange(start, end);
+    if (document.execCommand("insertText", false, inserted)) return; // the only way that Ctrl+Z undoes
+    text.setRangeText(inserted, start, end, "end");
     text.dispatchEvent(new Event("input", { bubbles: true }));
   }
 
   async function offer(word) {
     asking = new AbortController();
     const { signal } = asking;
-    const address = `/complete?text=${encodeURIComponent(word)}`;
+    const plain = word.replace(/[！-～]/g, (wide) => wide.normalize("NFKC")); // Japanese keyboards write "＠ａ"
+    const address = `/complete?text=${encodeURIComponent(plain)}`;
     const answer = await fetch(address, { headers: { "HX-Request": "true" }, signal });
     const html = answer.ok ? await answer.text() : "";
     if (signal.aborted || typed() !== word) return;
+    offered = word;
     list.innerHTML = html;
     const options = [...list.children];
     if (!options.length) return close();
@@ -55,20 +80,23 @@ export function startCompleting(text) {
     list.hidden = false;
     text.setAttribute("aria-controls", list.id);
     // Enter must not replace a word that may be finished.
-    const isFinished = word[0] === "#" || options.some(({ dataset }) => dataset.text.toLowerCase() === word.toLowerCase());
+    const isFinished = plain[0] === "#" || options.some(({ dataset }) => dataset.text.toLowerCase() === plain.toLowerCase());
     if (!isFinished) choose(options[0]);
     status.textContent = `${options.length} suggestions; choose with the arrow keys and Enter`;
   }
 
+  text.addEventListener("compositionstart", () => (isComposing = true));
+  text.addEventListener("compositionend", () => (isComposing = false));
   text.addEventListener("input", (event) => {
-    close();
     const word = typed();
-    if (word && !event.isComposing && event.isTrusted) {
+    if (!list.hidden && word === offered) return; // a composition has ended, perhaps by a tap on the list
+    close();
+    if (word && event.inputType !== "historyUndo") {
       waiting = setTimeout(() => offer(word).catch(() => {}), PAUSE); // offline: no suggestions
     }
   });
   text.addEventListener("keydown", (event) => {
-    if (list.hidden || event.isComposing || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (list.hidden || event.isComposing || event.keyCode === COMPOSING || event.ctrlKey || event.metaKey || event.altKey) return;
     const step = { ArrowDown: "nextElementSibling", ArrowUp: "previousElementSibling" }[event.key];
     if (step) choose(chosen()?.[step] || (event.key === "ArrowDown" ? list.firstElementChild : list.lastElementChild));
     else if (chosen() && (event.key === "Enter" || (event.key === "Tab" && !event.shiftKey))) insert(chosen());
@@ -78,5 +106,5 @@ export function startCompleting(text) {
   });
   text.addEventListener("blur", close);
   list.addEventListener("mousedown", (event) => event.preventDefault()); // the text keeps the focus
-  list.addEventListener("click", (event) => insert(event.target.closest("li")));
+  list.addEventListener("click", ({ target }) => target !== list && insert(target.closest("li")));
 }

@@ -1,45 +1,34 @@
 // The composer: counts as the server does, and keeps what was typed.
 import { startCompleting } from "./complete.js";
+import { dropDraft, readDraft, saveDraft, startDrafts } from "./drafts.js";
+import { askLengths, measure } from "./length.js";
 import { showOwnReply } from "./threads.js";
 import { toast } from "./toast.js";
 
 const MOST = 280;
-const LINK = /https?:\/\/[^\s]+|(?<![@\w.-])(?:[a-z0-9-]+\.)+[a-z]{2,}(?:\/[^\s]*)?/gi;
-const LIGHT = /[\0-\u10ff\u2000-\u200d\u2010-\u201f\u2032-\u2037]/u;
-const graphemes = window.Intl?.Segmenter && new Intl.Segmenter(undefined, { granularity: "grapheme" });
-
-const EMOJI = /\p{Extended_Pictographic}|\p{Regional_Indicator}|\u20e3/u;
-
-// The server has the last word: it knows all top-level domains. Here "node.js" counts as what it may be at least.
-export function measure(text) {
-  const rest = text.trim().normalize("NFC").replace(LINK, "");
-  let length = 0;
-  for (const link of text.match(LINK) || []) length += /^http/i.test(link) ? 23 : Math.min(23, link.length);
-  for (const { segment } of graphemes ? graphemes.segment(rest) : [...rest].map((segment) => ({ segment }))) {
-    if (EMOJI.test(segment)) length += 2;
-    else for (const character of segment) length += LIGHT.test(character) ? 1 : 2;
-  }
-  return length;
-}
-
-const KEPT = ["content", "visibility", "content_warning", "key"];
-
-const readDraft = (key) => JSON.parse(localStorage.getItem(key) || "{}");
+const PAUSE = 120;
+const KEPT = ["content", "visibility", "content_warning", "language", "key"];
+const WITHOUT_DIRECTION = /[@＠][\w.-]+|https?:\/\/\S+/g;
+const RIGHT_TO_LEFT = /^\P{L}*(?=\p{L})[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/u;
 
 // A draft keeps its audience and its warning: a text for few must not become one for all.
 function restore(form, key) {
   const text = form.elements.content;
   if (text.value !== text.dataset.opening) return; // the server brought back what was typed
   const draft = readDraft(key);
-  for (const name of KEPT) if (draft[name]) form.elements[name].value = draft[name];
+  for (const name of KEPT) {
+    const field = form.elements[name];
+    const isOffered = !field.options || [...field.options].some(({ value }) => value === draft[name]);
+    if (name in draft && isOffered) field.value = draft[name];
+  }
   if (draft.content_warning) form.querySelector("details.warning").open = true;
 }
 
 function keep(form, key) {
   const text = form.elements.content;
-  if (!text.value.trim() || text.value === text.dataset.opening) return localStorage.removeItem(key);
+  if (!text.value.trim() || text.value === text.dataset.opening) return dropDraft(key);
   const draft = Object.fromEntries(KEPT.map((name) => [name, form.elements[name].value]));
-  localStorage.setItem(key, JSON.stringify(draft));
+  saveDraft(key, draft);
 }
 
 // The new tweet goes where the page would show it: into the home feed, or among the thread's replies.
@@ -62,61 +51,90 @@ function showLeft(form) {
   counter.textContent = String(left);
   counter.classList.toggle("over", left < 0);
   const isEmpty = ["", text.dataset.opening.trim()].includes(text.value.trim());
-  form.querySelector("button:not([type])").disabled = left < 0 || isEmpty;
+  form.querySelector("button:not([type])").disabled = left < 0 || isEmpty || text.readOnly;
+}
+
+// "auto" gives each paragraph the direction of its first letter, but takes that of a mention, too.
+function showWriting(form) {
+  const text = form.elements.content;
+  const isMisled = !RIGHT_TO_LEFT.test(text.value) && RIGHT_TO_LEFT.test(text.value.replace(WITHOUT_DIRECTION, ""));
+  text.dir = isMisled ? "rtl" : "auto";
+  if (form.elements.language) text.lang = form.elements.language.value;
+}
+
+function showSending(form, isSending) {
+  const button = form.querySelector("button:not([type])");
+  button.dataset.label ||= button.textContent;
+  button.textContent = isSending ? "Sending…" : button.dataset.label;
+  form.elements.content.readOnly = isSending;
+  showLeft(form);
+}
+
+// Suggestions, the counter and the direction, for a new text or an edited one.
+function assist(form) {
+  const text = form.elements.content;
+  let waiting;
+  function update() {
+    showLeft(form);
+    showWriting(form);
+    clearTimeout(waiting);
+    // Without an answer the estimate stays.
+    waiting = setTimeout(() => askLengths(text.value).then(() => showLeft(form), () => {}), PAUSE);
+  }
+  startCompleting(text);
+  form.addEventListener("input", update);
+  update();
 }
 
 // The dialog and the page may show the same draft.
-function clear(form) {
+function clear(form, language) {
   form.reset();
+  form.elements.language.value = language;
   form.querySelector("details.warning").open = false;
   form.elements.content.value = "";
   form.elements.key.value = crypto.randomUUID?.() || String(Math.random()).slice(2); // the same text may be posted again
   showLeft(form);
+  showWriting(form);
 }
 
 function prepare(form) {
-  if (form.dataset.ready) return;
-  form.dataset.ready = "yes";
   const text = form.elements.content;
-  const key = `draft ${document.body.dataset.visitor} ${form.dataset.draft}`;
+  const key = form.dataset.draft;
   restore(form, key);
-  startCompleting(text);
-  form.addEventListener("input", () => {
-    showLeft(form);
-    keep(form, key);
-  });
+  assist(form);
+  form.addEventListener("input", () => keep(form, key));
   form.addEventListener("keydown", (event) => {
     const isTyping = event.target.matches("textarea, input");
     if (isTyping && event.key === "Enter" && (event.ctrlKey || event.metaKey)) form.requestSubmit();
   });
   form.addEventListener("htmx:beforeRequest", ({ target }) => {
-    if (target === form) text.readOnly = true;
+    if (target === form) showSending(form, true);
   });
   form.addEventListener("htmx:afterRequest", ({ target, detail }) => {
     if (target !== form) return;
-    text.readOnly = false;
+    showSending(form, false);
     if (!detail.successful) return;
     const posted = text.value; // another text may stand in the dialog, or in the page below it
-    if (readDraft(key).content === posted) localStorage.removeItem(key);
+    dropDraft(key, posted);
     for (const other of document.querySelectorAll(`form.composer[data-draft="${form.dataset.draft}"]`)) {
-      if (posted.startsWith(other.elements.content.value)) clear(other);
+      if (posted.startsWith(other.elements.content.value)) clear(other, form.elements.language.value);
       else keep(other, key);
     }
     form.closest("dialog")?.close();
     show(form, detail.xhr.responseText);
   });
-  showLeft(form);
 }
 
 function prepareAll(root) {
-  for (const form of root.querySelectorAll("form.composer")) prepare(form);
-  for (const edited of root.querySelectorAll("form.form:has(.counter)")) {
-    showLeft(edited);
-    edited.oninput = () => showLeft(edited);
+  for (const form of root.querySelectorAll("form:has(.counter):not([data-ready])")) {
+    form.dataset.ready = "yes";
+    if (form.matches(".composer")) prepare(form);
+    else assist(form);
   }
 }
 
 export function startComposers() {
+  startDrafts();
   prepareAll(document);
   document.addEventListener("htmx:load", (event) => prepareAll(event.target.parentElement || document));
 }

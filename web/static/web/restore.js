@@ -11,7 +11,8 @@ function write(name, value) {
   try {
     sessionStorage.setItem(name, JSON.stringify(value));
   } catch {
-    sessionStorage.clear(); // it was full
+    // It was full. Drafts and the id of their tab stay.
+    for (const key of Object.keys(sessionStorage)) if (!key.startsWith("draft")) sessionStorage.removeItem(key);
     sessionStorage.setItem(name, JSON.stringify(value));
   }
 }

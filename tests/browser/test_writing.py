@@ -1,0 +1,92 @@
+"""The composer's scripts."""
+
+from collections.abc import Callable
+
+import pytest
+from playwright.sync_api import Locator, Page, expect
+
+from common.text.length import measure
+from tests.support.browsing import Visitor
+
+LENGTHS = {
+    "見てhttps://example.com/abcこれはすごい記事です": 47,
+    "end.Next sentence": 32,
+    "müller.de\nreadme.md node.js": 55,
+    "https://en.wikipedia.org/wiki/Barcelona_S.C.": 24,
+    "(example.com/a), a@example.com": 40,
+    "http://localhost/a": 18,
+    " cafe\u0301 한글 ": 9,
+    "👨‍👩‍👧 🇩🇪": 5,
+}
+
+
+@pytest.fixture
+def alice(open_browser: Callable[..., Visitor]) -> Visitor:
+    return open_browser().sign_up()
+
+
+def open_composer(page: Page) -> Locator:
+    page.goto("/home")
+    return page.locator("main textarea")
+
+
+def test_the_counter_and_the_direction_follow_the_text(alice: Visitor) -> None:
+    text = open_composer(alice.page)
+    for content, length in LENGTHS.items():
+        assert measure(content.strip()) == length
+        text.fill(content)
+        expect(alice.page.locator(".counter")).to_have_text(str(280 - length))
+    for content, direction in {"@rita7 מה שלומך?": "rtl", "@rita7 hello": "ltr"}.items():
+        text.fill(content)
+        expect(text).to_have_css("direction", direction)
+
+
+def test_suggestions_work_while_composing_and_can_be_undone(alice: Visitor) -> None:
+    page, name, begun = alice.page, alice.username, alice.username[:-2]
+    text, option = open_composer(page), page.get_by_role("option", name=name)
+    alice.post(f"#Größe{name}")
+    keyboard = page.context.new_cdp_session(page)
+    for sign, word, inserted in (("@", begun, "@"), ("#", f"grosse{begun}", " #Größe")):
+        text.fill(f"こんにちは{sign}")
+        composed = {"text": word, "selectionStart": len(word), "selectionEnd": len(word)}
+        keyboard.send("Input.imeSetComposition", composed)
+        option.click()
+        expect(text).to_have_value(f"こんにちは{inserted}{name} ")
+
+    text.fill(" world")
+    text.press("Home")
+    page.keyboard.type(f"@{begun}")
+    option.click()
+    expect(text).to_have_value(f"@{name} world")
+    text.press("Control+z")
+    expect(text).to_have_value(f"@{begun} world")
+
+
+def test_each_tab_has_a_draft_that_outlives_it(alice: Visitor) -> None:
+    first, second = alice.page, alice.page.context.new_page()
+    open_composer(first).fill("One")
+    text = open_composer(second)
+    expect(text).to_have_value("")
+    text.fill("Two")
+    expect(open_composer(first)).to_have_value("One")
+    expect(open_composer(second)).to_have_value("Two")
+
+    with second.expect_event("close"):
+        second.close(run_before_unload=True)
+
+    expect(open_composer(first.context.new_page())).to_have_value("Two")
+
+
+def test_sending_shows_before_the_answer(alice: Visitor) -> None:
+    page, text = alice.page, open_composer(alice.page)
+    page.route("**/compose", lambda route: None)
+    text.fill("Guten Tag")
+    page.get_by_label("Language").select_option("de")
+
+    with page.expect_request("**/compose"):
+        text.press("Control+Enter")
+
+    assert page.get_by_role("button", name="Sending…").is_disabled()
+    page.unroute("**/compose")  # the request goes on
+    expect(alice.tweet("Guten Tag").locator("[lang=de]")).to_be_visible()
+    expect(page.get_by_label("Language")).to_have_value("de")

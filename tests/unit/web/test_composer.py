@@ -1,0 +1,89 @@
+"""The composer's audience and language, and how pages spell hashtags."""
+
+import re
+
+import pytest
+from django.test import Client
+
+from accounts.models import User
+from accounts.services import block
+from tests.support.factories import UserFactory
+from tests.unit.web.conftest import Visit
+from tweets.models import Tweet
+from tweets.services import post_tweet
+
+FOLLOWERS = ("followers", "My followers and the mentioned")
+
+
+def chosen(client: Client, address: str = "/home", **headers: str) -> list[tuple[str, str]]:
+    """The value and the name of the audience, then of the language."""
+    html = client.get(address, headers=headers).text
+    return re.findall(r'<option value="(\w*)" selected>([^<]+)', html)
+
+
+def test_the_audience_follows_the_lock(alice: User, visit: Visit) -> None:
+    client = visit(alice)
+    assert chosen(client)[0] == ("", "Everyone")
+    client.post("/settings/privacy", {"locked": "on"})
+    assert chosen(client)[0] == chosen(visit(alice))[0] == FOLLOWERS
+    client.post("/settings/privacy")
+    assert chosen(client)[0] == ("", "Everyone")
+
+
+def test_a_lock_from_another_device_holds(alice: User, visit: Visit) -> None:
+    posting, opening = visit(alice), visit(alice)
+    User.objects.filter(id=alice.id).update(locked=True)
+
+    posting.post("/compose", {"content": "Hi", "visibility": chosen(posting)[0][0]})
+
+    assert Tweet.objects.get().visibility == "followers"
+    assert chosen(posting)[0] == chosen(opening, "/compose")[0] == FOLLOWERS
+
+
+def test_a_reply_marks_wider_audiences(alice: User, bob: User, visit: Visit) -> None:
+    tweet = post_tweet(user_id=alice.id, content="@bob psst", visibility="mentioned")
+    client, address = visit(bob), f"/compose?reply={tweet.id}"
+    assert chosen(client, address)[0] == ("mentioned", "The mentioned only")
+    assert client.get(address).text.count("data-wider") == 3
+
+
+def test_the_language_is_remembered_and_survives_an_edit(alice: User, visit: Visit) -> None:
+    client = visit(alice)
+    assert chosen(client, accept_language="de-AT,en;q=0.5")[1] == ("de", "German")
+
+    address = client.post("/compose", {"content": "雪", "language": "ja"})["Location"]
+    client.post(f"{address}/edit", {"content": "雨"})
+
+    assert 'lang="ja"' in client.get(address).text
+    assert chosen(client, accept_language="de")[1] == ("ja", "Japanese")
+
+
+def test_too_many_words_are_not_counted(alice: User, visit: Visit) -> None:
+    assert visit(alice).post("/compose/lengths", {"words": "a" * 4001}).status_code == 422
+
+
+@pytest.mark.parametrize("address", ["/complete?text=%23gr", "/tags", "/explore"])
+def test_a_hashtag_is_spelled_as_by_most_people(
+    alice: User, visit: Visit, empty_redis: None, address: str
+) -> None:
+    for _ in range(3):
+        post_tweet(user_id=alice.id, content="#GROSSE")
+    for author in UserFactory.create_batch(2):
+        post_tweet(user_id=author.id, content="#Größe")
+    client = visit(alice)
+    client.post("/tags/grosse")
+
+    html = client.get(address).text
+
+    assert "#Größe" in html
+    assert "#grosse" not in html
+
+
+def test_a_hashtag_without_visible_uses_is_spelled_as_followed(
+    alice: User, bob: User, visit: Visit
+) -> None:
+    block(user_id=alice.id, target_id=bob.id)
+    post_tweet(user_id=bob.id, content="#DOGSOF")
+    client = visit(alice)
+    client.post("/tags/DogsOf")
+    assert "#DogsOf" in client.get("/tags").text

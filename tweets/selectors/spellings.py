@@ -1,0 +1,50 @@
+"""How people write a hashtag: `Größe` for the folded `grosse`."""
+
+import unicodedata
+from collections import Counter, defaultdict
+from collections.abc import Collection
+
+from django.db import connections
+
+from common.db import alias
+from common.text.tags import find_hashtags
+from grpc_services.clients.calls import MAX_IDS
+from hydration.read import load_people
+
+_NEWEST = 30
+_USES_OF_ONE = """
+SELECT * FROM (
+    SELECT tag, tweet_id FROM tweets_tweettag WHERE tag = %s ORDER BY tweet_id DESC LIMIT %s
+) newest
+"""
+_FIND = """
+SELECT tag, user_id, content FROM ({uses}) uses JOIN tweets_tweet ON tweets_tweet.id = tweet_id
+ORDER BY tweet_id
+"""
+
+
+def find_spellings(tags: Collection[str], *, viewer_id: int | None) -> dict[str, str]:
+    """The most common spelling in the newest uses of up to 100 folded hashtags, in one query.
+
+    Each author whom the viewer may see counts once, and the earlier author wins a tie. A hashtag
+    without such an author is left out.
+    """
+    if not tags:
+        return {}
+    contents = _find_contents(tags)
+    people = load_people({author_id for _, author_id in contents}, viewer_id=viewer_id)
+    votes: defaultdict[str, Counter[str]] = defaultdict(Counter)
+    for (tag, author_id), content in contents.items():
+        used = next((one for one in find_hashtags(content) if one.name == tag), None)
+        if used and people.may_see(None, author_id=author_id):
+            votes[tag][unicodedata.normalize("NFC", content[used.start + 1 : used.end])] += 1
+    return {tag: counted.most_common(1)[0][0] for tag, counted in votes.items()}
+
+
+def _find_contents(tags: Collection[str]) -> dict[tuple[str, int], str]:
+    """The newest content by hashtag and author."""
+    limit = min(_NEWEST, MAX_IDS // len(tags))
+    statement = _FIND.format(uses="UNION ALL".join([_USES_OF_ONE] * len(tags)))
+    with connections[alias("tweets")].cursor() as cursor:
+        cursor.execute(statement, [value for tag in tags for value in (tag, limit)])
+        return {(tag, author_id): content for tag, author_id, content in cursor.fetchall()}

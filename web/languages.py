@@ -1,0 +1,41 @@
+"""The language of a new tweet. The browser remembers the last one in a cookie."""
+
+import re
+from functools import cache
+
+from django.conf.global_settings import LANGUAGES
+from django.http import HttpRequest, HttpResponse
+from django.utils.html import format_html_join
+from django.utils.safestring import SafeString
+
+from web.visitors import COOKIE_LIFETIME
+
+_COOKIE = "language"
+# Django's languages without their regional forms, and large ones that it lacks.
+_KNOWN = {code: name for code, name in LANGUAGES if "-" not in code} | {
+    "am": "Amharic",
+    "gu": "Gujarati",
+    "ha": "Hausa",
+    "tl": "Tagalog",
+    "yo": "Yoruba",
+    "zh": "Chinese",
+}
+_NAMES = dict(sorted(_KNOWN.items(), key=lambda pair: pair[1])) | {"": "Other language"}
+_CODE_END = re.compile("[-,;]")
+
+
+def choose(request: HttpRequest, typed: str | None) -> str:
+    """The form's language, else that of the last tweet, else the browser's. May be empty."""
+    accepted = _CODE_END.split(request.META.get("HTTP_ACCEPT_LANGUAGE", ""), maxsplit=1)[0]
+    code = request.COOKIES.get(_COOKIE, accepted) if typed is None else typed
+    return code if code in _NAMES else ""
+
+
+def remember(response: HttpResponse, code: str) -> None:
+    response.set_cookie(_COOKIE, code, max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")
+
+
+@cache
+def show_options(chosen: str) -> SafeString:
+    rows = ((code, " selected" if code == chosen else "", name) for code, name in _NAMES.items())
+    return format_html_join("", '<option value="{}"{}>{}</option>', rows)
