@@ -75,9 +75,10 @@ def test_an_edit_outlives_a_log_out_elsewhere_and_a_wrong_password(
     page.get_by_label("E-mail").fill(account["email"])
     page.get_by_label("Password").fill("wrong")
     page.keyboard.press("Enter")
-    expect(page.get_by_role("alert")).to_be_visible()
+    page.get_by_role("alert").wait_for()
     page.keyboard.type(f"{PASSWORD}\n")
 
+    page.wait_for_url("/@*/*/edit")
     expect(page.get_by_label("Text")).to_have_value("New and better")
     page.go_back()
     expect(page).to_have_url("/home")
@@ -100,3 +101,17 @@ def test_people_are_unfollowed_with_undo_and_blocked_in_place(open_browser: Open
     choose(tweet, "Block").get_by_role("button", name="Block").click()
 
     expect(tweet.get_by_text("This tweet is unavailable.")).to_be_visible()
+
+
+def test_the_whole_row_of_a_notification_is_a_link(open_browser: OpenBrowser) -> None:
+    alice, bob = open_browser().sign_up(), open_browser().sign_up()
+    bob.page.goto(f"/@{alice.username}")
+    bob.page.get_by_role("button", name=f"Follow @{alice.username}").click()
+    alice.page.locator("#unread").click()
+    row = alice.page.locator(".notice")
+
+    row.get_by_role("button", name="Follow back").click()
+    expect(row.get_by_role("button", name="Unfollow")).to_be_visible()
+    row.click(position={"x": 400, "y": 5})
+
+    expect(alice.page).to_have_url(f"/@{bob.username}")

@@ -22,8 +22,7 @@ class Visitor:
         self.page.get_by_label("E-mail").fill(f"{self.username}@example.com")
         self.page.get_by_label("Password").fill(PASSWORD)
         self.page.get_by_role("main").get_by_role("button", name="Create account").click()
-        expect(self.page).to_have_url("/explore?welcome=1")
-        self.page.wait_for_load_state()  # keys work when the scripts have started
+        self.page.wait_for_url("/explore?welcome=1")  # keys work when the scripts have started
         return self
 
     def log_in(self, username: str, password: str = "password") -> "Visitor":
@@ -32,7 +31,7 @@ class Visitor:
         self.page.get_by_label("E-mail").fill(f"{username}@example.com")
         self.page.get_by_label("Password").fill(password)
         self.page.get_by_role("main").get_by_role("button", name="Log in").click()
-        expect(self.page).to_have_url("/home")
+        self.page.wait_for_url("/home")
         return self
 
     def post(self, text: str) -> Locator:

@@ -76,7 +76,7 @@ function startPlaces() {
   let opening;
   document.addEventListener("pointerdown", () => clearTimeout(opening));
   document.addEventListener("click", (event) => {
-    const tweet = event.target.closest(".tweet:not(.focus)");
+    const tweet = event.target.closest(".tweet:not(.focus), .said");
     if (tweet && !event.target.closest(INTERACTIVE) && getSelection().isCollapsed) {
       const link = tweet.querySelector("a.when");
       if (event.ctrlKey || event.metaKey) window.open(link.href);
