@@ -90,3 +90,17 @@ def test_sending_shows_before_the_answer(alice: Visitor) -> None:
     page.unroute("**/compose")  # the request goes on
     expect(alice.tweet("Guten Tag").locator("[lang=de]")).to_be_visible()
     expect(page.get_by_label("Language")).to_have_value("de")
+
+
+def test_a_long_name_fits_the_form_that_quotes(alice: Visitor) -> None:
+    page = alice.page
+    page.goto("/settings/profile")
+    page.locator("[name=display_name]").fill("W" * 50)
+    page.get_by_role("button", name="Save").click()
+    page.wait_for_url(f"**/@{alice.username}")
+    tweet_id = alice.post("Quote me").get_attribute("data-id")
+    page.set_viewport_size({"width": 360, "height": 640})
+
+    page.goto(f"/compose?quote={tweet_id}")
+
+    assert page.evaluate("document.documentElement.scrollWidth") == 360

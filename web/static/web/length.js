@@ -1,7 +1,7 @@
 // The length of a text. The server counts the words that may hold a link or an emoji, so their rules exist once.
 const LIGHT = /[\0-\u10ff\u2000-\u200d\u2010-\u201f\u2032-\u2037]/u;
 const EMOJI = /\p{Extended_Pictographic}|\p{Regional_Indicator}|\u20e3/u;
-const INNER_DOT = /[^.]\.\p{L}/u;
+const MAY_BE_LINK = /[^.]\.\p{L}|:\/\//u;
 const LINK = /(?:https?:\/\/|[\w-]+\.[a-z]{2,}\/)[!-~]+/gi;
 const LINK_LENGTH = 23;
 const MOST_ASKED = 4000; // characters; the server refuses longer texts
@@ -25,7 +25,7 @@ export const measure = (text) => split(text).reduce((sum, word) => sum + (counte
 
 // Makes `measure` exact for this text.
 export async function askLengths(text) {
-  const words = split(text).filter((word) => !counted.has(word) && (INNER_DOT.test(word) || EMOJI.test(word)));
+  const words = split(text).filter((word) => !counted.has(word) && (MAY_BE_LINK.test(word) || EMOJI.test(word)));
   if (!words.length || text.length > MOST_ASKED || !navigator.onLine) return;
   const body = new URLSearchParams({ words: words.join(" ") });
   const answer = await fetch("/compose/lengths", { method: "POST", headers: { "HX-Request": "true" }, body });
