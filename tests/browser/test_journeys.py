@@ -249,7 +249,8 @@ def test_a_draft_keeps_its_audience(open_browser: OpenBrowser) -> None:
     page.keyboard.press("n")
     text.fill("For few")
     audience.select_option("followers")
-    page.keyboard.press("Escape")
+    with page.expect_event("framenavigated"):  # the step back would cancel the reload
+        page.keyboard.press("Escape")
     page.reload()
 
     page.keyboard.press("n")
