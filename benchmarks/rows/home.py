@@ -48,7 +48,8 @@ def prepare(testbed: Testbed) -> Comparison:
 def _cookies(user: User) -> str:
     """Of a browser that comes from another page, which had live updates."""
     response = HttpResponse()
-    sign_in(RequestFactory().get("/"), response, {"token": token(user), "refresh": "unused"})
+    session = {"token": token(user), "refresh": "unused", "user": {"locked": False}}
+    sign_in(RequestFactory().get("/"), response, session)
     position = presence.expect(user.id)
     return f"session={response.cookies['session'].value}; live={user.id}.0.{position}"
 
