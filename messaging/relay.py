@@ -31,6 +31,10 @@ from messaging.pruning import prune_batch
 from messaging.worker import Worker, workers
 
 BATCH = 500
+# After a batch of this size the relay lets further events gather. Each batch costs the broker and
+# every worker some round trips, and each web process would wake the relay fifty times a second.
+BUSY_BATCH = 8
+GATHER_SECONDS = 0.08
 TIMER_SECONDS = 1.0  # the outbox is read this often without a wake-up
 RETRY_REFUSED_SECONDS = 1.0
 DECLARE_SECONDS = 60.0  # for a queue that was deleted
@@ -153,7 +157,8 @@ def _relay_database(using: str, stop: threading.Event, down: set[str]) -> None:
             if time.monotonic() >= declare_at:
                 to.declare(list(workers().values()))
                 declare_at = time.monotonic() + DECLARE_SECONDS
-            may_have_more = relay_batch(using, to) == BATCH
+            relayed = relay_batch(using, to)
+            may_have_more = relayed == BATCH
             down.discard(using)
             loop_health.mark(loop_health.RELAY, up=not down)
             if time.monotonic() >= retry_at:
@@ -164,6 +169,8 @@ def _relay_database(using: str, stop: threading.Event, down: set[str]) -> None:
                 pruned = prune_batch(using)
                 pause = PRUNE_BATCH_SECONDS if pruned else PRUNE_SECONDS
                 prune_at = time.monotonic() + pause
+            if relayed >= BUSY_BATCH and not may_have_more:
+                stop.wait(GATHER_SECONDS)
             # an event that the batch missed wakes this thread after its commit
             wakeup.wait(using, 0.0 if may_have_more else TIMER_SECONDS)
             pauses = waits()

@@ -33,8 +33,8 @@ from search.index import index
 from tweets.models import Tweet
 
 _SECONDS = 2
-# The relay is woken every 20 ms, so a slower machine has smaller batches and pays more for each
-# tweet. The limit's batches shrink in the same way.
+# The relay's batches go by time, so a slower machine has smaller ones and pays more for each tweet.
+# The limit's batches shrink in the same way. They take 20 ms, for which the gate is set.
 _BATCHES = _SECONDS * 50
 _CONTENT = "The first snow of the year lies on the hills."
 
