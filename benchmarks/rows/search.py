@@ -27,6 +27,8 @@ from search.query import parse
 from tweets.models import Tweet
 
 LIMIT = 20
+# During its first thousands of searches, Java's compiler competes with the web process for a core.
+_WARMING_ROUNDS = 300
 # Frequent words, rare words and phrases.
 QUERIES = [
     "the", "love", "happy", "great day", "new", "\"thank you\"", "coffee", "music", "sleep",
@@ -56,6 +58,8 @@ def prepare(testbed: Testbed) -> Comparison:
         if not found or found != [hit["_id"] for hit in hits[:LIMIT]]:
             raise CheckFailed(f"the results for {text!r} differ from Elasticsearch's")
 
+    for raw_request in raw * _WARMING_ROUNDS:
+        elasticsearch.ask(raw_request)
     return Comparison(
         ours=lambda: testbed.time_requests(web, ours, expect_ok, ELASTICSEARCH, REDIS),
         limit=lambda: testbed.time_requests(elasticsearch, raw, expect_ok, ELASTICSEARCH, REDIS),
