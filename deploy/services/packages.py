@@ -88,7 +88,8 @@ PROGRAMS = {
     "haproxy": _at("/usr/sbin/haproxy"),
     "pgbouncer": _at("/usr/sbin/pgbouncer"),
     "prometheus": _in_path("promtool"),  # its server is not started
-    "chromium": _in_path("chromium", "google-chrome"),
+    # opens a page in a third of the time that the whole browser takes
+    "chromium-headless-shell": _in_path("chromium-headless-shell", "chromium", "google-chrome"),
     "fonts-dejavu-core": _at("/usr/share/fonts/truetype/dejavu"),
     "fonts-noto-color-emoji": _at("/usr/share/fonts/truetype/noto/NotoColorEmoji.ttf"),
     "curl": _in_path("curl"),

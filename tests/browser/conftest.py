@@ -26,7 +26,9 @@ def browser(site: str) -> Iterator[Browser]:
     fixtures' queries, and no asynchronous test could start its own loop.
     """
     with sync_playwright() as playwright:
-        running = playwright.chromium.launch(executable_path=require("chromium"), args=_QUIET)
+        running = playwright.chromium.launch(
+            executable_path=require("chromium-headless-shell"), args=_QUIET
+        )
         yield running
         running.close()
 
