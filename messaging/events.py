@@ -230,6 +230,17 @@ class TagFollowed(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class MediaChanged(Event):
+    """Copies of these pictures are outdated: they got new addresses or texts, or were removed."""
+
+    routing_key = "media.changed"
+    ids: tuple[int, ...]
+    user_id: int  # their owner
+    purpose: str  # tweet, avatar or header
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class MarksChanged(Event):
     """For tweets only: a user's bookmarks, pins or muted threads changed. It names no tweet."""
 

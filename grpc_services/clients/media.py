@@ -1,0 +1,114 @@
+"""The client of media, for the holders of pictures: tweets and accounts.
+
+A holder stores a copy of each `Attachment`, so reading never asks media. The holder's rows alone
+decide whether a picture is in use, so a crash at any step needs no repair.
+
+1. The holder calls `claim`, outside its transaction. A claim is not exclusive and can be repeated.
+2. The holder writes the copies. Tweets also writes a row (media id, tweet id) with a unique media
+   id, and deletes it with the tweet. That constraint refuses a picture that is in use.
+3. Media asks the holders about claimed pictures, and again after `tweet.deleted` and
+   `user.updated`: `tweets.get_tweets_by_media(media_ids)` returns the tweets with their
+   `Tweet.media`, and `accounts.get_users` returns `User.avatar` and `User.header`. A holder
+   releases a picture by dropping its copy; there is no call for it.
+4. After `media.changed` the holder calls `get_attachments`, locks its row, stores `refreshed`, and
+   invalidates its cache.
+"""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, fields
+from functools import cache
+from typing import Any, Literal, TypeAlias
+
+import orjson
+
+from grpc_services.channels import channel
+from grpc_services.clients.calls import call, call_batches
+from grpc_services.generated import media_service_pb2 as pb
+from grpc_services.generated.media_service_pb2_grpc import MediaStub
+
+SERVICE = "media"
+
+Purpose: TypeAlias = Literal["tweet", "avatar", "header"]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Attachment:
+    """A picture or video that is ready. Stored copies lack later fields: those need a default."""
+
+    id: int
+    version: int = 0  # grows with each change
+    kind: str  # image, gif or video; the file of a gif is a video without sound
+    url: str  # a path on this site
+    preview_url: str  # always an image
+    width: int
+    height: int
+    blurhash: str = ""
+    alt: str = ""
+    focus_x: float = 0.0  # from -1 (left) to 1 (right)
+    focus_y: float = 0.0  # from -1 (bottom) to 1 (top)
+    duration: float | None = None  # seconds; None for an image
+
+    def show(self) -> dict[str, Any]:
+        """The API's JSON."""
+        return {
+            "id": str(self.id),
+            "kind": self.kind,
+            "url": self.url,
+            "preview_url": self.preview_url,
+            "width": self.width,
+            "height": self.height,
+            "blurhash": self.blurhash,
+            "alt": self.alt,
+            "focus": {"x": self.focus_x, "y": self.focus_y},
+            "duration": self.duration,
+        }
+
+
+_FIELDS = frozenset(field.name for field in fields(Attachment))
+
+
+def claim(ids: Sequence[int], *, owner_id: int, purpose: Purpose) -> tuple[Attachment, ...]:
+    """The owner's uploads in the order of the ids. Media keeps them while the caller writes.
+
+    Raises `Invalid` for the field `media_ids`, `avatar_id` or `header_id` if one is unknown,
+    another's, named twice, not ready or made for another purpose, or if they are too many.
+    """
+    request = pb.ClaimReq(ids=map(str, ids), owner_id=str(owner_id), purpose=purpose)
+    return load(call(stub().Claim, request, SERVICE).attachments)
+
+
+def get_attachments(ids: Collection[int]) -> dict[int, Attachment | None]:
+    """The current state for each id; None for a picture that is gone for good."""
+    answers = call_batches(
+        stub().GetAttachments, lambda batch: pb.GetAttachmentsReq(ids=map(str, batch)), ids, SERVICE
+    )
+    found = {one.id: one for answer in answers for one in load(answer.attachments)}
+    return {id: found.get(id) for id in ids}
+
+
+def refreshed(
+    copies: Iterable[Attachment], current: Mapping[int, Attachment | None]
+) -> tuple[Attachment, ...]:
+    """The copies after `get_attachments` returned `current`. An older version never wins."""
+    pairs = ((copy, current.get(copy.id, copy)) for copy in copies)
+    return tuple(new if new.version >= copy.version else copy for copy, new in pairs if new)
+
+
+def dump(attachments: Sequence[Attachment]) -> str:
+    """For a text column or a protobuf string; empty without attachments."""
+    return orjson.dumps(attachments).decode() if attachments else ""
+
+
+def load(stored: str | None) -> tuple[Attachment, ...]:
+    """Reads the result of `dump`. Ignores the fields of newer versions."""
+    if not stored:
+        return ()
+    return tuple(
+        Attachment(**{name: one[name] for name in _FIELDS & one.keys()})
+        for one in orjson.loads(stored)
+    )
+
+
+@cache
+def stub() -> MediaStub:
+    return MediaStub(channel(SERVICE))
