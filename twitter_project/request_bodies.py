@@ -5,6 +5,8 @@ for the client without a deadline, and nothing can interrupt it: granian ends a 
 thread reads from it. Clients that send headers and no body could occupy all threads. So one thread
 never waits for a body: it answers other requests, such as `/health`, and refuses further bodies
 with 503 until one of the awaited bodies has arrived.
+
+A large upload is left to its route, which knows the sender (`common.http.multipart`).
 """
 
 from collections.abc import Mapping
@@ -13,9 +15,11 @@ from typing import Any
 
 from django.conf import settings
 from django.http import HttpRequest, UnreadablePostError
+from django.urls import is_valid_path
+
+from common.http import multipart
 
 _MAX_LENGTH_DIGITS = 15
-_LENGTH_IS_UNKNOWN = "microblog.body_length_is_unknown"
 # How long a body waits for a reader. A body that has arrived is read within microseconds.
 _WAIT_SECONDS = 0.25
 
@@ -40,6 +44,13 @@ class Refused(Exception):
         self.code = code
 
 
+def is_upload(method: str, content_type: str, path: str) -> bool:
+    if method != "POST" or content_type.partition(";")[0].strip().lower() != multipart.MULTIPART:
+        return False
+    match = is_valid_path(path)
+    return bool(match and hasattr(match.func, "takes_files"))
+
+
 def expect_unknown_length(environ: dict[str, Any]) -> None:
     """Lets Django read a chunked body, which has no Content-Length, up to a limit.
 
@@ -47,8 +58,9 @@ def expect_unknown_length(environ: dict[str, Any]) -> None:
     promise this (`wsgi.input_terminated`), `read` refuses it.
     """
     if _lacks_length(environ) and environ.get("wsgi.input_terminated"):
-        environ[_LENGTH_IS_UNKNOWN] = True
-        environ["CONTENT_LENGTH"] = str(settings.MAX_BODY_BYTES + 1)
+        environ[multipart.LENGTH_IS_UNKNOWN] = True
+        limit = multipart.MAX_BYTES if _has_files(environ) else settings.MAX_BODY_BYTES
+        environ["CONTENT_LENGTH"] = str(limit + 1)
 
 
 def read(request: HttpRequest) -> None:
@@ -59,7 +71,11 @@ def read(request: HttpRequest) -> None:
         return
     if _is_compressed(headers):
         raise Refused(415, "unsupported_media_type", "the request's body must not be compressed")
-    is_unknown = headers.get(_LENGTH_IS_UNKNOWN, False)
+    if _has_files(headers):
+        headers[multipart.IS_UPLOAD] = True
+        if multipart.is_large(headers):
+            return
+    is_unknown = headers.get(multipart.LENGTH_IS_UNKNOWN, False)
     if length > settings.MAX_BODY_BYTES and not is_unknown:
         raise _too_large()
     body = _read(request)
@@ -69,6 +85,12 @@ def read(request: HttpRequest) -> None:
         headers["CONTENT_LENGTH"] = str(len(body))
     elif len(body) < length:
         raise Refused(400, "bad_request", "the request's body is incomplete")
+
+
+def _has_files(headers: Mapping[str, Any]) -> bool:
+    return is_upload(
+        headers["REQUEST_METHOD"], headers.get("CONTENT_TYPE", ""), headers["PATH_INFO"]
+    )
 
 
 def _length(headers: Mapping[str, Any]) -> int:

@@ -5,6 +5,7 @@ from typing import cast
 from django.http import HttpRequest, HttpResponseBase
 
 from common.errors import OUTAGES, Forbidden, ServiceError
+from common.http import multipart
 from common.http.throttling import client_address
 from grpc_services.people import acting
 from web.pages import IS_DOWN, show_error
@@ -38,9 +39,21 @@ class Sessions:
             request.visitor = read_visitor(token)
             request.viewer_id = request.visitor.id
         with acting(token=token, address=client_address(request)):
-            if request.method == "POST" and _is_others(request):
-                return show_error(request, _IS_OTHERS)
-            return self._get_response(request)
+            if multipart.IS_UPLOAD in request.META:
+                return self._receive_and_answer(request)
+            return self._answer(request)
+
+    def _receive_and_answer(self, request: Request) -> HttpResponseBase:
+        try:
+            with multipart.receiving(request, request.viewer_id):
+                return self._answer(request)
+        except ServiceError as error:
+            return show_error(request, error)
+
+    def _answer(self, request: Request) -> HttpResponseBase:
+        if request.method == "POST" and _is_others(request):
+            return show_error(request, _IS_OTHERS)
+        return self._get_response(request)
 
 
 def _is_others(request: Request) -> bool:

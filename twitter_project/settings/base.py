@@ -15,6 +15,7 @@ from .observability import *
 from .redis import *
 from .search import *
 from .security import *
+from .storage import *
 
 DEBUG = False
 IS_PRODUCTION = False

@@ -1,0 +1,176 @@
+"""Requests with files. Only routes that are marked by `takes_files` accept a large body.
+
+The body is read once its sender is known, and goes to temporary files.
+"""
+
+import tempfile
+import time
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager, nullcontext
+from pathlib import Path
+from threading import Lock
+from typing import Any, TypeVar
+
+from django.conf import settings
+from django.core.exceptions import TooManyFilesSent
+from django.core.files.uploadedfile import UploadedFile
+from django.core.files.uploadhandler import FileUploadHandler
+from django.http import HttpRequest, QueryDict, UnreadablePostError
+from django.http.multipartparser import MultiPartParser
+from django.utils.datastructures import MultiValueDict
+from drf_spectacular.types import OpenApiTypes
+from drf_spectacular.utils import extend_schema_field
+
+from common import media_limits as limits
+from common import uploads
+from common.errors import Invalid, Malformed, TooMany, Unauthenticated
+from common.http.serializers import TextField
+
+View = TypeVar("View", bound=Callable[..., Any])
+
+MULTIPART = "multipart/form-data"
+# Keys in the WSGI environment: of a multipart POST to a marked route, and of a chunked body.
+IS_UPLOAD = "microblog.is_upload"
+LENGTH_IS_UNKNOWN = "microblog.body_length_is_unknown"
+# The largest file, and the other fields of its form.
+MAX_BYTES = limits.MAX_VIDEO_BYTES + limits.MEGABYTE
+
+_lock = Lock()
+_senders: list[int] = []  # of the uploads that this process is receiving
+_capacity = limits.MAX_ARRIVING
+
+
+def set_capacity(count: int) -> None:
+    """For a server that has fewer threads for uploads."""
+    global _capacity
+    _capacity = min(count, limits.MAX_ARRIVING)
+
+
+def takes_files(view: View) -> View:
+    """Marks the view of a route. That of a page then finds the files in `request.FILES`."""
+    vars(view)["takes_files"] = True
+    return view
+
+
+def is_large(headers: Mapping[str, Any]) -> bool:
+    """Whether the body is left for `receiving` to read. Others are read before the view runs."""
+    return (
+        IS_UPLOAD in headers and int(headers.get("CONTENT_LENGTH") or 0) > settings.MAX_BODY_BYTES
+    )
+
+
+@extend_schema_field(OpenApiTypes.BINARY)
+class FileField(TextField):
+    """Makes an operation's body multipart. The operation gets the file's key in the storage."""
+
+    default_error_messages = {"wrong_type": "must be a file"}  # noqa: RUF012
+
+    def to_internal_value(self, data: Any) -> str:
+        if not (isinstance(data, str) and uploads.KEY.fullmatch(data)):
+            self.fail("wrong_type")
+        return data
+
+
+@contextmanager
+def receiving(request: HttpRequest, sender_id: int | None) -> Iterator[None]:
+    """Fills `request.POST` and `request.FILES`. Raises `common.errors`.
+
+    The block counts as a part of the upload, because decoding occupies the thread, too. A small
+    form without a file does not count.
+    """
+    is_unread = is_large(request.META)
+    request.META.pop(IS_UPLOAD, None)  # error pages run the middleware of pages again
+    _fill(request, QueryDict(), MultiValueDict())  # else an error page would read a refused body
+    if not is_unread:
+        _parse(request)
+        with _admitted(sender_id) if request.FILES else nullcontext():
+            yield
+        return
+    if int(request.META["CONTENT_LENGTH"]) > MAX_BYTES and LENGTH_IS_UNKNOWN not in request.META:
+        raise _too_large()
+    with _admitted(sender_id):
+        _parse(request)
+        yield
+
+
+@contextmanager
+def _admitted(sender_id: int | None) -> Iterator[None]:
+    if sender_id is None:
+        raise Unauthenticated("an upload needs an account: log in first")
+    with _lock:
+        is_greedy = _senders.count(sender_id) >= limits.MAX_ARRIVING_PER_PERSON
+        if is_greedy or len(_senders) >= _capacity:
+            raise TooMany("too many uploads at once: try again in a moment")
+        _senders.append(sender_id)
+    try:
+        yield
+    finally:
+        with _lock:
+            _senders.remove(sender_id)
+
+
+def _parse(request: HttpRequest) -> None:
+    body: Any = _CheckedBody(request)
+    parser = MultiPartParser(request.META, body, [_ToNamelessFiles()], "utf-8")
+    try:
+        with uploads.reaching_storage():
+            _fill(request, *parser.parse())
+    except TooManyFilesSent:
+        raise Invalid(f"a form has at most {settings.DATA_UPLOAD_MAX_NUMBER_FILES} files") from None
+
+
+def _fill(request: Any, fields: QueryDict, files: "MultiValueDict[str, Any]") -> None:
+    """Django closes the files with the response."""
+    request.POST, request._files = fields, files
+
+
+def _too_large() -> Invalid:
+    megabytes = limits.MAX_VIDEO_BYTES // limits.MEGABYTE
+    return Invalid.of_field("file", f"is too large: an upload has at most {megabytes} MB")
+
+
+class _CheckedBody:
+    """Refuses a body that is too large or too slow, or ends early.
+
+    Django's parser would take half a body for a form without its last file.
+    """
+
+    def __init__(self, request: HttpRequest) -> None:
+        self._request = request
+        is_unknown = LENGTH_IS_UNKNOWN in request.META
+        self._promised = 0 if is_unknown else int(request.META.get("CONTENT_LENGTH") or 0)
+        self._received = 0
+        self._grace_ends = time.monotonic() + limits.UPLOAD_GRACE_SECONDS
+
+    def read(self, size: int) -> bytes:
+        try:
+            part = self._request.read(size)
+        except UnreadablePostError:
+            raise Malformed("the upload was interrupted: try again") from None
+        self._received += len(part)
+        if self._received > MAX_BYTES:
+            raise _too_large()
+        if not part and self._received < self._promised:
+            raise Malformed("the upload was interrupted: try again")
+        earned = self._received / limits.MIN_UPLOAD_BYTES_PER_SECOND
+        if time.monotonic() > self._grace_ends + earned:
+            raise Malformed("the upload is too slow: try again on a better connection")
+        return part
+
+
+class _ToNamelessFiles(FileUploadHandler):
+    """Django's own temporary files outlive a killed process, with the place of a photo in them."""
+
+    def new_file(self, *args: Any, **kwargs: Any) -> None:
+        super().new_file(*args, **kwargs)
+        folder: Path | None = settings.ARRIVING_UPLOADS_DIR
+        if folder:
+            folder.mkdir(parents=True, exist_ok=True)
+        self.file = tempfile.TemporaryFile(dir=folder)  # noqa: SIM115 see `_fill`
+
+    def receive_data_chunk(self, raw_data: bytes, start: int) -> None:
+        self.file.write(raw_data)
+
+    def file_complete(self, file_size: int) -> "UploadedFile[bytes]":
+        self.file.seek(0)
+        return UploadedFile(self.file, self.file_name, self.content_type, file_size)

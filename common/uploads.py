@@ -1,0 +1,61 @@
+"""Uploads on their way from the process that received them to the service that takes them.
+
+A call between processes is one JSON message. So the file goes into the storage that all share
+(Django's `default_storage`), and the call names its key:
+
+    with uploads.stored(request.FILES["file"]) as key:
+        media.upload(file=key)
+
+After a call that succeeds, the service deletes the file.
+"""
+
+import logging
+import re
+import secrets
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from typing import Any
+
+from django.core.files import File
+from django.core.files.storage import default_storage
+
+from common.errors import Unavailable
+
+log = logging.getLogger(__name__)
+
+FOLDER = "uploads"
+KEY = re.compile(rf"{FOLDER}/[0-9a-f]{{32}}")
+
+
+@contextmanager
+def stored(file: "File[Any]") -> Iterator[str]:
+    """Streams the file into the storage, and gives its key. Deletes it if the block raises."""
+    key = f"{FOLDER}/{secrets.token_hex(16)}"
+    try:
+        with reaching_storage():
+            # Without the client's name and type, which S3 would keep.
+            default_storage.save(key, File(file))
+        yield key
+    except Exception:
+        with suppress(Unavailable), reaching_storage():
+            default_storage.delete(key)
+        raise
+
+
+@contextmanager
+def reaching_storage() -> Iterator[None]:
+    """Raises `Unavailable` if the storage is full or down. A missing file keeps its own error."""
+    try:
+        yield
+    except FileNotFoundError:
+        raise
+    except _list_storage_errors() as error:
+        log.warning("the storage of files failed: %s", error)
+        raise Unavailable("files can't be stored or read now: try again later") from error
+
+
+def _list_storage_errors() -> tuple[type[Exception], ...]:
+    """Only installations with S3 import its client."""
+    boto = sys.modules.get("botocore.exceptions")
+    return (OSError, boto.BotoCoreError, boto.ClientError) if boto else (OSError,)

@@ -1,0 +1,31 @@
+"""Where pictures and videos are stored: in a folder, or in a bucket of S3."""
+
+from pathlib import Path
+from typing import Any
+
+from .environment import DATA_DIR, env
+
+MEDIA_ROOT = Path(env.str("MEDIA_DIR", "") or DATA_DIR / "media")
+S3_BUCKET: str = env.str("S3_BUCKET", "")
+
+STORAGES: dict[str, dict[str, Any]] = {
+    "default": {"BACKEND": "django.core.files.storage.FileSystemStorage"},
+    "staticfiles": {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"},
+}
+if S3_BUCKET:
+    STORAGES["default"] = {
+        "BACKEND": "common.s3.Storage",
+        "OPTIONS": {
+            "bucket_name": S3_BUCKET,
+            "endpoint_url": env.str("S3_ENDPOINT_URL", "") or None,
+            "region_name": env.str("S3_REGION", "") or None,
+            # Without keys, boto3 looks for the role of its machine or pod.
+            "access_key": env.str("S3_ACCESS_KEY", "") or None,
+            "secret_key": env.str("S3_SECRET_KEY", "") or None,
+        },
+    }
+
+# None is the system's temporary folder, which may be in memory.
+ARRIVING_UPLOADS_DIR: Path | None = None if S3_BUCKET else MEDIA_ROOT
+DATA_UPLOAD_MAX_NUMBER_FILES = 10
+FILE_UPLOAD_PERMISSIONS = 0o640
