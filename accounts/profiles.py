@@ -30,6 +30,8 @@ class Profile(TypedDict, total=False):
     fields: Sequence[ProfileField]
     locked: bool
     bot: bool
+    avatar_id: str  # of an upload; empty removes the picture
+    header_id: str
 
 
 def check_profile(**changes: Unpack[Profile]) -> None:

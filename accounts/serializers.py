@@ -10,7 +10,14 @@ from accounts.passwords import MAX_LENGTH as MAX_PASSWORD_LENGTH
 from accounts.passwords import MIN_LENGTH as MIN_PASSWORD_LENGTH
 from accounts.usernames import MAX_LENGTH, is_reserved, is_username
 from common.http.pagination import LimitField
-from common.http.serializers import CountField, FlagField, ListField, StrictSerializer, TextField
+from common.http.serializers import (
+    CountField,
+    FlagField,
+    IdField,
+    ListField,
+    StrictSerializer,
+    TextField,
+)
 from common.ids import MAX_USERNAME_DIGITS
 from grpc_services.clients.accounts import ProfileField
 from hydration.shapes import (
@@ -145,6 +152,16 @@ class ProfileBody(StrictSerializer):
         help_text="approve followers. Unlocking accepts the open requests within seconds.",
     )
     bot = FlagField(required=False, help_text="a program writes the tweets")
+    avatar_id = IdField(
+        required=False,
+        allow_blank=True,
+        help_text="an upload with the purpose avatar; empty removes the picture",
+    )
+    header_id = IdField(
+        required=False,
+        allow_blank=True,
+        help_text="an upload with the purpose header; empty removes the picture",
+    )
 
 
 class FollowBody(StrictSerializer):

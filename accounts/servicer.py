@@ -11,6 +11,7 @@ from common.errors import Malformed, NotFound
 from common.http.pagination import Page
 from common.ids import MAX_ID, parse_id
 from common.times import to_ms
+from grpc_services.clients import media
 from grpc_services.clients.accounts import (
     MAX_FOLLOWER_IDS,
     MAX_FOLLOWS,
@@ -101,6 +102,12 @@ class UserServicer(Base):
         user_id = parse_id(request.user_id)
         found = user_id is not None and services.remove_relations(user_id=user_id)
         return pb.RemoveFollowsRes(found=found)
+
+    def RefreshPictures(
+        self, request: pb.RefreshPicturesReq, context: grpc.ServicerContext
+    ) -> pb.RefreshPicturesRes:
+        services.refresh_pictures(read_ids("user_ids", request.user_ids))
+        return pb.RefreshPicturesRes()
 
     def GetFollowers(
         self, request: pb.GetFollowersReq, context: grpc.ServicerContext
@@ -245,4 +252,6 @@ def _user(user: User) -> pb.UserStruct:
         website=user.website,
         location=user.location,
         fields=(pb.ProfileFieldStruct(name=one.name, value=one.value) for one in user.fields),
+        avatar=media.dump_one(user.avatar),
+        header=media.dump_one(user.header),
     )

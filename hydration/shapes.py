@@ -65,9 +65,11 @@ ID = Kind(str, serializers.CharField)
 TEXT = Kind(None, serializers.CharField)
 TEXT_OR_EMPTY = Kind(None, partial(serializers.CharField, allow_blank=True))
 COUNT = Kind(None, serializers.IntegerField)
+NUMBER = Kind(None, serializers.FloatField)
 FLAG = Kind(None, serializers.BooleanField)
 TIME = Kind(format_time, serializers.DateTimeField)
 
+_PATH = "a path on this site; it may change"
 _SIGNED_IN = "only for a signed-in viewer"
 
 
@@ -83,6 +85,7 @@ AUTHOR = (
     Field("username", TEXT, "alice"),
     Field("display_name", TEXT, "Alice"),
     Field("locked", FLAG, False, "approves followers"),
+    Field("avatar_url", TEXT, None, _PATH, is_nullable=True),
 )
 PROFILE_FIELD = (Field("name", TEXT, "pronouns"), Field("value", TEXT, "she"))
 
@@ -93,6 +96,7 @@ class ProfileFieldSerializer(ShapeSerializer):
 
 USER = (
     *AUTHOR,
+    Field("header_url", TEXT, None, _PATH, is_nullable=True),
     Field("bio", TEXT_OR_EMPTY, "Bakes bread, reads maps."),
     Field("website", TEXT_OR_EMPTY, "https://example.com"),
     Field("location", TEXT_OR_EMPTY, "Reykjavik"),
@@ -184,11 +188,39 @@ class EntitiesSerializer(ShapeSerializer):
 
 ENTITIES_KIND = Kind(partial(show, ENTITIES), EntitiesSerializer)
 
+
+class FocalPointSerializer(ShapeSerializer):
+    shape = (
+        Field("x", NUMBER, help_text="from -1 (left) to 1 (right)"),
+        Field("y", NUMBER, help_text="from -1 (bottom) to 1 (top)"),
+    )
+
+
+class AttachmentSerializer(ShapeSerializer):  # describes `Attachment.show`
+    shape = (
+        Field("id", ID),
+        Field("kind", TEXT, help_text="image, video, or gif: a video without sound that loops"),
+        Field("url", TEXT, help_text=_PATH),
+        Field("preview_url", TEXT, help_text="a small image"),
+        Field("width", COUNT),
+        Field("height", COUNT),
+        Field("blurhash", TEXT_OR_EMPTY),
+        Field("alt", TEXT_OR_EMPTY, help_text="the author's description"),
+        Field("focus", Kind(None, FocalPointSerializer), help_text="stays visible in a crop"),
+        Field("duration", NUMBER, help_text="in seconds; null for an image", is_nullable=True),
+    )
+
+
+_ATTACHMENTS = Kind(
+    lambda attachments: [one.show() for one in attachments],
+    partial(AttachmentSerializer, many=True),
+)
+
 # The fields that are the same for every viewer, and do not depend on the author's account.
 FACTS = (
     Field("id", ID, "923456789012345678"),
     Field("user_id", ID, AUTHOR_EXAMPLE["id"]),
-    Field("content", TEXT, "The first snow of the year."),
+    Field("content", TEXT_OR_EMPTY, "The first snow of the year."),
     Field("parent_id", ID, None, is_nullable=True),
     Field("parent_deleted", FLAG, False),
     Field("num_likes", COUNT, 2),
@@ -204,6 +236,7 @@ FACTS = (
     Field("content_warning", TEXT_OR_EMPTY, ""),
     Field("sensitive", FLAG, False),
     Field("language", TEXT_OR_EMPTY, "en", "an ISO 639 code, or empty"),
+    Field("media", _ATTACHMENTS, []),
 )
 MARKS = tuple(
     Field(name, FLAG, False, help_text=_SIGNED_IN, is_optional=True)

@@ -12,6 +12,7 @@ from grpc_services.clients.accounts import TweetIncrement
 from hydration.invalidate import Change, drop
 from messaging.events import (
     MarksChanged,
+    MediaChanged,
     RemainsSliced,
     RemovalSliced,
     TweetCreated,
@@ -86,6 +87,12 @@ def drop_marks(events: Sequence[MarksChanged]) -> None:
         drop(Change(marks_of=user_id))
 
 
+def refresh_pictures(events: Sequence[MediaChanged]) -> None:
+    """Also those of profiles, because accounts has no worker."""
+    services.refresh_media({id for event in events if event.purpose == "tweet" for id in event.ids})
+    accounts.refresh_pictures({event.user_id for event in events if event.purpose != "tweet"})
+
+
 def _remove(user_ids: Sequence[int]) -> None:
     """Deletes `BATCHES` batches of the deleted accounts' rows, and publishes messages for the rest.
 
@@ -143,6 +150,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.reposted": check_reposted,
     "tweet.unreposted": drop_reposted,
     "user.deleted": remove_users,
+    "media.changed": refresh_pictures,
     "tweets.marks_changed": drop_marks,
     "tweets.removal_sliced": remove_more,
     "tweets.remains_sliced": clear_more,

@@ -11,9 +11,11 @@ MAX_LENGTH = 280
 _UNSTORABLE = re.compile("[\x00\ud800-\udfff\ufeff\ufffe\uffff]")
 
 
-def check_content(content: str) -> str:
+def check_content(content: str, *, has_media: bool = False) -> str:
     """The content without white space around it. Raises `Invalid`."""
     content = content.strip()
+    if has_media and not content:
+        return content
     if not content or is_invisible(content):
         raise _invalid("must not be empty")
     if _UNSTORABLE.search(content):

@@ -31,12 +31,14 @@ class Tweet(models.Model):
     id = models.BigIntegerField(primary_key=True)
     # accounts' id of the author or reposter; no foreign key crosses services
     user_id = models.BigIntegerField()
-    # empty in a repost
+    # empty in a repost, and in some tweets with pictures
     content = models.TextField(blank=True)
     # who may see the tweet: see `grpc_services.clients.tweets.Visibility`
     visibility = models.CharField(max_length=9, default=PUBLIC, db_default=PUBLIC)
     # the accounts that the content mentions, as JSON: see `tweets.entities`
     mentions = models.TextField(blank=True, default="", db_default="")
+    # copies of its pictures, as JSON: see `grpc_services.clients.media`
+    media = models.TextField(blank=True, default="", db_default="")
     # hides the content until the reader asks for it
     content_warning = models.CharField(max_length=100, blank=True, default="", db_default="")
     sensitive = models.BooleanField(default=False, db_default=False)
@@ -115,10 +117,15 @@ class Tweet(models.Model):
                 condition=Q(parent_user_id=F("user_id")),
                 name="tweets_tweet_parts",
             ),
+            models.Index(
+                fields=["user_id", "-id"], condition=~Q(media=""), name="tweets_tweet_with_media"
+            ),
         ]
 
     def __str__(self) -> str:
-        return self.content[:50] or f"repost of {self.repost_of_id}"
+        if self.repost_of_id:
+            return f"repost of {self.repost_of_id}"
+        return self.content[:50] or f"tweet {self.id}"
 
 
 class Gap(models.Model):
@@ -202,6 +209,17 @@ class TweetTag(models.Model):
 
     def __str__(self) -> str:
         return f"#{self.tag}"
+
+
+class TweetMedia(models.Model):
+    """A tweet has a picture. The primary key refuses a second tweet with it."""
+
+    # media's id
+    media_id = models.BigIntegerField(primary_key=True)
+    tweet_id = models.BigIntegerField(db_index=True)
+
+    def __str__(self) -> str:
+        return f"{self.media_id} in {self.tweet_id}"
 
 
 class Marked(models.Model):

@@ -8,6 +8,7 @@ import grpc
 from common.errors import Malformed
 from common.ids import parse_id
 from common.times import to_ms
+from grpc_services.clients import media
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.tweets import (
     MAX_ENTRIES,
@@ -37,6 +38,12 @@ class TweetServicer(Base):
             read_ids("tweet_ids", request.tweet_ids), viewer_id=parse_id(request.viewer_id)
         )
         return pb.GetTweetsRes(tweets=map(_tweet, tweets))
+
+    def GetTweetsByMedia(
+        self, request: pb.GetTweetsByMediaReq, context: grpc.ServicerContext
+    ) -> pb.GetTweetsRes:
+        ids = selectors.find_ids_by_media(read_ids("media_ids", request.media_ids))
+        return pb.GetTweetsRes(tweets=map(_tweet, selectors.get_tweets(ids)))
 
     def GetAuthorTweets(
         self, request: pb.GetAuthorTweetsReq, context: grpc.ServicerContext
@@ -170,6 +177,7 @@ def _tweet(tweet: Tweet) -> pb.TweetStruct:
         sensitive=tweet.sensitive,
         language=tweet.language,
         entities=None if tweet.entities == NO_ENTITIES else _entities(tweet.entities),
+        media=media.dump(tweet.media),
     )
 
 

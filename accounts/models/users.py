@@ -136,6 +136,9 @@ class User(AbstractBaseUser, PermissionsMixin):
     location = models.CharField(max_length=30, blank=True, default="", db_default="")
     # up to four pairs of a name and a value, as a JSON array of arrays
     fields = models.TextField(blank=True, default="", db_default="")
+    # copies of the profile's pictures, as JSON: see `grpc_services.clients.media`
+    avatar = models.TextField(blank=True, default="", db_default="")
+    header = models.TextField(blank=True, default="", db_default="")
     # approves its followers
     locked = models.BooleanField(default=False, db_default=False)
     # was unlocked, and not all of its open requests are accepted yet

@@ -12,6 +12,7 @@ from accounts.usernames import is_username
 from common.db import now_us
 from common.errors import no_such
 from common.ids import find_named_id
+from grpc_services.clients import media
 from grpc_services.clients.accounts import Hidden, User
 
 # The columns that everyone may see have the names of the fields of `User`.
@@ -24,6 +25,8 @@ def _shown(row: Iterable[Any]) -> User:
     columns["display_name"] = columns["display_name"] or columns["username"]
     columns["num_tweets"] = max(0, columns["num_tweets"])  # a deletion may be counted first
     columns["fields"] = load_fields(columns["fields"])
+    columns["avatar"] = media.load_one(columns["avatar"])
+    columns["header"] = media.load_one(columns["header"])
     return User(**columns)
 
 

@@ -7,6 +7,7 @@ from accounts.services.counters import (
     repair_num_tweets,
 )
 from accounts.services.follows import follow, remove_follower, unfollow
+from accounts.services.pictures import refresh_pictures
 from accounts.services.recovery import forgot_password, mail_links, reset_password
 from accounts.services.relations import (
     block,

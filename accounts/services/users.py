@@ -8,6 +8,7 @@ from django.utils import timezone
 from accounts import permissions
 from accounts.models import FormerUsername, User
 from accounts.profiles import Profile, check_profile, dump_fields, is_kept
+from accounts.services.pictures import PICTURES, claim_picture
 from accounts.services.revocations import end_all, revoke
 from accounts.services.sessions import check_own_password
 from common.db import atomic
@@ -28,13 +29,20 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
     stored: dict[str, Any] = {**changes}
     if "fields" in changes:
         stored["fields"] = dump_fields(changes["fields"])
+    for purpose in PICTURES:
+        if (media_id := stored.pop(f"{purpose}_id", None)) is not None:
+            stored[purpose] = claim_picture(media_id, user_id=user_id, purpose=purpose)
     with atomic("accounts"):
         user: User | None = User.objects.lock(user_id).get(user_id)
         permissions.edit_profile.check(user, by_staff=by_staff)
         assert user is not None  # refused by the rule
-        changed = {name for name in changes if getattr(user, name) != stored[name]}
+        changed = {name for name in stored if getattr(user, name) != stored[name]}
         sent: Mapping[str, Any] = changes
-        new = {name: sent[name] for name in changed if not is_kept(getattr(user, name), sent[name])}
+        new = {
+            name: sent[name]
+            for name in changed & sent.keys()
+            if not is_kept(getattr(user, name), sent[name])
+        }
         check_profile(**cast(Profile, new))
         if "locked" in changed:
             if changes["locked"]:

@@ -9,6 +9,7 @@ from rest_framework.fields import empty
 from rest_framework.request import Request
 
 from common.http.json import JSON, StrictJSONParser, read_json
+from common.ids import parse_id
 from common.text.invisible import breaks_line, is_invisible
 from common.text.lines import with_lf
 
@@ -47,6 +48,18 @@ class TextField(serializers.CharField):
         if not isinstance(data, str):
             self.fail("wrong_type")
         return super().to_internal_value(with_lf(data))
+
+
+class IdField(TextField):
+    """Accepts an id in a string."""
+
+    default_error_messages = {"invalid": "is not an id"}  # noqa: RUF012
+
+    def to_internal_value(self, data: Any) -> str:
+        text = super().to_internal_value(data)
+        if parse_id(text) is None:
+            self.fail("invalid")
+        return text
 
 
 class ListField(serializers.ListField):

@@ -14,6 +14,7 @@ from common.http.pagination import Page
 from common.ids import MAX_ID
 from common.times import from_ms
 from grpc_services.channels import channel
+from grpc_services.clients import media
 from grpc_services.clients.calls import MAX_IDS, call, call_batches
 from grpc_services.generated import user_service_pb2 as pb
 from grpc_services.generated.user_service_pb2_grpc import UserStub
@@ -48,6 +49,16 @@ class User:
     website: str = ""
     location: str = ""
     fields: tuple[ProfileField, ...] = ()
+    avatar: media.Attachment | None = None
+    header: media.Attachment | None = None
+
+    @property
+    def avatar_url(self) -> str | None:
+        return self.avatar.url if self.avatar else None
+
+    @property
+    def header_url(self) -> str | None:
+        return self.header.url if self.header else None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -185,6 +196,12 @@ def remove_follows(*, user_id: int) -> bool:
     """
     request = pb.RemoveFollowsReq(user_id=str(user_id))
     return bool(call(stub().RemoveFollows, request, SERVICE).found)
+
+
+def refresh_pictures(user_ids: Collection[int]) -> None:
+    """Makes accounts update its copies of the users' avatars and headers."""
+    for ids in batched(user_ids, MAX_IDS):
+        call(stub().RefreshPictures, pb.RefreshPicturesReq(user_ids=map(str, ids)), SERVICE)
 
 
 def get_relations(*, viewer_id: int, user_ids: Collection[int]) -> dict[int, Relation]:
@@ -358,6 +375,8 @@ def _user(user: pb.UserStruct) -> User:
         website=user.website,
         location=user.location,
         fields=tuple(ProfileField(field.name, field.value) for field in user.fields),
+        avatar=media.load_one(user.avatar),
+        header=media.load_one(user.header),
     )
 
 

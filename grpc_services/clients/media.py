@@ -109,6 +109,14 @@ def load(stored: str | None) -> tuple[Attachment, ...]:
     )
 
 
+def dump_one(attachment: Attachment | None) -> str:
+    return dump([attachment] if attachment else [])
+
+
+def load_one(stored: str) -> Attachment | None:
+    return load(stored)[0] if stored else None
+
+
 @cache
 def stub() -> MediaStub:
     return MediaStub(channel(SERVICE))

@@ -10,7 +10,9 @@ from common.batches import batched
 from common.http.pagination import Page
 from common.times import from_ms
 from grpc_services.channels import channel
+from grpc_services.clients import media
 from grpc_services.clients.calls import MAX_IDS, call, call_batches
+from grpc_services.clients.media import Attachment
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.generated.tweet_service_pb2_grpc import TweetStub
 from grpc_services.words import PUBLIC as PUBLIC
@@ -95,6 +97,7 @@ class Tweet:
     sensitive: bool = False
     language: str = ""
     entities: Entities = NO_ENTITIES
+    media: tuple[Attachment, ...] = ()
 
     @property
     def mentioned_ids(self) -> set[int]:
@@ -156,6 +159,17 @@ def get_tweets(entry_ids: Collection[int], *, viewer_id: int | None = None) -> l
         stub().GetTweets,
         lambda ids: pb.GetTweetsReq(tweet_ids=map(str, ids), viewer_id=str(viewer_id or "")),
         entry_ids,
+        SERVICE,
+    )
+    return [_tweet(tweet) for answer in answers for tweet in answer.tweets]
+
+
+def get_tweets_by_media(media_ids: Collection[int]) -> list[Tweet]:
+    """The tweets that have these pictures, whoever may see them."""
+    answers = call_batches(
+        stub().GetTweetsByMedia,
+        lambda ids: pb.GetTweetsByMediaReq(media_ids=map(str, ids)),
+        media_ids,
         SERVICE,
     )
     return [_tweet(tweet) for answer in answers for tweet in answer.tweets]
@@ -304,6 +318,7 @@ def _tweet(tweet: pb.TweetStruct) -> Tweet:
         sensitive=tweet.sensitive,
         language=tweet.language,
         entities=_entities(tweet.entities) if tweet.HasField("entities") else NO_ENTITIES,
+        media=media.load(tweet.media),
     )
 
 

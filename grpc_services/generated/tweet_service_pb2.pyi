@@ -49,6 +49,7 @@ class TweetStruct(_message.Message):
     ENTITIES_FIELD_NUMBER: _builtins.int
     ROOT_ID_FIELD_NUMBER: _builtins.int
     QUOTE_USER_ID_FIELD_NUMBER: _builtins.int
+    MEDIA_FIELD_NUMBER: _builtins.int
     id: _builtins.str
     user_id: _builtins.str
     content: _builtins.str
@@ -89,6 +90,8 @@ class TweetStruct(_message.Message):
     """the first tweet of a reply's thread; empty if it is not a reply"""
     quote_user_id: _builtins.str
     """the quoted tweet's author, or empty"""
+    media: _builtins.str
+    """JSON, or empty: see grpc_services/clients/media.py"""
     @_builtins.property
     def entities(self) -> Global___EntitiesStruct: ...
     def __init__(
@@ -121,10 +124,11 @@ class TweetStruct(_message.Message):
         entities: Global___EntitiesStruct | None = ...,
         root_id: _builtins.str = ...,
         quote_user_id: _builtins.str = ...,
+        media: _builtins.str = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _typing.Literal["_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_pinned", b"_pinned", "_reposted", b"_reposted", "bookmarked", b"bookmarked", "entities", b"entities", "liked", b"liked", "muted", b"muted", "pinned", b"pinned", "reposted", b"reposted"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_pinned", b"_pinned", "_reposted", b"_reposted", "bookmarked", b"bookmarked", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "language", b"language", "liked", b"liked", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "quote_of", b"quote_of", "quote_user_id", b"quote_user_id", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_pinned", b"_pinned", "_reposted", b"_reposted", "bookmarked", b"bookmarked", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "language", b"language", "liked", b"liked", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "quote_of", b"quote_of", "quote_user_id", b"quote_user_id", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__bookmarked: _TypeAlias = _typing.Literal["bookmarked"]  # noqa: Y015
     _WhichOneofArgType__bookmarked: _TypeAlias = _typing.Literal["_bookmarked", b"_bookmarked"]  # noqa: Y015
@@ -282,6 +286,26 @@ class GetTweetsReq(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___GetTweetsReq: _TypeAlias = GetTweetsReq  # noqa: Y015
+
+@_typing.final
+class GetTweetsByMediaReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    MEDIA_IDS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def media_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        media_ids: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["media_ids", b"media_ids"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetTweetsByMediaReq: _TypeAlias = GetTweetsByMediaReq  # noqa: Y015
 
 @_typing.final
 class GetTweetsRes(_message.Message):

@@ -70,6 +70,11 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetInvolvedIdsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetInvolvedIdsRes.FromString,
                 _registered_method=True)
+        self.GetTweetsByMedia = channel.unary_unary(
+                '/tweet_service.Tweet/GetTweetsByMedia',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsByMediaReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsRes.FromString,
+                _registered_method=True)
 
 
 class TweetServicer:
@@ -129,6 +134,13 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetTweetsByMedia(self, request, context):
+        """The tweets that have these pictures; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
 
 def add_TweetServicer_to_server(servicer, server):
     rpc_method_handlers = {
@@ -166,6 +178,11 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.GetInvolvedIds,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetInvolvedIdsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetInvolvedIdsRes.SerializeToString,
+            ),
+            'GetTweetsByMedia': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetTweetsByMedia,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsByMediaReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsRes.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -358,6 +375,33 @@ class Tweet:
             '/tweet_service.Tweet/GetInvolvedIds',
             grpc__services_dot_generated_dot_tweet__service__pb2.GetInvolvedIdsReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.GetInvolvedIdsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetTweetsByMedia(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/GetTweetsByMedia',
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsByMediaReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -55,6 +55,8 @@ class TweetStub:
     """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
     be there twice.
     """
+    GetTweetsByMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]
+    """The tweets that have these pictures; 1,000 ids at most."""
 
 @_typing.type_check_only
 class TweetAsyncStub(TweetStub):
@@ -83,6 +85,8 @@ class TweetAsyncStub(TweetStub):
     """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
     be there twice.
     """
+    GetTweetsByMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]  # type: ignore[assignment]
+    """The tweets that have these pictures; 1,000 ids at most."""
 
 class TweetServicer(metaclass=_abc_1.ABCMeta):
     """Reads tweets. An entry of a timeline is a tweet or a repost of one."""
@@ -150,5 +154,13 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
         be there twice.
         """
+
+    @_abc_1.abstractmethod
+    def GetTweetsByMedia(
+        self,
+        request: _tweet_service_pb2.GetTweetsByMediaReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.GetTweetsRes, _abc.Awaitable[_tweet_service_pb2.GetTweetsRes]]:
+        """The tweets that have these pictures; 1,000 ids at most."""
 
 def add_TweetServicer_to_server(servicer: TweetServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

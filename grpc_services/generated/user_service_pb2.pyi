@@ -35,6 +35,8 @@ class UserStruct(_message.Message):
     WEBSITE_FIELD_NUMBER: _builtins.int
     LOCATION_FIELD_NUMBER: _builtins.int
     FIELDS_FIELD_NUMBER: _builtins.int
+    AVATAR_FIELD_NUMBER: _builtins.int
+    HEADER_FIELD_NUMBER: _builtins.int
     id: _builtins.str
     username: _builtins.str
     display_name: _builtins.str
@@ -49,6 +51,9 @@ class UserStruct(_message.Message):
     bot: _builtins.bool
     website: _builtins.str
     location: _builtins.str
+    avatar: _builtins.str
+    """JSON, or empty: see grpc_services/clients/media.py"""
+    header: _builtins.str
     @_builtins.property
     def fields(self) -> _containers.RepeatedCompositeFieldContainer[Global___ProfileFieldStruct]: ...
     def __init__(
@@ -67,10 +72,12 @@ class UserStruct(_message.Message):
         website: _builtins.str = ...,
         location: _builtins.str = ...,
         fields: _abc.Iterable[Global___ProfileFieldStruct] | None = ...,
+        avatar: _builtins.str = ...,
+        header: _builtins.str = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "id", b"id", "location", b"location", "locked", b"locked", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "username", b"username", "website", b"website"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["avatar", b"avatar", "bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "header", b"header", "id", b"id", "location", b"location", "locked", b"locked", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "username", b"username", "website", b"website"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -531,6 +538,41 @@ class FindHiddenRes(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___FindHiddenRes: _TypeAlias = FindHiddenRes  # noqa: Y015
+
+@_typing.final
+class RefreshPicturesReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_IDS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        user_ids: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["user_ids", b"user_ids"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___RefreshPicturesReq: _TypeAlias = RefreshPicturesReq  # noqa: Y015
+
+@_typing.final
+class RefreshPicturesRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    def __init__(
+        self,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___RefreshPicturesRes: _TypeAlias = RefreshPicturesRes  # noqa: Y015
 
 @_typing.final
 class RemoveFollowsReq(_message.Message):

@@ -81,6 +81,11 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoveFollowsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RemoveFollowsRes.FromString,
                 _registered_method=True)
+        self.RefreshPictures = channel.unary_unary(
+                '/user_service.User/RefreshPictures',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.RefreshPicturesReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RefreshPicturesRes.FromString,
+                _registered_method=True)
         self.GetFollowers = channel.unary_unary(
                 '/user_service.User/GetFollowers',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetFollowersReq.SerializeToString,
@@ -181,6 +186,13 @@ class UserServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def RefreshPictures(self, request, context):
+        """Updates the users' copies of their avatars and headers from media; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def GetFollowers(self, request, context):
         """Newest first; limit is 5,000 at most.
         """
@@ -269,6 +281,11 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.RemoveFollows,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RemoveFollowsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoveFollowsRes.SerializeToString,
+            ),
+            'RefreshPictures': grpc.unary_unary_rpc_method_handler(
+                    servicer.RefreshPictures,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RefreshPicturesReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.RefreshPicturesRes.SerializeToString,
             ),
             'GetFollowers': grpc.unary_unary_rpc_method_handler(
                     servicer.GetFollowers,
@@ -546,6 +563,33 @@ class User:
             '/user_service.User/RemoveFollows',
             grpc__services_dot_generated_dot_user__service__pb2.RemoveFollowsReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.RemoveFollowsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def RefreshPictures(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/RefreshPictures',
+            grpc__services_dot_generated_dot_user__service__pb2.RefreshPicturesReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.RefreshPicturesRes.FromString,
             options,
             channel_credentials,
             insecure,

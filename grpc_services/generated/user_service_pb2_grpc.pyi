@@ -54,6 +54,8 @@ class UserStub:
     """The users who are suspended or have no account, and the time of the reading."""
     RemoveFollows: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]
     """Deletes some hundred follows of a deleted account. Call it until it finds none."""
+    RefreshPictures: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]
+    """Updates the users' copies of their avatars and headers from media; 1,000 ids at most."""
     GetFollowers: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]
     """Newest first; limit is 5,000 at most."""
     GetFollowing: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]
@@ -92,6 +94,8 @@ class UserAsyncStub(UserStub):
     """The users who are suspended or have no account, and the time of the reading."""
     RemoveFollows: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]  # type: ignore[assignment]
     """Deletes some hundred follows of a deleted account. Call it until it finds none."""
+    RefreshPictures: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]  # type: ignore[assignment]
+    """Updates the users' copies of their avatars and headers from media; 1,000 ids at most."""
     GetFollowers: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]  # type: ignore[assignment]
     """Newest first; limit is 5,000 at most."""
     GetFollowing: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]  # type: ignore[assignment]
@@ -181,6 +185,14 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.RemoveFollowsRes, _abc.Awaitable[_user_service_pb2.RemoveFollowsRes]]:
         """Deletes some hundred follows of a deleted account. Call it until it finds none."""
+
+    @_abc_1.abstractmethod
+    def RefreshPictures(
+        self,
+        request: _user_service_pb2.RefreshPicturesReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.RefreshPicturesRes, _abc.Awaitable[_user_service_pb2.RefreshPicturesRes]]:
+        """Updates the users' copies of their avatars and headers from media; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def GetFollowers(

@@ -46,6 +46,7 @@ class Options(TypedDict, total=False):
     content_warning: str | None
     sensitive: bool | None
     language: str | None
+    media_ids: list[str] | None
 
 
 @operation(
@@ -65,7 +66,7 @@ def post(
 ) -> bytes:
     """Post a tweet.
 
-    With `quote_of`, it quotes another tweet.
+    With `quote_of`, it quotes another tweet. With `media_ids`, it needs no `content`.
     """
     return _post("tweet created", services.post_tweet, person, content, idempotency_key, options)
 
@@ -149,7 +150,7 @@ def get_thread(
 def edit(person: Person, tweet_id: str, **changes: Unpack[Changes]) -> bytes:
     """Edit one's tweet.
 
-    Every version stays readable. The visibility does not change.
+    Every version stays readable. The visibility and the pictures do not change.
     """
     viewer_id = person.viewer_id
     tweet = services.edit_tweet(
@@ -209,6 +210,8 @@ def _post(
     given: dict[str, Any] = {**options}
     if (quoted := options.get("quote_of")) is not None:
         given["quote_of"] = require_id(quoted, "tweet")
+    if media_ids := options.get("media_ids"):
+        given["media_ids"] = list(map(int, media_ids))
     viewer_id = person.viewer_id
     author = load_people([viewer_id], viewer_id=viewer_id)
     tweet = write(user_id=viewer_id, author=author, idempotency_key=key, content=content, **given)

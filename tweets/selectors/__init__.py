@@ -10,6 +10,7 @@ from tweets.selectors.drift import (
     thread_drift,
 )
 from tweets.selectors.lists import (
+    find_ids_by_media,
     get_author_id,
     list_entries,
     list_reply_ids,

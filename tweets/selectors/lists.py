@@ -14,12 +14,12 @@ from common.errors import Unavailable, no_such
 from common.ids import MAX_ID, find_named_id
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Entry, FollowedTag
-from tweets.models import Bookmark, Like, Pin, Tweet, TweetTag
+from tweets.models import Bookmark, Like, Pin, Tweet, TweetMedia, TweetTag
 
 MAX_FOLDERS = 100
 
 # The tabs of a profile. Tweets include reposts.
-Only = Literal["tweets", "replies"]
+Only = Literal["tweets", "replies", "media"]
 
 
 class Listed(NamedTuple):
@@ -101,7 +101,9 @@ def of_author(
     is_close = follows or viewer_id == author_id
     hidden = [MENTIONED] if is_close else [MENTIONED, FOLLOWERS]
     entries = Tweet.objects.filter(user_id=author_id)
-    if only:
+    if only == "media":
+        entries = entries.exclude(media="")
+    elif only:
         entries = entries.filter(parent_id__isnull=only == "tweets")
     if is_locked and not is_close:
         entries = entries.filter(repost_of=None)
@@ -183,6 +185,11 @@ def _marked(
 def find_authors(entry_ids: Collection[int]) -> dict[int, int]:
     """The author or reposter of each entry that exists."""
     return dict(Tweet.objects.filter(id__in=entry_ids).values_list("id", "user_id"))
+
+
+def find_ids_by_media(media_ids: Collection[int]) -> set[int]:
+    """The tweets that have these pictures."""
+    return set(TweetMedia.objects.filter(media_id__in=media_ids).values_list("tweet_id", flat=True))
 
 
 def list_reply_ids(parent_ids: Collection[int], *, limit: int) -> list[int]:

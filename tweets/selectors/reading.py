@@ -9,6 +9,7 @@ from django.db import connections
 
 from common.db import alias
 from common.errors import no_such
+from grpc_services.clients import media
 from grpc_services.clients.tweets import Marked, Marks
 from grpc_services.clients.tweets import Tweet as ShownTweet
 from hydration.read import check_visible, is_visible
@@ -165,6 +166,7 @@ def _row(selected: Sequence[Any], repost_of_id: int | None, viewer_id: int | Non
         if values[name] is not None:
             values[name] = values[name].replace(tzinfo=UTC)  # SQLite omits it
     values["sensitive"] = bool(values["sensitive"])
+    values["media"] = media.load(values["media"])
     entities = entities_of(values["content"], load_mentions(values.pop("mentions")))
     tweet = ShownTweet(**values, entities=entities, entry_id=values["id"], reposted_by_id=None)
     return _Row(tweet, repost_of_id)

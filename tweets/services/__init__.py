@@ -5,6 +5,7 @@ and several tweets with `Tweet.objects.lock`. A writer of a tweet's likes or rep
 tweet's lock, so its counters are exact.
 """
 
+from tweets.services.attachments import refresh_media
 from tweets.services.completion import complete, complete_old_tweets
 from tweets.services.counters import repair_counters
 from tweets.services.deletion import (

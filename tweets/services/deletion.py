@@ -22,7 +22,17 @@ from messaging.events import RemainsSliced, RemovalSliced, TweetDeleted
 from messaging.outbox import publish
 from tweets import permissions, selectors
 from tweets.entities import find_tags, load_mentions
-from tweets.models import Bookmark, Gap, Like, Pin, ThreadMute, Tweet, TweetTag, TweetVersion
+from tweets.models import (
+    Bookmark,
+    Gap,
+    Like,
+    Pin,
+    ThreadMute,
+    Tweet,
+    TweetMedia,
+    TweetTag,
+    TweetVersion,
+)
 from tweets.services.counters import uncount
 from tweets.services.likes import unlike_locked
 from tweets.services.reposts import delete_entries, undo_reposts_locked
@@ -57,6 +67,7 @@ def clear_remains(authors: Mapping[int, int], batches: int, replies_before: int 
     """
     existing = set(Tweet.objects.filter(id__in=list(authors)).values_list("id", flat=True))
     gone = {id: author for id, author in authors.items() if id not in existing}
+    TweetMedia.objects.filter(tweet_id__in=list(gone)).delete()  # older processes leave them
     replies_before = _drop_replies(list(gone), batches, replies_before)
     if _clear(gone, batches) or replies_before:
         _publish_remains(gone, replies_before)
@@ -162,6 +173,7 @@ def _remove(tweet_ids: Collection[int]) -> int:
         drop_after_commit(
             "tweets", Change(entries=selectors.list_reply_ids(removed_ids, limit=BATCH))
         )
+        TweetMedia.objects.filter(tweet_id__in=[one.id for one in removed if one.media]).delete()
         TweetTag.objects.filter(tweet_id__in=removed_ids).delete()
         TweetVersion.objects.filter(tweet_id__in=removed_ids).delete()
         _uncount([tweet.parent_id for tweet in removed], "num_replies")

@@ -5,6 +5,7 @@ from typing import TypedDict
 
 from common import privacy
 from common.ids import EPOCH, created_at
+from grpc_services.clients import media
 from grpc_services.clients.tweets import PUBLIC, Tweet, Visibility
 from hydration.visibility import People
 from tweets import permissions, selectors
@@ -20,6 +21,7 @@ class Options(TypedDict, total=False):
     content_warning: str
     sensitive: bool
     language: str
+    media_ids: list[int]
 
 
 def draft_of(user_id: int, content: str, parent_id: int | None, options: Options) -> Tweet:
@@ -54,7 +56,7 @@ def with_id(draft: Tweet, id: int) -> Tweet:
 
 
 def complete(draft: Tweet, options: Options, author: People | None) -> Tweet:
-    """The draft with what other tweets and accounts add."""
+    """The draft with what other tweets, accounts and media add."""
     user_id, parent = draft.user_id, None
     if draft.parent_id is not None:
         parent = selectors.get_visible_tweet(draft.parent_id, viewer_id=user_id)
@@ -78,6 +80,8 @@ def complete(draft: Tweet, options: Options, author: People | None) -> Tweet:
         privacy.check_known_everywhere()
     mentions = resolve_mentions(draft.content, author_id=user_id)
     entities = entities_of(draft.content, mentions)
+    if media_ids := options.get("media_ids"):
+        draft = replace(draft, media=media.claim(media_ids, owner_id=user_id, purpose="tweet"))
     if visibility == draft.visibility and entities == draft.entities:
         return draft  # as most tweets are
     return replace(draft, visibility=visibility, entities=entities)

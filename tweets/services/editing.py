@@ -39,11 +39,11 @@ def edit_tweet(*, tweet_id: int, user_id: int, **changes: Unpack[Changes]) -> Sh
         selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     permissions.edit_tweet.check(user_id=user_id, author_id=earlier.user_id)
     values: dict[str, object] = dict(changes)
-    if have_same_lines(changes.get("content", "").strip(), earlier.content):
+    if "content" in changes and have_same_lines(changes["content"].strip(), earlier.content):
         # forms send it with every edit, and it may be older than the rules
         values |= {"content": earlier.content, "mentions": earlier.mentions}
     elif "content" in changes:
-        content = check_content(changes["content"])
+        content = check_content(changes["content"], has_media=bool(earlier.media))
         mentions = resolve_mentions(
             content, author_id=user_id, earlier=load_mentions(earlier.mentions)
         )

@@ -14,6 +14,7 @@ from common.db import atomic, prune, violated, with_new_id
 from common.errors import Invalid, ServiceError, no_such
 from common.ids import new_id
 from common.postgresql.statements import Row
+from grpc_services.clients import media
 from grpc_services.clients.tweets import PUBLIC
 from grpc_services.clients.tweets import Tweet as ShownTweet
 from hydration.visibility import People
@@ -21,7 +22,7 @@ from messaging.outbox import write_and_publish
 from tweets.entities import dump_mentions, entities_of, find_tags, load_mentions
 from tweets.events import tweet_created
 from tweets.length import check_content
-from tweets.models import IdempotencyKey, Tweet, TweetTag
+from tweets.models import IdempotencyKey, Tweet, TweetMedia, TweetTag
 from tweets.services.counters import count_quote, write_and_count, write_reply
 from tweets.services.drafts import Options, complete, draft_of, with_id
 
@@ -30,8 +31,9 @@ MAX_KEY_LENGTH = 255
 # How long a key is remembered.
 KEPT = timedelta(days=2)
 
-# The constraint of the keys; SQLite names its column.
+# The constraints of keys and of pictures; SQLite names their columns.
 _ONE_KEY = ("tweets_idempotencykey_once", "tweets_idempotencykey.key")
+_ONE_USE = ("tweets_tweetmedia_pkey", "tweets_tweetmedia.media_id")
 
 # Columns that are empty in most tweets.
 _RARE = (
@@ -98,17 +100,21 @@ def _post(
     options: Options,
     author: People | None,
 ) -> ShownTweet:
-    draft = draft_of(user_id, check_content(content), parent_id, options)
+    content = check_content(content, has_media=bool(options.get("media_ids")))
+    draft = draft_of(user_id, content, parent_id, options)
     used = None if key is None else _use(key, draft, options)
     try:
         completed = complete(draft, options, author)
         return with_new_id(lambda id: _write(with_id(completed, id), used), model=Tweet)
     except (ServiceError, IntegrityError) as error:
-        if isinstance(error, IntegrityError) and not violated(error, *_ONE_KEY):
+        if isinstance(error, IntegrityError) and not violated(error, *_ONE_KEY, *_ONE_USE):
             raise
         # The key counts first: the parent may be deleted since the earlier request.
         if used and (earlier := _find_posted(used, draft)):
             return earlier
+        if isinstance(error, IntegrityError) and violated(error, *_ONE_USE):
+            message = "another tweet has this upload; upload the file again"
+            raise Invalid(f"media_ids: {message}", fields={"media_ids": [message]}) from error
         raise
 
 
@@ -158,16 +164,21 @@ def _rows(tweet: ShownTweet, used: _UsedKey | None) -> list[Row]:
     if tweet.entities.hashtags:
         tags = find_tags(tweet.content, tweet.visibility)
         rows += [Row(TweetTag, {"tag": tag, "tweet_id": tweet.id}) for tag in tags]
+    if tweet.media:
+        ids = sorted(one.id for one in tweet.media)  # in one order, so two posts cannot deadlock
+        rows += [Row(TweetMedia, {"media_id": id, "tweet_id": tweet.id}) for id in ids]
     return rows
 
 
 def _unusual(tweet: ShownTweet, names: Sequence[str]) -> dict[str, Any]:
-    """The named values, the visibility and the mentions as they are stored, without defaults."""
+    """The named values, visibility, mentions and pictures as they are stored, without defaults."""
     values = {name: value for name in names if (value := getattr(tweet, name))}
     if tweet.visibility != PUBLIC:
         values["visibility"] = tweet.visibility
     if tweet.entities.mentions:
         values["mentions"] = dump_mentions(tweet.entities.mentions)
+    if tweet.media:
+        values["media"] = media.dump(tweet.media)
     return values
 
 
@@ -188,6 +199,7 @@ def _find_posted(used: _UsedKey, draft: ShownTweet) -> ShownTweet | None:
         raise _refused("was already used for another request; send a new key")
     decided = orjson.loads(earlier.decided) if earlier.decided else {}
     entities = entities_of(draft.content, load_mentions(decided.pop("mentions", "")))
+    decided["media"] = media.load(decided.get("media"))
     posted = replace(draft, parent_id=earlier.parent_id, entities=entities, **decided)
     return with_id(posted, earlier.tweet_id)
 

@@ -262,6 +262,7 @@ user_service.User/GetRelations         UNAUTHENTICATED  found  found  found     
 user_service.User/FindRelations        UNAUTHENTICATED  none   none   found      none
 user_service.User/FindDeleted          UNAUTHENTICATED  none   none   none       none
 user_service.User/FindHidden           UNAUTHENTICATED  found  found  found      found
+user_service.User/RefreshPictures      UNAUTHENTICATED  none   none   none       none
 user_service.User/RemoveFollows        UNAUTHENTICATED  none   none   none       none
 user_service.User/GetFollowers         UNAUTHENTICATED  none   none   none       none
 user_service.User/GetFollowing         UNAUTHENTICATED  found  none   none       none
@@ -276,6 +277,7 @@ tweet_service.Tweet/FindThreadMutes    UNAUTHENTICATED  none   none   none      
 tweet_service.Tweet/FindMarks          UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindUndone         UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindUndone         UNAUTHENTICATED  none   found  found      found
+tweet_service.Tweet/GetTweetsByMedia   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetInvolvedIds     UNAUTHENTICATED  none   none   none       none
 notification_service.Notification/GetUnread        UNAUTHENTICATED found none none none
 notification_service.Notification/ShowNotifications UNAUTHENTICATED none none none none

@@ -1,0 +1,33 @@
+"""A profile's copies of its avatar and header: see `grpc_services.clients.media`."""
+
+from collections.abc import Collection
+
+from accounts.models import User
+from common.db import atomic
+from grpc_services.clients import media
+from hydration.invalidate import Change, drop
+
+# Each is a column, and the purpose of its upload.
+PICTURES: tuple[media.Purpose, ...] = ("avatar", "header")
+
+
+def claim_picture(media_id: str, *, user_id: int, purpose: media.Purpose) -> str:
+    """The column's value for the upload, or for no picture if the id is empty. Raises `Invalid`."""
+    if not media_id:
+        return ""
+    return media.dump(media.claim([int(media_id)], owner_id=user_id, purpose=purpose))
+
+
+def refresh_pictures(user_ids: Collection[int]) -> None:
+    """Idempotent. Includes suspended users."""
+    rows = User.objects.filter(id__in=user_ids).values_list(*PICTURES)
+    current = media.get_attachments(
+        [copy.id for row in rows for column in row for copy in media.load(column)]
+    )
+    with atomic("accounts"):
+        users = User.objects.only(*PICTURES).lock(*user_ids).values()
+        for user in users:
+            user.avatar = media.dump(media.refreshed(media.load(user.avatar), current))
+            user.header = media.dump(media.refreshed(media.load(user.header), current))
+        User.objects.bulk_update(users, PICTURES)
+    drop(Change(users=user_ids))
