@@ -35,7 +35,7 @@ WEB_HEADERS = {
     "Content-Security-Policy": (
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
         "connect-src 'self'; manifest-src 'self'; form-action 'self'; base-uri 'none'; "
-        "frame-ancestors 'none'"
+        "media-src 'self'; frame-ancestors 'none'"
     ),
     "Cache-Control": "private, no-cache",
 }

@@ -1,10 +1,15 @@
-"""Faces and banners for people without a picture, drawn from their id: the same for ever."""
+"""The addresses of people's faces. Without a picture, face and banner are drawn from the id."""
 
 import random
 from functools import lru_cache
 
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
+
+from hydration.shapes import Json
+
+# Browsers keep a drawn face for a year. Raise this number when the drawing changes.
+VERSION = 2
 
 _BANNER = """<svg class="banner" viewBox="0 0 600 128" preserveAspectRatio="xMidYMid slice"
  aria-hidden="true"><rect width="600" height="128" fill="{back}"/><g fill="{body}">
@@ -20,6 +25,15 @@ _SVG = """<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 48 48" width="96"
 <path d="M{mouth_left} 28q{half} {smile} {width} 0" fill="{mouth}" stroke-width="1.6"
  stroke-linecap="round"/>
 </g></svg>"""
+
+
+def face_of(user: Json) -> str:
+    """JSON that an older process has cached lacks the field."""
+    return user.get("avatar_url") or drawn_face_of(user["id"])
+
+
+def drawn_face_of(user_id: int | str) -> str:
+    return f"/avatars/{user_id}.svg?v={VERSION}"
 
 
 @lru_cache(1024)

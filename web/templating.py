@@ -13,7 +13,8 @@ from jinja2 import ChainableUndefined, Environment
 
 from common.times import parse_time
 from hydration.shapes import Json
-from web.avatars import draw_banner
+from web import pictures
+from web.avatars import draw_banner, drawn_face_of, face_of
 from web.content import external_link, show_content, show_text, show_unlinked
 
 _AUDIENCES = {
@@ -41,14 +42,22 @@ def environment(**options: Any) -> Environment:
     made.filters |= {
         "address": address,
         "audience": audience,
+        "average_colour": pictures.average_colour,
         "badge": badge,
         "banner": draw_banner,
         "byline": byline,
         "capfirst": capfirst,
+        "card_source": pictures.card_source,
         "content": show_content,
+        "drawn_face": drawn_face_of,
+        "face": face_of,
+        "focus_classes": pictures.focus_classes,
+        "frame_ratio": pictures.frame_ratio,
         "icon": icon,
         "link": external_link,
         "linked": show_text,
+        "noun": pictures.noun,
+        "open_pictures": pictures.open_pictures,
         "pluralize": pluralize,
         "preview": preview,
         "quote": partial(quote, safe=""),
@@ -58,8 +67,9 @@ def environment(**options: Any) -> Environment:
         "truncatechars": truncatechars,
         "unlinked": show_unlinked,
     }
-    # Importing the macro in each template would take a fiftieth of a page's time.
+    # Importing a macro in each template would take a fiftieth of a page's time.
     made.globals["fresh"] = vars(made.get_template("web/fresh.html").module)["fresh"]
+    made.globals["gallery"] = vars(made.get_template("web/gallery.html").module)["gallery"]
     return made
 
 
@@ -97,7 +107,7 @@ def byline(user: Json | None) -> str:
 
 def preview(tweet: Json) -> str:
     """The content for a short look, or the warning that hides it."""
-    warning, text = tweet["content_warning"], tweet["content"] or ""
+    warning, text = tweet["content_warning"], tweet["content"] or pictures.name_pictures(tweet)
     return f"Content warning: {warning}" if warning else text
 
 

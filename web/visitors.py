@@ -35,6 +35,8 @@ from web.models import Session
 LIFETIME: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
 # Browsers keep no cookie longer. The session ends earlier, unless it is used.
 COOKIE_LIFETIME = timedelta(days=400)
+# How long a browser remembers where `own_face` leads.
+FACE_SECONDS = 300
 _EARLY = timedelta(seconds=60)
 _REMEMBERED = timedelta(seconds=30)
 
@@ -56,10 +58,6 @@ class Visitor:
     @property
     def page(self) -> str:
         return f"/@{self.username}"
-
-    @property
-    def avatar(self) -> str:
-        return f"/avatars/{self.id}.svg"
 
 
 class Request(HttpRequest):
@@ -107,6 +105,18 @@ def remember_locked(response: HttpResponse, is_locked: bool) -> None:
 def was_locked(request: HttpRequest) -> bool:
     """Out of date after a change on another device."""
     return bool(request.COOKIES.get("locked"))
+
+
+def own_face(request: Request) -> str:
+    """An address that leads to the visitor's picture, so a page needs no query for it."""
+    return f"/avatars/me?v={request.viewer_id}.{request.COOKIES.get('face', '')}"
+
+
+def renew_face(response: HttpResponse) -> None:
+    """Changes `own_face`, so this browser shows a new picture at once."""
+    response.set_cookie(
+        "face", secrets.token_hex(4), max_age=FACE_SECONDS, httponly=True, samesite="Lax"
+    )
 
 
 def sign_out(request: HttpRequest, response: HttpResponse) -> None:

@@ -114,7 +114,7 @@ def _post(
             return earlier
         if isinstance(error, IntegrityError) and violated(error, *_ONE_USE):
             message = "another tweet has this upload; upload the file again"
-            raise Invalid(f"media_ids: {message}", fields={"media_ids": [message]}) from error
+            raise Invalid.of_field("media_ids", message) from error
         raise
 
 

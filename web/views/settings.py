@@ -10,7 +10,7 @@ from accounts import operations as accounts
 from common.errors import Invalid
 from web.pages import back, page, show, signed_in, submit
 from web.unsent import form_page
-from web.visitors import Request, remember_locked, sign_out
+from web.visitors import Request, remember_locked, renew_face, sign_out
 
 _THEMES = {"": "Those of the device", "light": "Light", "dark": "Dark"}
 _TEXTS = ("display_name", "bio", "website", "location")
@@ -40,7 +40,9 @@ def profile(request: Request) -> HttpResponse:
         names = (*_TEXTS, "fields", "bot")
         accounts.update_profile(**{name: user[name] for name in names})
         messages.success(request, "Your profile is saved.")
-        return redirect(f"/@{user['username']}")
+        response = redirect(f"/@{user['username']}")
+        renew_face(response)
+        return response
 
     empty = range(_MAX_FIELDS - len(user["fields"]))
     return submit(request, "settings_profile.html", save, user=user, empty_fields=empty)

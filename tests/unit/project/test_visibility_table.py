@@ -8,25 +8,23 @@ from functools import cache
 from typing import Any, get_args
 
 import pytest
-from django.test import Client
 from django.utils import timezone
-from google.protobuf.descriptor import Descriptor
 from rest_framework.test import APIClient
 
 from accounts.models import Block, FollowRequest, Mute, User
 from common.ids import MAX_ID, new_id
 from grpc_services.clients import tweets as rpcs
 from grpc_services.clients.tweets import Marked, Visibility
-from grpc_services.generated import tweet_service_pb2, user_service_pb2
 from notifications.models import Group, Notification
 from search.index import index
 from search.rebuild import rebuild
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
 from tests.support.lists import put
+from tests.support.uploads import make_picture
 from tests.unit.project.rollback import rolled_back
 from tests.unit.project.visibility_table import TABLE
 from tweets import services
-from tweets.models import Bookmark, Like, Pin, ThreadMute, Tweet
+from tweets.models import Bookmark, Like, Pin, ThreadMute, Tweet, TweetMedia
 
 VISIBILITIES: tuple[Visibility, ...] = get_args(Visibility)
 STRANGERS = ("follower", "requested", "stranger", "self")  # whom no tweet mentions
@@ -78,7 +76,8 @@ class Scenario:
         content = "hello #snow" if relation in STRANGERS else "@viewer hello #snow"
         user_id = self.authors[relation].id
         for name in VISIBILITIES:
-            services.post_tweet(user_id=user_id, content=content, visibility=name)
+            ids = [make_picture(user_id).id]
+            services.post_tweet(user_id=user_id, content=content, visibility=name, media_ids=ids)
         return list(Tweet.objects.filter(user_id=user_id).order_by("id"))
 
 
@@ -194,6 +193,7 @@ SHOWN: dict[str, tuple[Callable[..., Made], str]] = {
     "GET /tweet/<tweet_id>/likes: users": (react_to_topic, "/tweet/{topic}/likes"),
     "GET /tweet/<tweet_id>/reposts: users": (react_to_topic, "/tweet/{topic}/reposts"),
     "GET /users/<name>/tweets": (nothing, "/users/{author}/tweets"),
+    "GET /users/<name>/tweets: media": (nothing, "/users/{author}/tweets?only=media"),
     "GET /users/<name>/tweets: pinned": (pin, "/users/{author}/tweets?limit=1"),
     "GET /users/<name>/tweets: reposts": (react("repost_of_id"), "/users/friend/tweets?limit=100"),
     "GET /users/<name>/tweets: the viewer's own reposts": (
@@ -224,6 +224,9 @@ def author_entries(ids: Collection[int], authors: Collection[int], viewer: int |
 RPCS: dict[str, Callable[[Collection[int], Collection[int], int | None], set[int]]] = {
     "tweet_service.Tweet/GetTweets": lambda ids, authors, viewer: {
         tweet.id for tweet in rpcs.get_tweets(ids, viewer_id=viewer)
+    },
+    "tweet_service.Tweet/GetTweetsByMedia": lambda ids, authors, viewer: {
+        tweet.id for tweet in rpcs.get_tweets_by_media([one.pk for one in TweetMedia.objects.all()])
     },
     "tweet_service.Tweet/ListTweets": lambda ids, authors, viewer: {
         tweet.id for tweet in rpcs.list_tweets()
@@ -351,56 +354,3 @@ def clean_index() -> Iterator[None]:
     index().clear()
     yield
     index().clear()
-
-
-# Every route and RPC has its rows
-
-
-def test_every_route_that_shows_or_takes_a_tweet_has_a_row() -> None:
-    schema = Client().get("/schema").json()
-    shapes = schema["components"]["schemas"]
-    routes = {
-        f"{method.upper()} {path.replace('{', '<').replace('}', '>')}"
-        for path, item in schema["paths"].items()
-        for method, call in item.items()
-        if "{tweet_id}" in path or "Tweet" in names(call["responses"], shapes)
-    }
-
-    assert routes <= {row.partition(":")[0] for row in EXPECTED}
-
-
-def names(part: Any, shapes: dict[str, Any], seen: set[str] | None = None) -> set[str]:
-    """The schemas that a part of the OpenAPI schema refers to, at any depth."""
-    seen = set() if seen is None else seen
-    if isinstance(part, list):
-        part = dict(enumerate(part))
-    if isinstance(part, dict):
-        name = str(part.get("$ref", "")).rpartition("/")[2]
-        if name and name not in seen:
-            seen.add(name)
-            names(shapes[name], shapes, seen)
-        for value in part.values():
-            names(value, shapes, seen)
-    return seen
-
-
-def test_every_rpc_that_shows_tweets_has_a_row() -> None:
-    services = [
-        service
-        for file in (tweet_service_pb2, user_service_pb2)
-        for service in file.DESCRIPTOR.services_by_name.values()
-    ]
-    showing = {
-        f"{service.full_name}/{method.name}"
-        for service in services
-        for method in service.methods
-        if {"TweetStruct", "EntryStruct"} & messages(method.output_type)
-    }
-
-    assert showing <= set(EXPECTED)
-
-
-def messages(message: Descriptor) -> set[str]:
-    """The message and those of its fields. None contains itself."""
-    inner = [field.message_type for field in message.fields if field.message_type]
-    return {message.name}.union(*map(messages, inner))

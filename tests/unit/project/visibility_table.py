@@ -34,6 +34,7 @@ pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----   
     GET    /tweet/<tweet_id>/quotes: of another tweet
     GET    /users/<name>/tweets
     GET    /users/<name>/tweets: pinned
+    GET    /users/<name>/tweets: media
     GET    /users/<name>/tweets: reposts
 
 pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----      401
@@ -85,6 +86,7 @@ pufm !!!-     !!--      !!--     !!!!      !!!!  !!!!   ----    ----     ----   
 # RPCs answer services with facts, to which these apply the rule.
 pufm pufm     pufm      pufm     pufm      pufm  pufm   pufm    pufm     pufm      pufm
     tweet_service.Tweet/GetTweets
+    tweet_service.Tweet/GetTweetsByMedia
     tweet_service.Tweet/ListTweets
 pufm puf-     puf-      puf-     pufm      pufm  pufm   pufm    pufm     pufm      puf-
     tweet_service.Tweet/GetAuthorTweets

@@ -16,7 +16,7 @@ OPEN = {
     "@<username:name>/rss", "@<username:name>/followers", "@<username:name>/following",
     "@<username:name>/<tweet:tweet_id>", "@<username:name>/<tweet:tweet_id>/quotes",
     "@<username:name>/<tweet:tweet_id>/history", "@<username:name>/<tweet:tweet_id>/likes",
-    "@<username:name>/<tweet:tweet_id>/reposts",
+    "@<username:name>/<tweet:tweet_id>/reposts", "@<username:name>/media",
 }  # fmt: skip
 ROUTES = [str(route.pattern) for route in urls.urlpatterns]
 

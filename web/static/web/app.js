@@ -2,6 +2,7 @@
 import { startComposers } from "./composer.js";
 import { startDialog } from "./dialog.js";
 import { startForms } from "./forms.js";
+import { startGalleries } from "./gallery.js";
 import { startKeys } from "./keys.js";
 import { startLive } from "./live.js";
 import { startMarks } from "./marks.js";
@@ -9,8 +10,9 @@ import { startRestoring } from "./restore.js";
 import { startThreads } from "./threads.js";
 import { startTimes } from "./times.js";
 import { toast } from "./toast.js";
+import { startViewer } from "./viewer.js";
 
-const parts = [startAfresh, startRestoring, startTimes, startMarks, startComposers, startDialog, startForms, startMenus, startPlaces, startThreads, startKeys, startLive];
+const parts = [startAfresh, startRestoring, startTimes, startMarks, startComposers, startDialog, startForms, startMenus, startPlaces, startThreads, startGalleries, startViewer, startKeys, startLive];
 
 for (const start of parts) {
   try {
@@ -69,7 +71,7 @@ function startAfresh() {
 }
 
 const DOUBLE_CLICK = 300; // milliseconds that a click on text waits for a second one, which selects a word
-const INTERACTIVE = "a, button, summary, input, textarea, select, label, .menu, .warning:not([open])";
+const INTERACTIVE = "a, button, summary, input, textarea, select, label, .gallery, .menu, .warning:not([open])";
 
 // A tweet opens its thread, a thread opens at its tweet, and the arrow returns to the previous page.
 function startPlaces() {

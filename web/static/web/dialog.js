@@ -22,14 +22,19 @@ export function closeDialog() {
   return leaving;
 }
 
-async function openDialog(address) {
+export async function showDialog(html) {
   await closeDialog();
+  history.pushState({ dialog: true }, "");
+  dialog.innerHTML = html;
+  dialog.showModal();
+  return dialog;
+}
+
+async function openDialog(address) {
+  await showDialog(LOADING);
   loading = new AbortController();
   const { signal } = loading;
-  history.pushState({ dialog: true }, "");
-  dialog.innerHTML = LOADING;
   dialog.setAttribute("aria-busy", "true");
-  dialog.showModal();
   dialog.focus(); // on the close button, a space that is typed early would press it
 
   const answer = await fetch(address, { headers: { "HX-Request": "true" }, signal }).catch(() => {});

@@ -1,11 +1,12 @@
 // Keyboard shortcuts. "?" lists them.
 const PAGES = { h: "/home", e: "/explore", n: "/notifications", b: "/bookmarks", s: "/settings" };
-const ON_TWEET = { l: ".like", b: ".bookmark", r: ".reply" };
+const ON_TWEET = { l: ".like", b: ".bookmark", r: ".reply", o: ":is(.warning, .veil):not([open]) > summary, [data-view]" };
 const ITEMS = "main :is(article.tweet:not(.gone), .more-replies, .notice)";
 const SEARCHING = "#searching";
 const HELP = [
   ["j / k", "Next / previous tweet"],
   ["Enter", "Open the tweet"],
+  ["o", "Open its pictures"],
   ["n", "New tweet"],
   ["r", "Reply"],
   ["l", "Like"],

@@ -65,6 +65,7 @@ function hide(tweet, reason) {
   if (tweet.classList.contains("gone")) return;
   if (tweet.contains(document.activeElement)) tweet.focus({ preventScroll: true });
   tweet.classList.add("gone");
+  for (const video of tweet.querySelectorAll("video")) video.remove(); // it would go on playing
   tweet.append(Object.assign(document.createElement("p"), { className: "reason", textContent: reason }));
 }
 

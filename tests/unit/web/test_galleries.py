@@ -1,0 +1,71 @@
+"""Pictures on pages, in previews and in RSS."""
+
+from html import unescape
+from typing import Any
+from zlib import crc32
+
+import pytest
+from django.test import Client
+
+from accounts.models import User
+from accounts.services import update_profile
+from grpc_services.clients.tweets import Tweet
+from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE
+from tests.support.uploads import make_picture
+from tests.unit.web.conftest import Visit
+from tests.unit.web.test_sharing import read_preview
+from tweets.services import post_tweet
+from web import avatars
+from web.cards import show_card
+
+
+def post(user: User, **options: Any) -> Tweet:
+    picture = make_picture(user.id, alt='"><u>lake', focus_x=1, focus_y=1)
+    return post_tweet(user_id=user.id, content="", media_ids=[picture.id], **options)
+
+
+def test_the_tab_shows_pictures_around_their_focus(alice: User) -> None:
+    post_tweet(user_id=alice.id, content="only words")
+    [picture] = post(alice).media
+
+    html = Client().get("/@alice/media").text
+
+    assert f'<a href="{picture.url}" data-view><img class="x10 y0"' in html
+    assert "only words" not in html
+    assert "<u>" not in html
+
+
+@pytest.mark.parametrize("hiding", [{}, {"sensitive": True}, {"content_warning": "Deep"}])
+def test_other_sites_get_only_open_pictures(alice: User, hiding: dict[str, Any]) -> None:
+    tweet = post(alice, **hiding)
+    address, is_open = f"http://testserver{tweet.media[0].preview_url}", not hiding
+
+    preview = read_preview(Client(), f"/@alice/{tweet.id}")
+
+    assert (preview["image"] == address) is is_open
+    assert ("lake" in preview["description"]) is is_open
+    assert (f'<img src="{address}"' in unescape(Client().get("/@alice/rss").text)) is is_open
+
+
+def test_a_picture_replaces_the_drawn_face(alice: User, visit: Visit) -> None:
+    client, drawn = visit(alice), avatars.drawn_face_of(alice.id)
+    post(alice)
+    assert client.get("/avatars/me")["Location"] == drawn
+
+    update_profile(user_id=alice.id, avatar_id=str(make_picture(alice.id, purpose="avatar").id))
+
+    assert drawn not in client.get("/@alice").text
+    assert read_preview(client, "/@alice")["image"].endswith(client.get("/avatars/me")["Location"])
+
+
+def test_a_card_takes_the_json_of_an_older_process() -> None:
+    old = TWEET_EXAMPLE | {"content": "", "author": dict(AUTHOR_EXAMPLE)}
+    del old["media"], old["author"]["avatar_url"]
+
+    card = show_card(old | {"quote_of": "1", "quoted": old}, viewer_id=None)
+
+    assert avatars.drawn_face_of(old["user_id"]) in card
+
+
+def test_a_new_drawing_needs_a_new_version() -> None:
+    assert (avatars.VERSION, crc32(avatars.draw(1).encode())) == (2, 0)
