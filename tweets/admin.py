@@ -8,11 +8,12 @@ from django.contrib.admin.views.main import ChangeList
 from django.db.models import Q, QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
+from django.utils.html import format_html_join
 
 from common.admin import MAX_ROWS, LargeTableAdmin
 from common.errors import Unavailable
 from common.ids import first_id_at, parse_id
-from grpc_services.clients import accounts
+from grpc_services.clients import accounts, media
 from tweets import permissions, services
 from tweets.models import Like, Tweet, TweetQuerySet
 
@@ -88,6 +89,7 @@ class TweetAdmin(LargeTableAdmin):
         "id",
         "user_id",
         "content",
+        "pictures",
         "parent_id",
         "num_likes",
         "num_replies",
@@ -99,6 +101,11 @@ class TweetAdmin(LargeTableAdmin):
     def author(self, tweet: Tweet) -> str | None:
         name: str | None = getattr(tweet, "author_name", None)
         return name
+
+    @admin.display
+    def pictures(self, tweet: Tweet) -> str:
+        shown = ((one.url, one.preview_url, one.alt or one.kind) for one in media.load(tweet.media))
+        return format_html_join(" ", '<a href="{}"><img src="{}" alt="{}" height="160"></a>', shown)
 
     # Short column headings leave room for the content.
     @admin.display
