@@ -3,7 +3,30 @@
 MEGABYTE = 1024 * 1024
 
 MAX_PER_TWEET = 4
-MAX_VIDEO_BYTES = 250 * MEGABYTE
+MAX_IMAGE_BYTES = 20 * MEGABYTE
+MAX_ALT_LENGTH = 1500
+MAX_VIDEO_BYTES = 250 * MEGABYTE  # animated GIFs, too
+
+# Checked before decoding, in whole megapixels and seconds: a "64 megapixel" camera makes 64.2.
+MAX_MEGAPIXELS = 64
+MAX_VIDEO_MEGAPIXELS = 9  # 4K
+MAX_VIDEO_SECONDS = 120
+MAX_FRAMES = 7500  # two minutes at 60 a second, and a margin
+
+# The results, in pixels. Nothing is enlarged.
+IMAGE_SIDE = 4096
+PREVIEW_SIDE = 640
+VIDEO_SIDE = 1280
+PROFILE_SIZES = {"avatar": (400, 400), "header": (1500, 500)}
+VIDEO_BITS_PER_SECOND = 4_000_000
+
+# The child processes that decode. Each process that takes uploads has its own.
+DECODERS = 2
+DECODER_WAIT_SECONDS = 8  # for a free one
+DECODER_BYTES = 1536 * MEGABYTE
+DECODER_START_SECONDS = 20
+DECODER_IMAGE_SECONDS = 20
+DECODER_VIDEO_SECONDS = 900
 
 # Uploads that one process receives at once, and how many of them may be one person's.
 MAX_ARRIVING = 12

@@ -1,0 +1,19 @@
+"""Turns an upload into files that are safe to serve. Nothing here uses Django.
+
+Only child processes import the decoders (`child.py`), so a bad file cannot end a server.
+"""
+
+from .pool import encode_video, process, stop_idle_decoders
+from .results import CONTENT_TYPES, Busy, Crop, Pending, Processed, Refused
+
+__all__ = [
+    "CONTENT_TYPES",
+    "Busy",
+    "Crop",
+    "Pending",
+    "Processed",
+    "Refused",
+    "encode_video",
+    "process",
+    "stop_idle_decoders",
+]

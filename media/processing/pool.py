@@ -1,0 +1,138 @@
+"""Runs each job in a child process. A job and its answer are one line of JSON each."""
+
+import atexit
+import json
+import logging
+import os
+import signal
+import subprocess
+import sys
+import threading
+import time
+from contextlib import closing, suppress
+from pathlib import Path
+from typing import Any
+
+from common import media_limits as limits
+
+from .results import Busy, Crop, Pending, Processed, Refused
+
+logger = logging.getLogger(__name__)
+
+# A child needs these variables to start. The others may hold secrets.
+_INHERITED = ("PATH", "PYTHON", "LD_", "DYLD_", "LANG", "LC_", "HOME", "SYSTEMROOT", "COVERAGE_")
+
+
+def process(
+    source: Path, folder: Path, *, purpose: str = "tweet", crop: Crop | None = None
+) -> Processed | Pending:
+    """Convert an image into files in `folder`, or check a video. Raises Refused or Busy.
+
+    An avatar or a header is always an image, and only these two use `crop`.
+    """
+    if not _slots.acquire(timeout=limits.DECODER_WAIT_SECONDS):
+        raise Busy("too many pictures are being processed; try again in a moment")
+    try:
+        decoder = _take_decoder()
+        try:
+            job = {"task": "process", "purpose": purpose, "crop": crop}
+            answer = decoder.run(job, source, folder, limits.DECODER_IMAGE_SECONDS)
+        except BaseException:
+            decoder.close()
+            raise
+        _idle.append(decoder)
+    finally:
+        _slots.release()
+    return Pending(**answer) if answer.keys() == {"kind"} else _result(answer, folder)
+
+
+def encode_video(source: Path, folder: Path) -> Processed:
+    """Make an MP4 and its poster in `folder`. This may take minutes. Raises Refused or Busy."""
+    with closing(_Decoder()) as decoder:
+        answer = decoder.run({"task": "encode"}, source, folder, limits.DECODER_VIDEO_SECONDS)
+    return _result(answer, folder)
+
+
+def stop_idle_decoders() -> None:
+    with suppress(IndexError):
+        while True:
+            _idle.pop().close()
+
+
+class _Decoder:
+    def __init__(self) -> None:
+        variables = os.environ.items()  # noqa: TID251 - passed on, not read
+        self.child = subprocess.Popen(
+            [sys.executable, "-m", "media.processing.child"],
+            cwd=Path(__file__).parents[2],
+            env={name: value for name, value in variables if name.startswith(_INHERITED)},
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+        )
+        if not self._exchange(b"", limits.DECODER_START_SECONDS):
+            self.close()
+            logger.error("a decoder did not start: exit code %s", self.child.returncode)
+            raise Busy("pictures cannot be processed right now")
+
+    def run(
+        self, job: dict[str, Any], source: Path, folder: Path, seconds: float
+    ) -> dict[str, Any]:
+        deadline = time.monotonic() + seconds
+        job = {**job, "source": str(source.absolute()), "folder": str(folder.absolute())}
+        line = self._exchange(json.dumps(job).encode() + b"\n", seconds)
+        if line.endswith(b"\n"):
+            return dict(json.loads(line))
+
+        self.close()
+        if time.monotonic() >= deadline:
+            raise Refused(f"takes more than {seconds} seconds to process; try a smaller one")
+        if self.child.returncode == -signal.SIGTERM:
+            raise Busy("the server is restarting; try again in a moment")
+        logger.warning("a decoder ended with exit code %s", self.child.returncode)
+        raise Refused("is damaged, or too large to process")
+
+    def close(self) -> None:
+        with self.child:
+            self.child.kill()
+
+    def _exchange(self, request: bytes, seconds: float) -> bytes:
+        """Empty if the child ends. A timer sets the limit, because Windows cannot poll a pipe."""
+        assert self.child.stdin
+        assert self.child.stdout
+        timer = threading.Timer(seconds, self.child.kill)
+        timer.daemon = True
+        timer.start()
+        try:
+            os.write(self.child.stdin.fileno(), request)
+            return self.child.stdout.readline(4096)
+        except OSError:
+            return b""
+        finally:
+            timer.cancel()
+
+
+def _take_decoder() -> _Decoder:
+    with suppress(IndexError):
+        while (decoder := _idle.pop()).child.poll() is not None:
+            decoder.close()
+        return decoder
+    return _Decoder()
+
+
+def _result(answer: dict[str, Any], folder: Path) -> Processed:
+    if "refused" in answer:
+        raise Refused(answer["refused"])
+    if "outage" in answer:
+        logger.error("a decoder cannot use its files: %s", answer["outage"])
+        raise Busy("pictures cannot be processed right now")
+    for name in ("file", "preview"):
+        answer[name] = folder / Path(answer[name]).name
+    return Processed(**answer)
+
+
+_idle: list[_Decoder] = []
+_slots = threading.Semaphore(limits.DECODERS)
+
+atexit.register(stop_idle_decoders)
+if sys.platform != "win32":
+    os.register_at_fork(before=stop_idle_decoders)  # two processes must not share a child

@@ -1,0 +1,45 @@
+"""The outcomes of processing."""
+
+from dataclasses import dataclass
+from pathlib import Path
+
+# Left, top, width and height, as fractions of the upright image.
+Crop = tuple[float, float, float, float]
+
+CONTENT_TYPES = {
+    ".jpg": "image/jpeg",
+    ".png": "image/png",
+    ".webp": "image/webp",
+    ".mp4": "video/mp4",
+}
+
+UNKNOWN_TYPE = (
+    "must be a picture (JPEG, PNG, GIF, WebP, AVIF, HEIC) or a video (MP4, MOV, WebM, MKV)"
+)
+DAMAGED = "is damaged or incomplete"
+
+
+class Refused(Exception):
+    """The file is at fault. The message is for its owner, and follows the words "the file"."""
+
+
+class Busy(Exception):
+    """No decoder is available: the same file may succeed later."""
+
+
+@dataclass(frozen=True)
+class Pending:
+    """A video or an animation that passed the quick checks. It needs `encode_video`."""
+
+    kind: str  # gif or video
+
+
+@dataclass(frozen=True)
+class Processed:
+    kind: str  # image, gif or video
+    file: Path  # its suffix, like the preview's, is a key of CONTENT_TYPES
+    preview: Path
+    width: int
+    height: int
+    blurhash: str
+    duration: float | None = None  # seconds
