@@ -34,3 +34,10 @@ MAX_ARRIVING_PER_PERSON = MAX_PER_TWEET
 # After its first seconds an upload must keep up this average.
 MIN_UPLOAD_BYTES_PER_SECOND = 4 * 1024
 UPLOAD_GRACE_SECONDS = 30
+
+# Quotas of one person. They count the stored files.
+QUOTA_BYTES = 5000 * MEGABYTE
+QUOTA_DAILY_BYTES = 1000 * MEGABYTE
+QUOTA_UPLOADS = 20_000
+QUOTA_WAITING_VIDEOS = 3
+UNUSED_HOURS = 24  # then an upload that no tweet or profile shows is deleted

@@ -1,35 +1,86 @@
-"""Signatures only. Each answers `{"media": {…Attachment.show(), "state", "error"}}`.
+"""Uploading a picture or a video, and describing it."""
 
-Until the state is `ready`, `url` and `preview_url` are null.
-"""
-
-from typing import Any
-
+from common.idempotency import key_header
+from common.ids import require_id
+from grpc_services.clients.media import Attachment
+from media import selectors
+from media import serializers as shapes
+from media.models import Media, State
+from media.services import changes, uploading
 from operations.declaring import Json, Person, operation
 
+_PHOTO = Attachment(
+    id=905226700000000009,
+    kind="image",
+    url="/media/files/905226700000000009-4f1c.jpg",
+    preview_url="/media/files/905226700000000009-b7e2.jpg",
+    width=4032,
+    height=3024,
+    blurhash="00Ew7V",
+    alt="A heron in the snow",
+)
+_EXAMPLE = {"media": _PHOTO.show() | {"state": "ready", "error": None}}
 
-@operation("POST /media", scope="write")
+
+@operation(
+    "POST /media",
+    scope="write",
+    id="upload_media",
+    headers=[key_header("makes no second upload and gets the first one, as long as that exists")],
+    body=shapes.UploadBody,
+    answer=shapes.MediaAnswer,
+    is_unfinished=lambda answer: answer["media"]["state"] == State.PROCESSING,
+    shows=_EXAMPLE,
+)
 def upload(
     person: Person,
-    file: Any,
+    file: str,
     alt: str = "",
     purpose: str = "tweet",
     crop: str | None = None,
     idempotency_key: str | None = None,
 ) -> Json:
-    """Upload a picture or a video."""
-    raise NotImplementedError
+    """Upload a picture or a video.
+
+    An image is ready at once. A video or an animated GIF answers 202: ask `GET /media/{media_id}`
+    until it is ready. An upload that no tweet or profile uses is deleted after a day.
+    """
+    media = uploading.upload(
+        file, user_id=person.viewer_id, alt=alt, purpose=purpose, crop=crop, key=idempotency_key
+    )
+    return _show(media)
 
 
-@operation("GET /media/{media_id}", scope="read")
+@operation("GET /media/{media_id}", scope="read", answer=shapes.MediaAnswer, shows=_EXAMPLE)
 def get_media(person: Person, media_id: str) -> Json:
-    """One's own upload."""
-    raise NotImplementedError
+    """One's own upload.
+
+    Its `state` tells whether it can be posted.
+    """
+    return _show(selectors.get_own(require_id(media_id, "upload"), user_id=person.viewer_id))
 
 
-@operation("PATCH /media/{media_id}", scope="write")
+@operation(
+    "PATCH /media/{media_id}",
+    scope="write",
+    body=shapes.MediaBody,
+    answer=shapes.MediaAnswer,
+    asks={"alt": _PHOTO.alt},
+    shows=_EXAMPLE,
+)
 def update_media(
     person: Person, media_id: str, alt: str | None = None, focus: dict[str, float] | None = None
 ) -> Json:
-    """Describe an upload."""
-    raise NotImplementedError
+    """Describe an upload.
+
+    A tweet that has the picture shows the change a moment later.
+    """
+    id = require_id(media_id, "upload")
+    return _show(changes.describe(media_id=id, user_id=person.viewer_id, alt=alt, focus=focus))
+
+
+def _show(media: Media) -> Json:
+    shown = selectors.attachment_of(media).show()
+    if media.state != State.READY:
+        shown |= {"url": None, "preview_url": None}
+    return {"media": shown | {"state": str(media.state), "error": media.error or None}}

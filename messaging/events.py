@@ -54,6 +54,7 @@ class TweetDeleted(Event):
     parent_user_id: int | None = None
     quote_of: int | None = None
     quote_user_id: int | None = None
+    by_moderator: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

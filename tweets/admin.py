@@ -140,10 +140,10 @@ class TweetAdmin(LargeTableAdmin):
         return queryset, False
 
     def delete_model(self, request: HttpRequest, obj: Tweet) -> None:
-        services.remove_tweets([obj.id])
+        services.remove_tweets([obj.id], by_moderator=True)
 
     def delete_queryset(self, request: HttpRequest, queryset: QuerySet[Tweet]) -> None:
-        services.remove_tweets(list(queryset.values_list("id", flat=True)))
+        services.remove_tweets(list(queryset.values_list("id", flat=True)), by_moderator=True)
 
     def _written_by(
         self, request: HttpRequest, queryset: QuerySet[Tweet], username: str

@@ -10,7 +10,7 @@ from pytest_django import Settings
 
 from tests.support.commands import run, run_each
 
-SERVICES = {"accounts", "tweets", "feed", "search", "notifications"}
+SERVICES = {"accounts", "tweets", "feed", "search", "notifications", "media"}
 OUR_APPS = {*SERVICES, "grpc_services", "messaging", "twitter_project", "upkeep"}
 OUR_COMMANDS = sorted(name for name, app in get_commands().items() if app in OUR_APPS)
 
@@ -168,6 +168,7 @@ def test_every_command_has_help(command: str, capsys: pytest.CaptureFixture[str]
         "run_feed_worker",
         "run_search_worker",
         "run_tweets_worker",
+        "run_media_worker",
         "run_notifications_worker",
     ],
 )

@@ -14,6 +14,7 @@ EMBEDDED = {
     **dict.fromkeys(["DATABASE_URL", "REDIS_URL", "RABBITMQ_URL", "ELASTICSEARCH_URL"], ""),
     **dict.fromkeys(["USERS_GRPC", "TWEETS_GRPC", "FEED_GRPC", "SEARCH_GRPC"], ""),
     "NOTIFICATIONS_GRPC": "",
+    "MEDIA_GRPC": "",
     "MONITOR_LISTEN": "127.0.0.1:0",
 }
 

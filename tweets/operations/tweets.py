@@ -5,9 +5,9 @@ from functools import partial
 from typing import Any, TypedDict, Unpack
 
 import orjson
-from drf_spectacular.utils import OpenApiParameter
 
 from common.http.pagination import DEFAULT_LIMIT
+from common.idempotency import key_header
 from common.ids import require_id
 from grpc_services.clients.tweets import Tweet, Visibility
 from hydration.read import load_people
@@ -21,23 +21,8 @@ from tweets.pages import read_page
 from tweets.presentation import show_one, show_own_page, show_thread
 from tweets.selectors import lists
 from tweets.services.editing import Changes
-from tweets.services.posting import KEY_HEADER, MAX_KEY_LENGTH
 
-_KEY = OpenApiParameter(
-    KEY_HEADER,
-    {
-        "type": "string",
-        "minLength": 1,
-        "maxLength": MAX_KEY_LENGTH,
-        "pattern": "^[!-~]([ -~]*[!-~])?$",
-    },
-    OpenApiParameter.HEADER,
-    description=(
-        f"Up to {MAX_KEY_LENGTH} characters that the client chooses. A request repeated with the "
-        "same key within two days makes no second tweet and gets the first response. The same key "
-        "with another request is refused (422)."
-    ),
-)
+_KEY = key_header("within two days makes no second tweet and gets the first response")
 
 
 class Options(TypedDict, total=False):

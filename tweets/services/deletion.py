@@ -54,9 +54,10 @@ def delete_tweet(*, tweet_id: int, user_id: int) -> None:
         raise no_such("tweet")
 
 
-def remove_tweets(tweet_ids: Collection[int]) -> int:
+def remove_tweets(tweet_ids: Collection[int], *, by_moderator: bool = False) -> int:
     """Deletes tweets of any author, a batch a transaction. Returns the number that existed."""
-    return sum(map(_remove, batched(sorted(set(tweet_ids), reverse=True), BATCH)))
+    batches = batched(sorted(set(tweet_ids), reverse=True), BATCH)
+    return sum(_remove(batch, by_moderator) for batch in batches)
 
 
 def clear_remains(authors: Mapping[int, int], batches: int, replies_before: int = MAX_ID) -> None:
@@ -157,7 +158,7 @@ def _publish_remains(authors: Mapping[int, int], replies_before: int) -> None:
             publish(*left, service="tweets")
 
 
-def _remove(tweet_ids: Collection[int]) -> int:
+def _remove(tweet_ids: Collection[int], by_moderator: bool) -> int:
     answered = Tweet.objects.filter(id__in=tweet_ids).values_list("parent_id", "quote_of")
     counting = {id for pair in answered for id in pair if id is not None}
     with atomic("tweets"):
@@ -180,7 +181,7 @@ def _remove(tweet_ids: Collection[int]) -> int:
         _uncount([tweet.quote_of for tweet in removed], "num_quotes")
         _clear_batch({tweet.id: tweet.user_id for tweet in removed})
         now = timezone.now()
-        publish(*(_event(tweet, now) for tweet in removed), service="tweets")
+        publish(*(_event(tweet, now, by_moderator) for tweet in removed), service="tweets")
     return len(removed)
 
 
@@ -195,7 +196,7 @@ def _leave_gaps(removed: Collection[Tweet]) -> None:
     )
 
 
-def _event(tweet: Tweet, deleted_at: datetime) -> TweetDeleted:
+def _event(tweet: Tweet, deleted_at: datetime, by_moderator: bool) -> TweetDeleted:
     mentioned = {one.user_id for one in load_mentions(tweet.mentions)} | {tweet.parent_user_id}
     return TweetDeleted(
         id=tweet.id,
@@ -208,6 +209,7 @@ def _event(tweet: Tweet, deleted_at: datetime) -> TweetDeleted:
         parent_user_id=tweet.parent_user_id,
         quote_of=tweet.quote_of,
         quote_user_id=tweet.quote_user_id,
+        by_moderator=by_moderator,
     )
 
 

@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from common.db import atomic, prune, violated, with_new_id
 from common.errors import Invalid, ServiceError, no_such
+from common.idempotency import check_key, reused_key
 from common.ids import new_id
 from common.postgresql.statements import Row
 from grpc_services.clients import media
@@ -26,8 +27,6 @@ from tweets.models import IdempotencyKey, Tweet, TweetMedia, TweetTag
 from tweets.services.counters import count_quote, write_and_count, write_reply
 from tweets.services.drafts import Options, complete, draft_of, with_id
 
-KEY_HEADER = "Idempotency-Key"
-MAX_KEY_LENGTH = 255
 # How long a key is remembered.
 KEPT = timedelta(days=2)
 
@@ -183,8 +182,7 @@ def _unusual(tweet: ShownTweet, names: Sequence[str]) -> dict[str, Any]:
 
 
 def _use(key: str, draft: ShownTweet, options: Options) -> _UsedKey:
-    if not (0 < len(key) <= MAX_KEY_LENGTH and key.isascii() and key.isprintable()):
-        raise _refused(f"must be 1 to {MAX_KEY_LENGTH} printable ASCII characters")
+    check_key(key)
     request = f"{draft.parent_id or ''}\n{draft.content}"
     request += "".join(f"\0{name}={value}" for name, value in sorted(options.items()) if value)
     return _UsedKey(draft.user_id, key, hashlib.sha256(request.encode()).hexdigest())
@@ -196,13 +194,9 @@ def _find_posted(used: _UsedKey, draft: ShownTweet) -> ShownTweet | None:
     if earlier is None:
         return None
     if earlier.request_hash != used.request_hash:
-        raise _refused("was already used for another request; send a new key")
+        raise reused_key()
     decided = orjson.loads(earlier.decided) if earlier.decided else {}
     entities = entities_of(draft.content, load_mentions(decided.pop("mentions", "")))
     decided["media"] = media.load(decided.get("media"))
     posted = replace(draft, parent_id=earlier.parent_id, entities=entities, **decided)
     return with_id(posted, earlier.tweet_id)
-
-
-def _refused(message: str) -> Invalid:
-    return Invalid(f"{KEY_HEADER}: {message}", fields={KEY_HEADER: [message]})

@@ -44,6 +44,7 @@ INSTALLED_APPS = [
     "search",
     "live",
     "notifications",
+    "media",
     "web",
     "upkeep",
     "grpc_services",

@@ -29,11 +29,14 @@ def _find_data_folder() -> Path:
 
 DATA_DIR = _find_data_folder()
 
-ALL_SERVICES = ("accounts", "tweets", "feed", "search", "notifications", "live", "web")
+ALL_SERVICES = ("accounts", "tweets", "feed", "search", "notifications", "media", "live", "web")
 # The services that this process serves: their URLs, gRPC servicers and event handlers.
 SERVICES: list[str] = env.list("SERVICES", list(ALL_SERVICES))
 if unknown := set(SERVICES) - set(ALL_SERVICES):
     raise ImproperlyConfigured(f"SERVICES: there is no service {min(unknown)!r}")
+# Without a server of media, the pages take uploads in their own process, so it serves the files.
+if "web" in SERVICES and "media" not in SERVICES and not env.str("MEDIA_GRPC", ""):
+    SERVICES.append("media")
 
 # The authority that signed the servers' certificates, for every URL that asks for TLS.
 TLS_CA_FILE: str | None = env.str("TLS_CA_FILE", "") or None

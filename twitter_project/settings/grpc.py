@@ -14,6 +14,7 @@ GRPC_SERVICERS = {
     "people_api.Search": "operations.people_api.SearchServicer",
     "notification_service.Notification": "notifications.servicer.NotificationServicer",
     "people_api.Notifications": "operations.people_api.NotificationsServicer",
+    "media_service.Media": "media.servicer.MediaServicer",
 }
 GRPC_LISTEN = {
     "accounts": env.str("USERS_GRPC_LISTEN", "127.0.0.1:50051"),
@@ -21,6 +22,7 @@ GRPC_LISTEN = {
     "notifications": env.str("NOTIFICATIONS_GRPC_LISTEN", "127.0.0.1:50053"),
     "feed": env.str("FEED_GRPC_LISTEN", "127.0.0.1:50054"),
     "search": env.str("SEARCH_GRPC_LISTEN", "127.0.0.1:50055"),
+    "media": env.str("MEDIA_GRPC_LISTEN", "127.0.0.1:50056"),
 }
 # Services authenticate each other by these (grpc_services/credentials.py): the first key signs,
 # all of them verify.
@@ -51,6 +53,7 @@ GRPC_VARIABLES = {
     "feed": "FEED_GRPC",
     "search": "SEARCH_GRPC",
     "notifications": "NOTIFICATIONS_GRPC",
+    "media": "MEDIA_GRPC",
 }
 GRPC_TARGETS: dict[str, str | None] = {
     _service: env.str(_name, None) for _service, _name in GRPC_VARIABLES.items()

@@ -22,6 +22,7 @@ WORKERS = {
     "search": "search.handlers.WORKER",
     "search.slices": "search.handlers.SLICES",
     "notifications": "notifications.handlers.WORKER",
+    "media": "media.handlers.WORKER",
     "live": "live.handlers.WORKER",
 }
 # wsgi.py and asgi.py start these background threads.

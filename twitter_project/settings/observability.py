@@ -38,10 +38,10 @@ PROBES = {
     "search": _probe("elasticsearch", ELASTICSEARCH_URL, otherwise="embedded_search"),
     "accounts": _probe("grpc", GRPC_TARGETS["accounts"], service="accounts"),
     "tweets": _probe("grpc", GRPC_TARGETS["tweets"], service="tweets"),
-    # only gateways call these
+    # only gateways, and writes with pictures, call these
     **{
         f"{_service}_server": _probe("grpc", GRPC_TARGETS[_service], service=_service)
-        for _service in ("feed", "search", "notifications")
+        for _service in ("feed", "search", "notifications", "media")
         if GRPC_TARGETS[_service]
     },
 }

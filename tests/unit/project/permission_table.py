@@ -94,6 +94,11 @@ POST    /users/me/notifications/read                        401     200    200  
 POST    /users/me/notifications/read-each                   401     200    200    401        200
 DELETE  /users/me/notifications/<notification_id>           401     204    404    401        404
 
+POST    /media                                              401     200    200    401        200
+GET     /media/<media_id>                                   401     200    404    401        404
+PATCH   /media/<media_id>                                   401     200    404    401        404
+GET     /media/files/<file_name>                            200     200    200    200        200
+
 GET     /feed                                               401     200    200    401        200
 GET     /search                                             401     200    200    401        200
 
@@ -219,6 +224,20 @@ GET     /admin/tweets/like/<object_id>/change/              302     302    302  
 POST    /admin/tweets/like/<object_id>/change/              302     302    302    302        403
 GET     /admin/tweets/like/<object_id>/                     302     302    302    302        302
 POST    /admin/tweets/like/<object_id>/                     302     302    302    302        302
+GET     /admin/media/media/                                 302     302    302    302        200
+POST    /admin/media/media/                                 302     302    302    302        200
+GET     /admin/media/media/add/                             302     302    302    302        403
+POST    /admin/media/media/add/                             302     302    302    302        403
+GET     /admin/media/media/<object_id>/history/             302     302    302    302        200
+POST    /admin/media/media/<object_id>/history/             302     302    302    302        200
+GET     /admin/media/media/<object_id>/delete/              302     302    302    302        200
+POST    /admin/media/media/<object_id>/delete/              302     302    302    302        302
+GET     /admin/media/media/<object_id>/change/              302     302    302    302        200
+POST    /admin/media/media/<object_id>/change/              302     302    302    302        403
+GET     /admin/media/media/<object_id>/                     302     302    302    302        302
+POST    /admin/media/media/<object_id>/                     302     302    302    302        302
+GET     /admin/media/media/<object_id>/file/                302     302    302    302        200
+POST    /admin/media/media/<object_id>/file/                302     302    302    302        200
 GET     /admin/notifications/notification/                  302     302    302    302        200
 POST    /admin/notifications/notification/                  302     302    302    302        200
 GET     /admin/notifications/notification/add/              302     302    302    302        403
@@ -279,6 +298,8 @@ tweet_service.Tweet/FindUndone         UNAUTHENTICATED  none   none   none      
 tweet_service.Tweet/FindUndone         UNAUTHENTICATED  none   found  found      found
 tweet_service.Tweet/GetTweetsByMedia   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetInvolvedIds     UNAUTHENTICATED  none   none   none       none
+media_service.Media/Claim UNAUTHENTICATED found INVALID_ARGUMENT INVALID_ARGUMENT INVALID_ARGUMENT
+media_service.Media/GetAttachments                 UNAUTHENTICATED found found found found
 notification_service.Notification/GetUnread        UNAUTHENTICATED found none none none
 notification_service.Notification/ShowNotifications UNAUTHENTICATED none none none none
 """
@@ -338,4 +359,12 @@ tweets.share_tweet           user_id=2 author_id=1 visibility=followers forbidde
 tweets.share_tweet           user_id=2 author_id=1 visibility=mentioned forbidden
 tweets.share_tweet           user_id=1 author_id=1 visibility=followers allowed
 tweets.share_tweet           user_id=1 author_id=1 visibility=mentioned forbidden
+media.use_upload             user_id=1 owner_id=1 state=ready         allowed
+media.use_upload             user_id=2 owner_id=1 state=ready         not_found
+media.use_upload             user_id=1 owner_id=1 state=removed       not_found
+media.load_file              knows_name=yes state=ready is_hidden=no  allowed
+media.load_file              knows_name=no state=ready is_hidden=no   not_found
+media.load_file              knows_name=yes state=ready is_hidden=yes not_found
+media.load_file              knows_name=yes state=removed is_hidden=no not_found
+media.load_file              knows_name=yes state=processing is_hidden=no not_found
 """

@@ -25,16 +25,24 @@ from accounts.models import User
 from accounts.services.recovery import make_link
 from common.http.revocation import revocations
 from grpc_services import credentials
-from grpc_services.generated import notification_service_pb2, tweet_service_pb2, user_service_pb2
+from grpc_services.generated import (
+    media_service_pb2,
+    notification_service_pb2,
+    tweet_service_pb2,
+    user_service_pb2,
+)
+from grpc_services.generated.media_service_pb2_grpc import MediaStub
 from grpc_services.generated.notification_service_pb2_grpc import NotificationStub
 from grpc_services.generated.tweet_service_pb2_grpc import TweetStub
 from grpc_services.generated.user_service_pb2_grpc import UserStub
 from grpc_services.servers import Server
+from media.names import name_of
 from messaging.models import OutboxEvent
 from notifications.expected import Key
 from notifications.models import Notification
 from notifications.services import refresh
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserFactory
+from tests.support.uploads import make_picture, send_file
 from tests.unit.project import permission_table
 from tests.unit.project.permission_table import ROLES
 from tests.unit.project.rollback import rolled_back
@@ -134,6 +142,7 @@ class Scenario:
         Like.objects.create(tweet=self.tweet, user_id=friend_id, created_at=timezone.now())
         refresh([Key(self.owner.id, "like", self.tweet.id, friend_id)])
         self.notification = Notification.objects.get()
+        self.picture = make_picture(self.owner.id)
         self.group = Group.objects.create(name="moderators")
         self.tokens = {role: tokens.issue(user) for role, user in self.users.items()}
         self.cookies = {role: _log_in(user) for role, user in self.users.items()}
@@ -145,6 +154,8 @@ class Scenario:
         pair = self.tokens.get(role)
         if pair:
             client.credentials(HTTP_AUTHORIZATION=f"Bearer {pair.token}")
+        if (method, route) == ("POST", "/media"):
+            return send_file(client)
         body = self.body(f"{method} {route}", role, pair.refresh if pair else MADE_UP)
         return client.generic(method, self._address(route), body, content_type="application/json")
 
@@ -165,6 +176,7 @@ class Scenario:
             "/admin/tweets/tweet/": self.tweet.id,
             "/admin/tweets/like/": self.like.id,
             "/admin/notifications/notification/": self.notification.id,
+            "/admin/media/media/": self.picture.id,
             "/admin/messaging/outboxevent/": OutboxEvent.objects.latest("id").id,
             "/admin/auth/group/": self.group.id,
         }
@@ -188,6 +200,8 @@ class Scenario:
             "<tweet_id>": str(self.tweet.id),
             "<following_id>": str(self.friend.following_id),
             "<notification_id>": str(self.notification.id),
+            "<media_id>": str(self.picture.id),
+            "<file_name>": name_of(self.picture, self.picture.file_key),
             "<tag>": "snow",
         }
         for name, value in values.items():
@@ -217,6 +231,7 @@ class Scenario:
             "POST /users/me/notifications/read-each": {"ids": [str(self.notification.id)]},
             "POST /users/me/notifications/read": {"up_to": str(self.notification.id)},
             "POST /follow": {"following_id": str(self.owner.id)},
+            "PATCH /media/<media_id>": {"alt": "hello"},
             "POST /tweet": content,
             "POST /tweet/<tweet_id>/reply": content,
             "PATCH /tweet/<tweet_id>": content,
@@ -288,8 +303,14 @@ _FILES = {
     "accounts": user_service_pb2,
     "tweets": tweet_service_pb2,
     "notifications": notification_service_pb2,
+    "media": media_service_pb2,
 }
-_STUBS = {"accounts": UserStub, "tweets": TweetStub, "notifications": NotificationStub}
+_STUBS = {
+    "accounts": UserStub,
+    "tweets": TweetStub,
+    "notifications": NotificationStub,
+    "media": MediaStub,
+}
 RPC = {
     name: dict(zip(ROLES, answers, strict=True))
     for name, *answers in (line.split() for line in permission_table.RPC.splitlines()[2:])
@@ -348,6 +369,7 @@ def _ask(
     ids |= {"author_ids": ids["user_ids"]}
     ids["increments"] = [{"user_id": ids["user_id"], "idempotency_key": role}]
     ids |= {"viewer_ids": ids["user_ids"], "kind": "like"}
+    ids |= {"ids": [str(scenario.picture.id)], "owner_id": ids["user_id"], "purpose": "tweet"}
     asked = method.input_type
     for field in asked.fields:
         if field.type == FieldDescriptor.TYPE_FIXED64 and field.is_repeated:

@@ -4,11 +4,11 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from media.models import Media
-from media.services import changes
 from rest_framework.test import APIClient
 
 from accounts.models import User
+from media.models import Media
+from media.services import changes
 from tests.support.factories import FollowFactory
 from tests.support.uploads import make_picture
 from tweets.models import Tweet, TweetMedia

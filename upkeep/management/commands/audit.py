@@ -19,8 +19,9 @@ UNCERTAIN = 2
 class Command(BaseCommand):
     help = (
         "Compares everything derived from the databases with the databases: outbox, rows of "
-        "deleted accounts, counters, hashtags, notifications, timelines, search index, cached "
-        "fragments and revocations. Prints a line for each difference. Users may keep writing: "
+        "deleted accounts, counters, hashtags, notifications, pictures and their files, "
+        "timelines, search index, cached fragments and revocations. "
+        "Prints a line for each difference. Users may keep writing: "
         "events in progress are waited for. Exits with 0 if there are no differences or all were "
         "repaired, with 1 if differences remain, with 2 if events stay in progress for too long or "
         "a server is down, so that the result is uncertain."

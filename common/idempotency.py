@@ -1,0 +1,36 @@
+"""The header that lets a client repeat a write."""
+
+from drf_spectacular.utils import OpenApiParameter
+
+from common.errors import Invalid
+
+KEY_HEADER = "Idempotency-Key"
+MAX_KEY_LENGTH = 255
+
+
+def key_header(promise: str) -> OpenApiParameter:
+    """For an operation's `headers`. `promise` says what a repeated request does."""
+    return OpenApiParameter(
+        KEY_HEADER,
+        {
+            "type": "string",
+            "minLength": 1,
+            "maxLength": MAX_KEY_LENGTH,
+            "pattern": "^[!-~]([ -~]*[!-~])?$",
+        },
+        OpenApiParameter.HEADER,
+        description=(
+            f"Up to {MAX_KEY_LENGTH} characters that the client chooses. A request repeated with "
+            f"the same key {promise}. The same key with another request is refused (422)."
+        ),
+    )
+
+
+def check_key(key: str) -> None:
+    if not (0 < len(key) <= MAX_KEY_LENGTH and key.isascii() and key.isprintable()):
+        problem = f"must be 1 to {MAX_KEY_LENGTH} printable ASCII characters"
+        raise Invalid.of_field(KEY_HEADER, problem)
+
+
+def reused_key() -> Invalid:
+    return Invalid.of_field(KEY_HEADER, "was already used for another request; send a new key")

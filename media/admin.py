@@ -1,0 +1,91 @@
+"""The admin's pages of pictures: staff view and remove them."""
+
+from django.contrib import admin
+from django.core.exceptions import PermissionDenied
+from django.db.models import Q, QuerySet
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.urls import URLPattern, path, reverse
+from django.utils.html import format_html
+
+from common.admin import LargeTableAdmin
+from common.errors import NotFound, Unavailable
+from common.ids import created_at
+from grpc_services.clients import accounts
+from media import names, permissions, views
+from media.models import Media, State
+from media.services import changes
+
+
+@admin.register(Media)
+class MediaAdmin(LargeTableAdmin):
+    staff_may = permissions.STAFF_MAY["media"]
+    list_display = ("id", "preview", "kind", "purpose", "user_id", "holder_id", "uploaded_at")
+    fields = (*list_display, "alt", "state", "error", "is_hidden", "width", "height", "file_bytes")
+    readonly_fields = fields
+    search_fields = ("id",)
+    search_help_text = (
+        "the address of a file, the id of a picture, its tweet or its owner, or a @username"
+    )
+
+    @admin.display
+    def preview(self, media: Media) -> str:
+        if media.state != State.READY:
+            return media.state
+        return format_html(
+            '<a href="{0}"><img src="{0}?preview" alt="{1}" class="preview" loading="lazy"></a>',
+            reverse("admin:media_media_file", args=[media.id]),
+            media.alt or str(media),
+        )
+
+    @admin.display
+    def uploaded_at(self, media: Media) -> str:
+        return f"{created_at(media.id):%Y-%m-%d %H:%M:%S}"
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Media]:
+        return Media.objects.exclude(state=State.REMOVED).order_by("-id")
+
+    def get_search_results(
+        self, request: HttpRequest, queryset: QuerySet[Media], search_term: str
+    ) -> tuple[QuerySet[Media], bool]:
+        term = search_term.strip()
+        if not term:
+            return queryset, False
+        if term.startswith("@"):
+            return queryset.filter(user_id=self._find_user_id(request, term[1:]) or 0), False
+        id = names.find_id(term.rpartition("/")[2]) or 0
+        return queryset.filter(Q(id=id) | Q(user_id=id) | Q(holder_id=id)), False
+
+    def delete_model(self, request: HttpRequest, obj: Media) -> None:
+        changes.remove(Media.objects.filter(id=obj.id))
+
+    def delete_queryset(self, request: HttpRequest, queryset: QuerySet[Media]) -> None:
+        changes.remove(queryset)
+
+    def get_urls(self) -> list[URLPattern]:
+        view = self.admin_site.admin_view(self.file_view)
+        return [path("<str:object_id>/file/", view, name="media_media_file"), *super().get_urls()]
+
+    def file_view(self, request: HttpRequest, object_id: str) -> HttpResponseBase:
+        """Also shows the files of suspended users, and reveals no public name."""
+        if not self.has_view_permission(request):
+            raise PermissionDenied
+        media = self.get_object(request, object_id)
+        if media is None or media.state != State.READY:
+            raise Http404
+        key = media.preview_key if "preview" in request.GET else media.file_key
+        try:
+            response = views.send(request, media, key)
+        except NotFound:
+            raise Http404 from None
+        except Unavailable:
+            return HttpResponse(status=503)
+        response["Cross-Origin-Resource-Policy"] = "same-origin"
+        return response
+
+    def _find_user_id(self, request: HttpRequest, username: str) -> int | None:
+        try:
+            user = accounts.find_user(username=username)
+        except Unavailable:
+            self.message_user(request, "accounts is down; search by the owner's id", "warning")
+            return None
+        return user.id if user else None

@@ -1,0 +1,111 @@
+"""The files in the storage. Each function raises `Unavailable` while the storage is down."""
+
+import secrets
+import shutil
+import tempfile
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager, suppress
+from datetime import timedelta
+from pathlib import Path
+from typing import IO, Any
+
+from django.core.files import File
+from django.core.files.storage import FileSystemStorage, default_storage
+from django.utils import timezone
+
+from common.uploads import reaching_storage
+
+FOLDER = "files"
+_SUBFOLDERS = 1021  # keeps each listing short
+_WORK_PREFIX = "microblog-media-"
+
+
+class Part:
+    """Some bytes of a stored file, as a stream. Raises `FileNotFoundError`."""
+
+    def __init__(self, key: str, part: range) -> None:
+        self._left = len(part)
+        with reaching_storage():
+            self._stream: Any = default_storage.open(key)
+            if s3_object := getattr(self._stream, "obj", None):  # a seek would download all of it
+                self._stream = s3_object.get(Range=f"bytes={part[0]}-{part[-1]}")["Body"]
+            else:
+                self._stream.seek(part.start)
+
+    def read(self, size: int) -> bytes:
+        block: bytes = self._stream.read(min(size, self._left))
+        self._left -= len(block)
+        return block
+
+    def close(self) -> None:
+        self._stream.close()
+
+
+def new_key(media_id: int, suffix: str) -> str:
+    return f"{FOLDER}/{media_id % _SUBFOLDERS}/{media_id}-{secrets.token_hex(8)}{suffix}"
+
+
+def save(key: str, content: IO[bytes]) -> str:
+    with reaching_storage():
+        return default_storage.save(key, File(content))
+
+
+def fetch(key: str, folder: Path) -> Path:
+    """The file on this machine: itself, or a copy in `folder`. Raises `FileNotFoundError`."""
+    with reaching_storage(), default_storage.open(key) as stored:
+        if isinstance(default_storage, FileSystemStorage):
+            return Path(default_storage.path(key))
+        path = folder / "upload"
+        with path.open("wb") as copy:
+            shutil.copyfileobj(stored.obj.get()["Body"], copy)  # type: ignore[attr-defined]
+        return path
+
+
+def delete(keys: Iterable[str]) -> None:
+    with reaching_storage():
+        for key in filter(None, keys):
+            default_storage.delete(key)
+
+
+def exists(key: str) -> bool:
+    with reaching_storage():
+        return default_storage.exists(key)
+
+
+def is_older(key: str, age: timedelta) -> bool:
+    try:
+        with reaching_storage():
+            return default_storage.exists(key) and (
+                default_storage.get_modified_time(key) < timezone.now() - age
+            )
+    except FileNotFoundError:
+        return False
+
+
+def iter_keys(folder: str) -> Iterator[str]:
+    """All files in the folder and below it."""
+    try:
+        with reaching_storage():
+            folders, names = default_storage.listdir(folder)
+    except FileNotFoundError:
+        return
+    yield from (f"{folder}/{name}" for name in names)
+    for name in folders:
+        yield from iter_keys(f"{folder}/{name}")
+
+
+@contextmanager
+def work_folder() -> Iterator[Path]:
+    """A temporary folder on this machine, for the results of a decoder."""
+    with reaching_storage():
+        folder = tempfile.TemporaryDirectory(prefix=_WORK_PREFIX, ignore_cleanup_errors=True)
+    with folder as name:
+        yield Path(name)
+
+
+def delete_work_folders(age: timedelta) -> None:
+    """Those that killed processes left on this machine."""
+    for folder in Path(tempfile.gettempdir()).glob(f"{_WORK_PREFIX}*"):
+        with suppress(OSError):
+            if folder.stat().st_mtime < (timezone.now() - age).timestamp():
+                shutil.rmtree(folder)

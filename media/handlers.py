@@ -1,0 +1,64 @@
+"""The queue `media` takes pictures out of reach. Slow work runs beside it, in other threads."""
+
+from collections.abc import Sequence
+
+from grpc_services.clients.tweets import FOLLOWERS
+from media.models import Media
+from media.services import changes, narrowing
+from messaging import events
+from messaging.worker import Handler, Worker
+
+
+def release_from_tweets(batch: Sequence[events.TweetDeleted]) -> None:
+    narrowing.release_from_tweets(
+        {event.id: event.user_id for event in batch},
+        moderated=[event.id for event in batch if event.by_moderator],
+    )
+
+
+def rename_after_edits(batch: Sequence[events.TweetEdited]) -> None:
+    narrowing.rename_in_tweets({one.id: one.user_id for one in batch if one.unmentioned_ids})
+
+
+def rename_after_unfollows(batch: Sequence[events.UserUnfollowed]) -> None:
+    narrowing.rename_of_authors({event.following_id for event in batch}, [FOLLOWERS])
+
+
+def rename_after_blocks(batch: Sequence[events.UserBlocked]) -> None:
+    both = {id for event in batch for id in (event.user_id, event.blocked_id)}
+    narrowing.rename_of_authors(both, narrowing.RESTRICTED)
+
+
+def release_from_profiles(batch: Sequence[events.UserUpdated]) -> None:
+    narrowing.release_from_profiles({event.id for event in batch})
+
+
+def apply_suspensions(batch: Sequence[events.UserSuspended | events.UserRestored]) -> None:
+    changes.apply_suspensions({event.id for event in batch})
+
+
+def remove_of_users(batch: Sequence[events.UserDeleted]) -> None:
+    changes.remove(Media.objects.filter(user_id__in={event.id for event in batch}))
+
+
+HANDLERS: dict[str, Handler] = {
+    events.TweetDeleted.routing_key: release_from_tweets,
+    events.TweetEdited.routing_key: rename_after_edits,
+    events.UserUnfollowed.routing_key: rename_after_unfollows,
+    events.UserBlocked.routing_key: rename_after_blocks,
+    events.UserUpdated.routing_key: release_from_profiles,
+    events.UserSuspended.routing_key: apply_suspensions,
+    events.UserRestored.routing_key: apply_suspensions,
+    events.UserDeleted.routing_key: remove_of_users,
+}
+
+WORKER = Worker(
+    queue="media",
+    handlers=HANDLERS,
+    sorts=True,
+    periodic=(
+        "media.services.claims.confirm_claims",
+        "media.services.encoding.encode_videos",
+        "media.services.pruning.prune_media",
+    ),
+)

@@ -1,0 +1,84 @@
+"""One row for each upload. Its files are in the storage, under keys that no client sees."""
+
+import secrets
+
+from django.db import models
+from django.db.models import Q
+
+
+class State(models.TextChoices):
+    PROCESSING = "processing"  # a video waits for the worker
+    READY = "ready"
+    FAILED = "failed"
+    REMOVED = "removed"  # the row stays until the worker has deleted its files
+
+
+def new_secret() -> str:
+    return secrets.token_hex(16)
+
+
+class Media(models.Model):
+    id = models.BigIntegerField(primary_key=True)
+    user_id = models.BigIntegerField()  # accounts' id; no foreign key crosses
+    purpose = models.CharField(max_length=16)  # tweet, avatar or header
+    state = models.CharField(max_length=16, choices=State)
+    error = models.TextField(default="")  # why it failed, for its owner
+    is_hidden = models.BooleanField("owner is suspended", default=False)
+
+    # Tweets and profiles copy these (`Attachment`). Each change raises the version.
+    version = models.BigIntegerField(default=0)
+    kind = models.CharField(max_length=16)
+    width = models.IntegerField(default=0)
+    height = models.IntegerField(default=0)
+    duration = models.FloatField(null=True)
+    blurhash = models.TextField(default="")
+    alt = models.TextField("alt text", default="")
+    focus_x = models.FloatField(default=0.0)
+    focus_y = models.FloatField(default=0.0)
+    # The files' public names derive from these two (`media.names`).
+    secret = models.CharField(max_length=32, default=new_secret)
+    generation = models.BigIntegerField(default=0)
+
+    upload_key = models.TextField(default="")  # a video as it came, until it is encoded
+    file_key = models.TextField(default="")
+    preview_key = models.TextField(default="")
+    file_bytes = models.BigIntegerField(default=0)  # of the upload, until it is encoded
+    preview_bytes = models.BigIntegerField(default=0)
+
+    # The tweet or the user that showed it when media last asked, and that tweet's visibility.
+    holder_id = models.BigIntegerField("used by", null=True)
+    visibility = models.CharField(max_length=16, default="")
+    claimed_at = models.DateTimeField(null=True)  # set while the holder may be changing
+    unused_since = models.DateTimeField(null=True)
+
+    # A worker may begin to encode it after this time. The encoding worker keeps postponing it.
+    due_at = models.DateTimeField(null=True)
+    attempts = models.SmallIntegerField(default=0)
+
+    idempotency_key = models.TextField(default="")
+    request_hash = models.TextField(default="")
+
+    class Meta:
+        verbose_name = "picture"
+        constraints = (
+            models.UniqueConstraint(
+                fields=("user_id", "idempotency_key"),
+                condition=~Q(idempotency_key=""),
+                name="media_key_once",
+            ),
+        )
+        indexes = (
+            models.Index(fields=("user_id", "id"), name="media_of_user"),
+            models.Index(fields=("holder_id",), name="media_of_holder"),
+            models.Index(fields=("state", "unused_since"), name="media_by_state"),
+            models.Index(
+                fields=("id",), condition=Q(claimed_at__isnull=False), name="media_claimed"
+            ),
+        )
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.id}"
+
+    @property
+    def storage_keys(self) -> list[str]:
+        return [key for key in (self.upload_key, self.file_key, self.preview_key) if key]

@@ -1,0 +1,35 @@
+"""The public names of files: `<id>-<signature>.<extension>`.
+
+The signature derives from the row's secret and generation. So one UPDATE gives any number of
+pictures new names, no file moves, and an old name reveals nothing about the next.
+"""
+
+import hmac
+from pathlib import PurePosixPath
+
+from common.ids import parse_id
+from media.models import Media
+
+ROUTE = "media/files/"
+
+
+def name_of(media: Media, key: str) -> str:
+    signature = hmac.digest(media.secret.encode(), f"{media.generation} {key}".encode(), "sha256")
+    return f"{media.id}-{signature[:16].hex()}{PurePosixPath(key).suffix}"
+
+
+def url_of(media: Media, key: str) -> str:
+    return f"/{ROUTE}{name_of(media, key)}"
+
+
+def find_id(name: str) -> int | None:
+    """The id in a public name, or in the last part of a storage key."""
+    return parse_id(name.partition("-")[0])
+
+
+def find_key(media: Media, name: str) -> str | None:
+    """The storage key of the file that has this name now."""
+    for key in (media.preview_key, media.file_key):
+        if name.isascii() and hmac.compare_digest(name, name_of(media, key)):
+            return key
+    return None

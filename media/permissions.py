@@ -1,0 +1,24 @@
+"""Who may use an upload, and who may load its files."""
+
+from collections.abc import Container, Mapping
+
+from common.errors import no_such
+from common.permissions import Decision, Rule
+from media.models import State
+
+# Actions that the admin offers to staff, by model. Staff need Django's permission for it, too.
+STAFF_MAY: Mapping[str, Container[str]] = {
+    "media": {"view", "delete"},
+}
+
+
+@Rule
+def use_upload(*, user_id: int, owner_id: int, state: str) -> Decision:
+    """To read, describe or attach it. Others do not learn that it exists."""
+    return (user_id == owner_id and state != State.REMOVED) or no_such("upload")
+
+
+@Rule
+def load_file(*, knows_name: bool, state: str, is_hidden: bool) -> Decision:
+    """The name is the credential, because browsers send no token for an image."""
+    return (knows_name and state == State.READY and not is_hidden) or no_such("file")

@@ -1,0 +1,71 @@
+"""Reads uploads, and asks tweets and accounts which of them are in use."""
+
+from collections.abc import Collection
+from typing import NamedTuple
+
+from common.errors import no_such
+from grpc_services.clients import accounts, tweets
+from grpc_services.clients.media import Attachment
+from media import names, permissions
+from media.models import Media, State
+
+
+class Use(NamedTuple):
+    """A picture's place in a tweet or a profile."""
+
+    holder_id: int | None = None
+    visibility: str = ""
+    copy: Attachment | None = None
+
+
+def get_own(media_id: int, *, user_id: int) -> Media:
+    media = Media.objects.filter(id=media_id).first()
+    if media is None:
+        raise no_such("upload")
+    permissions.use_upload.check(user_id=user_id, owner_id=media.user_id, state=media.state)
+    return media
+
+
+def get_file(name: str) -> tuple[Media, str]:
+    """The row and the storage key of a public name."""
+    media = Media.objects.filter(id=names.find_id(name) or 0).first()
+    if media is None:
+        raise no_such("file")
+    key = names.find_key(media, name) or ""
+    permissions.load_file.check(knows_name=bool(key), state=media.state, is_hidden=media.is_hidden)
+    return media, key
+
+
+def get_attachments(ids: Collection[int]) -> list[Attachment]:
+    return [attachment_of(one) for one in Media.objects.filter(id__in=ids, state=State.READY)]
+
+
+def attachment_of(media: Media) -> Attachment:
+    return Attachment(
+        id=media.id,
+        version=media.version,
+        kind=media.kind,
+        url=names.url_of(media, media.file_key),
+        preview_url=names.url_of(media, media.preview_key),
+        width=media.width,
+        height=media.height,
+        blurhash=media.blurhash,
+        alt=media.alt,
+        focus_x=media.focus_x,
+        focus_y=media.focus_y,
+        duration=media.duration,
+    )
+
+
+def find_uses(rows: Collection[Media]) -> dict[int, Use]:
+    """By media id. Leaves out the pictures of suspended and deleted profiles: nobody can tell."""
+    uses = {one.id: Use() for one in rows if one.purpose == "tweet"}
+    for tweet in tweets.get_tweets_by_media(list(uses)):
+        uses |= {copy.id: Use(tweet.id, tweet.visibility, copy) for copy in tweet.media}
+
+    of_profiles = [one for one in rows if one.purpose != "tweet"]
+    users = accounts.get_users({one.user_id for one in of_profiles})
+    uses |= {one.id: Use() for one in of_profiles if one.user_id in users}
+    for user in users.values():
+        uses |= {copy.id: Use(user.id, copy=copy) for copy in (user.avatar, user.header) if copy}
+    return uses

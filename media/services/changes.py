@@ -1,0 +1,81 @@
+"""Changes that tweets and profiles must copy: texts, new names, removal."""
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from django.db.models import F, QuerySet
+from django.utils import timezone
+
+from common.batches import batched
+from common.db import atomic
+from grpc_services.clients import accounts
+from media import selectors
+from media.models import Media, State
+from messaging.events import MediaChanged
+from messaging.outbox import publish
+
+# Pictures in one statement, one event or one question to their holders.
+BATCH = 200
+
+
+def describe(
+    *, media_id: int, user_id: int, alt: str | None, focus: Mapping[str, float] | None
+) -> Media:
+    """Sets the values that are given, also after the picture was posted."""
+    selectors.get_own(media_id, user_id=user_id)
+    values: dict[str, Any] = {} if alt is None else {"alt": alt}
+    if focus is not None:
+        values |= {"focus_x": focus["x"], "focus_y": focus["y"]}
+    if values:
+        change(Media.objects.filter(id=media_id), **values)
+    return selectors.get_own(media_id, user_id=user_id)
+
+
+def rename(rows: QuerySet[Media], **values: Any) -> None:
+    """Gives the files new names. The old addresses answer 404 at once."""
+    change(rows, generation=F("generation") + 1, **values)
+
+
+def remove(rows: QuerySet[Media]) -> None:
+    """Takes the pictures out of reach for good. The worker deletes their files."""
+    change(rows, state=State.REMOVED, claimed_at=None, idempotency_key="")
+
+
+def change(rows: QuerySet[Media], **values: Any) -> None:
+    """Updates the rows and publishes `media.changed`, a batch a transaction, the newest first."""
+    rows = rows.exclude(state=State.REMOVED).order_by("-id")
+    for ids in batched(list(rows.values_list("id", flat=True)), BATCH):
+        with atomic("media"):
+            locked = list(rows.filter(id__in=ids).select_for_update())
+            Media.objects.filter(id__in=[one.id for one in locked]).update(
+                version=F("version") + 1, **values
+            )
+            _publish([one for one in locked if one.holder_id or one.claimed_at])
+
+
+def _publish(changed: Collection[Media]) -> None:
+    groups = defaultdict(list)
+    for one in changed:
+        groups[one.user_id, one.purpose].append(one.id)
+    events = [
+        MediaChanged(ids=tuple(ids), user_id=user_id, purpose=purpose, at=timezone.now())
+        for (user_id, purpose), ids in groups.items()
+    ]
+    if events:
+        publish(*events, service="media")
+
+
+def apply_suspensions(user_ids: Collection[int]) -> None:
+    """Hides the files of suspended users, and shows those of the others.
+
+    Asks again after writing, because another worker may have written a newer answer before.
+    """
+    rows = Media.objects.filter(user_id__in=user_ids)
+    if not rows.exists():
+        return
+    written = None
+    while (hidden := accounts.find_hidden(user_ids).user_ids) != written:
+        rows.filter(is_hidden=False, user_id__in=hidden).update(is_hidden=True)
+        rows.filter(is_hidden=True).exclude(user_id__in=hidden).update(is_hidden=False)
+        written = hidden

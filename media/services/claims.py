@@ -1,0 +1,102 @@
+"""Records which tweet or profile uses a picture. `grpc_services.clients.media` has the protocol."""
+
+from collections.abc import Sequence
+from datetime import timedelta
+
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from common import media_limits
+from common.db import atomic
+from common.errors import Invalid
+from media import permissions, selectors
+from media.models import Media, State
+from media.services.changes import BATCH, change, rename
+
+# A holder has written its copy by then, or its request has failed.
+CLAIM_LASTS = timedelta(minutes=2)
+
+# The field of the holder's request, by purpose.
+FIELDS = {"tweet": "media_ids", "avatar": "avatar_id", "header": "header_id"}
+
+
+def claim(ids: Sequence[int], *, owner_id: int, purpose: str) -> list[Media]:
+    """Checks the uploads, and keeps them from being pruned while their holder writes."""
+    rows = Media.objects.filter(id__in=ids)
+    with atomic("media"):
+        own = {
+            one.id: one
+            for one in rows.order_by("-id").select_for_update()
+            if permissions.use_upload.allows(
+                user_id=owner_id, owner_id=one.user_id, state=one.state
+            )
+        }
+        if problem := _find_problem(ids, own, purpose):
+            raise Invalid.of_field(FIELDS[purpose], problem)
+        rows.update(claimed_at=timezone.now())
+    return [own[id] for id in ids]
+
+
+def _find_problem(ids: Sequence[int], own: dict[int, Media], purpose: str) -> str | None:
+    if len(set(ids)) < len(ids):
+        return "must not name an upload twice"
+    if len(own) < len(ids):
+        return "there is no such upload; upload the file again"
+    for one in own.values():
+        if one.purpose != purpose:
+            return f"must be uploaded with the purpose {purpose}"
+        if one.state != State.READY:
+            return one.error or "the video is still being processed; try again when it is ready"
+    are_images = all(one.kind == "image" for one in own.values())
+    if len(ids) > (media_limits.MAX_PER_TWEET if are_images else 1):
+        return f"must be at most {media_limits.MAX_PER_TWEET} images, or one video or animated GIF"
+    return None
+
+
+def confirm_claims() -> None:
+    reconcile(Media.objects.filter(claimed_at__isnull=False, is_hidden=False))
+
+
+def reconcile(rows: QuerySet[Media]) -> None:
+    """Asks the holders about the pictures, and records their answers."""
+    after_id = 0
+    while page := list(rows.filter(id__gt=after_id).order_by("id")[:BATCH]):
+        uses = selectors.find_uses(page)
+        for one in page:
+            if one.id in uses:
+                _record(one, uses[one.id])
+        after_id = page[-1].id
+
+
+def _record(media: Media, use: selectors.Use) -> None:
+    """Writes nothing if the row has changed since it was read: the answer may be older then."""
+    now = timezone.now()
+    unchanged = Media.objects.filter(
+        id=media.id, version=media.version, claimed_at=media.claimed_at
+    )
+    if use.holder_id is None:
+        if media.holder_id is not None:
+            release(unchanged)
+        elif media.claimed_at and media.claimed_at < now - CLAIM_LASTS:
+            unchanged.update(claimed_at=None)
+        return
+
+    with atomic("media"):
+        if not unchanged.update(
+            holder_id=use.holder_id, visibility=use.visibility, unused_since=None, claimed_at=None
+        ):
+            return
+        row = Media.objects.filter(id=media.id)
+        if media.holder_id not in (None, use.holder_id):
+            rename(row)
+        elif use.copy != selectors.attachment_of(media):
+            change(row)  # it changed between the claim and the holder's write
+
+
+def release(rows: QuerySet[Media]) -> None:
+    """Makes them unused uploads with new names.
+
+    They count as claimed, because the owner may be posting them again at this moment.
+    """
+    now = timezone.now()
+    rename(rows, holder_id=None, visibility="", unused_since=now, claimed_at=now)

@@ -1,0 +1,101 @@
+"""Encodes the videos that wait in the table, one at a time in each worker.
+
+A worker holds a lease on its video (`due_at`) and renews it. A worker that stops or dies abandons
+the video, and the next one begins it again when the lease expires.
+"""
+
+import logging
+import threading
+from datetime import timedelta
+from typing import Any
+
+from django.db import connections
+from django.db.models import F
+from django.utils import timezone
+
+from common.errors import OUTAGES, Unavailable
+from media import files, processing
+from media.models import Media, State
+from media.services.storing import in_progress, store
+
+log = logging.getLogger(__name__)
+
+LEASE = timedelta(seconds=30)
+# The last resort against a video that kills its worker.
+MAX_ATTEMPTS = 5
+
+_LOST = "the file could not be processed; upload it again"
+
+
+class _Encoder(threading.Thread):
+    """Encodes until no video waits. It is a daemon, so a stopping process does not wait for it."""
+
+    def __init__(self, first: Media) -> None:
+        super().__init__(name="media encoder", daemon=True)
+        self.current: Media | None = first
+
+    def run(self) -> None:
+        try:
+            while self.current:
+                encode(self.current)
+                self.current = take_next()
+        except (Unavailable, processing.Busy, *OUTAGES) as error:
+            log.warning("encoding was interrupted, and is retried: %s", error)
+        except Exception:
+            log.exception("encoding %s failed", self.current)
+        finally:
+            self.current = None
+            connections.close_all()
+
+
+_encoder: _Encoder | None = None
+
+
+def encode_videos() -> None:
+    """Renews the lease of the video in progress, or begins the next. Returns at once."""
+    global _encoder
+    if _encoder and (current := _encoder.current):
+        in_progress(current).update(due_at=timezone.now() + LEASE)
+    elif first := take_next():
+        _encoder = _Encoder(first)
+        _encoder.start()
+
+
+def take_next() -> Media | None:
+    """Leases the video that has waited longest."""
+    now = timezone.now()
+    due = Media.objects.filter(state=State.PROCESSING, due_at__lte=now)
+    while media := due.order_by("due_at").first():
+        if due.filter(id=media.id).update(due_at=now + LEASE, attempts=media.attempts + 1):
+            media.attempts += 1
+            return media
+    return None
+
+
+def encode(media: Media) -> None:
+    """Makes a leased video ready or failed, and deletes the upload as it came."""
+    try:
+        values = _failed(_LOST) if media.attempts > MAX_ATTEMPTS else _convert(media)
+    except (Unavailable, processing.Busy):
+        in_progress(media).update(attempts=F("attempts") - 1)  # an outage is not the video's fault
+        raise
+    if in_progress(media).update(upload_key="", due_at=None, **values):
+        files.delete([media.upload_key])
+
+
+def _convert(media: Media) -> dict[str, Any]:
+    with files.work_folder() as folder:
+        try:
+            source = files.fetch(media.upload_key, folder)
+        except FileNotFoundError:
+            log.error("%s is missing: all processes must share one storage", media.upload_key)
+            return _failed(_LOST)
+        try:
+            return store(media, processing.encode_video(source, folder))
+        except processing.Refused as error:
+            return _failed(f"the file {error}")
+
+
+def _failed(error: str) -> dict[str, Any]:
+    """Frees the idempotency key, so that a repeated upload is a new attempt."""
+    return {"state": State.FAILED, "error": error, "idempotency_key": ""}

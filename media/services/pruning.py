@@ -1,0 +1,62 @@
+"""Deletes unused uploads, the files of removed pictures, and what crashed requests left."""
+
+import time
+from collections.abc import Collection
+from datetime import timedelta
+
+from django.utils import timezone
+
+from common import media_limits, uploads
+from common.batches import batched
+from common.observability.metrics import ROWS_PRUNED
+from media import files
+from media.models import Media, State
+from media.services.changes import BATCH, remove
+from media.services.claims import reconcile
+
+# Longer than the encoding of a video, and than the time between an upload and its row.
+ABANDONED_AFTER = timedelta(minutes=30)
+
+_next_sweep = 0.0
+
+
+def prune_media() -> None:
+    """One batch. The worker calls it, because the relay has no access to the storage."""
+    global _next_sweep
+    _delete_removed()
+    _remove_unused()
+    if time.monotonic() >= _next_sweep:
+        delete_abandoned()
+        _next_sweep = time.monotonic() + ABANDONED_AFTER.total_seconds()
+
+
+def _remove_unused() -> None:
+    """Keeps those of suspended users: accounts does not say which pictures they use."""
+    old = Media.objects.filter(
+        state__in=(State.PROCESSING, State.READY, State.FAILED),
+        unused_since__lt=timezone.now() - timedelta(hours=media_limits.UNUSED_HOURS),
+        claimed_at=None,
+        is_hidden=False,
+    )
+    batch = old.filter(id__in=list(old.values_list("id", flat=True)[:BATCH]))
+    reconcile(batch)
+    remove(batch)
+
+
+def _delete_removed() -> None:
+    for media in Media.objects.filter(state=State.REMOVED)[:BATCH]:
+        files.delete(media.storage_keys)
+        media.delete()
+        ROWS_PRUNED.labels("media").inc()
+
+
+def delete_abandoned() -> None:
+    files.delete_work_folders(ABANDONED_AFTER)
+    for keys in batched(files.iter_keys(uploads.FOLDER), BATCH):
+        files.delete(find_abandoned(keys))
+
+
+def find_abandoned(upload_keys: Collection[str]) -> list[str]:
+    waiting = Media.objects.filter(state=State.PROCESSING, upload_key__in=upload_keys)
+    others = set(upload_keys) - set(waiting.values_list("upload_key", flat=True))
+    return [key for key in others if files.is_older(key, ABANDONED_AFTER)]

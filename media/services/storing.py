@@ -1,0 +1,40 @@
+"""Puts the result of processing into the storage."""
+
+from typing import Any
+
+from django.db.models import QuerySet
+
+from media import files
+from media.models import Media, State
+from media.processing import Processed
+
+
+def in_progress(media: Media) -> QuerySet[Media]:
+    """Its row, unless it was removed meanwhile or another worker took over."""
+    return Media.objects.filter(id=media.id, state=State.PROCESSING, attempts=media.attempts)
+
+
+def store(media: Media, result: Processed) -> dict[str, Any]:
+    """Saves the files. Returns the values that make the row ready.
+
+    The row names the files first, so after a crash they are pruned with it.
+    """
+    files.delete([media.file_key, media.preview_key])  # of an earlier attempt
+    paths = {files.new_key(media.id, path.suffix): path for path in (result.file, result.preview)}
+    file_key, preview_key = paths
+    in_progress(media).update(file_key=file_key, preview_key=preview_key)
+    for key, path in paths.items():
+        with path.open("rb") as content:
+            files.save(key, content)
+    if not in_progress(media).exists():
+        files.delete(paths)
+    return {
+        "state": State.READY,
+        "kind": result.kind,
+        "width": result.width,
+        "height": result.height,
+        "duration": result.duration,
+        "blurhash": result.blurhash,
+        "file_bytes": result.file.stat().st_size,
+        "preview_bytes": result.preview.stat().st_size,
+    }

@@ -1,0 +1,49 @@
+"""Uploads for tests: through the API, or as rows that need no decoding."""
+
+from io import BytesIO
+from typing import Any
+
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
+from django.utils import timezone
+from PIL import Image
+from rest_framework.test import APIClient
+
+from common.ids import new_id
+from media import files
+from media.models import Media, State
+
+
+def tiny_image(*colours: str) -> bytes:
+    """A JPEG, or with several colours an animated GIF."""
+    first, *rest = (Image.new("RGB", (48, 32), colour) for colour in colours or ["teal"])
+    content = BytesIO()
+    if rest:
+        first.save(content, "GIF", save_all=True, append_images=rest, duration=100)
+    else:
+        first.save(content, "JPEG")
+    return content.getvalue()
+
+
+def send_file(client: APIClient, content: bytes | None = None, key: str = "", **fields: str) -> Any:
+    file = SimpleUploadedFile("photo", tiny_image() if content is None else content)
+    body = encode_multipart(BOUNDARY, {"file": file, **fields})
+    headers = {"Idempotency-Key": key} if key else {}
+    return client.generic("POST", "/media", body, MULTIPART_CONTENT, headers=headers)
+
+
+def make_picture(user_id: int, **values: Any) -> Media:
+    """An unused image that is ready."""
+    id, content = new_id(), tiny_image()
+    return Media.objects.create(
+        id=id,
+        user_id=user_id,
+        width=48,
+        height=32,
+        file_key=files.save(files.new_key(id, ".jpg"), BytesIO(content)),
+        preview_key=files.save(files.new_key(id, ".jpg"), BytesIO(content)),
+        file_bytes=len(content),
+        preview_bytes=len(content),
+        unused_since=timezone.now(),
+        **{"purpose": "tweet", "state": State.READY, "kind": "image", **values},
+    )

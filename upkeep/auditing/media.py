@@ -1,0 +1,135 @@
+"""Pictures: each row has its files, each file its row, and each copy equals its row."""
+
+from collections.abc import Collection, Iterator, Sequence
+from typing import Any
+
+from django.db.models import QuerySet
+
+from accounts.models import User
+from accounts.services.pictures import refresh_pictures
+from common import uploads
+from common.batches import batched
+from grpc_services.clients import accounts
+from grpc_services.clients import media as client
+from media import files, names, selectors
+from media.models import Media, State
+from media.services import changes, claims, pruning
+from media.services.changes import BATCH
+from tweets.models import Tweet
+from tweets.services import refresh_media
+from upkeep.auditing.checks import Check, Checked, Finding, pages
+
+_NO_FILE = "has no file"
+_NO_ROW = "has no row"
+_LEFT = "belongs to a deleted account"
+_SUSPENSION = "differs from its owner's suspension"
+_HOLDER = "has a wrong record of its use"
+_STALE = "has an outdated copy in"
+_GONE = "is gone, and still shown by"
+
+
+def find() -> Iterator[Checked]:
+    for rows in pages(Media.objects.exclude(state=State.REMOVED), BATCH):
+        yield Checked(len(rows), _compare_rows(rows))
+    for folder in (files.FOLDER, uploads.FOLDER):
+        for keys in batched(files.iter_keys(folder), BATCH):
+            yield Checked(0, _compare_files(keys))
+    for holders in _holders():
+        for page in pages(holders, BATCH):
+            yield Checked(0, _compare_holders(page))
+
+
+def recheck(findings: Sequence[Finding]) -> list[Finding]:
+    again: list[Finding] = []
+    for batch in batched(findings, BATCH):
+        rows = Media.objects.filter(id__in=[one.id for one in batch]).exclude(state=State.REMOVED)
+        again += _compare_rows(list(rows))
+        again += _compare_files([one.subject for one in batch if one.problem == _NO_ROW])
+        for holders in _holders():
+            again += _compare_holders(list(holders.filter(id__in=[one.item for one in batch])))
+    return again
+
+
+def repair(findings: Sequence[Finding]) -> None:
+    for finding in findings:
+        row = Media.objects.filter(id=finding.id)
+        if finding.problem == _NO_ROW:
+            files.delete([finding.subject])
+        elif finding.problem == _SUSPENSION:
+            changes.apply_suspensions(list(row.values_list("user_id", flat=True)))
+        elif finding.problem == _HOLDER:
+            claims.reconcile(row)
+        elif finding.problem == _LEFT or (finding.problem == _NO_FILE and _has_files()):
+            changes.remove(row)
+    # Copies are refreshed here, so that the repair needs no worker.
+    for batch in batched(findings, BATCH):
+        refresh_media([one.id for one in batch])
+        refresh_pictures([one.item for one in batch])
+
+
+def _has_files() -> bool:
+    """An empty storage is rather the wrong one: a repair would remove every picture."""
+    return any(files.iter_keys(files.FOLDER))
+
+
+def _holders() -> list[QuerySet[Any]]:
+    return [
+        Tweet.objects.exclude(media="").only("media"),
+        User.objects.exclude(avatar="", header="").only("avatar", "header"),
+    ]
+
+
+def _compare_rows(rows: Collection[Media]) -> list[Finding]:
+    owners = {one.user_id for one in rows}
+    if not owners:
+        return []
+    deleted, hidden = accounts.find_deleted(owners), accounts.find_hidden(owners).user_ids
+    uses = selectors.find_uses(rows)
+    findings = []
+    for one in rows:
+        use = uses.get(one.id)
+        problems = {
+            _LEFT: one.user_id in deleted,
+            _SUSPENSION: one.user_id not in deleted and one.is_hidden != (one.user_id in hidden),
+            _NO_FILE: one.state == State.READY and not all(map(files.exists, one.storage_keys)),
+            _HOLDER: use and not one.claimed_at and use.holder_id != one.holder_id,
+        }
+        findings += [
+            Finding(f"picture {one.id}", text, one.id) for text in problems if problems[text]
+        ]
+    return findings
+
+
+def _compare_files(keys: Collection[str]) -> list[Finding]:
+    """A row names a file before it is saved, and until it is deleted."""
+    uploaded = {key for key in keys if key.startswith(uploads.FOLDER)}
+    ids = {names.find_id(key.rpartition("/")[2]) or 0 for key in keys}
+    named = {key for one in Media.objects.filter(id__in=ids) for key in one.storage_keys}
+    orphans = filter(files.exists, set(keys) - uploaded - named)
+    return [Finding(key, _NO_ROW) for key in (*orphans, *pruning.find_abandoned(uploaded))]
+
+
+def _compare_holders(holders: Collection[Tweet | User]) -> list[Finding]:
+    copies = [
+        (one.id, copy)
+        for one in holders
+        for column in ([one.media] if isinstance(one, Tweet) else [one.avatar, one.header])
+        for copy in client.load(column)
+    ]
+    current = {one.id: one for one in selectors.get_attachments([copy.id for _, copy in copies])}
+    return [
+        Finding(f"picture {copy.id}", _STALE if copy.id in current else _GONE, copy.id, holder_id)
+        for holder_id, copy in copies
+        if copy != current.get(copy.id)
+    ]
+
+
+CHECK = Check(
+    name="media",
+    unit="pictures",
+    count=Media.objects.count,
+    find=find,
+    recheck=recheck,
+    repair=repair,
+    waits_for=lambda found: [] if found.problem in (_NO_FILE, _NO_ROW) else ["media", "tweets"],
+)
