@@ -23,6 +23,7 @@ VIDEO_BITS_PER_SECOND = 4_000_000
 # The child processes that decode. Each process that takes uploads has its own.
 DECODERS = 2
 DECODER_WAIT_SECONDS = 8  # for a free one
+DECODER_THREADS = 4  # for one codec; each takes memory
 DECODER_BYTES = 1536 * MEGABYTE
 DECODER_START_SECONDS = 20
 DECODER_IMAGE_SECONDS = 20

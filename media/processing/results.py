@@ -8,7 +8,6 @@ Crop = tuple[float, float, float, float]
 
 CONTENT_TYPES = {
     ".jpg": "image/jpeg",
-    ".png": "image/png",
     ".webp": "image/webp",
     ".mp4": "video/mp4",
 }

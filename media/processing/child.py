@@ -1,0 +1,117 @@
+"""The process that decodes: it answers the jobs of `pool.py` until its input closes."""
+
+import errno
+import json
+import os
+import signal
+import sys
+import threading
+import time
+import traceback
+from contextlib import suppress
+from dataclasses import asdict
+from importlib.util import find_spec
+from pathlib import Path
+from typing import Any
+
+from common import media_limits as limits
+
+from . import formats, images
+from .results import DAMAGED, Crop, Pending, Processed, Refused
+
+_MACHINE_FAULTS = (errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EMFILE, errno.EACCES)
+
+
+def main() -> None:
+    signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C is for the parent
+    answers = os.dup(1)
+    os.dup2(2, 1)  # a library that prints must not disturb the answers
+    _limit_resources()
+    os.write(answers, b"ready\n")
+    for line in sys.stdin:
+        os.write(answers, json.dumps(_answer(json.loads(line)), default=str).encode() + b"\n")
+
+
+def _answer(job: dict[str, Any]) -> dict[str, Any]:
+    source, folder = Path(job["source"]), Path(job["folder"])
+    if not source.is_file() or not folder.is_dir():
+        return {"outage": f"{source} or {folder} is missing"}
+    try:
+        if job["task"] == "encode":
+            return asdict(_encode(source, folder))
+        return asdict(_process(source, folder, job["purpose"], job["crop"]))
+    except Refused as refusal:
+        return {"refused": str(refusal)}
+    except MemoryError:
+        megabytes = limits.DECODER_BYTES // limits.MEGABYTE
+        return {"refused": f"needs more than {megabytes} MB of memory; try a smaller one"}
+    except Exception as error:  # decoders raise errors of all types for a bad file
+        if isinstance(error, OSError) and error.errno in _MACHINE_FAULTS:
+            return {"outage": str(error)}
+        if not isinstance(error, OSError | ValueError | SyntaxError | EOFError):
+            traceback.print_exc()  # unusual: it may be our fault
+        return {"refused": DAMAGED}
+
+
+def _process(source: Path, folder: Path, purpose: str, crop: Crop | None) -> Processed | Pending:
+    format = formats.detect(source)
+    profile_size = limits.PROFILE_SIZES.get(purpose)
+    is_animation = format == "gif" and not profile_size and images.is_animated_gif(source)
+    if format not in formats.VIDEOS and not is_animation:
+        _check_bytes(source, limits.MAX_IMAGE_BYTES, "a picture")
+        return images.convert(source, format, folder, profile_size, crop)
+
+    if profile_size:
+        raise Refused("must be a picture, not a video")
+    _check_bytes(source, limits.MAX_VIDEO_BYTES, "a video")
+    _require_ffmpeg()
+    from . import video_checks
+
+    return Pending(video_checks.check(source).kind)
+
+
+def _encode(source: Path, folder: Path) -> Processed:
+    _require_ffmpeg()
+    from . import videos
+
+    if sys.platform != "win32":
+        os.nice(5)  # requests and images go first
+    return videos.encode(source, folder)
+
+
+def _require_ffmpeg() -> None:
+    if not find_spec("av"):
+        raise Refused("is a video or an animation, which this site cannot read; send a picture")
+
+
+def _check_bytes(source: Path, limit: int, what: str) -> None:
+    if source.stat().st_size > limit:
+        raise Refused(f"is too large: {what} may have {limit // limits.MEGABYTE} MB at most")
+
+
+def _limit_resources() -> None:
+    """On Windows only the limits on pixels and time bound a decoder."""
+    if sys.platform == "win32":
+        return
+    import resource
+
+    def watch(parent: int) -> None:
+        while os.getppid() == parent:
+            # macOS does not enforce RLIMIT_DATA. It counts the peak in bytes.
+            peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+            if sys.platform == "darwin" and peak > limits.DECODER_BYTES:
+                break
+            time.sleep(0.25)
+        os._exit(1)
+
+    threading.Thread(target=watch, args=[os.getppid()], daemon=True).start()
+    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))  # a dump would hold the upload
+    if sys.platform == "linux":
+        with suppress(ValueError):  # a lower limit is set already
+            resource.setrlimit(resource.RLIMIT_DATA, (limits.DECODER_BYTES, limits.DECODER_BYTES))
+        with suppress(OSError):  # a machine without free memory kills this process first
+            Path("/proc/self/oom_score_adj").write_text("1000")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,31 @@
+"""A file's first bytes choose the one decoder that may read it."""
+
+import re
+from pathlib import Path
+
+from .results import UNKNOWN_TYPE, Refused
+
+VIDEOS = ("mov", "matroska")  # FFmpeg's names; they include MP4 and WebM
+
+# The first match counts. AVIF, HEIC and MP4 share a container and differ in its "brands".
+_SIGNATURES = {
+    "jpeg": rb"\xff\xd8\xff",
+    "png": rb"\x89PNG\r\n",
+    "gif": rb"GIF8[79]a",
+    "webp": rb"RIFF....WEBP",
+    "avif": rb"....ftyp(....)*avi[fs]",
+    "heif": rb"....ftyp(hei[cxms]|hev[cxms]|m[is]f1)",
+    "mov": rb"....ftyp|\0...(moov|wide|free)|....mdat",
+    "matroska": rb"\x1a\x45\xdf\xa3",
+}
+
+
+def detect(source: Path) -> str:
+    with source.open("rb") as file:
+        start = file.read(40)
+    if not start:
+        raise Refused("is empty")
+    for name, signature in _SIGNATURES.items():
+        if re.match(signature, start, re.DOTALL):
+            return name
+    raise Refused(UNKNOWN_TYPE)
