@@ -12,6 +12,7 @@ COPY feed feed
 COPY grpc_services grpc_services
 COPY hydration hydration
 COPY live live
+COPY media media
 COPY messaging messaging
 COPY notifications notifications
 COPY operations operations
@@ -26,7 +27,8 @@ RUN DATA_DIR=/data /venv/bin/python -m compileall -q . \
     && PYTHONPATH=/tmp DATA_DIR=/tmp/keys DJANGO_SETTINGS_MODULE=collect /venv/bin/python manage.py collectstatic --no-input --verbosity 0
 
 FROM python:3.11-slim-bookworm
-RUN useradd --system --uid 10001 --no-create-home app
+# A new volume at /data/media gets this folder's owner.
+RUN useradd --system --uid 10001 --no-create-home app && install -d -o app /data/media
 COPY --from=build /venv /venv
 COPY --from=build /app /app
 COPY --from=build /data/static /data/static

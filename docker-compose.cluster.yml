@@ -45,6 +45,9 @@ services:
   feed-worker: *app
   search-worker: *app
   notifications-worker: *app
+  media: *app
+  media-grpc: *app
+  media-worker: *app
   live-worker: *app
 
   # Healthy when the cluster is, which the processes wait for.

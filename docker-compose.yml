@@ -17,6 +17,7 @@ x-app: &app
     USERS_GRPC: dns:///accounts-grpc:50051
     TWEETS_GRPC: dns:///tweets-grpc:50052
     NOTIFICATIONS_GRPC: dns:///notifications-grpc:50053
+    MEDIA_GRPC: dns:///media-grpc:50056
     GRPC_TOKEN_KEYS: ${GRPC_TOKEN_KEYS:?}
     SECRET_KEY: ${SECRET_KEY:?}
     JWT_SIGNING_KEY: none # only web and accounts-grpc have the signing key
@@ -38,6 +39,15 @@ x-app: &app
     rabbitmq: { condition: service_healthy }
     elasticsearch: { condition: service_healthy }
     migrate: { condition: service_completed_successfully }
+
+# Pictures and videos are in the volume `media`, unless .env names a bucket.
+x-storage: &storage
+  MEDIA_DIR: /data/media
+  S3_BUCKET:
+  S3_ENDPOINT_URL:
+  S3_REGION:
+  S3_ACCESS_KEY:
+  S3_SECRET_KEY:
 
 x-monitored: &monitored
   test: ["CMD", "python", "-c", "import urllib.request; urllib.request.urlopen('http://127.0.0.1:9100/health', timeout=2)"]
@@ -71,8 +81,9 @@ services:
 
   web:
     <<: *app
+    volumes: ["media:/data/media"]
     environment:
-      <<: *environment
+      <<: [*environment, *storage]
       JWT_SIGNING_KEY: ${JWT_SIGNING_KEY:?}
     deploy: { replicas: 2 }
 
@@ -82,6 +93,16 @@ services:
     environment:
       <<: *environment
       SERVICES: live
+    deploy: { replicas: 2 }
+
+  media:
+    <<: *app
+    command: [python, manage.py, run_media_server, --host, 0.0.0.0, --drain, "5"]
+    volumes: ["media:/data/media"]
+    environment:
+      <<: [*environment, *storage]
+      SERVICES: media,web # the pages' forms with files, too
+      MEDIA_GRPC: ""
     deploy: { replicas: 2 }
 
   accounts-grpc:
@@ -102,6 +123,15 @@ services:
   notifications-grpc:
     <<: *app
     command: [python, manage.py, run_grpc_server, notifications, --listen, "0.0.0.0:50053"]
+    healthcheck: *monitored
+    deploy: { replicas: 2 }
+
+  media-grpc:
+    <<: *app
+    command: [python, manage.py, run_grpc_server, media, --listen, "0.0.0.0:50056"]
+    volumes: ["media:/data/media"]
+    environment:
+      <<: [*environment, *storage]
     healthcheck: *monitored
     deploy: { replicas: 2 }
 
@@ -132,6 +162,14 @@ services:
   notifications-worker:
     <<: *app
     command: [python, manage.py, run_notifications_worker]
+    healthcheck: *monitored
+
+  media-worker:
+    <<: *app
+    command: [python, manage.py, run_media_worker]
+    volumes: ["media:/data/media"]
+    environment:
+      <<: [*environment, *storage]
     healthcheck: *monitored
 
   live-worker:
@@ -199,6 +237,7 @@ services:
       retries: 40
 
 volumes:
+  media:
   postgres:
   redis:
   rabbitmq:

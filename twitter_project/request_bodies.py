@@ -29,10 +29,15 @@ _is_stalled = Event()
 _readers = Semaphore(1_000_000)  # no limit in practice, for servers with a thread per request
 
 
-def leave_one_free(threads: int) -> None:
-    """Lets all but one of these threads wait for bodies. A single thread has to wait itself."""
+def leave_one_free(threads: int, *, for_uploads_too: bool) -> None:
+    """Lets all but one of these threads wait for bodies. A single thread has to wait itself.
+
+    Uploads that have no threads of their own get half of these.
+    """
     global _readers
     _readers = Semaphore(max(threads - 1, 1))
+    if for_uploads_too:
+        multipart.share_threads(max(threads // 2, 1), _readers)
 
 
 class Refused(Exception):

@@ -3,6 +3,8 @@
 Long-lived connections need an ASGI server, and HTTP is many times faster by WSGI than by Django's
 ASGI handler (decision 7). So a process that serves both hands its HTTP requests to the WSGI
 application, which reads bodies and streams answers as on a WSGI server.
+
+Uploads have a pool of their own, and a client that reads slowly occupies no thread.
 """
 
 import asyncio
@@ -10,22 +12,31 @@ import sys
 import time
 from collections.abc import Awaitable, Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import aclosing
+from contextlib import aclosing, suppress
 from io import BufferedReader, BytesIO, RawIOBase
 from typing import Any, NamedTuple
 
+from django.conf import settings
+
+from common import media_limits
 from common.http.streaming import HAS_EVENT_LOOP
+from twitter_project import request_bodies
 
 Scope = dict[str, Any]
 Receive = Callable[[], Awaitable[dict[str, Any]]]
 Send = Callable[[dict[str, Any]], Awaitable[None]]
 Application = Callable[[dict[str, Any], Callable[..., Any]], Iterable[bytes]]
 
-# A client that reads nothing for so long is disconnected.
+# A client that reads or sends nothing for so long is disconnected.
 STALLED_SECONDS = 30.0
 # A thread reads the parts of a streamed answer for so long, or until it has so many bytes.
 _READ_SECONDS = 0.01
 _READ_BYTES = 256 * 1024
+# Two threads are left to refuse uploads.
+_UPLOAD_THREADS = media_limits.MAX_ARRIVING + 2
+# Closing a connection with unread bytes resets it, and the client may lose the answer. So the rest
+# of a refused upload is dropped for so long.
+_LINGER_SECONDS = 5.0
 
 _CONSTANT = {
     "SCRIPT_NAME": "",
@@ -49,18 +60,26 @@ class ThreadedWSGI:
     def __init__(self, application: Application, threads: int) -> None:
         self._application = application
         self._pool = ThreadPoolExecutor(threads, thread_name_prefix="request")
+        self._upload_pool = ThreadPoolExecutor(_UPLOAD_THREADS, thread_name_prefix="upload")
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         loop = asyncio.get_running_loop()
-        body = await _read_body(scope, receive)
-        status, headers, content = await loop.run_in_executor(self._pool, self._run, scope, body)
+        length = _content_length(scope)
+        is_upload = length != 0 and _is_upload(scope)
+        # It is not asked for yet, so a client that expects `100 Continue` sends no refused file.
+        is_large = is_upload and (length is None or length > settings.MAX_BODY_BYTES)
+        body = _Body(b"", receive, loop) if is_large else await _read_body(length, receive)
+        pool = self._upload_pool if is_upload else self._pool
+        status, headers, content = await loop.run_in_executor(pool, self._run, scope, body)
         await send({"type": "http.response.start", "status": status, "headers": headers})
-        if isinstance(content, list):
+        if is_large and body.has_more:
+            await _refuse_upload(b"".join(content), receive, send)
+        elif isinstance(content, list):
             await send({"type": "http.response.body", "body": b"".join(content)})
         elif content.is_async:
             await _send_until_disconnected(content, receive, send)
         else:
-            await self._send_parts(content, send)
+            await self._send_parts(content, receive, send)
 
     async def ask(self, scope: Scope) -> Answer:
         """The application's answer to a request without a body, as soon as a thread is free."""
@@ -79,15 +98,33 @@ class ThreadedWSGI:
         ]
         return Answer(int(status[:3]), encoded, content)
 
-    async def _send_parts(self, response: Any, send: Send) -> None:
+    async def _send_parts(self, response: Any, receive: Receive, send: Send) -> None:
         loop = asyncio.get_running_loop()
         parts: Iterator[bytes] = iter(response)
+        disconnect = asyncio.create_task(_wait_for_disconnect(receive))
         try:
             while part := await loop.run_in_executor(self._pool, _join_next, parts):
+                if disconnect.done():
+                    return
                 await _send_part(part, send)
             await send({"type": "http.response.body"})
         finally:
+            disconnect.cancel()
             await loop.run_in_executor(self._pool, response.close)
+
+
+def _is_upload(scope: Scope) -> bool:
+    content_type = dict(scope["headers"]).get(b"content-type", b"").decode("latin-1")
+    return request_bodies.is_upload(scope["method"], content_type, scope["path"])
+
+
+async def _refuse_upload(answer: bytes, receive: Receive, send: Send) -> None:
+    await _send_part(answer, send)
+    with suppress(TimeoutError):
+        async with asyncio.timeout(_LINGER_SECONDS):
+            while (await receive()).get("more_body"):
+                pass
+    await send({"type": "http.response.body"})
 
 
 def _join_next(parts: Iterator[bytes]) -> bytes:
@@ -161,9 +198,8 @@ def make_environ(scope: Scope, body: Any) -> dict[str, Any]:
     return environ
 
 
-async def _read_body(scope: Scope, receive: Receive) -> Any:
+async def _read_body(length: int | None, receive: Receive) -> Any:
     """The body as a file. A thread waits for the parts that have not arrived yet."""
-    length = _content_length(scope)
     if length == 0:
         return BytesIO()
     message = await receive()
@@ -183,7 +219,8 @@ def _content_length(scope: Scope) -> int | None:
 
 
 async def _receive(receive: Receive) -> dict[str, Any]:
-    return await receive()
+    async with asyncio.timeout(STALLED_SECONDS):
+        return await receive()
 
 
 class _Body(RawIOBase):
@@ -193,16 +230,16 @@ class _Body(RawIOBase):
         self._left = first
         self._receive = receive
         self._loop = loop
-        self._has_more = True
+        self.has_more = True
 
     def readable(self) -> bool:
         return True
 
     def readinto(self, buffer: Any) -> int:
-        while not self._left and self._has_more:
+        while not self._left and self.has_more:
             message = asyncio.run_coroutine_threadsafe(_receive(self._receive), self._loop).result()
             self._left = message.get("body", b"")
-            self._has_more = message.get("more_body", False)
+            self.has_more = message.get("more_body", False)
         size = min(len(buffer), len(self._left))
         buffer[:size], self._left = self._left[:size], self._left[size:]
         return size

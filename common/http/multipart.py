@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, nullcontext
 from pathlib import Path
-from threading import Lock
+from threading import Lock, Semaphore
 from typing import Any, TypeVar
 
 from django.conf import settings
@@ -38,12 +38,13 @@ MAX_BYTES = limits.MAX_VIDEO_BYTES + limits.MEGABYTE
 _lock = Lock()
 _senders: list[int] = []  # of the uploads that this process is receiving
 _capacity = limits.MAX_ARRIVING
+_readers = Semaphore(limits.MAX_ARRIVING)  # threads that may wait for a client
 
 
-def set_capacity(count: int) -> None:
-    """For a server that has fewer threads for uploads."""
-    global _capacity
-    _capacity = min(count, limits.MAX_ARRIVING)
+def share_threads(count: int, readers: Semaphore) -> None:
+    """For a server without threads for uploads: they may take so many of its `readers`."""
+    global _capacity, _readers
+    _capacity, _readers = min(count, limits.MAX_ARRIVING), readers
 
 
 def takes_files(view: View) -> View:
@@ -99,12 +100,13 @@ def _admitted(sender_id: int | None) -> Iterator[None]:
         raise Unauthenticated("an upload needs an account: log in first")
     with _lock:
         is_greedy = _senders.count(sender_id) >= limits.MAX_ARRIVING_PER_PERSON
-        if is_greedy or len(_senders) >= _capacity:
+        if is_greedy or len(_senders) >= _capacity or not _readers.acquire(blocking=False):
             raise TooMany("too many uploads at once: try again in a moment")
         _senders.append(sender_id)
     try:
         yield
     finally:
+        _readers.release()
         with _lock:
             _senders.remove(sender_id)
 

@@ -33,6 +33,7 @@ spec:
             - {name: LISTEN, value: ":8000"}
             - {name: WEB, value: "web:80"}
             - {name: LIVE, value: "live:80"}
+            - {name: MEDIA, value: "media:80"}
             - {name: PROXY_ADMIN, value: "8404"}
           ports:
             - {name: http, containerPort: 8000}
@@ -71,7 +72,8 @@ spec:
 ---
 # For any controller; a Gateway's HTTPRoute does the same. The controller must set X-Forwarded-For and
 # X-Forwarded-Proto, and close idle connections after 20 s or more: live updates send something every
-# 15 s. Add `ingressClassName` if your cluster has no default class.
+# 15 s. It must pass bodies of 251 MB, which some controllers refuse by default.
+# Add `ingressClassName` if your cluster has no default class.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata: {name: web, namespace: microblog}

@@ -21,6 +21,10 @@ data:
   EMAIL_FROM: microblog@microblog.example.com
   NUM_PROXIES: "1"
   MONITOR_LISTEN: 0.0.0.0:9100
+  # Uploads answer 503 until you name a private bucket. Add S3_ACCESS_KEY and S3_SECRET_KEY to the Secret.
+  S3_BUCKET: ""
+  S3_ENDPOINT_URL: "" # empty for Amazon's
+  S3_REGION: ""
 ---
 # For processes that call other services.
 apiVersion: v1
@@ -30,6 +34,7 @@ data:
   USERS_GRPC: dns:///accounts-grpc:50051
   TWEETS_GRPC: dns:///tweets-grpc:50052
   NOTIFICATIONS_GRPC: dns:///notifications-grpc:50053
+  MEDIA_GRPC: dns:///media-grpc:50056
 ---
 # Run before a deployment: kubectl delete job migrate --ignore-not-found && kubectl apply -f system.yaml
 apiVersion: batch/v1
@@ -82,7 +87,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: web, namespace: microblog}
 spec:
-  podSelector: {matchExpressions: [{key: process, operator: In, values: [web, live]}]}
+  podSelector: {matchExpressions: [{key: process, operator: In, values: [web, live, media]}]}
   policyTypes: [Ingress]
   ingress:
     - from: [{podSelector: {matchLabels: {process: proxy}}}]
@@ -103,7 +108,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: grpc, namespace: microblog}
 spec:
-  podSelector: {matchExpressions: [{key: process, operator: In, values: [accounts-grpc, tweets-grpc, notifications-grpc]}]}
+  podSelector: {matchExpressions: [{key: process, operator: In, values: [accounts-grpc, tweets-grpc, notifications-grpc, media-grpc]}]}
   policyTypes: [Ingress]
   ingress:
     - from: [{podSelector: {matchLabels: {app: microblog}}}]

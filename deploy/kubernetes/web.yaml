@@ -37,6 +37,8 @@ spec:
             - {name: GRPC_TOKEN_KEYS, valueFrom: {secretKeyRef: {name: microblog, key: GRPC_TOKEN_KEYS}}}
             - {name: SECRET_KEY, valueFrom: {secretKeyRef: {name: microblog, key: SECRET_KEY}}}
             - {name: JWT_VERIFYING_KEY, valueFrom: {secretKeyRef: {name: microblog, key: JWT_VERIFYING_KEY}}}
+            - {name: S3_ACCESS_KEY, valueFrom: {secretKeyRef: {name: microblog, key: S3_ACCESS_KEY, optional: true}}}
+            - {name: S3_SECRET_KEY, valueFrom: {secretKeyRef: {name: microblog, key: S3_SECRET_KEY, optional: true}}}
             - {name: JWT_SIGNING_KEY, valueFrom: {secretKeyRef: {name: microblog, key: JWT_SIGNING_KEY}}}
           ports:
             - {name: http, containerPort: 8000}

@@ -59,6 +59,7 @@ def make_environment(options: Options, chosen: dict[str, int]) -> dict[str, str]
     environment["USERS_GRPC"] = grpc_target("accounts", chosen)
     environment["TWEETS_GRPC"] = grpc_target("tweets", chosen)
     environment["NOTIFICATIONS_GRPC"] = grpc_target("notifications", chosen)
+    environment["MEDIA_GRPC"] = environment["NOTIFICATIONS_GRPC"]  # one process serves both
     return environment | {name: str(port) for name, port in chosen.items()}
 
 

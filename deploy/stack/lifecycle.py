@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -226,6 +227,7 @@ class Stack:
         if self._find():
             raise DeployError("it is running: stop it with `make stack-stop` first")
         data.drop(self.name, self.redis_db)
+        shutil.rmtree(self.folder / "media", ignore_errors=True)
 
     def _find(self) -> Process | None:
         """The process that started the stack. If it was killed, the supervisord that it left."""

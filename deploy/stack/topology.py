@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-SERVICES = ("accounts", "tweets", "feed", "search", "notifications")
+SERVICES = ("accounts", "tweets", "feed", "search", "notifications", "media")
 TOPOLOGIES = ("one", "services", "databases")
 
 PGBOUNCER = "pgbouncer"
@@ -20,7 +20,7 @@ PORTS_OF_KEPT = {"proxy": "PORT", PGBOUNCER: "PGBOUNCER"}
 _GRPC = {
     "accounts": (["accounts"], 0),
     "tweets": (["tweets"], 1),
-    "notifications": (["notifications"], 2),
+    "notifications": (["notifications", "media"], 2),
     "feed": (["feed", "search"], 3),
 }
 _COPIES = (1, 2)
@@ -31,6 +31,7 @@ _WEB_PORTS = [
         *("WEB", "WEB_ACCOUNTS", "WEB_TWEETS", "WEB_FEED", "WEB_SEARCH", "WEB_PAGES"),
         "WEB_NOTIFICATIONS",
         "LIVE",
+        "WEB_MEDIA",
     )
     for copy in _COPIES
 ]
@@ -84,6 +85,7 @@ def list_programs(topology: str, ports: dict[str, int], folder: str) -> list[Pro
         Program(PGBOUNCER, ["pgbouncer", f"{folder}/pgbouncer.ini"]),
         *webs,
         *_live_servers(ports),
+        *_media_servers(ports),
         *_grpc_servers(ports, is_split=is_split),
         *_background(is_split=is_split),
     ]
@@ -106,6 +108,13 @@ def _live_servers(ports: dict[str, int]) -> Iterator[Program]:
         yield Program(f"live_{copy}", command, {"SERVICES": "live"})
 
 
+def _media_servers(ports: dict[str, int]) -> Iterator[Program]:
+    """They take the pages' forms with files, too, and decode pictures without a call."""
+    for copy in _COPIES:
+        command = _manage("run_media_server", "--port", str(ports[f"WEB_MEDIA_{copy}"]), *_DRAIN)
+        yield Program(f"web_media_{copy}", command, {"SERVICES": "media,web", "MEDIA_GRPC": ""})
+
+
 def grpc_target(name: str, ports: dict[str, int]) -> str:
     addresses = [f"127.0.0.1:{ports[f'{name.upper()}_GRPC_{copy}']}" for copy in _COPIES]
     return f"ipv4:{','.join(addresses)}"
@@ -115,6 +124,8 @@ def _split_webs(ports: dict[str, int]) -> Iterator[Program]:
     """Each service in its own processes; `pages` serves the schema, the admin and gateways."""
     of_pages = {"FEED_GRPC": grpc_target("feed", ports), "SEARCH_GRPC": grpc_target("feed", ports)}
     for service in (*SERVICES, "pages"):
+        if service == "media":  # has its own servers in every topology
+            continue
         for copy in _COPIES:
             name = f"web_{service}_{copy}"
             command = _manage("serve", "--port", str(ports[name.upper()]), *_DRAIN)
@@ -141,6 +152,7 @@ def _background(*, is_split: bool) -> Iterator[Program]:
         "feed_worker_2": "feed",
         "search_worker": "search",
         "notifications_worker": "notifications",
+        "media_worker": "media",
         "live_worker": "live",
     }
     for name, service in workers.items():

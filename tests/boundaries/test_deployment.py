@@ -24,6 +24,7 @@ KEDA = "keda.sh/"  # not in the schemas of Kubernetes
 # The keys of the Secret that each process uses.
 SECRETS_OF_ALL = {"DATABASE_URL", "SECRET_KEY", "JWT_VERIFYING_KEY"}
 SECRETS_OF_CLIENTS = SECRETS_OF_ALL | {"REDIS_URL", "RABBITMQ_URL", "GRPC_TOKEN_KEYS"}
+SECRETS_OF_STORAGE = {"S3_ACCESS_KEY", "S3_SECRET_KEY"}
 SECRETS = {
     "migrate": SECRETS_OF_ALL,
     "relay": SECRETS_OF_ALL | {"RABBITMQ_URL", "REDIS_URL", "EMAIL_URL"},
@@ -36,7 +37,10 @@ SECRETS = {
     "search-worker": SECRETS_OF_CLIENTS | {"ELASTICSEARCH_URL"},
     "live-worker": SECRETS_OF_CLIENTS,
     "live": SECRETS_OF_CLIENTS,
-    "web": SECRETS_OF_CLIENTS | {"ELASTICSEARCH_URL", "JWT_SIGNING_KEY"},
+    "media": SECRETS_OF_CLIENTS | SECRETS_OF_STORAGE,
+    "media-grpc": SECRETS_OF_CLIENTS | SECRETS_OF_STORAGE,
+    "media-worker": SECRETS_OF_CLIENTS | SECRETS_OF_STORAGE,
+    "web": SECRETS_OF_CLIENTS | SECRETS_OF_STORAGE | {"ELASTICSEARCH_URL", "JWT_SIGNING_KEY"},
 }
 
 MANIFESTS = [
@@ -46,6 +50,7 @@ MANIFESTS = [
 ]
 CONFIG = {doc["metadata"]["name"]: doc["data"] for doc in MANIFESTS if doc["kind"] == "ConfigMap"}
 SECRET = {**PRODUCTION, "GRPC_TOKEN_KEYS": "k" * 32, "EMAIL_URL": "smtps://a:b@mail.example.com"}
+SECRET |= dict.fromkeys(SECRETS_OF_STORAGE, "test")
 PODS = [doc for doc in MANIFESTS if doc["kind"] in ("Deployment", "Job", "StatefulSet")]
 WORKLOADS = [doc for doc in PODS if doc["metadata"]["name"] not in ("proxy", "redis")]  # ours
 
@@ -217,7 +222,8 @@ def test_haproxy_sends_each_route_to_its_service(service: str) -> None:
     paths = ["/" + re.sub(r"<.+?>", "7", str(pattern.pattern)) for pattern in patterns]
 
     backend = "pages" if service == "web" else service
-    assert {path: find_backend(path) for path in paths} == dict.fromkeys(paths, backend)
+    expected = {path: "media" if path == "/compose/media" else backend for path in paths}
+    assert {path: find_backend(path) for path in paths} == expected
 
 
 def test_doctor_accepts_a_process_without_the_signing_key(

@@ -57,7 +57,7 @@ def proxy(server: Server) -> Iterator[int]:
 def proxy_to(server: Server) -> Iterator[int]:
     """Runs HAProxy in front of the server. Yields its port."""
     behind = server.address.rpartition(":")[2]
-    servers = dict.fromkeys(["WEB_1", "WEB_2", "LIVE_1", "LIVE_2"], behind)
+    servers = {f"{name}_{copy}": behind for name in ("WEB", "WEB_MEDIA", "LIVE") for copy in (1, 2)}
     with run_haproxy("one", servers) as port:
         yield port
 
@@ -176,7 +176,7 @@ def test_the_proxy_in_kubernetes_passes_on_what_the_ingress_reports() -> None:
     with ThreadingHTTPServer(("127.0.0.1", 0), _Echo) as behind:
         Thread(target=behind.serve_forever).start()
         address = f"127.0.0.1:{behind.server_port}"
-        variables = {"WEB": address, "LIVE": address}
+        variables = {"WEB": address, "MEDIA": address, "LIVE": address}
         try:
             with run_haproxy("kubernetes", variables) as port:
                 reported = {"X-Forwarded-For": "1.2.3.4", "X-Forwarded-Proto": "https"}

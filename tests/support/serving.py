@@ -13,8 +13,7 @@ EMBEDDED = {
     "DJANGO_SETTINGS_MODULE": "twitter_project.settings.dev",
     **dict.fromkeys(["DATABASE_URL", "REDIS_URL", "RABBITMQ_URL", "ELASTICSEARCH_URL"], ""),
     **dict.fromkeys(["USERS_GRPC", "TWEETS_GRPC", "FEED_GRPC", "SEARCH_GRPC"], ""),
-    "NOTIFICATIONS_GRPC": "",
-    "MEDIA_GRPC": "",
+    **dict.fromkeys(["NOTIFICATIONS_GRPC", "MEDIA_GRPC", "MEDIA_DIR", "S3_BUCKET"], ""),
     "MONITOR_LISTEN": "127.0.0.1:0",
 }
 

@@ -5,7 +5,8 @@ from typing import Any
 
 from .environment import DATA_DIR, env
 
-MEDIA_ROOT = Path(env.str("MEDIA_DIR", "") or DATA_DIR / "media")
+_folder: str = env.str("MEDIA_DIR", "")
+MEDIA_ROOT = Path(_folder or DATA_DIR / "media")
 S3_BUCKET: str = env.str("S3_BUCKET", "")
 
 STORAGES: dict[str, dict[str, Any]] = {
@@ -26,6 +27,6 @@ if S3_BUCKET:
     }
 
 # None is the system's temporary folder, which may be in memory.
-ARRIVING_UPLOADS_DIR: Path | None = None if S3_BUCKET else MEDIA_ROOT
+ARRIVING_UPLOADS_DIR: Path | None = None if S3_BUCKET and not _folder else MEDIA_ROOT
 DATA_UPLOAD_MAX_NUMBER_FILES = 10
 FILE_UPLOAD_PERMISSIONS = 0o640

@@ -25,7 +25,6 @@ from common import lifecycle
 from common.addresses import is_loopback
 from common.newer_databases import check_databases
 from common.observability import monitor
-from twitter_project import request_bodies
 from upkeep import embedded_database
 
 _KILL_AFTER_SECONDS = 15  # how long a worker may take to finish its requests
@@ -75,12 +74,16 @@ class Command(BaseCommand):
             return super().execute(*args, **options)
 
     def handle(self, *args: Any, **options: Any) -> None:
+        from twitter_project import request_bodies  # declares metrics, so not before share_metrics
+
         host, port = _resolve(options["host"]), options["port"]
         if options["workers"] > 1 and (settings.BACKGROUND_THREADS or not settings.REDIS_URL):
             raise CommandError("embedded parts live in one process: set their URLs, or --workers 1")
         port = find_free_port(host, port)  # before migrating and seeding
         address = prepare(host, port, migrate=options["migrate"], seed=options["seed"])
-        request_bodies.leave_one_free(options["threads"])
+        request_bodies.leave_one_free(
+            options["threads"], for_uploads_too=not self.keeps_connections
+        )
 
         # Workers inherit Django and the settings. From Python 3.14 on, fork is not the default.
         multiprocessing.set_start_method("fork", force=True)
