@@ -20,12 +20,17 @@ from typing import Any
 from django.core.files import File
 from django.core.files.storage import default_storage
 
+from common.breakers import Breaker
 from common.errors import Unavailable
+from common.observability.metrics import STORAGE_FAILURES
 
 log = logging.getLogger(__name__)
 
 FOLDER = "uploads"
 KEY = re.compile(rf"{FOLDER}/[0-9a-f]{{32}}")
+
+_TIMEOUTS = ("ConnectTimeoutError", "ReadTimeoutError")  # of S3's client
+_breaker = Breaker("the storage", lambda kind, _: kind.__name__ in _TIMEOUTS)
 
 
 @contextmanager
@@ -47,12 +52,19 @@ def stored(file: "File[Any]") -> Iterator[str]:
 def reaching_storage() -> Iterator[None]:
     """Raises `Unavailable` if the storage is full or down. A missing file keeps its own error."""
     try:
-        yield
+        with _breaker.guard():
+            yield
     except FileNotFoundError:
         raise
     except _list_storage_errors() as error:
-        log.warning("the storage of files failed: %s", error)
-        raise Unavailable("files can't be stored or read now: try again later") from error
+        raise report_failure(error) from error
+
+
+def report_failure(error: Exception) -> Unavailable:
+    """Logs and counts it. Returns the error for the client."""
+    log.warning("the storage of files failed: %s", error)
+    STORAGE_FAILURES.inc()
+    return Unavailable("files can't be stored or read now: try again later")
 
 
 def _list_storage_errors() -> tuple[type[Exception], ...]:

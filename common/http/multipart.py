@@ -25,6 +25,7 @@ from common import media_limits as limits
 from common import uploads
 from common.errors import Invalid, Malformed, TooMany, Unauthenticated
 from common.http.serializers import TextField
+from common.observability.metrics import UPLOADED_BYTES, UPLOADS_REFUSED
 
 View = TypeVar("View", bound=Callable[..., Any])
 
@@ -99,8 +100,10 @@ def _admitted(sender_id: int | None) -> Iterator[None]:
     if sender_id is None:
         raise Unauthenticated("an upload needs an account: log in first")
     with _lock:
-        is_greedy = _senders.count(sender_id) >= limits.MAX_ARRIVING_PER_PERSON
-        if is_greedy or len(_senders) >= _capacity or not _readers.acquire(blocking=False):
+        if _senders.count(sender_id) >= (most := limits.MAX_ARRIVING_PER_PERSON):
+            raise TooMany(f"you can upload {most} files at once: wait until one has arrived")
+        if len(_senders) >= _capacity or not _readers.acquire(blocking=False):
+            UPLOADS_REFUSED.inc()
             raise TooMany("too many uploads at once: try again in a moment")
         _senders.append(sender_id)
     try:
@@ -115,8 +118,9 @@ def _parse(request: HttpRequest) -> None:
     body: Any = _CheckedBody(request)
     parser = MultiPartParser(request.META, body, [_ToNamelessFiles()], "utf-8")
     try:
-        with uploads.reaching_storage():
-            _fill(request, *parser.parse())
+        _fill(request, *parser.parse())
+    except OSError as error:
+        raise uploads.report_failure(error) from error
     except TooManyFilesSent:
         raise Invalid(f"a form has at most {settings.DATA_UPLOAD_MAX_NUMBER_FILES} files") from None
 
@@ -174,5 +178,6 @@ class _ToNamelessFiles(FileUploadHandler):
         self.file.write(raw_data)
 
     def file_complete(self, file_size: int) -> "UploadedFile[bytes]":
+        UPLOADED_BYTES.inc(file_size)
         self.file.seek(0)
         return UploadedFile(self.file, self.file_name, self.content_type, file_size)

@@ -39,6 +39,14 @@ RPC_ANSWERS = Histogram(
     buckets=_QUICK,
 )
 
+UPLOADED_BYTES = Counter("microblog_uploaded_bytes_total", "Bytes that uploads brought")
+UPLOADS_REFUSED = Counter(
+    "microblog_uploads_refused_total", "Uploads that got 429 because no thread was free for them"
+)
+STORAGE_FAILURES = Counter(
+    "microblog_storage_failures_total", "Files that the storage failed to take or to give"
+)
+
 FRAGMENTS_READ = Counter(
     "microblog_fragments_read_total", "Entries that were read for pages, cached or not"
 )

@@ -4,7 +4,7 @@ groups:
   - name: microblog
     rules:
       - alert: ProcessDown
-        expr: up{job=~"web|accounts|tweets|notifications|live|relay|.+_worker"} == 0
+        expr: up{job=~"web|accounts|tweets|notifications|media|media_server|live|relay|.+_worker"} == 0
         for: 2m
         labels: { severity: page }
         annotations:
@@ -183,3 +183,19 @@ groups:
         annotations:
           summary: "one event in twenty reaches live clients only after {{ $value | humanizeDuration }}"
           runbook: docs/runbooks.md#livelate
+
+      - alert: StorageFails
+        expr: sum(increase(microblog_storage_failures_total[10m])) > 2
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "pictures and videos can't be stored or read"
+          runbook: docs/runbooks.md#storagefails
+
+      - alert: UploadsRefused
+        expr: sum(rate(microblog_uploads_refused_total[5m])) > 0.1
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $value | humanize }} uploads a second find no free thread"
+          runbook: docs/runbooks.md#uploadsrefused

@@ -307,3 +307,24 @@ tests:
             exp_annotations:
               summary: one event in twenty reaches live clients only after 9.75s
               runbook: docs/runbooks.md#livelate
+
+  - name: the storage hangs, and uploads pile up
+    interval: 1m
+    input_series:
+      - { series: 'microblog_storage_failures_total', values: "0+5x20" }
+      - { series: 'microblog_uploads_refused_total', values: "0+120x20" }
+    alert_rule_test:
+      - alertname: StorageFails
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: { severity: page }
+            exp_annotations:
+              summary: pictures and videos can't be stored or read
+              runbook: docs/runbooks.md#storagefails
+      - alertname: UploadsRefused
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: 2 uploads a second find no free thread
+              runbook: docs/runbooks.md#uploadsrefused

@@ -31,3 +31,9 @@ scrape_configs:
     static_configs: [{ targets: ["127.0.0.1:9110"] }]
   - job_name: live
     static_configs: [{ targets: ["127.0.0.1:9111"] }]
+  - job_name: media
+    static_configs: [{ targets: ["127.0.0.1:9112"] }]
+  - job_name: media_server
+    static_configs: [{ targets: ["127.0.0.1:9113"] }]
+  - job_name: media_worker
+    static_configs: [{ targets: ["127.0.0.1:9114"] }]

@@ -91,6 +91,7 @@ def deployment(request: pytest.FixtureRequest) -> Iterator[Deployment]:
             "USERS_GRPC_LISTEN": f"127.0.0.1:{users}",
             "TWEETS_GRPC_LISTEN": f"127.0.0.1:{tweets}",
             "DATA_DIR": str(folder),
+            "MEDIA_DIR": str(folder / "test_media"),
         }
         webs = [f"http://127.0.0.1:{port}" for port in (first, second)]
         processes = [
@@ -104,6 +105,7 @@ def deployment(request: pytest.FixtureRequest) -> Iterator[Deployment]:
                 ("search worker", "run_search_worker"),
                 ("tweets worker", "run_tweets_worker"),
                 ("notifications worker", "run_notifications_worker"),
+                ("media worker", "run_media_worker"),
                 ("live worker", "run_live_worker"),
                 ("first web", "serve", "--port", str(first)),
                 ("second web", "serve", "--port", str(second)),

@@ -9,6 +9,7 @@ from typing import Any
 
 import httpx
 
+from tests.support.uploading import noise
 from upkeep.seeding.rows import PASSWORD
 
 _PAUSE_SECONDS = (0.02, 0.2)
@@ -24,6 +25,7 @@ class Ledger:
     tried: set[str] = field(default_factory=set)
     posted: dict[str, int] = field(default_factory=dict)  # id of each acknowledged tweet, by text
     mentioned: dict[int, str] = field(default_factory=dict)  # another's username, by tweet
+    pictures: dict[int, str] = field(default_factory=dict)  # the address of each, by tweet
     deletions_tried: set[int] = field(default_factory=set)
     deleted: set[int] = field(default_factory=set)  # acknowledged
     unexpected: list[str] = field(default_factory=list)  # answers that no fault explains
@@ -99,15 +101,20 @@ class Person(threading.Thread):
             name = self._draw.choice(self._others)[1]
             text += f" @{name}"
         self.ledger.tried.add(text)
+        body: dict[str, Any] = {"content": text}
+        if self._draw.random() < 0.15 and (picture := self._upload()):
+            body["media_ids"] = [picture]
         headers, attempts = {}, 1
         if self._draw.random() < 0.5:
             headers, attempts = {"Idempotency-Key": text}, _ATTEMPTS
         for _ in range(attempts):
-            answer = self._ask("POST", path, json={"content": text}, headers=headers)
+            answer = self._ask("POST", path, json=body, headers=headers)
             if answer is not None and answer.status_code == 200:
                 tweet = answer.json()["tweet"]
                 self.ledger.posted[text] = int(tweet["id"])
                 self._own.append(int(tweet["id"]))
+                if "media_ids" in body:
+                    self.ledger.pictures[int(tweet["id"])] = tweet["media"][0]["url"]
                 if name not in ("", self.name):
                     self.ledger.mentioned[int(tweet["id"])] = name
                 self._see(tweet["id"])
@@ -115,6 +122,10 @@ class Person(threading.Thread):
                 return
             if self._stop_event.wait(0.2):
                 return
+
+    def _upload(self) -> str | None:
+        answer = self._ask("POST", "/media", files={"file": noise(32)})
+        return answer.json()["media"]["id"] if answer is not None and answer.is_success else None
 
     def _read(self) -> None:
         answer = self._ask("GET", "/feed?limit=20")
@@ -167,6 +178,8 @@ class Person(threading.Thread):
             self.ledger.answers[type(error).__name__] += 1
             return None
         self.ledger.answers[str(answer.status_code)] += 1
+        if (path, answer.status_code) == ("/media", 429):  # others occupy the threads for uploads
+            return answer
         if answer.status_code not in (200, 204, 400, 404, 503):  # 400: following oneself
             self.ledger.unexpected.append(f"{method} {path}: {answer.status_code} {answer.text}")
         if answer.status_code == 503 and "Retry-After" not in answer.headers:

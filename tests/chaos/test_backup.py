@@ -2,6 +2,7 @@
 
 import random
 import re
+import shutil
 import subprocess
 import threading
 from collections.abc import Iterator
@@ -31,6 +32,7 @@ def restored(deployment: Deployment) -> Iterator[Deployment]:
         "REDIS_URL": f"redis://127.0.0.1:{deployment.targets.redis_port}/1",
         "RABBITMQ_URL": deployment.environment["RABBITMQ_URL"].replace("%2F", "restored"),
         "ELASTICSEARCH_INDEX": "restored",
+        "MEDIA_DIR": str(deployment.folder / "restored_test_media"),
         # the first system's gRPC servers use another database
         "USERS_GRPC": "",
         "TWEETS_GRPC": "",
@@ -43,6 +45,7 @@ def restored(deployment: Deployment) -> Iterator[Deployment]:
             "run_search_worker",
             "run_tweets_worker",
             "run_notifications_worker",
+            "run_media_worker",
             "run_live_worker",
         )
     ]
@@ -77,7 +80,7 @@ def test_a_dump_under_load_restores_everything(
     def posted() -> int:
         return sum(len(person.ledger.posted) for person in people)
 
-    wait_until(lambda: posted() >= TWEETS, 60)
+    wait_until(lambda: posted() >= TWEETS and any(one.ledger.pictures for one in people), 60)
     before = {text for person in people for text in person.ledger.posted}
     dump(deployment, restored)
     wait_until(lambda: posted() >= len(before) + TWEETS, 60)
@@ -95,8 +98,12 @@ def test_a_dump_under_load_restores_everything(
     assert len(acknowledged) >= TWEETS / 2
     assert acknowledged <= {text for (text,) in rows}
 
+    pictures = "SELECT id FROM media_media WHERE state = 'ready' ORDER BY id"
+    dumped = restored.query(pictures)
+
     restore(restored)
 
+    assert restored.query(pictures) == dumped != []  # the repair removes a picture without a file
     audit = succeed(restored, "audit", "--wait", "1")
     assert audit.splitlines()[-1] == "no differences"
     assert f"timelines: {SHORT_NODES} timelines" in audit
@@ -116,7 +123,7 @@ def restore(restored: Deployment) -> None:
 
 
 def dump(deployment: Deployment, restored: Deployment) -> None:
-    """Copies the database into a new one by pg_dump."""
+    """Copies the database into a new one by pg_dump, and then the pictures."""
     tools = find_postgres_tools()
     assert tools is not None
     file = deployment.folder / "dump"
@@ -127,6 +134,8 @@ def dump(deployment: Deployment, restored: Deployment) -> None:
         ["pg_restore", "--no-owner", "--exit-on-error", f"--dbname={target}", str(file)],
     ):
         subprocess.run([str(tools / command[0]), *command[1:]], check=True, cwd="/")
+    folders = [system.environment["MEDIA_DIR"] for system in (deployment, restored)]
+    shutil.copytree(*folders, ignore=shutil.ignore_patterns("uploads"))  # these vanish meanwhile
 
 
 def succeed(deployment: Deployment, *arguments: str) -> str:

@@ -70,6 +70,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     ledgers = [person.ledger for person in people]
     lost, twice, checked = _compare(deployment, ledgers)
     wrongly_notified, mentions = _compare_notifications(deployment, ledgers)
+    wrong_pictures, pictures = _compare_pictures(deployment, ledgers)
     audit = deployment.manage("audit", "--wait", "5")
     answers = sum((ledger.answers for ledger in ledgers), Counter())
     restarts = sum(part.starts - 1 for part in deployment.parts)
@@ -89,6 +90,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     assert lost == []
     assert twice == []
     assert wrongly_notified == []
+    assert wrong_pictures == []
     assert unexpected == []
     assert accepted == []
     # a process survives the failure of its dependencies
@@ -104,6 +106,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     # the load was large enough
     assert checked > 20
     assert mentions > 5
+    assert pictures > 0
     assert answers["200"] > 100
     assert happened.total() >= 5
     compared = dict(re.findall(r"^(\w+): (\d+) ", audit.stdout, re.MULTILINE))
@@ -159,6 +162,20 @@ def _compare_notifications(deployment: Deployment, ledgers: list[Ledger]) -> tup
     return wrong + [f"no mention of {name} in {id}" for id, name in mentions - notified], len(
         mentions
     )
+
+
+def _compare_pictures(deployment: Deployment, ledgers: list[Ledger]) -> tuple[list[str], int]:
+    """Pictures that are lost or have outlived their tweets, and the number of pictures checked."""
+    kept = {id for (id,) in deployment.query("SELECT id FROM tweets_tweet")}
+    pictures = {id: url for ledger in ledgers for id, url in ledger.pictures.items()}
+    with httpx.Client(base_url=deployment.webs[0], timeout=25) as client:
+        statuses = {id: client.get(url).status_code for id, url in pictures.items()}
+    wrong = [
+        f"the picture of {id}: {status}"
+        for id, status in statuses.items()
+        if status != (200 if id in kept else 404)
+    ]
+    return wrong, len(pictures)
 
 
 def _say(capsys: pytest.CaptureFixture[str], line: str) -> None:

@@ -1,4 +1,4 @@
-"""The user, tweet, feed and search flows and the README's session, over the network."""
+"""The user, tweet, feed, search and picture flows and the README's session, over the network."""
 
 import asyncio
 import json
@@ -28,6 +28,7 @@ from tests.support.people import (
     unique_word,
 )
 from tests.support.readme_session import run_session
+from tests.support.uploading import noise
 
 pytestmark = [pytest.mark.e2e, pytest.mark.slow, pytest.mark.every_topology]
 
@@ -159,6 +160,35 @@ async def test_the_search_flow(http: httpx.AsyncClient) -> None:
     assert found["author"]["username"] == alice.username
     expect(200, await http.delete(f"/tweet/{tweet['id']}", headers=alice.headers))
     assert await search(http, alice, word) == []
+
+
+async def test_the_picture_flow(http: httpx.AsyncClient) -> None:
+    alice = await register(http)
+    uploaded = await http.post("/media", files={"file": noise()}, headers=alice.headers)
+    body = {"content": "The first snow.", "media_ids": [expect(200, uploaded)["media"]["id"]]}
+    tweet = expect(200, await http.post("/tweet", json=body, headers=alice.headers))["tweet"]
+    [picture] = tweet["media"]
+    assert (await http.get(picture["url"])).headers["Content-Type"].startswith("image/")
+
+    expect(200, await http.delete(f"/tweet/{tweet['id']}", headers=alice.headers))
+
+    async def is_gone() -> bool:
+        return (await http.get(picture["url"])).status_code == 404
+
+    await eventually(is_gone)
+
+
+@pytest.mark.parametrize("side", [32, 512], ids=["by the pages and gRPC", "by a media server"])
+async def test_a_form_posts_a_picture(http: httpx.AsyncClient, side: int) -> None:
+    identity = RegistrationFactory()
+    alice = await register(http, **identity)
+    await http.post("/login", data={"email": identity["email"], "password": identity["password"]})
+
+    sent = await http.post("/compose", data={"content": "Snow."}, files={"file_1": noise(side)})
+
+    assert sent.status_code == 302, sent.text
+    [tweet] = expect(200, await http.get("/tweet", headers=alice.headers))["tweets"]
+    assert [picture["width"] for picture in tweet["media"]] == [side]
 
 
 def test_the_readmes_session(stack: Stack) -> None:

@@ -17,6 +17,7 @@ from upkeep.doctor.live import check_live
 from upkeep.doctor.rabbitmq import check_rabbitmq
 from upkeep.doctor.redis import check_redis
 from upkeep.doctor.servers import check_elasticsearch, check_grpc, check_server
+from upkeep.doctor.storage import check_storage
 
 Check = Callable[[], Iterator[Finding]]
 
@@ -29,6 +30,7 @@ def run_checks() -> Iterator[Finding]:
         "live updates": check_live,
         "rabbitmq": check_rabbitmq,
         "elasticsearch": check_elasticsearch,
+        "storage": check_storage,
         "grpc": check_grpc,
         "server": check_server,
         "secrets": check_secrets,

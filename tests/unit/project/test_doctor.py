@@ -21,6 +21,7 @@ from common.ids import new_id
 from common.live import presence
 from deploy.local.conditions import wait_until
 from grpc_services.channels import channel
+from media.models import Media, State
 from messaging.models import OutboxEvent, QueuedMessage, RefusedMessage
 from search import documents
 from tests.support.channels import CLOSED_PORT, network
@@ -68,6 +69,26 @@ def test_a_server_that_is_down_stops_no_other_check(
     assert "does not answer" in problem.text
     assert all("\n" not in finding.text for finding in findings)
     assert {"secrets", "accounts by gRPC", "settings"} <= {finding.part for finding in findings}
+
+
+def test_a_storage_that_takes_no_files(settings: Settings, tmp_path: Path) -> None:
+    settings.MEDIA_ROOT = tmp_path / "no folder"
+    settings.MEDIA_ROOT.touch()
+
+    [problem] = problems(doctor.check_storage())
+
+    assert "takes no files" in problem.text
+
+
+def test_pictures_on_another_machine_and_videos_that_wait(db: None) -> None:
+    Media.objects.create(id=1, user_id=1, state=State.READY, file_key="elsewhere.jpg")
+    due_at = timezone.now() - timedelta(hours=1)
+    Media.objects.create(id=2, user_id=1, state=State.PROCESSING, due_at=due_at)
+
+    unshared, late = problems(doctor.check_storage())
+
+    assert "lacks 1 of the newest pictures" in unshared.text
+    assert "run_media_worker" in late.remedy
 
 
 def test_a_grpc_server_that_is_down_names_its_command(settings: Settings) -> None:

@@ -1,0 +1,135 @@
+"""Uploads that are large, slow, many or broken, on a real server."""
+
+import re
+from collections.abc import Iterator
+from contextlib import ExitStack
+from itertools import chain, repeat
+from pathlib import Path
+
+import httpx
+import pytest
+
+from common import media_limits as limits
+from common.http.multipart import MAX_BYTES
+from deploy.local.conditions import wait_until
+from tests.boundaries.test_proxy import proxy_to
+from tests.boundaries.test_slow_readers import register
+from tests.support.serving import Server, start
+from tests.support.uploading import (
+    AFTER_FILE,
+    BEFORE_FILE,
+    CONTENT_TYPE,
+    begin_upload,
+    noise,
+    read_status,
+)
+
+pytestmark = pytest.mark.slow
+
+Headers = dict[str, str]
+
+
+@pytest.fixture(scope="module")
+def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+    server = start("serve", tmp_path_factory.mktemp("uploads"), "--no-seed", RATE_LIMITS="false")
+    try:
+        server.wait_until_it_answers()
+        yield server
+    finally:
+        server.process.terminate()
+        server.process.wait()
+
+
+@pytest.fixture(scope="module")
+def dora(server: Server) -> Headers:
+    return register(server)
+
+
+def upload(address: str, headers: Headers, file: bytes) -> httpx.Response:
+    return httpx.post(f"{address}/media", files={"file": file}, headers=headers, timeout=30)
+
+
+def upload_chunks(server: Server, headers: Headers, parts: Iterator[bytes]) -> httpx.Response:
+    return httpx.post(
+        f"{server.address}/media",
+        content=chain([BEFORE_FILE], parts, [AFTER_FILE]),
+        headers=headers | {"Content-Type": CONTENT_TYPE},
+        timeout=60,
+    )
+
+
+def test_an_upload_needs_no_content_length(server: Server, dora: Headers) -> None:
+    assert upload_chunks(server, dora, iter([noise()])).json()["media"]["width"] == 512
+
+
+@pytest.mark.parametrize(
+    ("path", "is_signed_in", "length", "status"),
+    [
+        ("/media", True, MAX_BYTES + 1, 422),
+        ("/media", False, limits.MEGABYTE, 401),
+        ("/compose", False, limits.MEGABYTE, 302),
+        ("/settings/profile", False, limits.MEGABYTE, 302),
+    ],
+)
+def test_an_upload_is_refused_before_its_first_byte(
+    server: Server, dora: Headers, path: str, is_signed_in: bool, length: int, status: int
+) -> None:
+    with begin_upload(server.address, path, dora if is_signed_in else {}, length) as client:
+        assert read_status(client) == status
+
+
+@pytest.mark.parametrize("path", ["/tweet", "/login", "/admin/login/", "/nowhere"])
+def test_other_routes_take_no_large_form(server: Server, dora: Headers, path: str) -> None:
+    answer = httpx.post(server.address + path, files={"file": noise()}, headers=dora, timeout=30)
+
+    assert answer.status_code == 413
+
+
+def test_slow_uploads_are_limited_and_take_no_thread_of_others(
+    server: Server, dora: Headers
+) -> None:
+    each = limits.MAX_ARRIVING_PER_PERSON
+    with ExitStack() as stack:
+        for _ in range(limits.MAX_ARRIVING // each):
+            person = register(server)
+            for status in [100] * each + [429]:
+                client = begin_upload(server.address, "/media", person, limits.MEGABYTE)
+                assert read_status(stack.enter_context(client)) == status
+
+        refused = upload(server.address, dora, noise())
+        posted = httpx.post(f"{server.address}/tweet", json={"content": "Hi"}, headers=dora)
+
+    assert (refused.status_code, refused.headers["Retry-After"]) == (429, "1")
+    assert posted.status_code == 200
+    wait_until(lambda: upload(server.address, person, noise()).status_code == 200)
+    assert list(server.data.glob("media/uploads/*")) == []
+
+
+def test_uploads_their_refusals_and_files_pass_the_proxy(server: Server, dora: Headers) -> None:
+    with proxy_to(server) as port:
+        address = f"http://127.0.0.1:{port}"
+        url = upload(address, dora, noise()).json()["media"]["url"]
+
+        assert httpx.get(address + url).content == httpx.get(server.address + url).content
+        assert upload(address, {}, bytes(20 * limits.MEGABYTE)).status_code == 401
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("megabytes", [200, 260])
+def test_a_large_upload_takes_little_memory(server: Server, dora: Headers, megabytes: int) -> None:
+    upload(server.address, dora, noise())
+    before = read_peak_bytes(server)
+
+    answer = upload_chunks(server, dora, repeat(bytes(limits.MEGABYTE), megabytes))
+
+    assert answer.status_code == 422
+    assert ("an upload has at most 250 MB" in answer.text) == (megabytes > 250)
+    assert read_peak_bytes(server) - before < 32 * limits.MEGABYTE
+
+
+def read_peak_bytes(server: Server) -> int:
+    """Of the server's worker."""
+    pid = server.process.pid
+    [worker] = Path(f"/proc/{pid}/task/{pid}/children").read_text().split()
+    status = Path(f"/proc/{worker}/status").read_text()
+    return int(re.findall(r"VmHWM:\s+(\d+)", status)[0]) * 1024

@@ -1,0 +1,62 @@
+"""Forms with files, and their way into the storage."""
+
+from io import BytesIO
+from pathlib import Path
+
+import pytest
+from django.core.files.base import ContentFile
+from django.core.files.storage import default_storage
+from django.http import HttpRequest
+from django.test import RequestFactory
+from pytest_django import Settings
+
+from common import media_limits, uploads
+from common.errors import Invalid, Malformed, Unauthenticated, Unavailable
+from common.http.multipart import IS_UPLOAD, receiving
+from tests.support.uploading import AFTER_FILE, BEFORE_FILE, CONTENT_TYPE
+
+BODY = BEFORE_FILE + bytes(100_000) + AFTER_FILE
+
+
+def arriving(received: bytes) -> HttpRequest:
+    environ = {IS_UPLOAD: True, "wsgi.input": BytesIO(received)}
+    return RequestFactory().generic("POST", "/media", BODY, CONTENT_TYPE, **environ)
+
+
+def test_half_a_body_is_no_form_without_a_file() -> None:
+    with pytest.raises(Malformed, match="interrupted"), receiving(arriving(BODY[:70_000]), 1):
+        pass
+
+
+def test_an_upload_must_keep_up_its_pace(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(media_limits, "UPLOAD_GRACE_SECONDS", -60)
+
+    with pytest.raises(Malformed, match="too slow"), receiving(arriving(BODY), 1):
+        pass
+
+
+def test_nothing_reads_a_refused_body_later() -> None:
+    request = arriving(BODY)
+    with pytest.raises(Unauthenticated), receiving(request, None):
+        pass
+
+    assert not request.POST
+    assert not request.FILES
+    assert request.META["wsgi.input"].tell() == 0
+
+
+def test_a_file_that_its_service_refuses_is_deleted() -> None:
+    with pytest.raises(Invalid), uploads.stored(ContentFile(b"text")) as key:
+        raise Invalid("no picture")
+
+    assert not default_storage.exists(key)
+
+
+def test_a_broken_storage_is_an_outage(settings: Settings, tmp_path: Path) -> None:
+    settings.MEDIA_ROOT = settings.ARRIVING_UPLOADS_DIR = tmp_path / "no folder"
+    settings.MEDIA_ROOT.touch()
+
+    with pytest.raises(Unavailable), uploads.stored(ContentFile(b"text")):
+        pass
+    with pytest.raises(Unavailable), receiving(arriving(BODY), 1):
+        pass

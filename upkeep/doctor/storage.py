@@ -1,0 +1,64 @@
+"""The storage of pictures and videos: it takes files, and has those of the other processes."""
+
+import shutil
+from collections.abc import Iterator
+from contextlib import suppress
+from datetime import timedelta
+
+from django.conf import settings
+from django.core.files.base import ContentFile
+from django.core.files.storage import default_storage
+from django.db import Error as DatabaseError
+from django.utils import timezone
+
+from common import uploads
+from common.errors import Unavailable, one_line
+from common.media_limits import MAX_VIDEO_BYTES, MEGABYTE
+from media.models import Media, State
+from upkeep.doctor.findings import Finding
+from upkeep.program import PROGRAM
+
+_PART = "storage"
+_NEWEST = 50  # enough to have come through every machine
+_MIN_FREE_BYTES = 2 * MAX_VIDEO_BYTES  # an upload is copied once
+_LATE_MINUTES = 15
+
+
+def check_storage() -> Iterator[Finding]:
+    if not {"media", "web"} & set(settings.SERVICES):
+        return
+    place = f"the bucket {settings.S3_BUCKET}" if settings.S3_BUCKET else str(settings.MEDIA_ROOT)
+    try:
+        with uploads.stored(ContentFile(b"doctor")) as key, uploads.reaching_storage():
+            default_storage.delete(key)
+    except Unavailable as error:
+        text = f"{place} takes no files: {one_line(error.__cause__ or error)[:200]}"
+        yield Finding(_PART, text, "correct MEDIA_DIR and its owner, or the S3_… variables")
+        return
+    yield Finding(_PART, f"{place} takes files") if settings.S3_BUCKET else _check_space()
+    with suppress(DatabaseError):  # the database has a check of its own
+        yield from _check_shared(place)
+        yield from _check_videos()
+
+
+def _check_space() -> Finding:
+    free = shutil.disk_usage(settings.MEDIA_ROOT).free
+    text = f"{settings.MEDIA_ROOT} has {free // MEGABYTE:,} MB free"
+    return Finding(_PART, text, "" if free >= _MIN_FREE_BYTES else "give it more space")
+
+
+def _check_shared(place: str) -> Iterator[Finding]:
+    newest = Media.objects.filter(state=State.READY).order_by("-id")[:_NEWEST]
+    if missing := sum(not default_storage.exists(media.file_key) for media in newest):
+        remedy = (
+            "give all machines the same S3_BUCKET or one shared MEDIA_DIR; "
+            f"{PROGRAM} audit --only media lists the pictures"
+        )
+        yield Finding(_PART, f"{place} lacks {missing} of the newest pictures", remedy)
+
+
+def _check_videos() -> Iterator[Finding]:
+    late = timezone.now() - timedelta(minutes=_LATE_MINUTES)
+    if count := Media.objects.filter(state=State.PROCESSING, due_at__lt=late).count():
+        text = f"{count} have waited for over {_LATE_MINUTES} minutes"
+        yield Finding("videos", text, f"start another {PROGRAM} run_media_worker")
