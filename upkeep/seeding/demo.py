@@ -18,6 +18,7 @@ from common.db import atomic
 from common.ids import created_at
 from common.text.mentions import find_mentions
 from grpc_services.clients.tweets import Mention
+from media.models import Media
 from messaging.events import TweetCreated
 from notifications.expected import NO_SUBJECT, Key, keys_of
 from tweets.entities import dump_mentions
@@ -112,6 +113,8 @@ def refuse_known_admin() -> None:
 
 def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
     """One transaction for each database, so that an interrupted run leaves nothing behind."""
+    from upkeep.seeding import demo_pictures  # imports Pillow, which later starts do not need
+
     people, threads = read()
     _refuse_taken(people)
     draw = random.Random(_SEED)  # noqa: S311 not for security
@@ -123,7 +126,7 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
     bookmarks = _bookmarks(likes, draw)
 
     task = progress.add_task("demo data", total=6)
-    with atomic("accounts"):
+    with demo_pictures.attached(users, tweets) as pictures, atomic("accounts"):
         add_users(list(users.values()))
         progress.advance(task)
         add_follows(follows)
@@ -136,7 +139,8 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
             progress.advance(task)
             add_reposts(reposts)
             progress.advance(task)
-            with atomic("notifications"):
+            with atomic("media"), atomic("notifications"):
+                Media.objects.bulk_create(pictures)
                 times = _notifications(follows, posts, likes, reposts)
                 add_notifications(times, draw, unread=_UNREAD)
                 progress.advance(task)

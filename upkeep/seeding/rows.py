@@ -15,6 +15,7 @@ from django.db.models import F
 from accounts.models import Follow, User
 from accounts.services.follows import user_followed
 from common.ids import RANDOM_BITS, first_id_at
+from grpc_services.clients import media
 from messaging import outbox
 from messaging.events import (
     TweetCreated,
@@ -25,7 +26,7 @@ from notifications.expected import Key
 from notifications.models import Group, Inbox, Notification
 from tweets.entities import find_tags, load_mentions
 from tweets.events import tweet_created, tweet_reposted
-from tweets.models import Like, Tweet, TweetTag
+from tweets.models import Like, Tweet, TweetMedia, TweetTag
 
 PASSWORD = "password"  # noqa: S105 not secret: the commands print it
 
@@ -61,6 +62,11 @@ def add_tweets(tweets: Sequence[Tweet]) -> list[TweetCreated]:
         TweetTag(tag=tag, tweet_id=tweet.id)
         for tweet in tweets
         for tag in find_tags(tweet.content, tweet.visibility)
+    )
+    TweetMedia.objects.bulk_create(
+        TweetMedia(media_id=picture.id, tweet_id=tweet.id)
+        for tweet in tweets
+        for picture in media.load(tweet.media)
     )
     events = [tweet_created(tweet, load_mentions(tweet.mentions)) for tweet in tweets]
     outbox.publish(*events, service="tweets")

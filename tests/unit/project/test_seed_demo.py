@@ -12,6 +12,8 @@ from rest_framework.test import APIClient
 
 from accounts.models import Follow, User
 from common.ids import created_at
+from grpc_services.clients import media
+from media.models import Media
 from messaging.models import OutboxEvent
 from notifications.models import Inbox, Notification
 from search.index import index
@@ -111,6 +113,13 @@ def test_its_events_complete_the_data(drain: Callable[[], None], api: APIClient)
 
     assert "alice" in authors
     assert [hit["author"]["username"] for hit in found] == ["alice"]
+
+    posts = [media.load(tweet.media) for tweet in Tweet.objects.exclude(media="")]
+    assert {len(pictures) for pictures in posts} == {1, 2, 3, 4}
+    assert all(picture.alt for pictures in posts for picture in pictures)
+    assert not Media.objects.filter(holder_id=None).exists()
+    for url in (posts[0][0].url, api.get("/users/alice").json()["user"]["avatar_url"]):
+        assert api.get(url).getvalue().startswith(b"\xff\xd8")
 
 
 def test_a_taken_name_writes_nothing(db: None) -> None:

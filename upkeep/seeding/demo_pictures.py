@@ -1,0 +1,113 @@
+"""The pictures of the demo's people and tweets. They are ours, so they need no decoder."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from functools import partial
+
+from PIL import Image
+
+from accounts.models import User
+from common.ids import new_id
+from grpc_services.clients.media import Attachment, dump, dump_one
+from media import files
+from media.models import Media, State
+from media.processing import images
+from media.selectors import attachment_of
+from tweets.models import Tweet
+from upkeep.seeding.drawings import bowl, door, landscape, loaf, portrait, tomatoes
+
+# Skin, hair and its style. Carol, Ivan and Peter show how a profile without a picture looks.
+_PORTRAITS = {
+    "alice": ("#f5cdb0", "#b5562b", "long"),
+    "bob": ("#8a5a3c", "#1f1815", "beard"),
+    "dave": ("#eec09c", "#5c3d26", "short"),
+    "erin": ("#d59f73", "#33221b", "long"),
+    "frank": ("#f1c3a6", "#96928c", "beard"),
+    "grace": ("#f0cda6", "#1c1a20", "bun"),
+    "heidi": ("#f8d8c2", "#d9ad52", "long"),
+    "judy": ("#7d4f35", "#1a1412", "bun"),
+    "mia": ("#e6b48e", "#573220", "bun"),
+    "noor": ("#cd976c", "#221a1c", "long"),
+    "oskar": ("#f3caae", "#a87438", "short"),
+}
+_HEADERS = {"alice": ("dusk", "lake"), "bob": ("night", "train"), "heidi": ("day", "lake")}
+
+# By the first words of their tweet, then by alt text.
+PICTURES: dict[str, dict[str, Callable[[], Image.Image]]] = {
+    "Baked two loaves": {
+        "A long golden loaf with five cuts, on a white plate": partial(loaf, "#c9853b", 34),
+        "A round dark loaf with three cuts": partial(loaf, "#7b4a28", 23),
+    },
+    "The ferry down the Elbe": {
+        "A red and white ferry below green hills": partial(landscape, "day", "lake", "boat"),
+    },
+    "Eleven hours, two borders": {
+        "A red train passes purple hills at sunset": partial(landscape, "dusk", "train"),
+        "The train's lit windows under a full moon": partial(landscape, "night", "train"),
+        "Grey hills in the morning fog": partial(landscape, "fog"),
+        "The sun rises over a lake": partial(landscape, "dawn", "lake"),
+    },
+    "Kiln opened": {
+        "A deep blue bowl on a wooden table": partial(bowl, "#3f6f9f", 23, 27),
+        "A wide green bowl with a cream rim": partial(bowl, "#5f9474", 29, 19),
+        "A flat rust-red plate": partial(bowl, "#b8573a", 35, 9),
+    },
+    "Heard before I saw": {
+        "Nine cranes fly in a wedge over hills at dawn": partial(landscape, "dawn", "birds"),
+    },
+    "Walked home along the canal": {
+        "Moonlight on dark water, under stars": partial(landscape, "night", "lake"),
+    },
+    "First ripe tomato": {"One red tomato and two green ones on their plant": tomatoes},
+    "Door of the day": {
+        "A green arched door in a yellow wall": partial(door, "#2f7d5b", "#f0cf7a"),
+    },
+    "People paint a door": {
+        "A pink arched door in a pale blue wall": partial(door, "#e0608f", "#c5dbe6"),
+        "An orange arched door in a dark blue wall": partial(door, "#f08c2e", "#3e5578"),
+    },
+}
+
+
+@contextmanager
+def attached(users: Mapping[str, User], tweets: Sequence[Tweet]) -> Iterator[list[Media]]:
+    """Stores the files and gives the unsaved users and tweets their copies.
+
+    The block inserts the rows. If it raises, the files are deleted.
+    """
+    rows: list[Media] = []
+
+    def add(image: Image.Image, purpose: str, holder: User | Tweet, alt: str = "") -> Attachment:
+        row = Media(id=new_id(), user_id=holder.id, holder_id=holder.id, purpose=purpose, alt=alt)
+        if isinstance(holder, Tweet):
+            row.user_id, row.visibility = holder.user_id, holder.visibility
+        rows.append(row)
+        _store(image, row)
+        return attachment_of(row)
+
+    try:
+        for name, looks in _PORTRAITS.items():
+            user = users[name]
+            user.avatar = dump_one(add(portrait(user.id % 360, *looks), "avatar", user))
+        for name, scene in _HEADERS.items():
+            user = users[name]
+            user.header = dump_one(add(landscape(*scene, size=(900, 300)), "header", user))
+        for words, pictures in PICTURES.items():
+            tweet = next(one for one in tweets if one.content.startswith(words))
+            tweet.media = dump([add(draw(), "tweet", tweet, alt) for alt, draw in pictures.items()])
+        yield rows
+    except BaseException:
+        files.delete(key for row in rows for key in row.storage_keys)
+        raise
+
+
+def _store(image: Image.Image, row: Media) -> None:
+    with files.work_folder() as folder:
+        result = images.write(image, folder, is_drawing=True)
+        with result.file.open("rb") as file, result.preview.open("rb") as preview:
+            row.file_key = files.save(files.new_key(row.id, result.file.suffix), file)
+            row.preview_key = files.save(files.new_key(row.id, result.preview.suffix), preview)
+        row.file_bytes = result.file.stat().st_size
+        row.preview_bytes = result.preview.stat().st_size
+    row.state, row.kind, row.blurhash = State.READY, result.kind, result.blurhash
+    row.width, row.height = result.width, result.height
