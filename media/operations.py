@@ -1,5 +1,6 @@
 """Uploading a picture or a video, and describing it."""
 
+from common import media_limits as limits
 from common.idempotency import key_header
 from common.ids import require_id
 from grpc_services.clients.media import Attachment
@@ -29,6 +30,7 @@ _EXAMPLE = {"media": _PHOTO.show() | {"state": "ready", "error": None}}
     headers=[key_header("makes no second upload and gets the first one, as long as that exists")],
     body=shapes.UploadBody,
     answer=shapes.MediaAnswer,
+    extra_seconds=limits.DECODER_WAIT_SECONDS + limits.DECODER_IMAGE_SECONDS,
     is_unfinished=lambda answer: answer["media"]["state"] == State.PROCESSING,
     shows=_EXAMPLE,
 )

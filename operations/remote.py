@@ -23,9 +23,13 @@ def is_elsewhere(service: str) -> bool:
     return "TARGET" in settings.GRPC_CHANNELS[service]
 
 
-def call(service: str, kind: str, name: str, arguments: dict[str, Any]) -> bytes:
+def call(
+    service: str, kind: str, name: str, arguments: dict[str, Any], extra_seconds: float = 0.0
+) -> bytes:
     method = channel(service).unary_unary(f"/{service}.{kind}/{name}", orjson.dumps, None)
-    answered: bytes = calls.call(method, arguments, service, person_metadata())
+    answered: bytes = calls.call(
+        method, arguments, service, person_metadata(), extra_seconds=extra_seconds
+    )
     return answered
 
 

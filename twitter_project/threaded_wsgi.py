@@ -34,9 +34,10 @@ _READ_SECONDS = 0.01
 _READ_BYTES = 256 * 1024
 # Two threads are left to refuse uploads.
 _UPLOAD_THREADS = media_limits.MAX_ARRIVING + 2
-# Closing a connection with unread bytes resets it, and the client may lose the answer. So the rest
-# of a refused upload is dropped for so long.
+# Refused uploads are read for so long. They take turns with a pause, so that hundreds of them leave
+# the event loop to other requests.
 _LINGER_SECONDS = 5.0
+_DROP_PAUSE_SECONDS = 0.002
 
 _CONSTANT = {
     "SCRIPT_NAME": "",
@@ -61,6 +62,7 @@ class ThreadedWSGI:
         self._application = application
         self._pool = ThreadPoolExecutor(threads, thread_name_prefix="request")
         self._upload_pool = ThreadPoolExecutor(_UPLOAD_THREADS, thread_name_prefix="upload")
+        self._dropping = asyncio.Lock()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         loop = asyncio.get_running_loop()
@@ -71,10 +73,11 @@ class ThreadedWSGI:
         body = _Body(b"", receive, loop) if is_large else await _read_body(length, receive)
         pool = self._upload_pool if is_upload else self._pool
         status, headers, content = await loop.run_in_executor(pool, self._run, scope, body)
-        await send({"type": "http.response.start", "status": status, "headers": headers})
         if is_large and body.has_more:
-            await _refuse_upload(b"".join(content), receive, send)
-        elif isinstance(content, list):
+            await self._refuse_upload(Answer(status, headers, content), receive, send)
+            return
+        await send({"type": "http.response.start", "status": status, "headers": headers})
+        if isinstance(content, list):
             await send({"type": "http.response.body", "body": b"".join(content)})
         elif content.is_async:
             await _send_until_disconnected(content, receive, send)
@@ -98,6 +101,21 @@ class ThreadedWSGI:
         ]
         return Answer(int(status[:3]), encoded, content)
 
+    async def _refuse_upload(self, answer: Answer, receive: Receive, send: Send) -> None:
+        """Answers at once, and drops the rest of the body for some seconds.
+
+        Closing a connection with unread bytes resets it, and the client may lose the answer.
+        """
+        headers = [*answer.headers, (b"connection", b"close")]
+        await send({"type": "http.response.start", "status": answer.status, "headers": headers})
+        await _send_part(b"".join(answer.content), send)
+        with suppress(TimeoutError):
+            async with asyncio.timeout(_LINGER_SECONDS):
+                while (await receive()).get("more_body"):
+                    async with self._dropping:
+                        await asyncio.sleep(_DROP_PAUSE_SECONDS)
+        await send({"type": "http.response.body"})
+
     async def _send_parts(self, response: Any, receive: Receive, send: Send) -> None:
         loop = asyncio.get_running_loop()
         parts: Iterator[bytes] = iter(response)
@@ -116,15 +134,6 @@ class ThreadedWSGI:
 def _is_upload(scope: Scope) -> bool:
     content_type = dict(scope["headers"]).get(b"content-type", b"").decode("latin-1")
     return request_bodies.is_upload(scope["method"], content_type, scope["path"])
-
-
-async def _refuse_upload(answer: bytes, receive: Receive, send: Send) -> None:
-    await _send_part(answer, send)
-    with suppress(TimeoutError):
-        async with asyncio.timeout(_LINGER_SECONDS):
-            while (await receive()).get("more_body"):
-                pass
-    await send({"type": "http.response.body"})
 
 
 def _join_next(parts: Iterator[bytes]) -> bytes:
