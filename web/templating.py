@@ -11,6 +11,7 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from jinja2 import ChainableUndefined, Environment
 
+from common import media_limits
 from common.times import parse_time
 from hydration.shapes import Json
 from web import pictures
@@ -70,6 +71,7 @@ def environment(**options: Any) -> Environment:
     # Importing a macro in each template would take a fiftieth of a page's time.
     made.globals["fresh"] = vars(made.get_template("web/fresh.html").module)["fresh"]
     made.globals["gallery"] = vars(made.get_template("web/gallery.html").module)["gallery"]
+    made.globals["limits"] = media_limits
     return made
 
 

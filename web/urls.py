@@ -19,6 +19,7 @@ from web.views import (
     threads,
     timelines,
     tweets,
+    uploads,
 )
 
 
@@ -43,6 +44,7 @@ READ = {
     "explore": timelines.explore,
     "sidebar": timelines.sidebar,
     "complete": composing.complete,
+    "compose/media/<int:media_id>": uploads.state,
     "bookmarks": timelines.bookmarks,
     "likes": people.likes,
     "tags": timelines.tags,
@@ -92,6 +94,7 @@ FORMS = {
 }
 ACTIONS = {
     "compose/lengths": composing.lengths,
+    "compose/media": uploads.upload,
     "ticket": live.ticket,
     "logout": sessions.log_out,
     "settings/sessions": settings.end_sessions,

@@ -2,6 +2,7 @@
 
 from functools import partial
 from hashlib import sha256
+from urllib.parse import urlencode
 
 from django.http import HttpResponse, JsonResponse, QueryDict
 from django.shortcuts import redirect
@@ -11,7 +12,7 @@ from common.errors import OUTAGES, Invalid, NotFound, ServiceError, Unauthentica
 from common.text.length import MAX_CHARACTERS, measure
 from hydration.shapes import Json
 from tweets import operations as tweets
-from web import languages
+from web import languages, uploading
 from web.cards import show_card
 from web.composer import TYPED, composer
 from web.pages import is_part, problems, show, signed_in
@@ -36,6 +37,7 @@ def compose(request: Request) -> HttpResponse:
         is_locked=is_locked,
         typed={name: said.get(name, "") for name in TYPED if name in said},
     )
+    context |= uploading.show_again(unsent, uploading.list_attached(unsent))
     template = "compose_dialog.html" if is_part(request) else "compose.html"
     response = show(request, template, **context)
     remember_locked(response, is_locked)
@@ -74,7 +76,11 @@ def _post(request: Request) -> HttpResponse:
     """
     said = request.POST
     typed: Json = {name: said.get(name, "") for name in TYPED}
+    attached = uploading.list_attached(said)
     try:
+        uploading.attach_files(request, attached)
+        uploading.describe(attached)
+        media_ids = [one["id"] for one in attached]
         post = partial(tweets.reply, said["reply"]) if said.get("reply") else tweets.post
         tweet = post(
             content=typed["content"],
@@ -82,7 +88,9 @@ def _post(request: Request) -> HttpResponse:
             visibility=typed["visibility"] or None,
             content_warning=typed["content_warning"].strip() or None,
             language=typed["language"] or None,
-            idempotency_key=_find_key(said),
+            media_ids=media_ids or None,
+            sensitive=True if media_ids and typed["sensitive"] else None,
+            idempotency_key=_find_key(said, media_ids),
         )["tweet"]
     except Unauthenticated:
         raise
@@ -97,6 +105,7 @@ def _post(request: Request) -> HttpResponse:
             quoted=_find(said.get("quote"), may_be_gone=True),
             typed=typed,
         )
+        context |= uploading.show_again(said, attached)
         errors = problems(error, "content")
         return show(request, "compose.html", status=422, errors=errors, **context)
     response = _show_posted(request, tweet)
@@ -122,9 +131,10 @@ def _is_locked(request: Request) -> bool:
         return was_locked(request)
 
 
-def _find_key(said: QueryDict) -> str | None:
-    """Scripts send line breaks as LF, browsers as CRLF."""
-    text = said.urlencode().replace("%0D%0A", "%0A")
+def _find_key(said: QueryDict, media_ids: list[str]) -> str | None:
+    """Scripts send line breaks as LF, browsers as CRLF. A picture counts by its id alone."""
+    fields = [pair for pair in said.items() if not pair[0].startswith(("file_", "alt_", "media_"))]
+    text = urlencode(fields).replace("%0D%0A", "%0A") + ",".join(media_ids)
     return sha256(text.encode()).hexdigest() if said.get("key") else None
 
 

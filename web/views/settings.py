@@ -3,17 +3,21 @@
 from itertools import zip_longest
 
 from django.contrib import messages
-from django.http import HttpResponse
+from django.http import HttpResponse, QueryDict
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import Invalid
+from hydration.shapes import Json
+from media import operations as media
 from web.pages import back, page, show, signed_in, submit
 from web.unsent import form_page
 from web.visitors import Request, remember_locked, renew_face, sign_out
+from web.uploading import explain, find_preview
 
 _THEMES = {"": "Those of the device", "light": "Light", "dark": "Dark"}
 _TEXTS = ("display_name", "bio", "website", "location")
+_PICTURES = ("avatar", "header")
 _MAX_FIELDS = 4
 
 
@@ -33,19 +37,22 @@ def profile(request: Request) -> HttpResponse:
         if user["website"] and "://" not in user["website"]:
             user["website"] = f"https://{user['website']}"
         user |= {"fields": fields, "bot": "bot" in typed}
+    chosen = _read_pictures(typed, user)
 
     def save() -> HttpResponse:
+        _upload_pictures(request, chosen, user)
         if not all(field["name"] and field["value"] for field in user["fields"]):
             raise Invalid("", fields={"fields": ["give each fact a name and a value"]})
         names = (*_TEXTS, "fields", "bot")
-        accounts.update_profile(**{name: user[name] for name in names})
+        pictures = {f"{purpose}_id": id for purpose, id in chosen.items()}
+        accounts.update_profile(**{name: user[name] for name in names} | pictures)
         messages.success(request, "Your profile is saved.")
         response = redirect(f"/@{user['username']}")
         renew_face(response)
         return response
 
     empty = range(_MAX_FIELDS - len(user["fields"]))
-    return submit(request, "settings_profile.html", save, user=user, empty_fields=empty)
+    return submit(request, "settings_profile.html", save, user=user, chosen=chosen, empty_fields=empty)
 
 
 @signed_in
@@ -98,6 +105,31 @@ def theme(request: Request) -> HttpResponse:
     else:
         response.delete_cookie("theme")
     return response
+
+
+def _read_pictures(typed: QueryDict, user: Json) -> dict[str, str]:
+    """The ids of the form's uploads by purpose; "" removes one. `user` gets their previews."""
+    chosen = {}
+    for purpose in _PICTURES:
+        if f"{purpose}_removed" in typed:
+            chosen[purpose] = ""
+        elif media_id := typed.get(f"{purpose}_id"):
+            chosen[purpose], user[f"{purpose}_url"] = media_id, find_preview(media_id)
+    return chosen
+
+
+def _upload_pictures(request: Request, chosen: dict[str, str], user: Json) -> None:
+    """Adds the files that a browser without scripts sends. Their crop is centred."""
+    refused = {}
+    for purpose in request.FILES.keys() & _PICTURES:
+        try:
+            uploaded = media.upload(file=request.FILES[purpose], purpose=purpose)["media"]
+        except Invalid as error:
+            refused[f"{purpose}_id"] = [explain(error)]
+        else:
+            chosen[purpose], user[f"{purpose}_url"] = uploaded["id"], uploaded["preview_url"]
+    if refused:
+        raise Invalid("", fields=refused)
 
 
 def _leave(request: Request, target: str) -> HttpResponse:

@@ -27,6 +27,7 @@ def fill(route: str, author: User) -> str:
         "<int:user_id>": str(author.id),
         "<username:name>": author.username,
         "<tweet:tweet_id>": str(tweet.id),
+        "<int:media_id>": "1",
         "<str:tag>": "bread",
         "<str:action>": "like" if route.startswith("t/") else "follow",
     }

@@ -1,4 +1,5 @@
 // The composer: counts as the server does, and keeps what was typed.
+import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf } from "./attachments.js";
 import { startCompleting } from "./complete.js";
 import { dropDraft, readDraft, saveDraft, startDrafts } from "./drafts.js";
 import { askLengths, measure } from "./length.js";
@@ -8,13 +9,14 @@ import { toast } from "./toast.js";
 const MOST = 280;
 const PAUSE = 120;
 const KEPT = ["content", "visibility", "content_warning", "language", "key"];
+const CHANGED = "Not posted yet, because you changed it";
 const WITHOUT_DIRECTION = /[@＠][\w.-]+|https?:\/\/\S+/g;
 const RIGHT_TO_LEFT = /^\P{L}*(?=\p{L})[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/u;
 
 // A draft keeps its audience and its warning: a text for few must not become one for all.
 function restore(form, key) {
   const text = form.elements.content;
-  if (text.value !== text.dataset.opening) return; // the server brought back what was typed
+  if (text.value !== text.dataset.opening || uploadsOf(form).length) return; // the server brought back what was typed
   const draft = readDraft(key);
   for (const name of KEPT) {
     const field = form.elements[name];
@@ -22,13 +24,16 @@ function restore(form, key) {
     if (name in draft && isOffered) field.value = draft[name];
   }
   if (draft.content_warning) form.querySelector("details.warning").open = true;
+  form.elements.sensitive.checked = Boolean(draft.sensitive);
+  restorePictures(form, draft.pictures);
 }
 
 function keep(form, key) {
   const text = form.elements.content;
-  if (!text.value.trim() || text.value === text.dataset.opening) return dropDraft(key);
+  const pictures = listPictures(form);
+  if (!pictures.length && (!text.value.trim() || text.value === text.dataset.opening)) return dropDraft(key);
   const draft = Object.fromEntries(KEPT.map((name) => [name, form.elements[name].value]));
-  saveDraft(key, draft);
+  saveDraft(key, { ...draft, pictures, sensitive: form.elements.sensitive.checked });
 }
 
 // The new tweet goes where the page would show it: into the home feed, or among the thread's replies.
@@ -50,7 +55,8 @@ function showLeft(form) {
   const left = MOST - measure(text.value);
   counter.textContent = String(left);
   counter.classList.toggle("over", left < 0);
-  const isEmpty = ["", text.dataset.opening.trim()].includes(text.value.trim());
+  const needsText = form.matches(".composer") ? !uploadsOf(form).length : text.required;
+  const isEmpty = needsText && ["", text.dataset.opening.trim()].includes(text.value.trim());
   form.querySelector("button:not([type])").disabled = left < 0 || isEmpty || text.readOnly;
 }
 
@@ -62,12 +68,46 @@ function showWriting(form) {
   if (form.elements.language) text.lang = form.elements.language.value;
 }
 
-function showSending(form, isSending) {
+// Without a `label`, the button gets its own again.
+function showLabel(form, label) {
   const button = form.querySelector("button:not([type])");
   button.dataset.label ||= button.textContent;
-  button.textContent = isSending ? "Sending…" : button.dataset.label;
+  button.textContent = label || button.dataset.label;
+}
+
+function showSending(form, isSending) {
+  showLabel(form, isSending && "Sending…");
+  form.querySelector(".attachments").inert = isSending;
   form.elements.content.readOnly = isSending;
   showLeft(form);
+}
+
+// A press on Post takes effect when all uploads are ready. Changing the tweet or closing its dialog cancels it.
+function waitForUploads(form) {
+  const has = (wanted) => uploadsOf(form).some(({ state }) => state === wanted);
+  let awaited = [];
+  function stop(message) {
+    if (!awaited.length) return;
+    awaited = [];
+    showLabel(form);
+    if (message) toast(message);
+  }
+  form.addEventListener("htmx:confirm", (event) => {
+    if (event.target !== form || !(has("failed") || has("working"))) return;
+    event.preventDefault();
+    if (has("failed")) return toast("Not posted: an upload has failed. Remove it first.");
+    awaited = uploadsOf(form);
+    showLabel(form, "Posts when ready…");
+    form.closest("dialog")?.addEventListener("close", () => stop("Not posted. Your draft is kept."), { once: true });
+  });
+  form.addEventListener("input", () => stop(CHANGED));
+  form.addEventListener("uploads", () => {
+    showLeft(form);
+    if (awaited.some(({ state }) => state === "removed")) stop(CHANGED);
+    if (!awaited.length || has("working")) return;
+    stop();
+    form.requestSubmit();
+  });
 }
 
 // Suggestions, the counter and the direction, for a new text or an edited one.
@@ -100,8 +140,10 @@ function clear(form, language) {
 function prepare(form) {
   const text = form.elements.content;
   const key = form.dataset.draft;
+  startAttaching(form);
   restore(form, key);
   assist(form);
+  waitForUploads(form);
   form.addEventListener("input", () => keep(form, key));
   form.addEventListener("keydown", (event) => {
     const isTyping = event.target.matches("textarea, input");
@@ -116,8 +158,9 @@ function prepare(form) {
     if (!detail.successful) return;
     const posted = text.value; // another text may stand in the dialog, or in the page below it
     dropDraft(key, posted);
+    for (const upload of uploadsOf(form)) upload.remove();
     for (const other of document.querySelectorAll(`form.composer[data-draft="${form.dataset.draft}"]`)) {
-      if (posted.startsWith(other.elements.content.value)) clear(other, form.elements.language.value);
+      if (posted.startsWith(other.elements.content.value) && !uploadsOf(other).length) clear(other, form.elements.language.value);
       else keep(other, key);
     }
     form.closest("dialog")?.close();
@@ -135,6 +178,7 @@ function prepareAll(root) {
 
 export function startComposers() {
   startDrafts();
+  startDropping();
   prepareAll(document);
   document.addEventListener("htmx:load", (event) => prepareAll(event.target.parentElement || document));
 }

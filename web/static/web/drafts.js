@@ -5,9 +5,11 @@ const read = (storage, key) => JSON.parse(storage.getItem(key));
 const keyOf = (name) => `draft ${document.body.dataset.visitor} ${name}`;
 const copyOf = (key) => `${key} ${(sessionStorage.draftsTab ||= String(Math.random()).slice(2))}`;
 
+export const readOwnDraft = (name) => read(sessionStorage, keyOf(name));
+
 export function readDraft(name) {
   const key = keyOf(name);
-  const own = read(sessionStorage, key);
+  const own = readOwnDraft(name);
   if (own) return own;
   const isFree = (copy) => (read(localStorage, copy).heldUntil ?? 0) <= Date.now();
   const copy = Object.keys(localStorage).find((other) => `${other} `.startsWith(`${key} `) && isFree(other));

@@ -1,0 +1,185 @@
+// The pictures of a composer. Each is a row with the form's fields `media_id` and `media_alt`.
+import { readOwnDraft, saveDraft } from "./drafts.js";
+import { toast } from "./toast.js";
+import { decode, showProgress, tooLarge, Upload } from "./uploads.js";
+
+const PREVIEW_WIDTH = 320;
+const button = (action, icon) => `<button type="button" class="plain" data-do="${action}"><i class="i ${icon}" aria-hidden="true"></i></button>`;
+const ROW = `<div class="thumb"><canvas aria-hidden="true"></canvas><img alt="" hidden><progress></progress></div>
+  <input type="hidden" name="media_id">
+  <textarea name="media_alt" rows="2" dir="auto" placeholder="Describe it for people who can't see it"></textarea>
+  <div class="handles"><p role="status"></p><button type="button" class="button quiet" data-do="retry">Try again</button>
+  ${button("up", "back")}${button("down", "back")}${button("remove", "close")}</div>`;
+
+// By a key that drafts keep: an upload goes on when the dialog closes, and shows when it opens again.
+const uploads = new Map();
+
+const listOf = (form) => form.querySelector(".attachments");
+const rowsOf = (form) => [...(listOf(form)?.children ?? [])];
+const isVideo = (file) => file?.type.startsWith("video/");
+const isMoving = ({ media, fields }) => (media?.kind ? media.kind !== "image" : isVideo(fields?.file));
+
+export const uploadsOf = (form) => rowsOf(form).map((row) => uploads.get(row.dataset.key));
+
+// For a draft.
+export function listPictures(form) {
+  return rowsOf(form).map((row) => ({
+    key: row.dataset.key,
+    id: row.querySelector("[name=media_id]").value,
+    alt: row.querySelector("textarea").value,
+  }));
+}
+
+export function restorePictures(form, pictures = []) {
+  for (const { id, alt, key = id } of pictures) {
+    if (!uploads.has(key)) {
+      uploads.set(key, new Upload());
+      if (id) uploads.get(key).follow({ id });
+      else uploads.get(key).fail("This upload did not finish. Add the file again");
+    }
+    addRow(form, key, alt);
+  }
+}
+
+function addFiles(form, files) {
+  if (form.elements.content.readOnly) return; // it is being posted
+  const limits = listOf(form).dataset;
+  for (const file of files) {
+    const others = uploadsOf(form);
+    if (others.length >= limits.most || others.some(isMoving) || (others.length && isVideo(file))) {
+      toast(`A tweet has up to ${limits.most} pictures, or one video or GIF`);
+      continue;
+    }
+    const upload = new Upload();
+    const { key } = upload;
+    uploads.set(key, upload);
+    const isStill = file.type.startsWith("image/") && file.type !== "image/gif";
+    const problem = tooLarge(file, isStill ? limits.imageBytes : limits.videoBytes);
+    if (problem) upload.fail(problem);
+    else upload.send({ file });
+    upload.name = file.name;
+    upload.addEventListener("change", () => upload.media && keepId(form.dataset.draft, key, upload.media.id));
+    addRow(form, key, "");
+  }
+  form.dispatchEvent(new Event("input"));
+}
+
+// Changes nothing else, because another form may have written the draft since the upload began.
+function keepId(name, key, id) {
+  const draft = readOwnDraft(name);
+  const picture = draft?.pictures?.find((one) => one.key === key);
+  if (!picture || picture.id) return;
+  picture.id = id;
+  saveDraft(name, draft);
+}
+
+function addRow(form, key, alt) {
+  const upload = uploads.get(key);
+  const row = Object.assign(document.createElement("li"), { innerHTML: ROW });
+  row.dataset.key = key;
+  Object.assign(row.querySelector("textarea"), { value: alt, maxLength: listOf(form).dataset.altLength });
+  listOf(form).append(row);
+  function update() {
+    if (upload.state === "removed") row.remove();
+    else showRow(row, upload);
+    nameRows(form);
+    form.dispatchEvent(new Event("uploads"));
+  }
+  upload.addEventListener("change", update);
+  update();
+  if (upload.fields?.file.type.startsWith("image/")) drawPreview(row.querySelector("canvas"), upload.fields.file);
+}
+
+async function drawPreview(canvas, file) {
+  const bitmap = await decode(file, PREVIEW_WIDTH);
+  if (!bitmap) return;
+  Object.assign(canvas, { width: bitmap.width, height: bitmap.height });
+  canvas.getContext("2d").drawImage(bitmap, 0, 0);
+}
+
+function showRow(row, upload) {
+  const { state, media, canRetry, name = "" } = upload;
+  showProgress(row, upload);
+  row.dataset.state = state;
+  row.querySelector(".thumb").dataset.label = state === "failed" ? name : { gif: "GIF", video: "Video" }[media?.kind] || "";
+  row.querySelector("[name=media_id]").value = media?.id ?? "";
+  row.querySelector("[data-do=retry]").hidden = !canRetry;
+  if (state === "ready") Object.assign(row.querySelector("img"), { src: media.preview_url, hidden: false });
+}
+
+function nameRows(form) {
+  const rows = rowsOf(form);
+  rows.forEach((row, place) => {
+    const name = isMoving(uploads.get(row.dataset.key)) ? "the video" : `picture ${place + 1}`;
+    const [up, down, remove] = row.querySelectorAll(".plain");
+    row.querySelector("textarea").ariaLabel = `Description of ${name}`;
+    row.querySelector("progress").ariaLabel = `Upload of ${name}`;
+    up.title = up.ariaLabel = `Move ${name} up`;
+    down.title = down.ariaLabel = `Move ${name} down`;
+    remove.title = remove.ariaLabel = `Remove ${name}`;
+    // `disabled` would lose the focus.
+    up.ariaDisabled = place === 0;
+    down.ariaDisabled = place === rows.length - 1;
+    up.hidden = down.hidden = rows.length === 1;
+  });
+}
+
+// The neighbour moves, so the pressed button keeps the focus.
+function act(form, row, action) {
+  const upload = uploads.get(row.dataset.key);
+  const [before, after] = [row.previousElementSibling, row.nextElementSibling];
+  if (action === "up" && before) row.after(before);
+  if (action === "down" && after) row.before(after);
+  if (action === "retry") upload.send();
+  if (action === "remove") upload.remove();
+  if (action === "retry" || action === "remove") form.querySelector(".attach").focus();
+  nameRows(form);
+  form.dispatchEvent(new Event("input"));
+}
+
+// Replaces the fields for browsers without scripts. The form fires "uploads" when one changes.
+export function startAttaching(form) {
+  const [plain, attach] = [form.querySelector("details.files"), form.querySelector(".attach")];
+  const chooser = Object.assign(document.createElement("input"), { type: "file", multiple: true, hidden: true });
+  chooser.accept = listOf(form).dataset.accept;
+  plain.replaceWith(chooser);
+  form.removeAttribute("enctype");
+  attach.hidden = false;
+  const kept = listPictures(form);
+  listOf(form).replaceChildren();
+  restorePictures(form, kept);
+
+  attach.addEventListener("click", () => chooser.click());
+  chooser.addEventListener("change", () => {
+    addFiles(form, chooser.files);
+    chooser.value = ""; // the same file may be chosen again
+  });
+  form.addEventListener("paste", (event) => {
+    const { files, types } = event.clipboardData;
+    if (!files.length || types.includes("text/rtf")) return; // office programs add a picture of their text
+    event.preventDefault();
+    addFiles(form, files);
+  });
+  listOf(form).addEventListener("click", ({ target }) => {
+    const action = target.closest("[data-do]")?.dataset.do;
+    if (action) act(form, target.closest("li"), action);
+  });
+}
+
+// A file may be dropped anywhere on a page with a composer.
+export function startDropping() {
+  let isFromPage = false; // a tweet's picture that is dragged by mistake counts as a file, too
+  document.addEventListener("dragstart", () => (isFromPage = true));
+  document.addEventListener("dragend", () => (isFromPage = false));
+  for (const name of ["dragover", "dragleave", "drop"]) {
+    document.addEventListener(name, (event) => {
+      const form = (document.querySelector("dialog[open]") || document.querySelector("main")).querySelector(".composer");
+      if (!form || isFromPage || !event.dataTransfer.types.includes("Files")) return;
+      event.preventDefault();
+      form.classList.toggle("dropping", name === "dragover");
+      if (name !== "drop") return;
+      addFiles(form, event.dataTransfer.files);
+      form.elements.content.focus();
+    });
+  }
+}
