@@ -1,0 +1,181 @@
+"""Pictures in the composer and in the profile's settings."""
+
+from collections.abc import Callable
+
+import pytest
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import FilePayload, Locator, Page, expect
+
+from tests.support.browsing import Visitor
+from tests.support.form_files import animation, is_all, stripes
+
+pytestmark = pytest.mark.browser
+
+UPLOADS = "**/compose/media"
+HAND_OVER = """(element, [how, bytes]) => {
+  const data = new DataTransfer();
+  data.items.add(new File([new Uint8Array(bytes)], "image.png", { type: "image/png" }));
+  const options = { bubbles: true, cancelable: true, dataTransfer: data, clipboardData: data };
+  element.dispatchEvent(new (how === "drop" ? DragEvent : ClipboardEvent)(how, options));
+}"""
+
+
+@pytest.fixture
+def alice(open_browser: Callable[..., Visitor]) -> Visitor:
+    visitor = open_browser().sign_up()
+    visitor.page.goto("/home")
+    return visitor
+
+
+def png(content: bytes) -> FilePayload:
+    return {"name": "photo.png", "mimeType": "image/png", "buffer": content}
+
+
+def choose(form: Locator, *contents: bytes) -> None:
+    with form.page.expect_file_chooser() as chooser:
+        form.get_by_role("button", name="Add media").click()
+    chooser.value.set_files([png(content) for content in contents])
+
+
+def press(place: Page | Locator, name: str) -> None:
+    place.get_by_role("button", name=name, exact=True).click()
+
+
+def wait_until_ready(form: Locator, count: int) -> None:
+    expect(form.locator("[data-state=ready]")).to_have_count(count, timeout=30_000)
+
+
+def read_posted(page: Page) -> dict:
+    address = str(page.locator(".toast a").get_attribute("href"))
+    return page.request.get(f"/tweet/{address.rpartition('/')[2]}").json()["tweet"]
+
+
+def read_user(visitor: Visitor) -> dict:
+    visitor.page.wait_for_url(f"**/@{visitor.username}")
+    return visitor.page.request.get(f"/users/{visitor.username}").json()["user"]
+
+
+def allow_refusals(visitor: Visitor) -> None:
+    visitor.problems[:] = [one for one in visitor.problems if "status of 42" not in one]
+
+
+def test_pictures_are_added_described_ordered_kept_and_posted(alice: Visitor) -> None:
+    page, form = alice.page, alice.page.locator("main .composer")
+    choose(form, stripes("red"), stripes("black"))
+    page.locator("h1").evaluate(HAND_OVER, ["drop", list(stripes("lime"))])
+    form.locator("[name=content]").evaluate(HAND_OVER, ["paste", list(stripes("blue"))])
+    choose(form, stripes("white"))
+    expect(page.locator(".toast")).to_contain_text("up to 4 pictures")
+    press(form, "Remove picture 2")
+    for place, colour in enumerate(("red", "lime", "blue"), 1):
+        form.get_by_label(f"Description of picture {place}").fill(colour)
+    form.get_by_label("Move picture 3 up").press("Enter")
+    page.keyboard.press("Enter")
+    form.get_by_label("Sensitive").check()
+    wait_until_ready(form, 3)
+    assert Axe().run(page, context=".composer").violations_count == 0
+
+    page.reload()
+    press(form, "Post")
+
+    tweet = read_posted(page)
+    assert (tweet["content"], tweet["sensitive"]) == ("", True)
+    assert [one["alt"] for one in tweet["media"]] == ["blue", "red", "lime"]
+    assert all(is_all(one["alt"], page.request.get(one["url"]).body()) for one in tweet["media"])
+    expect(form.get_by_role("button", name="Post")).to_be_disabled()
+    page.reload()
+    expect(form.locator(".attachments li")).to_have_count(0)
+
+
+def test_a_reply_waits_for_an_upload_that_outlives_the_dialog(alice: Visitor) -> None:
+    page, form = alice.page, alice.page.locator("dialog .composer")
+    opener = alice.post("Show me").locator("[data-compose]")
+    page.route(UPLOADS, lambda route: None)
+    opener.click()
+    choose(form, animation())
+    press(form, "Reply")
+    page.keyboard.press("Escape")
+    expect(page.locator(".toast")).to_contain_text("Not posted")
+
+    opener.click()
+    expect(form.get_by_role("progressbar")).to_be_visible()
+    press(form, "Reply")
+    expect(form.get_by_role("button", name="Posts when ready")).to_be_visible()
+    page.unroute(UPLOADS)  # the request goes on
+
+    tweet = read_posted(page)
+    assert tweet["parent_id"]
+    assert [one["kind"] for one in tweet["media"]] == ["gif"]
+
+
+def test_a_picture_outlasts_a_busy_site_a_bad_file_and_a_refused_text(alice: Visitor) -> None:
+    page, form = alice.page, alice.page.locator("main .composer")
+    text = form.locator("[name=content]")
+    page.route(UPLOADS, lambda route: route.fulfill(status=429), times=1)
+    choose(form, stripes("red"), b"This is text.")
+    press(form, "Post")
+    expect(page.locator(".toast")).to_contain_text("an upload has failed", timeout=30_000)
+    expect(form.locator(".error")).to_contain_text("JPEG")
+    press(form, "Remove picture 2")
+    text.fill("x" * 281)
+    text.press("Control+Enter")
+    expect(page.locator(".toast")).to_contain_text("280")
+
+    text.fill("Shorter")
+    press(form, "Post")
+
+    assert len(read_posted(page)["media"]) == 1
+    allow_refusals(alice)
+
+
+def test_the_profile_takes_the_chosen_parts_also_after_a_refusal(alice: Visitor) -> None:
+    page, file = alice.page, png(stripes("red", "lime", "blue"))
+    page.goto("/settings/profile")
+    page.get_by_label("Profile picture", exact=True).set_input_files(file)
+    page.get_by_label("Crop of the profile picture").hover()
+    page.mouse.down()
+    page.mouse.move(0, 200)
+    page.mouse.up()
+    page.get_by_label("Banner", exact=True).set_input_files(file)
+    page.get_by_label("Zoom of the banner").fill("4")
+    page.get_by_label("Crop of the banner").focus()
+    for _ in range(30):
+        page.keyboard.press("ArrowRight")
+    assert Axe().run(page, context=".form").violations_count == 0
+    page.locator("[name=field_name]").first.fill("Lacks a value")
+    press(page, "Save")
+    page.get_by_text("Give each fact a name").wait_for()
+    page.locator("[name=field_name]").first.fill("")
+
+    press(page, "Save")
+
+    user = read_user(alice)
+    assert is_all("blue", page.request.get(user["avatar_url"]).body())
+    assert is_all("red", page.request.get(user["header_url"]).body())
+    page.goto("/settings/profile")
+    page.get_by_label("Remove the banner").check()
+    press(page, "Save")
+    assert read_user(alice) == user | {"header_url": None}
+    allow_refusals(alice)
+
+
+def test_pictures_need_no_scripts(open_browser: Callable[..., Visitor]) -> None:
+    alice = open_browser(java_script_enabled=False).sign_up()
+    page, file = alice.page, png(stripes("red", "lime", "blue"))
+    page.goto("/home")
+    page.locator(".files summary").click()
+    page.get_by_label("File 1", exact=True).set_input_files(file)
+    page.get_by_label("Description of file 1").fill("Three squares")
+    page.get_by_label("What is happening?").fill("x" * 281)
+    press(page, "Post")
+    page.get_by_label("Description of picture 1").wait_for()
+    page.get_by_label("What is happening?").fill("")
+    press(page, "Post")
+    expect(page.get_by_alt_text("Three squares")).to_be_visible()
+
+    page.goto("/settings/profile")
+    page.get_by_label("Profile picture", exact=True).set_input_files(file)
+    press(page, "Save")
+
+    assert is_all("lime", page.request.get(read_user(alice)["avatar_url"]).body())
+    allow_refusals(alice)
