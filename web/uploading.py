@@ -1,17 +1,29 @@
 """The files of forms become uploads. A form that is shown again names them by their ids."""
 
-from hashlib import file_digest
+from hashlib import sha256
 from typing import Any
 
 from django.http import QueryDict
 
-from common import media_limits
+from common import media_limits, uploads
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from hydration.shapes import Json
 from media import operations as media
 from web.visitors import Request
 
 _PLACES = range(1, media_limits.MAX_PER_TWEET + 1)  # of the file fields
+
+
+def upload_file(file: Any, **options: Any) -> Json:
+    """Takes one of `request.FILES` and the options of `media.upload`. Errors name no field."""
+    try:
+        with uploads.stored(file) as key:
+            uploaded: Json = media.upload(file=key, **options)["media"]
+    except Invalid as error:
+        if "file" not in error.fields:
+            raise
+        raise Invalid(f"the file {error.fields['file'][0]}") from error
+    return uploaded
 
 
 def list_attached(said: QueryDict) -> list[Json]:
@@ -34,11 +46,11 @@ def attach_files(request: Request, attached: list[Json]) -> None:
         alt = _clean(request.POST.get(f"alt_{place}", ""))
         key = _find_key(request.POST.get("key"), place, file)
         try:
-            uploaded = media.upload(file=file, idempotency_key=key)["media"]
+            uploaded = upload_file(file, idempotency_key=key)
         except Unauthenticated:
             raise
         except ServiceError as error:
-            refused.append(type(error)(f"“{file.name}”: {explain(error)}"))
+            refused.append(type(error)(f"“{file.name}”: {error.message}"))
         else:
             attached.append({"id": uploaded["id"], "alt": alt})
     if refused:
@@ -79,15 +91,16 @@ def find_preview(media_id: str) -> str | None:
     return address
 
 
-def explain(error: ServiceError) -> str:
-    """The problem with a file, as a sentence."""
-    return f"the file {error.fields['file'][0]}" if "file" in error.fields else error.message
-
-
 def _clean(alt: str) -> str:
     return alt.replace("\r\n", "\n").strip()
 
 
 def _find_key(form_key: str | None, place: int, file: Any) -> str | None:
     """A form that is sent twice gets the same uploads, and so makes one tweet."""
-    return form_key and f"{form_key}-{place}"
+    if not form_key:
+        return None
+    digest = sha256(f"{form_key} {place} ".encode())
+    for chunk in file.chunks():
+        digest.update(chunk)
+    file.seek(0)
+    return digest.hexdigest()

@@ -9,6 +9,7 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import OUTAGES, Invalid, NotFound, ServiceError, Unauthenticated
+from common.http.multipart import takes_files
 from common.text.length import MAX_CHARACTERS, measure
 from hydration.shapes import Json
 from tweets import operations as tweets
@@ -23,6 +24,7 @@ from web.visitors import Request, remember_locked, was_locked
 _OPTIONS = 6
 
 
+@takes_files
 @form_page
 def compose(request: Request) -> HttpResponse:
     if request.method == "POST":

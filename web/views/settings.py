@@ -8,12 +8,12 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import Invalid
+from common.http.multipart import takes_files
 from hydration.shapes import Json
-from media import operations as media
 from web.pages import back, page, show, signed_in, submit
 from web.unsent import form_page
+from web.uploading import find_preview, upload_file
 from web.visitors import Request, remember_locked, renew_face, sign_out
-from web.uploading import explain, find_preview
 
 _THEMES = {"": "Those of the device", "light": "Light", "dark": "Dark"}
 _TEXTS = ("display_name", "bio", "website", "location")
@@ -26,6 +26,7 @@ def overview(request: Request) -> HttpResponse:
     return show(request, "settings.html", themes=_THEMES.items())
 
 
+@takes_files
 @form_page
 def profile(request: Request) -> HttpResponse:
     user = accounts.get_account()["user"]
@@ -52,7 +53,9 @@ def profile(request: Request) -> HttpResponse:
         return response
 
     empty = range(_MAX_FIELDS - len(user["fields"]))
-    return submit(request, "settings_profile.html", save, user=user, chosen=chosen, empty_fields=empty)
+    return submit(
+        request, "settings_profile.html", save, user=user, chosen=chosen, empty_fields=empty
+    )
 
 
 @signed_in
@@ -123,9 +126,9 @@ def _upload_pictures(request: Request, chosen: dict[str, str], user: Json) -> No
     refused = {}
     for purpose in request.FILES.keys() & _PICTURES:
         try:
-            uploaded = media.upload(file=request.FILES[purpose], purpose=purpose)["media"]
+            uploaded = upload_file(request.FILES[purpose], purpose=purpose)
         except Invalid as error:
-            refused[f"{purpose}_id"] = [explain(error)]
+            refused[f"{purpose}_id"] = [error.message]
         else:
             chosen[purpose], user[f"{purpose}_url"] = uploaded["id"], uploaded["preview_url"]
     if refused:

@@ -107,4 +107,4 @@ export function showProgress(place, { state, note, progress }) {
 // Nothing if the browser can't read the file. The server may, as with HEIC.
 export const decode = (file, width) => createImageBitmap(file, { resizeWidth: width, resizeQuality: "high" }).catch(() => {});
 
-export const tooLarge = (file, most) => file.size > most && `This file is larger than ${Math.round(most / 1e6)} MB`;
+export const tooLarge = (file, most) => file.size > most && `This file is larger than ${most / 2 ** 20} MB`;
