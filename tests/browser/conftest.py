@@ -55,7 +55,7 @@ def site(request: pytest.FixtureRequest) -> Iterator[str]:
     system, processes = map(request.getfixturevalue, ("system", "processes"))
     workers = {
         name: processes.start(f"run_{name}_worker", SERVICES=name, **system.environment)
-        for name in ("tweets", "feed", "search", "notifications", "live")
+        for name in ("tweets", "feed", "search", "notifications", "live", "media")
     }
     for name, worker in workers.items():
         wait_for_worker(worker, name)

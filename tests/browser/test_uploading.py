@@ -1,5 +1,6 @@
 """Pictures in the composer and in the profile's settings."""
 
+import re
 from collections.abc import Callable
 
 import pytest
@@ -7,11 +8,13 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import FilePayload, Locator, Page, expect
 
 from tests.support.browsing import Visitor
-from tests.support.form_files import animation, is_all, stripes
+from tests.support.form_files import is_all, stripes
+from tests.support.media_samples import animated_gif
 
 pytestmark = pytest.mark.browser
 
 UPLOADS = "**/compose/media"
+AXE = {"preload": False}  # preloading adds inline styles, which the pages forbid
 HAND_OVER = """(element, [how, bytes]) => {
   const data = new DataTransfer();
   data.items.add(new File([new Uint8Array(bytes)], "image.png", { type: "image/png" }));
@@ -56,7 +59,7 @@ def read_user(visitor: Visitor) -> dict:
 
 
 def allow_refusals(visitor: Visitor) -> None:
-    visitor.problems[:] = [one for one in visitor.problems if "status of 42" not in one]
+    visitor.problems[:] = [one for one in visitor.problems if not re.search(r" 42[29] ", one)]
 
 
 def test_pictures_are_added_described_ordered_kept_and_posted(alice: Visitor) -> None:
@@ -73,7 +76,7 @@ def test_pictures_are_added_described_ordered_kept_and_posted(alice: Visitor) ->
     page.keyboard.press("Enter")
     form.get_by_label("Sensitive").check()
     wait_until_ready(form, 3)
-    assert Axe().run(page, context=".composer").violations_count == 0
+    assert Axe().run(page, context=".composer", options=AXE).violations_count == 0
 
     page.reload()
     press(form, "Post")
@@ -92,7 +95,7 @@ def test_a_reply_waits_for_an_upload_that_outlives_the_dialog(alice: Visitor) ->
     opener = alice.post("Show me").locator("[data-compose]")
     page.route(UPLOADS, lambda route: None)
     opener.click()
-    choose(form, animation())
+    choose(form, animated_gif())
     press(form, "Reply")
     page.keyboard.press("Escape")
     expect(page.locator(".toast")).to_contain_text("Not posted")
@@ -141,7 +144,7 @@ def test_the_profile_takes_the_chosen_parts_also_after_a_refusal(alice: Visitor)
     page.get_by_label("Crop of the banner").focus()
     for _ in range(30):
         page.keyboard.press("ArrowRight")
-    assert Axe().run(page, context=".form").violations_count == 0
+    assert Axe().run(page, context=".form", options=AXE).violations_count == 0
     page.locator("[name=field_name]").first.fill("Lacks a value")
     press(page, "Save")
     page.get_by_text("Give each fact a name").wait_for()

@@ -5,7 +5,6 @@ from io import BytesIO
 from PIL import Image, ImageColor
 
 _SIDE = 120
-_COLOURS = ("red", "lime", "blue")
 
 
 def stripes(*colours: str) -> bytes:
@@ -14,13 +13,6 @@ def stripes(*colours: str) -> bytes:
     for place, colour in enumerate(colours):
         image.paste(colour, (place * _SIDE, 0, (place + 1) * _SIDE, _SIDE))
     image.save(file, "PNG")
-    return file.getvalue()
-
-
-def animation() -> bytes:
-    first, *others = (Image.new("RGB", (_SIDE, _SIDE), colour) for colour in _COLOURS)
-    file = BytesIO()
-    first.save(file, "GIF", save_all=True, append_images=others, duration=100)
     return file.getvalue()
 
 

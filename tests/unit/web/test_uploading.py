@@ -6,7 +6,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from accounts.models import User
-from tests.support.form_files import animation, stripes
+from tests.support.form_files import stripes
+from tests.support.media_samples import animated_gif
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
 
@@ -52,7 +53,7 @@ def test_a_bad_file_is_named_and_all_else_is_kept(alice: User, visit: Visit) -> 
 
 
 def test_a_video_stays_in_the_form_while_it_is_processed(alice: User, visit: Visit) -> None:
-    page = visit(alice).post("/compose", {"file_1": file(animation())}).text
+    page = visit(alice).post("/compose", {"file_1": file(animated_gif())}).text
 
     assert "still being processed" in page
     assert len(kept_ids(page)) == 1
