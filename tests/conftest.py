@@ -28,6 +28,7 @@ from tests.support.choice_of_parts import REAL_MARKS
 from tests.support.factories import UserFactory
 from tests.support.redis_cluster import redis_cluster  # noqa: F401 fixture, started on demand
 from tests.support.redis_server import own_redis  # noqa: F401 fixture
+from tests.support.s3 import s3, s3_endpoint  # noqa: F401 fixtures
 from tests.support.system import processes, system  # noqa: F401 fixtures, started once for all
 
 _LEFT_OUT = pytest.StashKey[Counter[str]]()

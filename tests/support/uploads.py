@@ -47,3 +47,20 @@ def make_picture(user_id: int, **values: Any) -> Media:
         unused_since=timezone.now(),
         **{"purpose": "tweet", "state": State.READY, "kind": "image", **values},
     )
+
+
+def post_picture(client: APIClient, picture: Media, **fields: str) -> dict[str, Any]:
+    answer = client.post("/tweet", {"content": "look", "media_ids": [str(picture.id)], **fields})
+    assert answer.status_code == 200, answer.content
+    return answer.json()["tweet"]
+
+
+def loads(url: str) -> bool:
+    """Whether the address gives anybody a file."""
+    status = APIClient().head(url).status_code
+    assert status in (200, 404)
+    return status == 200
+
+
+def stored_keys() -> set[str]:
+    return {*files.iter_keys("files"), *files.iter_keys("uploads")}

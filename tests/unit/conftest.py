@@ -1,7 +1,9 @@
 from collections.abc import Callable, Iterator
 from typing import Any
+from uuid import uuid4
 
 import pytest
+from django.test import override_settings
 
 from tests.support.channels import CLOSED_PORT, network, reset_channels
 
@@ -9,6 +11,13 @@ from tests.support.channels import CLOSED_PORT, network, reset_channels
 @pytest.fixture(autouse=True)
 def _fresh_redis(empty_redis: None) -> None:
     """Empties Redis before each unit test."""
+
+
+@pytest.fixture(autouse=True)
+def _fresh_storage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    """A rollback deletes no files. The first file makes the folder."""
+    with override_settings(MEDIA_ROOT=tmp_path_factory.getbasetemp() / uuid4().hex):
+        yield
 
 
 @pytest.fixture

@@ -1,0 +1,143 @@
+"""An address ends when somebody loses the right to see its picture."""
+
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+from django.test import Client
+from django.utils import timezone
+from rest_framework.test import APIClient
+
+from accounts import services as accounts
+from accounts.models import User
+from media import handlers
+from media.services import claims, pruning
+from messaging.events import TweetDeleted, UserSuspended
+from tests.support.uploads import (
+    loads,
+    make_picture,
+    post_picture,
+    stored_keys,
+)
+
+Drain = Callable[[], None]
+ADMIN = "/admin/media/media/"
+
+
+def url_of(tweet: Any) -> str:
+    return tweet["media"][0]["url"]
+
+
+def reread(client: APIClient, tweet: Any) -> Any:
+    return client.get(f"/tweet/{tweet['id']}").json()["tweet"]
+
+
+@pytest.mark.parametrize("is_confirmed", [True, False])
+@pytest.mark.parametrize("is_posted_again", [True, False])
+def test_deleting_a_tweet_ends_its_addresses_alone(
+    author: APIClient, alice: User, drain: Drain, is_confirmed: bool, is_posted_again: bool
+) -> None:
+    picture = make_picture(alice.id)
+    deleted, other = post_picture(author, picture), post_picture(author, make_picture(alice.id))
+    if is_confirmed:
+        claims.confirm_claims()
+    author.delete(f"/tweet/{deleted['id']}")
+    again = post_picture(author, picture, visibility="followers") if is_posted_again else other
+    drain()
+    assert not loads(url_of(deleted))
+    assert not loads(deleted["media"][0]["preview_url"])
+
+    repeated = TweetDeleted(id=int(deleted["id"]), user_id=alice.id, deleted_at=timezone.now())
+    handlers.release_from_tweets([repeated])
+    drain()
+    assert loads(url_of(other))
+    assert loads(url_of(reread(author, again)))
+
+
+@pytest.mark.parametrize(
+    ("loss", "renamed"),
+    [
+        ("unfollow", {"followers"}),
+        ("block", {"followers", "mentioned"}),
+        ("blocked", {"followers", "mentioned"}),
+        ("edit", {"followers", "mentioned"}),
+    ],
+)
+def test_a_lost_reader_renames_pictures_that_are_not_for_everyone(
+    author: APIClient, alice: User, bob: User, drain: Drain, loss: str, renamed: set[str]
+) -> None:
+    accounts.follow(follower_id=bob.id, following_id=alice.id)
+    tweets = [
+        post_picture(author, make_picture(alice.id), content="@bob", visibility=visibility)
+        for visibility in ("public", "followers", "mentioned")
+    ]
+    if loss == "unfollow":
+        accounts.unfollow(follower_id=bob.id, following_id=alice.id)
+    elif loss == "block":
+        accounts.block(user_id=alice.id, target_id=bob.id)
+    elif loss == "blocked":
+        accounts.block(user_id=bob.id, target_id=alice.id)
+    else:
+        for tweet in tweets:
+            author.patch(f"/tweet/{tweet['id']}", {"content": "nobody"})
+    drain()
+    assert {one["visibility"] for one in tweets if not loads(url_of(one))} == renamed
+    assert all(loads(url_of(reread(author, one))) for one in tweets)
+
+
+def test_pictures_follow_their_account(author: APIClient, alice: User, drain: Drain) -> None:
+    url = url_of(post_picture(author, make_picture(alice.id)))
+    accounts.suspend(user_id=alice.id)
+    drain()
+    assert not loads(url)
+    accounts.restore(user_id=alice.id)
+    drain()
+    handlers.apply_suspensions([UserSuspended(id=alice.id, at=timezone.now())])  # a late one
+    assert loads(url)
+    accounts.delete_user(user_id=alice.id)
+    drain()
+    assert not loads(url)
+    pruning.prune_media()
+    assert not stored_keys()
+
+
+def test_a_removed_avatar_is_out_of_reach(author: APIClient, alice: User, drain: Drain) -> None:
+    id = str(make_picture(alice.id, purpose="avatar").id)
+    url = author.patch("/users/me", {"avatar_id": id}).json()["user"]["avatar_url"]
+    drain()
+    assert loads(url)
+    author.patch("/users/me", {"avatar_id": ""})
+    drain()
+    assert not loads(url)
+
+
+def test_a_moderator_finds_and_removes_a_picture(
+    author: APIClient, staff: Client, alice: User, bob: User, drain: Drain
+) -> None:
+    picture, _other = make_picture(alice.id), make_picture(bob.id)
+    tweet = post_picture(author, picture)
+    claims.confirm_claims()
+    for term in ("@alice", tweet["id"], f"https://example.com{url_of(tweet)}"):
+        assert list(staff.get(ADMIN, {"q": term}).context["cl"].result_list) == [picture]
+    staff.post(ADMIN, {"action": "delete_selected", "_selected_action": picture.id, "post": "yes"})
+    assert not loads(url_of(tweet))
+    drain()
+    assert reread(author, tweet)["media"] == []
+
+
+def test_a_tweet_that_a_moderator_deletes_leaves_no_upload(
+    author: APIClient, staff: Client, alice: User, drain: Drain
+) -> None:
+    picture = make_picture(alice.id)
+    tweet = post_picture(author, picture)
+    claims.confirm_claims()
+    staff.post(f"/admin/tweets/tweet/{tweet['id']}/delete/", {"post": "yes"})
+    drain()
+    assert author.get(f"/media/{picture.id}").status_code == 404
+
+
+def test_only_staff_with_the_permission_see_hidden_files(staff: Client, alice: User) -> None:
+    address = f"{ADMIN}{make_picture(alice.id, is_hidden=True).id}/file/"
+    assert staff.head(address).status_code == 200
+    User.objects.update(is_superuser=False)
+    assert staff.head(address).status_code == 403
