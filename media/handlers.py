@@ -12,7 +12,7 @@ from messaging.worker import Handler, Worker
 def release_from_tweets(batch: Sequence[events.TweetDeleted]) -> None:
     narrowing.release_from_tweets(
         {event.id: event.user_id for event in batch},
-        moderated=[event.id for event in batch if event.by_moderator],
+        moderated=[event.id for event in batch if event.deleted_by == "moderator"],
     )
 
 

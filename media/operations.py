@@ -21,6 +21,7 @@ _PHOTO = Attachment(
     alt="A heron in the snow",
 )
 _EXAMPLE = {"media": _PHOTO.show() | {"state": "ready", "error": None}}
+_WAITING = {"kind": "video", "state": "processing", "url": None, "preview_url": None}
 
 
 @operation(
@@ -32,7 +33,9 @@ _EXAMPLE = {"media": _PHOTO.show() | {"state": "ready", "error": None}}
     answer=shapes.MediaAnswer,
     extra_seconds=limits.DECODER_WAIT_SECONDS + limits.DECODER_IMAGE_SECONDS,
     is_unfinished=lambda answer: answer["media"]["state"] == State.PROCESSING,
+    asks={"file": "(the bytes of a photo)", "alt": _PHOTO.alt},
     shows=_EXAMPLE,
+    shows_named={"video": {"media": _EXAMPLE["media"] | _WAITING}},
 )
 def upload(
     person: Person,

@@ -54,7 +54,7 @@ class TweetDeleted(Event):
     parent_user_id: int | None = None
     quote_of: int | None = None
     quote_user_id: int | None = None
-    by_moderator: bool = False
+    deleted_by: str = "author"  # or moderator
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -102,12 +102,12 @@ def _response(status: int) -> OpenApiResponse:
     )
 
 
-def request_example(value: object) -> OpenApiExample:
-    return OpenApiExample("request", value=value, request_only=True)
+def request_example(value: object, media_type: str | None = None) -> OpenApiExample:
+    return OpenApiExample("request", value=value, request_only=True, media_type=media_type)
 
 
-def answer_example(value: object, name: str = "answer") -> OpenApiExample:
-    return OpenApiExample(name, value=value, response_only=True, status_codes=["200"])
+def answer_example(value: object, name: str = "answer", status: int = 200) -> OpenApiExample:
+    return OpenApiExample(name, value=value, response_only=True, status_codes=[str(status)])
 
 
 class Schema(AutoSchema):

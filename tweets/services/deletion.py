@@ -209,7 +209,7 @@ def _event(tweet: Tweet, deleted_at: datetime, by_moderator: bool) -> TweetDelet
         parent_user_id=tweet.parent_user_id,
         quote_of=tweet.quote_of,
         quote_user_id=tweet.quote_user_id,
-        by_moderator=by_moderator,
+        deleted_by="moderator" if by_moderator else "author",
     )
 
 

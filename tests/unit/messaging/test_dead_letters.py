@@ -30,6 +30,7 @@ def test_list_shows_the_number_of_each_queue(dead_letter, capsys):
         "feed_slices\t0",
         "general_tweets\t1",
         "live\t1",
+        "media\t1",
         "notifications\t1",
         "search_slices\t0",
         "search_tweets\t1",

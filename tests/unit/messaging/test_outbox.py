@@ -114,6 +114,7 @@ def test_every_bound_queue_gets_the_event(db, empty_queues):
         "general_tweets": 2,
         "notifications": 2,
         "live": 2,
+        "media": 2,
         "search_slices": 0,
         "search_tweets": 2,
         "tweet_counters": 2,

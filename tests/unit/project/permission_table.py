@@ -294,7 +294,6 @@ tweet_service.Tweet/GetAuthorTweets    UNAUTHENTICATED  found  none   none      
 tweet_service.Tweet/ListTweets         UNAUTHENTICATED  found  found  found      found
 tweet_service.Tweet/FindThreadMutes    UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindMarks          UNAUTHENTICATED  none   none   none       none
-tweet_service.Tweet/FindUndone         UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindUndone         UNAUTHENTICATED  none   found  found      found
 tweet_service.Tweet/GetTweetsByMedia   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetInvolvedIds     UNAUTHENTICATED  none   none   none       none

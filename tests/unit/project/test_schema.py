@@ -83,14 +83,15 @@ def test_it_has_every_operation_of_the_permission_table(schema: dict[str, Any]) 
         " ".join(line.split()[:2]) for line in permission_table.API.splitlines() if "/" in line
     }
 
-    assert described == routes - {"GET /docs", "GET /schema", "GET /static/<path>", "GET /live"}
+    files = {"GET /static/<path>", "GET /media/files/<file_name>"}
+    assert described == routes - files - {"GET /docs", "GET /schema", "GET /live"}
 
 
 def test_every_operation_has_a_summary_and_an_example_of_its_body(schema: dict[str, Any]) -> None:
     for name, call in operations(schema):
         assert call.get("summary"), name
         if "requestBody" in call:
-            assert has_example(call["requestBody"]["content"]["application/json"]), name
+            assert all(map(has_example, call["requestBody"]["content"].values())), name
 
 
 def test_every_response_has_an_example_of_its_shape(schema: dict[str, Any]) -> None:
