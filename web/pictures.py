@@ -10,7 +10,7 @@ _BASE83 = f"{digits}{ascii_uppercase}{ascii_lowercase}#$%*+,-.:;=?@[]^_{{|}}~"
 # The shapes that a single picture keeps, as width by height. Others are cropped.
 _TALLEST, _WIDEST = 0.8, 3.0
 # Beyond this ratio of its sides, the short side of a preview is too small for a card.
-_LONGEST = 2.5
+_LONGEST = 2
 
 
 def noun(picture: Json) -> str:

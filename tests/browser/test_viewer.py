@@ -37,6 +37,7 @@ def test_pictures_load_in_place_and_open_in_the_viewer(
     page.unroute("**/media/files/**")  # lets the held requests go on
     expect(page.get_by_alt_text("teal")).to_have_js_property("naturalWidth", 48)
     assert page.locator("#feed").bounding_box() == before
+    expect(page.get_by_alt_text("teal")).to_be_in_viewport()
 
     page.get_by_text("ALT", exact=True).first.click()
     expect(page.get_by_text("teal")).to_be_visible()

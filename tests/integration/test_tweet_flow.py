@@ -76,6 +76,7 @@ async def test_get_tweet_by_id(http: AsyncClient, alice: Member, bob: Member) ->
             "username": alice.username,
             "display_name": alice.username,
             "locked": False,
+            "avatar_url": None,
         },
         "content": "The first snow.",
         "parent_id": None,

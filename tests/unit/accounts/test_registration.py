@@ -37,6 +37,8 @@ def test_registration_returns_the_account_and_a_session(api: APIClient) -> None:
         "location": "",
         "fields": [],
         "locked": False,
+        "avatar_url": None,
+        "header_url": None,
         "bot": False,
         "num_tweets": 0,
         "num_followers": 0,

@@ -1,5 +1,6 @@
 """Pictures on pages, in previews and in RSS."""
 
+from collections.abc import Callable
 from html import unescape
 from typing import Any
 from zlib import crc32
@@ -47,12 +48,15 @@ def test_other_sites_get_only_open_pictures(alice: User, hiding: dict[str, Any])
     assert (f'<img src="{address}"' in unescape(Client().get("/@alice/rss").text)) is is_open
 
 
-def test_a_picture_replaces_the_drawn_face(alice: User, visit: Visit) -> None:
+def test_a_picture_replaces_the_drawn_face(
+    alice: User, visit: Visit, drain: Callable[[], None]
+) -> None:
     client, drawn = visit(alice), avatars.drawn_face_of(alice.id)
     post(alice)
     assert client.get("/avatars/me")["Location"] == drawn
 
     update_profile(user_id=alice.id, avatar_id=str(make_picture(alice.id, purpose="avatar").id))
+    drain()
 
     assert drawn not in client.get("/@alice").text
     assert read_preview(client, "/@alice")["image"].endswith(client.get("/avatars/me")["Location"])
@@ -68,4 +72,4 @@ def test_a_card_takes_the_json_of_an_older_process() -> None:
 
 
 def test_a_new_drawing_needs_a_new_version() -> None:
-    assert (avatars.VERSION, crc32(avatars.draw(1).encode())) == (2, 0)
+    assert (avatars.VERSION, crc32(avatars.draw(1).encode())) == (2, 3122175516)
