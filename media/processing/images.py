@@ -8,16 +8,17 @@ from contextlib import suppress
 from pathlib import Path
 
 import blurhash
-from PIL import ExifTags, Image, ImageCms, ImageOps
+from PIL import ExifTags, Image, ImageCms, ImageFile, ImageOps
 
 from common import media_limits as limits
 
-from .results import Crop, Processed, Refused
+from .results import DAMAGED, Crop, Processed, Refused
 
 Size = tuple[int, int]
 
 QUALITY = 85
 _BLURHASH_SIDE = 24  # its encoder is pure Python
+_JPEG_END = b"\xff\xd9"
 _SRGB = ImageCms.createProfile("sRGB")
 _TOO_MANY_PIXELS = f"is too large: a picture may have {limits.MAX_MEGAPIXELS} megapixels at most"
 
@@ -36,12 +37,11 @@ _TO_UPRIGHT = {
 def convert(
     source: Path, format: str, folder: Path, profile_size: Size | None, crop: Crop | None
 ) -> Processed:
-    if format == "png":
-        with _open(source, format) as unread:
-            unread.verify()  # finds an early end without decoding
+    if format in ("png", "jpeg"):
+        _check_end(source, format)
 
     # Each step replaces `image`, which frees up to 256 MB.
-    image = _open(source, format)
+    image: Image.Image = _open(source, format)
     size = fitted(image.size, limits.IMAGE_SIDE)
     if format == "jpeg":
         image.draft(None, size)  # decodes at a fraction of the size
@@ -101,7 +101,7 @@ def is_animated_gif(source: Path) -> bool:
         return bool(getattr(image, "is_animated", False))
 
 
-def _open(source: Path, format: str) -> Image.Image:
+def _open(source: Path, format: str) -> ImageFile.ImageFile:
     """Reads the header alone."""
     if format == "heif":
         _register_heif()
@@ -120,6 +120,14 @@ def _open(source: Path, format: str) -> Image.Image:
         image.close()
         raise Refused(_TOO_MANY_PIXELS)
     return image
+
+
+def _check_end(source: Path, format: str) -> None:
+    """Decoding would take hundreds of megabytes to notice that a large picture ends early."""
+    with _open(source, format) as image:
+        if image.info.get("progressive") and image.fp and _JPEG_END not in image.fp.read():
+            raise Refused(DAMAGED)
+        image.verify()
 
 
 def _register_heif() -> None:

@@ -132,8 +132,11 @@ class _AudioTrack:
 def _scaling(frame: av.VideoFrame, width: int, height: int) -> list[str]:
     """Filters to the given size and the colours of BT.709."""
     scale, colours = f"scale={width}:{height}", "out_color_matrix=bt709:out_range=tv"
-    if frame.color_trc in (ColorTrc.ARIB_STD_B67, ColorTrc.SMPTE2084):
-        # Phones film in HDR, which looks pale without tone mapping. That is slow, so it is second.
+    if frame.color_trc == ColorTrc.ARIB_STD_B67:
+        # HLG, the HDR of most phones. Its curve suits ordinary screens; its gamut looks pale there.
+        return [scale, "colorspace=iall=bt2020:all=bt709:range=tv:format=yuv420p"]
+    if frame.color_trc == ColorTrc.SMPTE2084:
+        # HDR10 needs tone mapping. That is slow, so it gets the smaller frames.
         mapping = "out_primaries=bt709:out_transfer=bt709:intent=perceptual"
         return [scale, f"scale={colours}:{mapping}", "format=yuv420p"]
     if frame.colorspace == _UNSPECIFIED and min(frame.width, frame.height) >= 720:

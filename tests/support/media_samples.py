@@ -101,7 +101,15 @@ def animated_gif(size=(240, 160), durations=(100, 200, 700)):
 
 
 def video(
-    size=(240, 160), *, frames=10, rate=10, sound=True, orientation=1, format="mp4", **options
+    size=(240, 160),
+    *,
+    frames=10,
+    rate=10,
+    sound=True,
+    orientation=1,
+    format="mp4",
+    hdr_curve="",
+    **options,
 ):
     """`options` are for FFmpeg's muxer."""
     image = _as_stored(size, orientation)
@@ -111,6 +119,8 @@ def video(
     with av.open(file, "w", format=format, container_options=options) as output:
         output.metadata.update(title=PLACE, location="+52.5200+013.4050/")
         stream = output.add_stream(codecs[0], rate, width=image.width, height=image.height)
+        if hdr_curve:
+            stream.options = {"color_trc": hdr_curve, "color_primaries": "bt2020"}
         if orientation != 1:
             stream.set_display_rotation(-_STORED[orientation], hflip=orientation in _MIRRORED)
         if sound:
@@ -130,6 +140,12 @@ def half(data):
 
 def claiming_pixels(width=10_000, height=10_000):
     return _png(width, height, 8, bytes(100))
+
+
+def start_of_huge_jpeg():
+    data = bytearray(encoded(card(), "JPEG", progressive=True, subsampling=0))
+    struct.pack_into(">HH", data, data.index(b"\xff\xc2") + 5, 8000, 8000)
+    return half(bytes(data))
 
 
 def gif_of_frames(count=10_000):

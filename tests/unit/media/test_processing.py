@@ -26,6 +26,7 @@ IMAGES = {
     "still GIF": partial(photo, format="GIF"),
     "wide gamut": samples.wide_gamut,
     "wide-gamut HEIC": partial(samples.wide_gamut, "HEIF"),
+    "progressive": lambda: encoded(card(), "JPEG", progressive=True),
     "CMYK": samples.cmyk,
     "16 bit": samples.colour_16_bit,
     "transparent": samples.transparent,
@@ -61,6 +62,7 @@ BAD = {
     "half an MP4": (lambda: half(video()), "incomplete"),
     "half an MP4, index first": (lambda: half(video(moov_size="3000")), "incomplete"),
     "half a WebM": (lambda: half(video(format="webm", frames=30)), "incomplete"),
+    "start of a huge JPEG": (samples.start_of_huge_jpeg, "incomplete"),
     "70 megapixels": (partial(samples.claiming_pixels, 7000), "64 megapixels"),
     "100 megapixels": (samples.claiming_pixels, "64 megapixels"),
     "1000 megapixels": (partial(samples.claiming_pixels, 100_000), "64 megapixels"),
@@ -176,6 +178,20 @@ def test_a_video_becomes_an_upright_mp4_with_a_poster(process, source, tmp_path,
     assert data.index(b"moov") < data.index(b"mdat")
 
 
+@pytest.mark.parametrize(
+    "curve", ["arib-std-b67", pytest.param("smpte2084", marks=pytest.mark.long)]
+)
+def test_the_colours_of_an_hdr_video_are_converted(source, tmp_path, curve):
+    source.write_bytes(video(sound=False, hdr_curve=curve))
+
+    with Image.open(processing.encode_video(source, tmp_path).preview) as poster:
+        red, green, _ = poster.getpixel((180, 40))
+
+    # The same numbers mean another green in the wide gamut.
+    assert red != pytest.approx(COLOURS[1][0], abs=15)
+    assert green > red + 50
+
+
 @pytest.mark.parametrize("name", BAD)
 def test_a_bad_file_is_refused_with_its_reason(process, name):
     make, reason = BAD[name]
@@ -187,7 +203,7 @@ def test_a_bad_file_is_refused_with_its_reason(process, name):
 def test_refusals_take_little_time_and_memory(process, new_decoders):
     process(photo())
     (decoder,) = decoders()
-    for name in ("100 megapixels", "ten thousand frames", "four hours"):
+    for name in ("100 megapixels", "start of a huge JPEG", "ten thousand frames", "four hours"):
         before = decoder.cpu_times().user
         with pytest.raises(Refused):
             process(BAD[name][0]())
