@@ -5,7 +5,7 @@ from typing import Any
 from rest_framework import serializers
 
 from common.db import aliases
-from hydration.shapes import ProfileFieldSerializer
+from hydration.shapes import AttachmentSerializer, ProfileFieldSerializer
 from messaging.models import OutboxEvent
 
 
@@ -21,7 +21,7 @@ def assert_refused(response: Any, status: int, *fields: str) -> None:
 def assert_shaped(value: Any, shape: Any) -> None:
     """The value has every required field of the serializer and no unknown one, at every depth."""
     if isinstance(shape, serializers.ListSerializer):
-        may_be_empty = isinstance(shape.child, ProfileFieldSerializer)
+        may_be_empty = isinstance(shape.child, ProfileFieldSerializer | AttachmentSerializer)
         assert value or may_be_empty, "an empty list proves nothing"
         for item in value:
             assert_shaped(item, shape.child)

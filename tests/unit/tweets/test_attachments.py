@@ -7,9 +7,11 @@ import pytest
 from rest_framework.test import APIClient
 
 from accounts.models import User
+from hydration.shapes import AttachmentSerializer
 from media.models import Media
 from media.services import changes
 from tests.support.factories import FollowFactory
+from tests.support.responses import assert_shaped
 from tests.support.uploads import make_picture
 from tweets.models import Tweet, TweetMedia
 
@@ -40,6 +42,7 @@ def test_a_reply_without_text_reaches_feed_and_notifications(
     drain()
 
     assert [one["alt"] for one in posted["media"]] == ["newer", "older"]
+    assert_shaped(posted["media"], AttachmentSerializer(many=True))
     assert as_bob.get("/feed").json()["tweets"][0] == posted
     assert as_bob.get("/users/me/notifications").json()["notifications"][0]["tweet"] == posted
 
