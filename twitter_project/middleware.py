@@ -6,9 +6,10 @@ Django calls each layer through an exception handler, at each request. Decision 
 from typing import Any, cast
 
 from django.core.handlers.exception import convert_exception_to_response
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.http import FileResponse, HttpRequest, HttpResponse, HttpResponseBase
 from django.middleware.security import SecurityMiddleware
 
+from twitter_project.downloads import spare_threads
 from twitter_project.headers import add_headers
 from twitter_project.request_limits import limit
 from twitter_project.request_telemetry import observe
@@ -58,6 +59,8 @@ class EveryRequest:
         response = self._get_response(request)
         if isinstance(response, HttpResponse) and "Content-Length" not in response.headers:
             response.headers["Content-Length"] = str(len(response.content))
+        elif isinstance(response, FileResponse):
+            return spare_threads(response)
         return response
 
     def _check_host(self, request: HttpRequest) -> None:

@@ -17,7 +17,7 @@ from django.conf import settings
 from django.http import HttpRequest, UnreadablePostError
 from django.urls import is_valid_path
 
-from common.http import multipart
+from common.http import multipart, transfers
 
 _MAX_LENGTH_DIGITS = 15
 # How long a body waits for a reader. A body that has arrived is read within microseconds.
@@ -29,15 +29,15 @@ _is_stalled = Event()
 _readers = Semaphore(1_000_000)  # no limit in practice, for servers with a thread per request
 
 
-def leave_one_free(threads: int, *, for_uploads_too: bool) -> None:
+def leave_one_free(threads: int, *, for_files_too: bool) -> None:
     """Lets all but one of these threads wait for bodies. A single thread has to wait itself.
 
-    Uploads that have no threads of their own get half of these.
+    Uploads and downloads that have no threads of their own get half of these.
     """
     global _readers
     _readers = Semaphore(max(threads - 1, 1))
-    if for_uploads_too:
-        multipart.share_threads(max(threads // 2, 1), _readers)
+    if for_files_too:
+        transfers.share_threads(max(threads // 2, 1), _readers)
 
 
 class Refused(Exception):

@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, nullcontext
 from pathlib import Path
-from threading import Lock, Semaphore
+from threading import Lock
 from typing import Any, TypeVar
 
 from django.conf import settings
@@ -24,6 +24,7 @@ from drf_spectacular.utils import extend_schema_field
 from common import media_limits as limits
 from common import uploads
 from common.errors import Invalid, Malformed, TooMany, Unauthenticated
+from common.http import transfers
 from common.http.serializers import TextField
 from common.observability.metrics import UPLOADED_BYTES, UPLOADS_REFUSED
 
@@ -38,14 +39,6 @@ MAX_BYTES = limits.MAX_VIDEO_BYTES + limits.MEGABYTE
 
 _lock = Lock()
 _senders: list[int] = []  # of the uploads that this process is receiving
-_capacity = limits.MAX_ARRIVING
-_readers = Semaphore(limits.MAX_ARRIVING)  # threads that may wait for a client
-
-
-def share_threads(count: int, readers: Semaphore) -> None:
-    """For a server without threads for uploads: they may take so many of its `readers`."""
-    global _capacity, _readers
-    _capacity, _readers = min(count, limits.MAX_ARRIVING), readers
 
 
 def takes_files(view: View) -> View:
@@ -102,14 +95,14 @@ def _admitted(sender_id: int | None) -> Iterator[None]:
     with _lock:
         if _senders.count(sender_id) >= (most := limits.MAX_ARRIVING_PER_PERSON):
             raise TooMany(f"you can upload {most} files at once: wait until one has arrived")
-        if len(_senders) >= _capacity or not _readers.acquire(blocking=False):
+        if not transfers.begin():
             UPLOADS_REFUSED.inc()
             raise TooMany("too many uploads at once: try again in a moment")
         _senders.append(sender_id)
     try:
         yield
     finally:
-        _readers.release()
+        transfers.end()
         with _lock:
             _senders.remove(sender_id)
 

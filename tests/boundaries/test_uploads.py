@@ -1,8 +1,12 @@
 """Uploads that are large, slow, many or broken, on a real server."""
 
+import os
 import re
+import sqlite3
+import subprocess
+import sys
 from collections.abc import Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 from itertools import chain, repeat
 from pathlib import Path
 
@@ -11,10 +15,13 @@ import pytest
 
 from common import media_limits as limits
 from common.http.multipart import MAX_BYTES
+from deploy.local import ports
 from deploy.local.conditions import wait_until
+from deploy.local.probes import answers
 from tests.boundaries.test_proxy import proxy_to
-from tests.boundaries.test_slow_readers import register
-from tests.support.serving import Server, start
+from tests.support.commands import ROOT
+from tests.support.factories import RegistrationFactory
+from tests.support.serving import EMBEDDED, Server, start
 from tests.support.uploading import (
     AFTER_FILE,
     BEFORE_FILE,
@@ -42,7 +49,12 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
 
 @pytest.fixture(scope="module")
 def dora(server: Server) -> Headers:
-    return register(server)
+    return register(server.address)
+
+
+def register(address: str) -> Headers:
+    session = httpx.post(f"{address}/users/register", json=RegistrationFactory(), timeout=30)
+    return {"Authorization": f"Bearer {session.json()['token']}"}
 
 
 def upload(address: str, headers: Headers, file: bytes) -> httpx.Response:
@@ -91,7 +103,7 @@ def test_slow_uploads_are_limited_and_take_no_thread_of_others(
     each = limits.MAX_ARRIVING_PER_PERSON
     with ExitStack() as stack:
         for _ in range(limits.MAX_ARRIVING // each):
-            person = register(server)
+            person = register(server.address)
             for status in [100] * each + [429]:
                 client = begin_upload(server.address, "/media", person, limits.MEGABYTE)
                 assert read_status(stack.enter_context(client)) == status
@@ -133,3 +145,54 @@ def read_peak_bytes(server: Server) -> int:
     [worker] = Path(f"/proc/{pid}/task/{pid}/children").read_text().split()
     status = Path(f"/proc/{worker}/status").read_text()
     return int(re.findall(r"VmHWM:\s+(\d+)", status)[0]) * 1024
+
+
+# `serve` as it runs beside real servers.
+_SERVE_BY_WSGI = """
+import sys, django
+
+django.setup()
+from twitter_project.management.commands.serve import Command
+
+Command.keeps_connections = False
+Command().run_from_argv(["manage.py", "serve", "--no-seed", "--port", sys.argv[1]])
+"""
+
+
+@pytest.fixture
+def wsgi_address(tmp_path: Path) -> Iterator[str]:
+    port = ports.find_free()
+    command = [sys.executable, "-c", _SERVE_BY_WSGI, str(port)]
+    environment = EMBEDDED | {"DATA_DIR": str(tmp_path), "MONITOR_LISTEN": "", "RATE_LIMITS": "off"}
+    with subprocess.Popen(command, cwd=ROOT, env=environment) as process:
+        try:
+            wait_until(lambda: answers(f"http://127.0.0.1:{port}/health"), 120)
+            yield f"http://127.0.0.1:{port}"
+        finally:
+            process.terminate()
+
+
+@pytest.mark.long
+def test_slow_clients_get_half_of_the_threads_of_wsgi(wsgi_address: str, tmp_path: Path) -> None:
+    dora, size = register(wsgi_address), 50 * limits.MEGABYTE
+    picture = upload(wsgi_address, dora, noise(800)).json()["media"]
+    with closing(sqlite3.connect(tmp_path / "db.sqlite3")) as database, database:
+        [(key,)] = database.execute(
+            "UPDATE media_media SET file_bytes = ? RETURNING file_key", [size]
+        )
+    os.truncate(tmp_path / "media" / key, size)
+
+    with (
+        httpx.Client(base_url=wsgi_address, headers=dora, timeout=30) as client,
+        begin_upload(wsgi_address, "/media", dora, size) as slow_sender,
+    ):
+        assert read_status(slow_sender) == 100
+        with client.stream("GET", picture["url"]) as slow_reader:
+            assert slow_reader.status_code == 200
+            assert client.get(picture["url"]).status_code == 503
+            assert upload(wsgi_address, dora, noise(32)).status_code == 429
+            assert client.get(picture["preview_url"]).status_code == 200
+            assert client.post("/tweet", json={"content": "Hi"}).status_code == 200
+
+        wait_until(lambda: len(client.get(picture["url"]).content) == size)
+        wait_until(lambda: upload(wsgi_address, dora, noise()).status_code == 200)

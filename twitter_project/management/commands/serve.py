@@ -81,9 +81,7 @@ class Command(BaseCommand):
             raise CommandError("embedded parts live in one process: set their URLs, or --workers 1")
         port = find_free_port(host, port)  # before migrating and seeding
         address = prepare(host, port, migrate=options["migrate"], seed=options["seed"])
-        request_bodies.leave_one_free(
-            options["threads"], for_uploads_too=not self.keeps_connections
-        )
+        request_bodies.leave_one_free(options["threads"], for_files_too=not self.keeps_connections)
 
         # Workers inherit Django and the settings. From Python 3.14 on, fork is not the default.
         multiprocessing.set_start_method("fork", force=True)
