@@ -60,6 +60,11 @@ def read_trees(roots: Mapping[str, int]) -> dict[str, float]:
     }
 
 
+def list_tree(root: int) -> list[int]:
+    """The pids of the process and its descendants."""
+    return _tree(root, _read_processes()[0])
+
+
 def is_process(pid: int, command: str) -> bool:
     """Whether the pid is one of this machine, not of a container, and runs the command."""
     try:

@@ -5,12 +5,14 @@ from collections.abc import Iterator, Sequence
 
 from accounts.models import Block, Mute, User
 from benchmarks import limit_urls
-from benchmarks.datasets import newest_entries, token
+from benchmarks.datasets import HeavyReader, newest_entries, token
 from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.http_load import bearer, expect_bodies, request
 from benchmarks.samples import CheckFailed, Measure, Sample
 from benchmarks.testbed import LIMIT_SETTINGS, Testbed
 from common.ids import new_ids
+from grpc_services.clients import media
+from tweets.models import Tweet
 
 PAGE = 20
 READERS = 100
@@ -59,6 +61,26 @@ def prepare_hiding(testbed: Testbed) -> Comparison:
     )
 
 
+def prepare_pictures(testbed: Testbed) -> Comparison:
+    """Two readers have equal feeds but for the pictures: avatars, and one in every third tweet."""
+    plain, rich = (
+        User.objects.get(id=HeavyReader.make(name, followed=PAGE, tweets=3 * PAGE).user_id)
+        for name in ("textual", "graphic")
+    )
+    for author in User.objects.filter(username__startswith="graphic-"):
+        User.objects.filter(id=author.id).update(avatar=_picture(author.id))
+    for id in newest_entries(rich.id, PAGE)[::3]:
+        Tweet.objects.filter(id=id).update(media=_picture(id))
+    address, _ = testbed.web(threads=4)
+    pages, bodies = read_feeds(testbed, address, [rich])
+    if b"blurhash" not in bodies[0]:
+        raise CheckFailed("the feed shows no pictures")
+    return Comparison(
+        ours=_prepare_load(testbed, address, pages, bodies),
+        limit=_prepare_load(testbed, address, *read_feeds(testbed, address, [plain])),
+    )
+
+
 def read_feeds(
     testbed: Testbed, address: str, readers: Sequence[User]
 ) -> tuple[list[bytes], list[bytes]]:
@@ -87,6 +109,22 @@ def _prepare_load(
         return watch.stop(load.run(requests, _SECONDS, expect_bodies(bodies)))
 
     return measure
+
+
+def _picture(id: int) -> str:
+    """A stored copy of the usual length. A feed reads no files."""
+    url = f"/media/files/{id}-{id:032x}.jpg"
+    picture = media.Attachment(
+        id=id,
+        kind="image",
+        url=url,
+        preview_url=url,
+        width=4032,
+        height=3024,
+        blurhash="L" * 28,
+        alt="A red and white ferry on a wide river, below green hills and a clear sky",
+    )
+    return media.dump_one(picture)
 
 
 def _rows(users: Sequence[User], target_ids: Sequence[int]) -> Iterator[dict[str, int]]:
@@ -127,6 +165,17 @@ ROWS = [
         gate=0.90,
         goal=1.0,
         prepare=prepare_hiding,
+        rounds=31,
+    ),
+    Row(
+        name="pictures",
+        quantity="feed page of 20 with avatars, and a picture in every third tweet",
+        limit="the same without",
+        unit="pages/s",
+        sense=Sense.SHARE,
+        gate=0.95,
+        goal=1.0,
+        prepare=prepare_pictures,
         rounds=31,
     ),
 ]

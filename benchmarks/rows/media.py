@@ -1,0 +1,142 @@
+"""Uploads to one web process."""
+
+import io
+import struct
+import tempfile
+from pathlib import Path
+
+import av
+from PIL import ExifTags, Image, ImageOps
+
+from benchmarks.cpu import list_tree
+from benchmarks.datasets import token, write_users
+from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.http_load import Connection, bearer, request
+from benchmarks.samples import CheckFailed, Sample
+from benchmarks.server_pids import POSTGRES
+from benchmarks.testbed import Testbed
+from common.media_limits import MEGABYTE, PREVIEW_SIDE
+from media.models import Media
+from media.processing.images import QUALITY, fitted
+
+PHOTO = (4032, 3024)
+UPLOAD_MEGABYTES = 200
+_PHOTOS_A_ROUND = 3
+
+
+def prepare_images(testbed: Testbed) -> Comparison:
+    [user] = write_users("photographer", 1)
+    address, pid, folder = _serve(testbed)
+    photo = _photo()
+    upload = _upload(token(user), photo)
+
+    def ours() -> Sample:
+        connection = testbed.connect(address)
+        watch = testbed.start_watch(POSTGRES)
+        for _ in range(_PHOTOS_A_ROUND):
+            media = connection.ask_for_json(upload)["media"]
+            if (media["height"], media["width"]) != PHOTO:
+                raise CheckFailed("the photo is not upright")
+        return watch.stop(_PHOTOS_A_ROUND)
+
+    def limit() -> Sample:
+        watch = testbed.start_watch(here=True)
+        for _ in range(_PHOTOS_A_ROUND):
+            image = ImageOps.exif_transpose(Image.open(io.BytesIO(photo)))
+            image.save(folder / "file.jpg", quality=QUALITY)
+            small = image.resize(fitted(image.size, PREVIEW_SIDE), reducing_gap=2)
+            small.save(folder / "preview.jpg", quality=QUALITY)
+        return watch.stop(_PHOTOS_A_ROUND)
+
+    return Comparison(ours=ours, limit=limit, pid=pid)
+
+
+def prepare_memory(testbed: Testbed) -> Comparison:
+    """Counts the server and its decoder, after a small video has made them load their code."""
+    [user] = write_users("filmer", 1)
+    address, pid, _ = _serve(testbed)
+    _send_video(testbed.connect(address), _upload(token(user), _video(0)))
+    upload = _upload(token(user), _video(UPLOAD_MEGABYTES * MEGABYTE))
+
+    def ours() -> Sample:
+        pids = list_tree(pid)
+        for one in pids:
+            Path(f"/proc/{one}/clear_refs").write_text("5")  # resets the peak
+        before = sum(map(_peak_megabytes, pids))
+        _send_video(testbed.connect(address), upload)
+        return Sample(sum(map(_peak_megabytes, pids)) - before)
+
+    return Comparison(ours=ours)
+
+
+def _serve(testbed: Testbed) -> tuple[str, int, Path]:
+    """The address, the pid and the storage of a new server."""
+    folder = testbed.enter(tempfile.TemporaryDirectory(prefix="bench-media-"))
+    testbed.defer(Media.objects.all().delete)
+    address, process = testbed.web({"MEDIA_DIR": folder, "S3_BUCKET": ""}, threads=4)
+    return address, process.pid, Path(folder)
+
+
+def _upload(token: str, file: bytes) -> bytes:
+    start = b'--boundary\r\nContent-Disposition: form-data; name="file"; filename="a"\r\n\r\n'
+    parts = [start, file, b"\r\n--boundary--\r\n"]
+    headers = bearer(token) | {
+        "Content-Type": "multipart/form-data; boundary=boundary",
+        "Content-Length": str(sum(map(len, parts))),
+    }
+    return b"".join([request("POST", "/media", headers=headers), *parts])
+
+
+def _send_video(connection: Connection, upload: bytes) -> None:
+    connection.socket.settimeout(60)
+    answer = connection.ask(upload)
+    if answer.status != 202:
+        raise CheckFailed(f"status {answer.status}: {answer.body[:200]!r}")
+
+
+def _photo() -> bytes:
+    """Taken upright. Its grain gives it the few megabytes of a phone's."""
+    bands = [Image.effect_noise(fitted(PHOTO, 1000), 30) for _ in "RGB"]
+    exif, file = Image.Exif(), io.BytesIO()
+    exif[ExifTags.Base.Orientation] = 6
+    Image.merge("RGB", bands).resize(PHOTO).save(file, "JPEG", quality=85, exif=exif)
+    return file.getvalue()
+
+
+def _video(padding: int) -> bytes:
+    """One frame, and a box of `padding` bytes that players skip."""
+    file = io.BytesIO()
+    with av.open(file, "w", format="mp4") as output:
+        stream = output.add_stream("libx264", 1, width=64, height=64)
+        output.mux(stream.encode(av.VideoFrame(64, 64)) + stream.encode(None))
+    return file.getvalue() + struct.pack(">I4s", 8 + padding, b"free") + bytes(padding)
+
+
+def _peak_megabytes(pid: int) -> float:
+    status = Path(f"/proc/{pid}/status").read_text().split()
+    return int(status[status.index("VmHWM:") + 1]) / 1024
+
+
+ROWS = [
+    Row(
+        name="media",
+        quantity="POST /media with photos of 12 megapixels, one at a time",
+        limit="Pillow alone: decode, turn, encode, preview",
+        unit="images/s",
+        sense=Sense.SHARE,
+        gate=0.70,
+        goal=0.90,
+        prepare=prepare_images,
+    ),
+    Row(
+        name="upload",
+        quantity=f"peak memory that an upload of {UPLOAD_MEGABYTES} MB adds",
+        unit="MB",
+        sense=Sense.WITHIN,
+        gate=32,
+        goal=16,
+        prepare=prepare_memory,
+        rounds=1,  # a second one would reuse the memory of the first
+        warm_up=False,
+    ),
+]
