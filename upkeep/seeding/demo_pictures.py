@@ -52,8 +52,12 @@ PICTURES: dict[str, dict[str, Callable[[], Image.Image]]] = {
         "A wide green bowl with a cream rim": partial(bowl, "#5f9474", 29, 19),
         "A flat rust-red plate": partial(bowl, "#b8573a", 35, 9),
     },
-    "Heard before I saw": {
-        "Nine cranes fly in a wedge over hills at dawn": partial(landscape, "dawn", "birds"),
+    "Geese do not migrate": {
+        "Nine geese fly in a wedge over hills at dawn": partial(landscape, "dawn", "birds"),
+    },
+    "Clay remembers": {
+        "A tall bowl of grey clay, before firing": partial(bowl, "#9a948c", 20, 30),
+        "The bowl in a teal glaze, now lower and wider": partial(bowl, "#2f8a8c", 26, 22),
     },
     "Walked home along the canal": {
         "Moonlight on dark water, under stars": partial(landscape, "night", "lake"),
