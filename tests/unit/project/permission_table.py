@@ -297,7 +297,7 @@ tweet_service.Tweet/FindMarks          UNAUTHENTICATED  none   none   none      
 tweet_service.Tweet/FindUndone         UNAUTHENTICATED  none   found  found      found
 tweet_service.Tweet/GetTweetsByMedia   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetInvolvedIds     UNAUTHENTICATED  none   none   none       none
-media_service.Media/Claim UNAUTHENTICATED found INVALID_ARGUMENT INVALID_ARGUMENT INVALID_ARGUMENT
+media_service.Media/Claim              UNAUTHENTICATED  found  invalid invalid   invalid
 media_service.Media/GetAttachments                 UNAUTHENTICATED found found found found
 notification_service.Notification/GetUnread        UNAUTHENTICATED found none none none
 notification_service.Notification/ShowNotifications UNAUTHENTICATED none none none none

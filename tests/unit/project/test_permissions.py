@@ -382,5 +382,6 @@ def _ask(
     try:
         response = call(request, timeout=10, metadata=metadata)
     except grpc.RpcError as error:
-        return str(error.code().name)
+        code = error.code()
+        return "invalid" if code == grpc.StatusCode.FAILED_PRECONDITION else str(code.name)
     return "found" if response.ByteSize() else "none"
