@@ -36,7 +36,7 @@ def png(content: bytes) -> FilePayload:
 
 def choose(form: Locator, *contents: bytes) -> None:
     with form.page.expect_file_chooser() as chooser:
-        form.get_by_role("button", name="Add media").click()
+        form.get_by_role("button", name="Add pictures").click()
     chooser.value.set_files([png(content) for content in contents])
 
 
