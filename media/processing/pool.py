@@ -104,7 +104,7 @@ class _Decoder:
         timer.start()
         try:
             os.write(self.child.stdin.fileno(), request)
-            return self.child.stdout.readline(4096)
+            return bytes(self.child.stdout.readline(4096))
         except OSError:
             return b""
         finally:
