@@ -38,7 +38,7 @@ _PERSON = "@<username:name>"
 _TWEET = f"{_PERSON}/<tweet:tweet_id>"
 
 # Views by purpose. Reading changes nothing.
-READ = {
+READ: Mapping[str, Callable[..., HttpResponseBase]] = {
     "": timelines.index,
     "home": timelines.home,
     "explore": timelines.explore,

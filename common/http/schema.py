@@ -121,6 +121,12 @@ class Schema(AutoSchema):
 
     def get_operation(self, *args: Any, **kwargs: Any) -> Any:
         operation = super().get_operation(*args, **kwargs)
+        if (
+            operation
+            and "requestBody" in operation
+            and getattr(self.get_request_serializer(), "needs_one_of", ())
+        ):
+            operation["requestBody"]["required"] = True
         if self.method != "DELETE" or operation is None:
             return operation
         serializer = self.get_request_serializer()
@@ -133,7 +139,7 @@ class Schema(AutoSchema):
 
 
 class Strict(OpenApiSerializerExtension):  # type: ignore[no-untyped-call]
-    """Describes that unknown fields are refused."""
+    """Describes that unknown fields are refused, and `needs_one_of`."""
 
     target_class = "common.http.serializers.StrictSerializer"
     match_subclasses = True
@@ -143,6 +149,8 @@ class Strict(OpenApiSerializerExtension):  # type: ignore[no-untyped-call]
         shape: dict[str, Any] = auto_schema._map_serializer(
             self.target, direction, bypass_extensions=True
         )
+        if names := self.target.needs_one_of:
+            shape["anyOf"] = [{"required": [name]} for name in names]
         return shape | {"additionalProperties": False}
 
 

@@ -19,6 +19,9 @@ class StrictSerializer(serializers.Serializer[Any]):
 
     default_error_messages = {"wrong_type": "must be a JSON object"}  # noqa: RUF012
 
+    # Optional fields of which a body has at least one. The error names the first.
+    needs_one_of: tuple[str, ...] = ()
+
     def to_internal_value(self, data: Any) -> Any:
         if not isinstance(data, dict):
             raise serializers.ValidationError(
@@ -28,6 +31,10 @@ class StrictSerializer(serializers.Serializer[Any]):
         if unknown:
             raise serializers.ValidationError(
                 {name: ["is an unknown field"] for name in unknown}, code="unknown"
+            )
+        if self.needs_one_of and data.keys().isdisjoint(self.needs_one_of):
+            raise serializers.ValidationError(
+                {self.needs_one_of[0]: ["is required"]}, code="required"
             )
         return super().to_internal_value(data)
 
