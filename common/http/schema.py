@@ -124,7 +124,7 @@ class Schema(AutoSchema):
         if (
             operation
             and "requestBody" in operation
-            and getattr(self.get_request_serializer(), "needs_one_of", ())
+            and getattr(self.get_request_serializer(), "needs_one_of", None)
         ):
             operation["requestBody"]["required"] = True
         if self.method != "DELETE" or operation is None:
