@@ -166,7 +166,8 @@ def _compare_notifications(deployment: Deployment, ledgers: list[Ledger]) -> tup
 
 def _compare_pictures(deployment: Deployment, ledgers: list[Ledger]) -> tuple[list[str], int]:
     """Pictures that are lost or have outlived their tweets, and the number of pictures checked."""
-    kept = {id for (id,) in deployment.query("SELECT id FROM tweets_tweet")}
+    rows = deployment.query("SELECT id FROM tweets_tweet WHERE content LIKE 'Chaos %'")
+    kept = {id for (id,) in rows}
     pictures = {id: url for ledger in ledgers for id, url in ledger.pictures.items()}
     with httpx.Client(base_url=deployment.webs[0], timeout=25) as client:
         statuses = {id: client.get(url).status_code for id, url in pictures.items()}
