@@ -2,9 +2,9 @@
 
 from typing import Any
 
-from boto3.s3.transfer import TransferConfig
-from botocore.config import Config
-from storages.backends.s3 import S3Storage
+from boto3.s3.transfer import TransferConfig  # type: ignore[import-untyped]
+from botocore.config import Config  # type: ignore[import-untyped]
+from storages.backends.s3 import S3Storage  # type: ignore[import-untyped]
 
 from common.media_limits import MEGABYTE
 

@@ -33,7 +33,7 @@ for _database in DATABASES.values():
 # Files without a row are deleted, so tests must not see those of another database.
 if S3_BUCKET and "test" not in S3_BUCKET:
     raise ImproperlyConfigured(f"{S3_BUCKET!r} is not a test bucket: its name must contain 'test'")
-if "test" not in MEDIA_ROOT.name:
+if "test" not in Path(env.str("MEDIA_DIR", "")).name:
     MEDIA_ROOT = ARRIVING_UPLOADS_DIR = DATA_DIR / "test_media"
 
 INSTALLED_APPS.append("tests.support")  # its command `flush` runs after many tests
