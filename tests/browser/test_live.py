@@ -221,7 +221,8 @@ def test_a_page_shows_once_what_it_missed_while_its_server_was_dead(
 def test_a_request_to_follow_is_offered(alice: Visitor, open_browser: OpenBrowser) -> None:
     alice.page.goto("/settings/privacy")
     alice.page.get_by_role("main").get_by_role("checkbox").first.check()
-    alice.page.get_by_role("main").get_by_role("button", name="Save").first.click()
+    with alice.page.expect_navigation():
+        alice.page.get_by_role("main").get_by_role("button", name="Save").first.click()
     alice.page.goto("/requests")
     carol = open_browser().sign_up()
     carol.page.goto(f"/@{alice.username}")

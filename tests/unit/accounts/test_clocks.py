@@ -16,7 +16,7 @@ from common.http import revocation
 from common.redis.client import redis_client
 from tests.support.responses import assert_refused
 from tests.support.sessions import claims, hello, refresh, sign
-from upkeep import doctor
+from upkeep.doctor.findings import compare_clock
 
 pytestmark = pytest.mark.embedded
 
@@ -37,7 +37,7 @@ def is_accepted(kind: str, token: str) -> bool:
 def test_the_leeway_is_twice_the_skew_that_the_doctor_allows() -> None:
     def ahead_by(skew: timedelta) -> bool:
         theirs = time.time() + skew.total_seconds()
-        return not doctor.compare_clock("redis", lambda: theirs).is_problem
+        return not compare_clock("redis", lambda: theirs).is_problem
 
     assert ahead_by(0.99 * SKEW)
     assert ahead_by(-0.99 * SKEW)

@@ -38,5 +38,5 @@ def test_an_unreadable_message_stays_a_dead_letter(scenario: Scenario) -> None:
     scenario.drain()
     wait_until(lambda: broker().depth(dead_queue(worker.queue)))
 
-    with pytest.raises(CommandError, match="5 differences: run again with --repair"):
+    with pytest.raises(CommandError, match="6 differences: run again with --repair"):
         call_command("audit", wait=0, only=["dead letters"])
