@@ -182,3 +182,13 @@ def test_pictures_need_no_scripts(open_browser: Callable[..., Visitor]) -> None:
 
     assert is_all("lime", page.request.get(read_user(alice)["avatar_url"]).body())
     allow_refusals(alice)
+
+
+def test_a_refusal_uses_the_width_of_a_phone(alice: Visitor) -> None:
+    alice.page.set_viewport_size({"width": 360, "height": 800})
+
+    choose(alice.page.locator("main .composer"), *[stripes("red")] * 5)
+
+    box = alice.page.locator(".toast").bounding_box()
+    assert box
+    assert 300 < box["width"] < 360

@@ -56,6 +56,7 @@ def test_a_video_stays_in_the_form_while_it_is_processed(alice: User, visit: Vis
     page = visit(alice).post("/compose", {"file_1": file(animated_gif())}).text
 
     assert "still being processed" in page
+    assert 'data-label="No preview"' in page
     assert len(kept_ids(page)) == 1
 
 
