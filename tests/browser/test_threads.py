@@ -70,3 +70,22 @@ def test_keys_work_in_any_layout_and_name_the_text(open_browser: Callable[..., V
     expect(alice.tweet("a film")).to_be_focused()
     press(".", "Slash")  # Russian
     expect(page.locator("main input[type=search]")).to_be_focused()
+
+
+def test_a_phone_shows_what_is_answered_and_the_answer(
+    open_browser: Callable[..., Visitor],
+) -> None:
+    alice = open_browser(viewport={"width": 360, "height": 640}).sign_up()
+    question = say(alice, "a question", say(alice, "a film"))
+    page = alice.page
+    page.goto(f"/t/{question}")
+    page.evaluate("location.hash = 'reply'")  # where Reply leads without scripts
+    expect(alice.tweet("a question")).to_be_in_viewport(ratio=1)
+
+    page.locator("main [name=content]").fill("an answer\nof\nfour\nlines")
+    page.keyboard.press("Control+Enter")
+
+    answer, toast = alice.tweet("an answer").bounding_box(), page.locator(".toast").bounding_box()
+    assert answer
+    assert toast
+    assert answer["y"] + answer["height"] <= toast["y"]

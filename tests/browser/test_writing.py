@@ -104,3 +104,20 @@ def test_a_long_name_fits_the_form_that_quotes(alice: Visitor) -> None:
     page.goto(f"/compose?quote={tweet_id}")
 
     assert page.evaluate("document.documentElement.scrollWidth") == 360
+
+
+def test_buttons_below_open_suggestions_take_the_first_press(alice: Visitor) -> None:
+    page, dialog = alice.page, alice.page.get_by_role("dialog")
+    page.goto("/home")
+    page.locator(".side .compose").click()
+
+    dialog.locator("[name=content]").fill(f"Hi @{alice.username}")
+    expect(dialog.get_by_role("listbox")).to_be_visible()
+    dialog.locator(".warning summary").click()
+    expect(dialog.locator("[name=content_warning]")).to_be_visible()
+    expect(dialog.get_by_role("listbox")).to_be_hidden()
+
+    dialog.locator("[name=content]").fill(f"Hello @{alice.username}")
+    expect(dialog.get_by_role("listbox")).to_be_visible()
+    dialog.get_by_role("button", name="Post").click()
+    expect(alice.tweet("Hello")).to_be_visible()

@@ -36,6 +36,15 @@ def test_a_form_leads_back_to_its_origin(
     assert answer["Location"] == target.format(id)
 
 
+@pytest.mark.parametrize(("action", "done"), [("mute", "muted"), ("block", "blocked")])
+def test_the_next_page_confirms_a_mute_or_a_block(
+    alice: User, bob: User, visit: Visit, action: str, done: str
+) -> None:
+    page = visit(alice).post(f"/@bob/{action}", {"next": "/explore"}, follow=True)
+
+    assert f"You {done} @bob." in page.text
+
+
 def test_unfollowing_a_locked_account_asks_first(alice: User, bob: User, visit: Visit) -> None:
     services.follow(follower_id=bob.id, following_id=alice.id)
     visit(alice).post("/settings/privacy", {"locked": "on"})

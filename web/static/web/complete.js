@@ -105,6 +105,10 @@ export function startCompleting(text) {
     event.preventDefault();
   });
   text.addEventListener("blur", close);
-  list.addEventListener("mousedown", (event) => event.preventDefault()); // the text keeps the focus
+  // The text keeps the focus, or the list would close and move the button before the click.
+  text.form.addEventListener("mousedown", (event) => {
+    if (!list.hidden && event.target.closest(".options, a, button, label, summary")) event.preventDefault();
+  });
+  text.form.addEventListener("click", close);
   list.addEventListener("click", ({ target }) => target !== list && insert(target.closest("li")));
 }
