@@ -82,9 +82,11 @@ def test_a_phone_shows_what_is_answered_and_the_answer(
     page.evaluate("location.hash = 'reply'")  # where Reply leads without scripts
     expect(alice.tweet("a question")).to_be_in_viewport(ratio=1)
 
-    page.locator("main [name=content]").fill("an answer\nof\nfour\nlines")
+    alice.tweet("a question").locator("a.reply").click()
+    page.locator("dialog [name=content]").fill("an answer\nof\nfour\nlines")
     page.keyboard.press("Control+Enter")
 
+    expect(alice.tweet("an answer")).to_be_in_viewport(ratio=1)
     answer, toast = alice.tweet("an answer").bounding_box(), page.locator(".toast").bounding_box()
     assert answer
     assert toast

@@ -1,6 +1,7 @@
 // The composer: counts as the server does, and keeps what was typed.
 import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf } from "./attachments.js";
 import { startCompleting } from "./complete.js";
+import { closeDialog } from "./dialog.js";
 import { dropDraft, readDraft, saveDraft, startDrafts } from "./drafts.js";
 import { askLengths, measure } from "./length.js";
 import { showOwnReply } from "./threads.js";
@@ -152,7 +153,7 @@ function prepare(form) {
   form.addEventListener("htmx:beforeRequest", ({ target }) => {
     if (target === form) showSending(form, true);
   });
-  form.addEventListener("htmx:afterRequest", ({ target, detail }) => {
+  form.addEventListener("htmx:afterRequest", async ({ target, detail }) => {
     if (target !== form) return;
     showSending(form, false);
     if (!detail.successful) return;
@@ -163,7 +164,7 @@ function prepare(form) {
       if (posted.startsWith(other.elements.content.value) && !uploadsOf(other).length) clear(other, form.elements.language.value);
       else keep(other, key);
     }
-    form.closest("dialog")?.close();
+    if (form.closest("dialog")) await closeDialog();
     show(form, detail.xhr.responseText);
   });
 }

@@ -16,7 +16,8 @@ export function closeDialog() {
   dialog.removeAttribute("aria-busy");
   if (history.state?.dialog) {
     history.replaceState(null, "");
-    leaving = new Promise((resolve) => window.addEventListener("popstate", resolve, { once: true }));
+    // The page scrolls back after the event.
+    leaving = new Promise((resolve) => window.addEventListener("popstate", () => setTimeout(resolve), { once: true }));
     history.back();
   }
   return leaving;
