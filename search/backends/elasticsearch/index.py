@@ -150,6 +150,7 @@ class ElasticsearchIndex:
         self.prepare()
         try:
             self.background_client.indices.create(index=NAME)
-        except ApiError as error:
-            if error.error != "resource_already_exists_exception":
+        except ApiError:
+            # Another writer may have created it meanwhile, or a rebuild made its name an alias.
+            if not self.background_client.indices.exists(index=NAME):
                 raise

@@ -330,6 +330,23 @@ def test_a_rebuild_ends_though_a_writer_creates_the_missing_index_meanwhile(
     assert set(found_ids("hello")) == {loaded.id, written.id}
 
 
+def test_a_writer_accepts_that_a_rebuild_brought_the_missing_index(
+    elasticsearch: Elasticsearch, refresh: Callable[[], None]
+) -> None:
+    building, written = index().rebuild(), document(1)
+
+    class Interrupted(ElasticsearchIndex):
+        def prepare(self) -> None:
+            """Runs between the look-up of the index and its creation."""
+            building.finish()
+
+    Interrupted().write([written])
+    refresh()
+
+    assert elasticsearch.indices.exists_alias(name="tweets")
+    assert found_ids("hello") == [written.id]
+
+
 def test_a_server_that_is_down_is_an_outage() -> None:
     down = ElasticsearchIndex(hosts=f"http://127.0.0.1:{CLOSED_PORT}")
 
