@@ -1,7 +1,7 @@
 """`make test`: tests on the real servers, on embedded parts, and of processes.
 
-The three run at the same time. Starts the four servers unless they are running, and stops the
-servers that it started, even after a failure or an interrupt.
+Starts the four servers unless they are running, and stops the servers that it started, even after a
+failure or an interrupt.
 """
 
 import argparse
@@ -12,7 +12,7 @@ import sys
 from collections.abc import Sequence
 from contextlib import ExitStack
 from pathlib import Path
-from tempfile import TemporaryFile
+from tempfile import TemporaryDirectory, TemporaryFile
 from typing import IO
 
 from deploy.local.interrupts import Interrupted, ignore_interrupts, raise_on_interrupts
@@ -21,15 +21,7 @@ ROOT = Path(__file__).resolve().parents[1]
 SERVICES = [sys.executable, "-m", "deploy.services"]
 PYTEST = [sys.executable, "-m", "pytest"]
 EMBEDDED = [*PYTEST, "--ds", "settings.test_embedded"]
-# The processes of tests/boundaries and some of tests/formats use embedded parts. tests/chaos starts
-# its own servers.
-RUNS = {
-    "on the real servers": [*PYTEST, "--ds", "settings.test", "--ignore", "tests/boundaries"],
-    "on embedded parts": [*EMBEDDED, "tests/unit", "tests/browser"],
-    "of processes": [*EMBEDDED, "tests/boundaries", "tests/formats", "tests/chaos"],
-}
-# Unless --full: on embedded parts, only what differs there, and the browser's journeys.
-DIFFERENT = ["-m", "embedded or demo or browser"]
+REAL = [*PYTEST, "--ds", "settings.test"]
 COVERAGE = [sys.executable, "-m", "coverage"]
 MEASURED = ["--cov", "--cov-report="]
 
@@ -69,22 +61,48 @@ def main() -> int:
             run([*SERVICES, "stop"])
 
 
+def plan(*, is_full: bool) -> list[dict[str, list[str]]]:
+    """The stages, each with the commands that run at the same time.
+
+    The stack has data of its own, but waits for the unit tests, which reconfigure the servers.
+    """
+    full = ["--full"] if is_full else []
+    real, embedded = [*REAL, *full], [*EMBEDDED, *full]
+    different = [] if is_full else ["-m", "embedded or demo"]
+    others = [f"--ignore=tests/{name}" for name in ("unit", "boundaries", "stack")]
+    return [
+        {
+            "of units on the real servers": [*real, "tests/unit"],
+            "on embedded parts": [*embedded, *different, "tests/unit", "tests/browser"],
+            # tests/chaos starts its own servers
+            "of processes": [*embedded, "tests/boundaries", "tests/formats", "tests/chaos"],
+        },
+        {"of flows on the real servers": [*real, *others], "of the stack": [*real, "tests/stack"]},
+    ]
+
+
 def test(*, is_full: bool, has_coverage: bool) -> int:
+    with TemporaryDirectory() as folder:
+        statuses = []
+        for runs in plan(is_full=is_full):
+            statuses += run_together(runs, coverage=Path(folder) if has_coverage else None)
+        if has_coverage:
+            run([*COVERAGE, "combine", "--quiet", folder])
+            run([*COVERAGE, "report"])
+    return next((status for status in statuses if status), 0)  # that of a killed run is negative
+
+
+def run_together(runs: dict[str, list[str]], *, coverage: Path | None) -> list[int]:
     """Shows the output of the first run at once, and that of each other one at its end."""
-    if is_full:
-        commands = [[*command, "--full"] for command in RUNS.values()]
-    else:
-        commands = [*RUNS.values()]
-        commands[1] = [*commands[1], *DIFFERENT]
-    data = [ROOT / f".coverage.{number}" if has_coverage else None for number in range(len(RUNS))]
     with ExitStack() as stack:
-        outputs = [None, *(stack.enter_context(TemporaryFile()) for _ in range(len(RUNS) - 1))]
+        outputs = [None, *(stack.enter_context(TemporaryFile()) for _ in range(len(runs) - 1))]
         running: list[subprocess.Popen[bytes]] = []
         statuses = []
         try:
-            for command, file, output in zip(commands, data, outputs, strict=True):
+            for (name, command), output in zip(runs.items(), outputs, strict=True):
+                file = coverage / f".coverage.{name}" if coverage else None
                 running.append(start(command, coverage=file, output=output))
-            for name, process, output in zip(RUNS, running, outputs, strict=True):
+            for name, process, output in zip(runs, running, outputs, strict=True):
                 print(f"\ntests {name}", flush=True)
                 statuses.append(wait(process))
                 if output is not None:
@@ -97,10 +115,7 @@ def test(*, is_full: bool, has_coverage: bool) -> int:
                     process.send_signal(error.number)
                     process.wait()
             raise
-    if has_coverage:
-        run([*COVERAGE, "combine", "--quiet", *map(str, data)])
-        run([*COVERAGE, "report"])
-    return next((status for status in statuses if status), 0)  # that of a killed run is negative
+    return statuses
 
 
 def run(command: Sequence[str], *, is_quiet: bool = False) -> int:

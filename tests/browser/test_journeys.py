@@ -7,7 +7,7 @@ from playwright.sync_api import Route, expect
 
 from tests.support.browsing import Visitor
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = [pytest.mark.browser, pytest.mark.embedded, pytest.mark.slow]
 
 OpenBrowser = Callable[..., Visitor]
 

@@ -7,7 +7,7 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.redis_cluster import SLOTS, RedisClusterServers
 
-pytestmark = [pytest.mark.real, pytest.mark.slow]
+pytestmark = [pytest.mark.real, pytest.mark.slow, pytest.mark.long]
 
 _KEYS = [f"key:{number}" for number in range(2000)]
 
