@@ -103,7 +103,7 @@ async def test_duplicate_username_rejected(http: AsyncClient, accounts_db: Query
     member = await register(http, **identity)
 
     response = await http.post(
-        "/users/register", json=RegistrationFactory(username=identity["username"].upper())
+        "/users/register", json=RegistrationFactory() | {"username": identity["username"].upper()}
     )
 
     error = expect(409, response)["error"]

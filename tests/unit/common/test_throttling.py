@@ -202,7 +202,7 @@ def test_every_route_is_counted() -> None:
         and not pattern.callback.__module__.startswith("web.")
     }
     assert {route for route in free if not route.startswith("admin")} == {
-        "docs", "schema", "health", "ready", "static/<path:path>",
+        "docs", "schema", "health", "ready", "static/<path:path>", "media/files/<str:file_name>",
     }  # fmt: skip
 
 
