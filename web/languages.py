@@ -20,7 +20,7 @@ _KNOWN = {code: name for code, name in LANGUAGES if "-" not in code} | {
     "yo": "Yoruba",
     "zh": "Chinese",
 }
-_NAMES = dict(sorted(_KNOWN.items(), key=lambda pair: pair[1])) | {"": "Other language"}
+_NAMES = dict(sorted(_KNOWN.items(), key=lambda pair: pair[1])) | {"": "Other"}
 _CODE_END = re.compile("[-,;]")
 
 

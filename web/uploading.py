@@ -67,7 +67,7 @@ def describe(attached: list[Json]) -> None:
         if current["state"] == "failed":
             raise Invalid(current["error"])
         if current["state"] == "processing":
-            raise Invalid("your video is still being processed: send this again in a moment")
+            raise Invalid("your video or GIF is still being processed: send this again in a moment")
         if (current["alt"] or "") != one["alt"]:
             media.update_media(one["id"], alt=one["alt"])
 
