@@ -9,7 +9,7 @@ from tests.support.browsing import Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.long]
 
-SIZES = {"home": (1200, 900), "thread": (1200, 900), "phone": (420, 900)}
+SIZES = {"phone": (360, 740), "thread": (1280, 960), "home": (1280, 960)}
 
 
 @pytest.mark.parametrize("name", SIZES)
@@ -18,13 +18,16 @@ def test_the_readme_shows_the_product(
 ) -> None:
     width, height = SIZES[name]
     theme = "dark" if name == "thread" else "light"
-    alice = open_browser(viewport={"width": width, "height": height}, color_scheme=theme)
+    alice = open_browser(
+        viewport={"width": width, "height": height}, color_scheme=theme, locale="en-US"
+    )
     page = alice.log_in("alice").page
     if name == "thread":
-        page.goto("/@alice")
+        page.goto("/explore?q=smallest+change")
         page.locator("article.tweet a.when").first.click()
     if name == "phone":
-        page.goto("/@bob")
+        page.goto("/@bob/media")
+    page.wait_for_load_state("networkidle")
 
     page.screenshot(path=shots / f"{name}.jpg", type="jpeg", quality=70)
 
