@@ -62,7 +62,7 @@ def main() -> int:
 
 
 def plan(*, is_full: bool) -> list[dict[str, list[str]]]:
-    """The stages, each with the commands that run at the same time.
+    """The stages, each with a command for each of two cores.
 
     The stack has data of its own, but waits for the unit tests, which reconfigure the servers.
     """
@@ -73,9 +73,7 @@ def plan(*, is_full: bool) -> list[dict[str, list[str]]]:
     return [
         {
             "of units on the real servers": [*real, "tests/unit"],
-            "on embedded parts": [*embedded, *different, "tests/unit", "tests/browser"],
-            # tests/chaos starts its own servers
-            "of processes": [*embedded, "tests/boundaries", "tests/formats", "tests/chaos"],
+            "on embedded parts": [*embedded, *different],  # with --full also tests/chaos
         },
         {"of flows on the real servers": [*real, *others], "of the stack": [*real, "tests/stack"]},
     ]

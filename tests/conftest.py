@@ -90,6 +90,11 @@ def pytest_report_header() -> str:
     return "parts: embedded (for the real servers: pytest --ds settings.test)"
 
 
+def pytest_itemcollected(item: pytest.Item) -> None:
+    if item.path.parent.name == "boundaries":  # their processes use embedded parts
+        item.add_marker("embedded")
+
+
 @pytest.hookimpl(trylast=True)  # after -k and -m, so that the report counts only what they select
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Deselects tests that cannot run here: those that need real servers on embedded parts, those

@@ -15,7 +15,7 @@ from deploy.local.conditions import wait_until
 from deploy.local.redis_cluster import Node, RedisClusterServers
 from tests.support.redis_cluster import node_of, on_cluster, with_redis
 
-pytestmark = [pytest.mark.real, pytest.mark.slow]
+pytestmark = [pytest.mark.real, pytest.mark.slow, pytest.mark.long]
 
 NAMES = [f"key:{number}" for number in range(100)]
 

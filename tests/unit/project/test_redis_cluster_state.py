@@ -12,7 +12,7 @@ from deploy.local.redis_cluster import Node, RedisClusterServers
 from tests.support.redis_cluster import on_cluster
 from upkeep import doctor, probes
 
-pytestmark = [pytest.mark.real, pytest.mark.slow]
+pytestmark = [pytest.mark.real, pytest.mark.slow, pytest.mark.long]
 
 
 @pytest.fixture(scope="module")

@@ -82,6 +82,7 @@ def test_a_hidden_ancestor_is_null(as_bob: APIClient, alice: User, bob: User, ca
 # Replies
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("sort", ["oldest", "newest", "top"])
 def test_a_thread_of_10000_replies_is_paged_without_a_gap(
     api: APIClient, alice: User, sort: str
