@@ -161,7 +161,7 @@ async def test_the_web_process_replaces_broken_postgresql_connections(
     http: AsyncClient, alice: Member, tweets_db: Query
 ) -> None:
     broken = tweets_db(
-        "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
+        "SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity"  # waits for their end
         " WHERE datname = current_database() AND application_name = %s",
         APPLICATION,
     )
@@ -194,7 +194,7 @@ async def test_a_worker_replaces_broken_postgresql_connections(
         lambda: _num_tweets(accounts_db, alice) == 1, seconds=30
     )  # so the worker has connections
     assert tweets_db(
-        "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
+        "SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity"  # waits for their end
         " WHERE datname = current_database() AND application_name = %s",
         APPLICATION,
     )
