@@ -1,4 +1,4 @@
-"""Who may use an upload, and who may load its files."""
+"""Rules for using an upload and for loading its files."""
 
 from collections.abc import Container, Mapping
 

@@ -1,4 +1,4 @@
-"""What templates need to show a tweet's pictures. JSON of older processes has no `media`."""
+"""Template filters for a tweet's pictures. JSON of older processes has no `media`."""
 
 from string import ascii_lowercase, ascii_uppercase, digits
 

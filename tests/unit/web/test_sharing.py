@@ -1,4 +1,4 @@
-"""What other sites and programs get: previews, RSS, and addresses as people type them."""
+"""Previews for other sites, RSS, and addresses as people type them."""
 
 import re
 from html import unescape
