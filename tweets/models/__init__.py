@@ -1,0 +1,15 @@
+from tweets.models.tweets import (
+    Bookmark,
+    Completion,
+    Gap,
+    IdempotencyKey,
+    Like,
+    Marked,
+    Pin,
+    ThreadMute,
+    Tweet,
+    TweetMedia,
+    TweetQuerySet,
+    TweetTag,
+    TweetVersion,
+)
