@@ -5,6 +5,8 @@ The relay runs each in a thread of its own, so that none waits for the broker or
 
 import logging
 import threading
+from collections.abc import Callable
+from typing import TypeVar
 
 from django.conf import settings
 from django.db import close_old_connections, connections
@@ -14,8 +16,19 @@ from common.errors import OUTAGES, Unavailable
 from messaging import loop_health
 
 SECONDS = 2.0
+PUNCTUAL_SECONDS = 0.5
 
 log = logging.getLogger(__name__)
+
+F = TypeVar("F", bound=Callable[[], object])
+
+_punctual: set[Callable[[], object]] = set()
+
+
+def punctual(function: F) -> F:
+    """Marks a periodic function that runs twice a second, because people watch the clock for it."""
+    _punctual.add(function)
+    return function
 
 
 def paths() -> list[str]:
@@ -39,5 +52,5 @@ def run(path: str, stop: threading.Event) -> None:
             loop_health.mark(loop, up=False)
         else:
             loop_health.mark(loop, up=True)
-        stop.wait(SECONDS)
+        stop.wait(PUNCTUAL_SECONDS if function in _punctual else SECONDS)
     connections.close_all()

@@ -23,6 +23,11 @@ def call() -> None:
         raise failures.pop()
 
 
+@periodic.punctual
+def call_punctually() -> None:
+    call()
+
+
 @pytest.fixture
 def listed(
     transactional_db: None, empty_queues: None, settings: Settings, monkeypatch: pytest.MonkeyPatch
@@ -42,6 +47,17 @@ def test_a_function_is_called_again_and_again() -> None:
     count = len(calls)
     with relay_running():
         wait_until(lambda: len(calls) > count)
+
+
+@pytest.mark.usefixtures("listed")
+def test_a_punctual_function_has_a_shorter_pause(
+    settings: Settings, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    settings.PERIODIC = {"accounts": [f"{__name__}.call_punctually"]}
+    monkeypatch.setattr(periodic, "SECONDS", 3600)
+    monkeypatch.setattr(periodic, "PUNCTUAL_SECONDS", 0.01)
+    with relay_running():
+        wait_until(lambda: len(calls) > 3)
 
 
 @pytest.mark.parametrize("failure", [ZeroDivisionError(), OperationalError("down")])
