@@ -25,7 +25,7 @@ from tweets.events import tweet_created
 from tweets.length import check_content
 from tweets.models import IdempotencyKey, Tweet, TweetMedia, TweetTag
 from tweets.services.counters import count_quote, write_and_count, write_reply
-from tweets.services.drafts import Options, complete, draft_of, with_id
+from tweets.services.unwritten import Options, complete, draft_of, with_id
 
 # How long a key is remembered.
 KEPT = timedelta(days=2)

@@ -1,5 +1,5 @@
 // The pictures of a composer. Each is a row with the form's fields `media_id` and `media_alt`.
-import { readOwnDraft, saveDraft } from "./drafts.js";
+import { readOwnDraft, saveDraft } from "./autosave.js";
 import { toast } from "./toast.js";
 import { decode, showProgress, tooLarge, Upload } from "./uploads.js";
 

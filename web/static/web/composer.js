@@ -2,7 +2,7 @@
 import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf } from "./attachments.js";
 import { startCompleting } from "./complete.js";
 import { closeDialog } from "./dialog.js";
-import { dropDraft, readDraft, saveDraft, startDrafts } from "./drafts.js";
+import { dropDraft, readDraft, saveDraft, startDrafts } from "./autosave.js";
 import { askLengths, measure } from "./length.js";
 import { showOwnReply } from "./threads.js";
 import { toast } from "./toast.js";

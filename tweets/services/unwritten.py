@@ -1,4 +1,4 @@
-"""Drafts: new tweets before they have an id."""
+"""Unwritten tweets: new tweets before they have an id and a row."""
 
 from dataclasses import replace
 from typing import TypedDict
