@@ -7,6 +7,7 @@ RUN /venv/bin/pip install --no-cache-dir --disable-pip-version-check --require-h
     -r requirements/base.txt
 COPY manage.py ./
 COPY accounts accounts
+COPY archives archives
 COPY common common
 COPY feed feed
 COPY grpc_services grpc_services
@@ -14,6 +15,7 @@ COPY hydration hydration
 COPY live live
 COPY media media
 COPY messaging messaging
+COPY moderation moderation
 COPY notifications notifications
 COPY operations operations
 COPY search search

@@ -7,6 +7,7 @@ from typing import Any
 
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
+from django.utils.module_loading import import_string
 
 from common.newer_databases import check_databases
 from common.observability import monitor
@@ -29,6 +30,12 @@ def require_broker() -> None:
         raise CommandError(
             "RABBITMQ_URL is not set: set it, or use runserver, which needs no RabbitMQ"
         )
+
+
+def with_guests(worker: Worker) -> tuple[Worker, ...]:
+    """A service's worker, and those of the services that run in its processes."""
+    guests = (guest for guest, host in settings.SERVICE_HOSTS.items() if host == worker.queue)
+    return (worker, *(import_string(settings.WORKERS[guest]) for guest in guests))
 
 
 class WorkerCommand(BaseCommand):

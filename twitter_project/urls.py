@@ -29,7 +29,10 @@ web_urls, _, _ = decorated(
 )
 
 # The resolver tries patterns in order: the routes with the most traffic come first.
-_BY_TRAFFIC = ("feed", "tweets", "media", "search", "notifications", "web", "accounts", "live")
+_BY_TRAFFIC = (
+    *("feed", "tweets", "media", "search", "notifications", "web", "accounts", "live"),
+    *("moderation", "archives"),
+)
 
 urlpatterns = [
     *(

@@ -10,7 +10,16 @@ from pytest_django import Settings
 
 from tests.support.commands import run, run_each
 
-SERVICES = {"accounts", "tweets", "feed", "search", "notifications", "media"}
+SERVICES = {
+    "accounts",
+    "tweets",
+    "feed",
+    "search",
+    "notifications",
+    "media",
+    "moderation",
+    "archives",
+}
 OUR_APPS = {*SERVICES, "grpc_services", "messaging", "twitter_project", "upkeep"}
 OUR_COMMANDS = sorted(name for name, app in get_commands().items() if app in OUR_APPS)
 

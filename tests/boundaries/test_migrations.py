@@ -16,7 +16,18 @@ from django.db.migrations.operations.base import Operation
 from common.indexes import AddIndexOnline
 from common.newer_databases import BREAKING
 
-APPS = {"accounts", "tweets", "feed", "search", "notifications", "media", "messaging", "web"}
+APPS = {
+    "accounts",
+    "tweets",
+    "feed",
+    "search",
+    "notifications",
+    "media",
+    "moderation",
+    "archives",
+    "messaging",
+    "web",
+}
 # Operations that touch no table or column that old code reads or writes. New constraints and unique
 # indexes are not among them: old code may violate them.
 HARMLESS = (

@@ -45,6 +45,8 @@ INSTALLED_APPS = [
     "live",
     "notifications",
     "media",
+    "moderation",
+    "archives",
     "web",
     "upkeep",
     "grpc_services",

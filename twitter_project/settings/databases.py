@@ -6,7 +6,7 @@ from django.core.exceptions import ImproperlyConfigured
 
 from . import tls
 from .addresses import check_ports
-from .environment import ALL_SERVICES, DATA_DIR, TLS_CA_FILE, env, read_seconds
+from .environment import ALL_SERVICES, DATA_DIR, SERVICE_HOSTS, TLS_CA_FILE, env, read_seconds
 
 _SQLITE = "sqlite:///"
 
@@ -84,7 +84,8 @@ SERVICE_DATABASES = {"messaging": "default"}
 _aliases = {DATABASE_URL: "default"}
 for _service in ALL_SERVICES:
     _name = f"{_service.upper()}_DATABASE_URL"
-    _url: str = env.str(_name, "") or DATABASE_URL
+    _of_host = f"{SERVICE_HOSTS.get(_service, _service).upper()}_DATABASE_URL"
+    _url: str = env.str(_name, "") or env.str(_of_host, "") or DATABASE_URL
     if _url not in _aliases:
         _aliases[_url] = _service
         DATABASES[_service] = read_database_url(_name, _url)

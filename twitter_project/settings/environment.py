@@ -29,7 +29,13 @@ def _find_data_folder() -> Path:
 
 DATA_DIR = _find_data_folder()
 
-ALL_SERVICES = ("accounts", "tweets", "feed", "search", "notifications", "media", "live", "web")
+# These services have no processes of their own. Each runs in its host's web processes, gRPC
+# servers and workers, and by default in its host's database.
+SERVICE_HOSTS = {"moderation": "notifications", "archives": "media"}
+ALL_SERVICES = (
+    *("accounts", "tweets", "feed", "search", "notifications", "media", "live", "web"),
+    *SERVICE_HOSTS,
+)
 # The services that this process serves: their URLs, gRPC servicers and event handlers.
 SERVICES: list[str] = env.list("SERVICES", list(ALL_SERVICES))
 if unknown := set(SERVICES) - set(ALL_SERVICES):
@@ -37,6 +43,9 @@ if unknown := set(SERVICES) - set(ALL_SERVICES):
 # Without a server of media, the pages take uploads in their own process, so it serves the files.
 if "web" in SERVICES and "media" not in SERVICES and not env.str("MEDIA_GRPC", ""):
     SERVICES.append("media")
+SERVICES += [
+    guest for guest, host in SERVICE_HOSTS.items() if host in SERVICES and guest not in SERVICES
+]
 
 # The authority that signed the servers' certificates, for every URL that asks for TLS.
 TLS_CA_FILE: str | None = env.str("TLS_CA_FILE", "") or None

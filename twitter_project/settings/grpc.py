@@ -3,7 +3,7 @@
 from django.core.exceptions import ImproperlyConfigured
 
 from .addresses import check_grpc_target
-from .environment import env, read_seconds
+from .environment import SERVICE_HOSTS, env, read_seconds
 
 GRPC_SERVICERS = {
     "user_service.User": "accounts.servicer.UserServicer",
@@ -62,3 +62,4 @@ for _service, _target in GRPC_TARGETS.items():
     if _target:
         check_grpc_target(GRPC_VARIABLES[_service], _target)
 GRPC_CHANNELS = {_service: _channel(_target) for _service, _target in GRPC_TARGETS.items()}
+GRPC_CHANNELS |= {_guest: GRPC_CHANNELS[_host] for _guest, _host in SERVICE_HOSTS.items()}

@@ -23,6 +23,8 @@ WORKERS = {
     "search.slices": "search.handlers.SLICES",
     "notifications": "notifications.handlers.WORKER",
     "media": "media.handlers.WORKER",
+    "moderation": "moderation.handlers.WORKER",
+    "archives": "archives.handlers.WORKER",
     "live": "live.handlers.WORKER",
 }
 # wsgi.py and asgi.py start these background threads.

@@ -24,9 +24,9 @@ class Command(BaseCommand):
         parser.add_argument(
             "services",
             nargs="+",
-            choices=sorted(NAMES),
+            choices=sorted(settings.GRPC_LISTEN),
             metavar="service",
-            help=f"the services to serve: {', '.join(sorted(NAMES))}",
+            help=f"the services to serve: {', '.join(sorted(settings.GRPC_LISTEN))}",
         )
         parser.add_argument(
             "--listen",

@@ -1,10 +1,10 @@
-from messaging.worker_command import WorkerCommand
+from messaging.worker_command import WorkerCommand, with_guests
 from notifications.handlers import WORKER
 
 
 class Command(WorkerCommand):
     help = (
         "Runs notifications' worker until SIGTERM or Ctrl-C: it notifies users of what others do, "
-        "and deletes the notifications of what was undone."
+        "and deletes the notifications of what was undone. It runs moderation's worker, too."
     )
-    workers = (WORKER,)
+    workers = with_guests(WORKER)

@@ -1,0 +1,1 @@
+"""Reports, and moderators' actions as people see them."""

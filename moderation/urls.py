@@ -1,0 +1,3 @@
+from operations.http import routes
+
+urlpatterns = routes("moderation")
