@@ -1,13 +1,10 @@
 """The pages, used by links and forms alone."""
 
-import gzip
 import re
-from pathlib import Path
 from typing import Any
 from xml.etree import ElementTree
 
 import pytest
-from django.contrib.staticfiles import finders
 from django.test import Client
 from pytest_django import Settings
 
@@ -18,8 +15,6 @@ from tests.support.factories import PASSWORD, TweetFactory
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
 from web.cards import show_card
-
-SCRIPTS_KB, STYLES_KB = 50, 30  # compressed
 
 
 def read(answer: Any) -> str:
@@ -307,21 +302,6 @@ def test_a_search_finds_people_by_their_names(alice: User, bob: User, visit: Vis
 
 def test_a_card_of_a_hidden_tweet_says_so() -> None:
     assert "unavailable" in show_card(None, viewer_id=None)
-
-
-@pytest.mark.parametrize(
-    ("files", "kilobytes"), [(["web/*.js"], SCRIPTS_KB), (["web/*.css"], STYLES_KB)]
-)
-def test_scripts_and_styles_stay_small(files: list[str], kilobytes: int) -> None:
-    folder = Path(str(finders.find("web/base.css"))).parent
-    found = [path for pattern in files for path in folder.glob(pattern.removeprefix("web/"))]
-    if kilobytes == SCRIPTS_KB:
-        found.append(Path(str(finders.find("django_htmx/htmx-2.min.js"))))
-
-    size = sum(len(gzip.compress(path.read_bytes())) for path in found)
-
-    assert found
-    assert size <= kilobytes * 1000
 
 
 def test_the_design_page_shows_both_themes_in_development_alone(

@@ -10,9 +10,8 @@ import { startRestoring } from "./restore.js";
 import { startThreads } from "./threads.js";
 import { startTimes } from "./times.js";
 import { toast } from "./toast.js";
-import { startViewer } from "./viewer.js";
 
-const parts = [startAfresh, startRestoring, startTimes, startMarks, startComposers, startDialog, startForms, startMenus, startPlaces, startThreads, startGalleries, startViewer, startKeys, startLive];
+const parts = [startAfresh, startRestoring, startTimes, startMarks, startComposers, startDialog, startForms, startMenus, startPlaces, startThreads, startGalleries, startOnDemand, startKeys, startLive];
 
 for (const start of parts) {
   try {
@@ -20,6 +19,19 @@ for (const start of parts) {
   } catch (error) {
     console.warn(`${start.name} is off:`, error); // the others go on
   }
+}
+
+// These modules load at their first use. If that fails, the page does what it does without scripts.
+function startOnDemand() {
+  document.addEventListener("click", (event) => {
+    const link = event.target.closest("[data-view]");
+    if (!link || event.ctrlKey || event.metaKey || event.shiftKey || event.button) return;
+    event.preventDefault();
+    if (event.detail < 2) import("./viewer.js").then(({ openViewer }) => openViewer(link), () => location.assign(link.href));
+  });
+  document.addEventListener("change", ({ target }) => {
+    if (target.closest("[data-purpose]")) import("./crop.js").then(({ changePicture }) => changePicture(target));
+  });
 }
 
 // Menus are <details>: they close on Escape, and when something else is clicked or focused.

@@ -75,14 +75,14 @@ async function send(field) {
   return upload.state === "ready";
 }
 
-document.addEventListener("change", ({ target }) => {
+export function changePicture(target) {
   const field = target.closest("[data-purpose]");
-  const removal = field?.querySelector("[type=checkbox]");
-  if (!field || target.type === "range") return;
+  const removal = field.querySelector("[type=checkbox]");
+  if (target.type === "range") return;
   if (target === removal) field.querySelector("[type=file]").value = "";
   else if (removal) removal.checked = false;
   choose(field);
-});
+}
 
 document.addEventListener("htmx:confirm", async (event) => {
   const form = event.target;

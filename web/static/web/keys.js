@@ -1,22 +1,8 @@
 // Keyboard shortcuts. "?" lists them.
-const PAGES = { h: "/home", e: "/explore", n: "/notifications", b: "/bookmarks", s: "/settings" };
+const PAGES = { h: "/home", e: "/explore", n: "/notifications", m: "/messages", l: "/lists", d: "/drafts", b: "/bookmarks", s: "/settings" };
 const ON_TWEET = { l: ".like", b: ".bookmark", r: ".reply", o: ":is(.warning, .veil):not([open]) > summary, [data-view]" };
 const ITEMS = "main :is(article.tweet:not(.gone), .more-replies, .notice)";
 const SEARCHING = "#searching";
-const HELP = [
-  ["j / k", "Next / previous tweet"],
-  ["Enter", "Open the tweet"],
-  ["o", "Open its pictures"],
-  ["n", "New tweet"],
-  ["r", "Reply"],
-  ["l", "Like"],
-  ["t", "Repost or quote"],
-  ["b", "Bookmark"],
-  ["/", "Search"],
-  ["g then h, e, n, b, s", "Home, explore, notifications, bookmarks, settings"],
-  [".", "Show new tweets"],
-  ["?", "This list"],
-];
 
 let waitsForPage = false;
 
@@ -55,21 +41,6 @@ function openReposts() {
   menu.querySelector("button").focus();
 }
 
-function showHelp() {
-  const dialog = document.getElementById("dialog");
-  const rows = HELP.map(([keys, text]) => {
-    const row = document.createElement("div");
-    row.append(Object.assign(document.createElement("dt"), { textContent: keys }));
-    row.append(Object.assign(document.createElement("dd"), { textContent: text }));
-    return row;
-  });
-  dialog.innerHTML = `<div class="bar"><h2 id="dialog-title">Keyboard shortcuts</h2>
-    <button class="plain" data-close aria-label="Close"><i class="i close" aria-hidden="true"></i></button></div>
-    <dl class="keys"></dl>`;
-  dialog.querySelector("dl").append(...rows);
-  dialog.showModal();
-}
-
 function act(key) {
   if (waitsForPage) {
     waitsForPage = false;
@@ -81,7 +52,7 @@ function act(key) {
   else if (key === "/") search();
   else if (key === "n") document.querySelector("a.compose")?.click();
   else if (key === ".") document.querySelector(".fresh")?.click();
-  else if (key === "?") showHelp();
+  else if (key === "?") import("./keys_help.js").then(({ showHelp }) => showHelp());
   else if (key === "Enter" && document.activeElement.matches("article:not(.focus)")) document.activeElement.querySelector("a.when, a.cover").click();
   else if (ON_TWEET[key]) current()?.querySelector(ON_TWEET[key])?.click();
   else if (key === "t") openReposts();

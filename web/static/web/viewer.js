@@ -37,7 +37,7 @@ function isBeside({ target: image, offsetX, offsetY }) {
     || Math.abs(2 * offsetY - image.height) > image.naturalHeight * scale;
 }
 
-async function openViewer(link) {
+export async function openViewer(link) {
   const links = [...(link.closest(".gallery")?.querySelectorAll("[data-view]") ?? [link])];
   const viewer = (await showDialog(VIEWER)).firstElementChild;
   const slides = viewer.querySelector(".slides");
@@ -74,14 +74,5 @@ async function openViewer(link) {
     const button = event.target.closest("[data-step]");
     if (button) goTo(shown + Number(button.dataset.step));
     else if (event.target.matches("img") && event.detail < 2 && isBeside(event)) closeDialog();
-  });
-}
-
-export function startViewer() {
-  document.addEventListener("click", (event) => {
-    const link = event.target.closest("[data-view]");
-    if (!link || event.ctrlKey || event.metaKey || event.shiftKey || event.button) return;
-    event.preventDefault();
-    openViewer(link);
   });
 }
