@@ -232,6 +232,7 @@ FACTS = (
     Field("parent_user_id", ID, None, "the parent's author", is_nullable=True),
     Field("quote_of", ID, None, "the quoted tweet", is_nullable=True),
     Field("num_quotes", COUNT, 0),
+    Field("imported", FLAG, False, "from an archive, with the date that the archive gave"),
     Field("edited_at", TIME, None, is_nullable=True),
     Field("content_warning", TEXT_OR_EMPTY, ""),
     Field("sensitive", FLAG, False),

@@ -31,6 +31,14 @@ class TweetCreated(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class TweetImported(Event):
+    routing_key = "tweet.imported"
+    user_id: int
+    ids: tuple[int, ...]
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class TweetEdited(Event):
     routing_key = "tweet.edited"
     id: int

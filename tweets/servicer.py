@@ -172,6 +172,7 @@ def _tweet(tweet: Tweet) -> pb.TweetStruct:
         quote_of=str(tweet.quote_of or ""),
         quote_user_id=str(tweet.quote_user_id or ""),
         num_quotes=tweet.num_quotes,
+        imported=tweet.imported,
         edited_at_ms=to_ms(tweet.edited_at) if tweet.edited_at else 0,
         content_warning=tweet.content_warning,
         sensitive=tweet.sensitive,

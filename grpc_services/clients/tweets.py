@@ -92,6 +92,7 @@ class Tweet:
     quote_of: int | None = None
     quote_user_id: int | None = None  # the quoted tweet's author
     num_quotes: int = 0
+    imported: bool = False  # from an archive; no timeline has it
     edited_at: datetime | None = None
     content_warning: str = ""
     sensitive: bool = False
@@ -313,6 +314,7 @@ def _tweet(tweet: pb.TweetStruct) -> Tweet:
         quote_of=int(tweet.quote_of) if tweet.quote_of else None,
         quote_user_id=int(tweet.quote_user_id) if tweet.quote_user_id else None,
         num_quotes=tweet.num_quotes,
+        imported=tweet.imported,
         edited_at=from_ms(tweet.edited_at_ms) if tweet.edited_at_ms else None,
         content_warning=tweet.content_warning,
         sensitive=tweet.sensitive,

@@ -45,6 +45,7 @@ class TweetStruct(_message.Message):
     EDITED_AT_MS_FIELD_NUMBER: _builtins.int
     CONTENT_WARNING_FIELD_NUMBER: _builtins.int
     SENSITIVE_FIELD_NUMBER: _builtins.int
+    IMPORTED_FIELD_NUMBER: _builtins.int
     LANGUAGE_FIELD_NUMBER: _builtins.int
     ENTITIES_FIELD_NUMBER: _builtins.int
     ROOT_ID_FIELD_NUMBER: _builtins.int
@@ -84,6 +85,8 @@ class TweetStruct(_message.Message):
     """0 if it was never edited"""
     content_warning: _builtins.str
     sensitive: _builtins.bool
+    imported: _builtins.bool
+    """from an archive"""
     language: _builtins.str
     """an ISO 639 code, or empty"""
     root_id: _builtins.str
@@ -120,6 +123,7 @@ class TweetStruct(_message.Message):
         edited_at_ms: _builtins.int = ...,
         content_warning: _builtins.str = ...,
         sensitive: _builtins.bool = ...,
+        imported: _builtins.bool = ...,
         language: _builtins.str = ...,
         entities: Global___EntitiesStruct | None = ...,
         root_id: _builtins.str = ...,
@@ -128,7 +132,7 @@ class TweetStruct(_message.Message):
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _typing.Literal["_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_pinned", b"_pinned", "_reposted", b"_reposted", "bookmarked", b"bookmarked", "entities", b"entities", "liked", b"liked", "muted", b"muted", "pinned", b"pinned", "reposted", b"reposted"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_pinned", b"_pinned", "_reposted", b"_reposted", "bookmarked", b"bookmarked", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "language", b"language", "liked", b"liked", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "quote_of", b"quote_of", "quote_user_id", b"quote_user_id", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_pinned", b"_pinned", "_reposted", b"_reposted", "bookmarked", b"bookmarked", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "imported", b"imported", "language", b"language", "liked", b"liked", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "quote_of", b"quote_of", "quote_user_id", b"quote_user_id", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__bookmarked: _TypeAlias = _typing.Literal["bookmarked"]  # noqa: Y015
     _WhichOneofArgType__bookmarked: _TypeAlias = _typing.Literal["_bookmarked", b"_bookmarked"]  # noqa: Y015

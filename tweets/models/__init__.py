@@ -1,3 +1,4 @@
+from tweets.models.origins import Origin
 from tweets.models.tweets import (
     Bookmark,
     Completion,

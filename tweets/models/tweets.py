@@ -74,7 +74,9 @@ class Tweet(models.Model):
     num_quotes = models.BigIntegerField(default=0, db_default=0)
     # the greatest id of any reply, deleted or not; the next reply's is greater
     last_reply_id = models.BigIntegerField(null=True, blank=True)
-    # the time in the id, to the millisecond
+    # it comes from an archive: see `tweets.services.importing`
+    imported = models.BooleanField(default=False, db_default=False)
+    # the time in the id, to the millisecond; an imported tweet may be older than all ids
     created_at = models.DateTimeField()
 
     objects = TweetQuerySet.as_manager()

@@ -166,6 +166,7 @@ def _row(selected: Sequence[Any], repost_of_id: int | None, viewer_id: int | Non
         if values[name] is not None:
             values[name] = values[name].replace(tzinfo=UTC)  # SQLite omits it
     values["sensitive"] = bool(values["sensitive"])
+    values["imported"] = bool(values["imported"])
     values["media"] = media.load(values["media"])
     entities = entities_of(values["content"], load_mentions(values.pop("mentions")))
     tweet = ShownTweet(**values, entities=entities, entry_id=values["id"], reposted_by_id=None)

@@ -1,0 +1,31 @@
+from typing import ClassVar
+
+from django.db import models
+
+
+class Origin(models.Model):
+    """A tweet of an archive was imported.
+
+    The row outlives the tweet, and is deleted with the account. So a later archive does not restore
+    a deleted tweet, and no other tweet gets its id.
+    """
+
+    # the imported tweet's
+    id = models.BigIntegerField(primary_key=True)
+    # accounts' id
+    user_id = models.BigIntegerField()
+    # the tweet's name in the archive: see `grpc_services.clients.imports.OldTweet`
+    key = models.CharField(max_length=40)
+    # counts the user's rows from 1, so checking the limit reads one row
+    number = models.IntegerField()
+
+    class Meta:
+        constraints: ClassVar = [
+            models.UniqueConstraint(fields=["user_id", "key"], name="tweets_origin_once"),
+        ]
+        indexes: ClassVar = [
+            models.Index(fields=["user_id", "number"], name="tweets_origin_of_user")
+        ]
+
+    def __str__(self) -> str:
+        return self.key
