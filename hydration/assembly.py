@@ -5,6 +5,8 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import NamedTuple
 
+import orjson
+
 from hydration.codec import (
     ANONYMOUS,
     MARK_JSON,
@@ -14,7 +16,9 @@ from hydration.codec import (
     decode_entry,
     decode_relation,
     decode_user,
+    split_mark,
 )
+from hydration.polls import NO_BALLOT, Ballot, show_poll
 from hydration.visibility import People
 
 # Assembled tweets that a process remembers, some 3 kB each with the values they are made of.
@@ -39,6 +43,7 @@ class Parts:
     people: People
     entries: dict[int, Entry | None] = field(default_factory=dict)
     marks: dict[int, bytes] = field(default_factory=dict)
+    ballots: dict[int, Ballot] = field(default_factory=dict)
 
     def add(self, entry_id: int, cached: CachedEntry) -> None:
         decode_entry(self.entries, entry_id, cached.entry)
@@ -50,8 +55,11 @@ class Parts:
             if not (cached.original or b"").startswith(b"R"):  # a repost is never reposted
                 decode_entry(self.entries, entry.tweet_id, cached.original)
             decode_user(users, entry.user_id, cached.reposter)
-        if cached.mark in MARK_JSON:
-            self.marks[entry.tweet_id] = cached.mark
+        mark, ballot = split_mark(cached.mark)
+        if mark:
+            self.marks[entry.tweet_id] = mark
+        if ballot:
+            self.ballots[entry.tweet_id] = ballot
         tweet = self.entries.get(entry.tweet_id)
         if tweet is None:
             return
@@ -85,6 +93,16 @@ class Parts:
     def has_quoted(self, tweet: Entry) -> bool:
         return tweet.quote_of is None or tweet.quote_of in self.entries
 
+    def with_polls(self, tweet: Entry) -> list[Entry]:
+        """The tweet and the one that it quotes, if they have a poll."""
+        return [one for one in (tweet, self._find_quoted(tweet)) if one and one.poll]
+
+    def lacking_ballots(self, tweet: Entry) -> list[int]:
+        """The ids of those of `with_polls` in which the viewer's part is not known."""
+        if not (tweet.poll or tweet.quote_of) or self.marks[tweet.tweet_id] == ANONYMOUS:
+            return []
+        return [one.tweet_id for one in self.with_polls(tweet) if not self._find_ballot(one)]
+
     def pairs(self, entry_ids: Sequence[int]) -> Iterator[tuple[int, Entry, Entry]]:
         """The id of each entry that exists, the entry, and the tweet that it shows."""
         for entry_id in entry_ids:
@@ -104,7 +122,7 @@ class Parts:
         """Users who are not known, because accounts is down, are null."""
         people = self.people
         mark = MARK_JSON[self.marks[tweet.tweet_id]]
-        json = b'%b,"author":%b%b' % (tweet.json, people.show(tweet.user_id), mark)
+        json = b'%b,"author":%b%b' % (self._with_poll(tweet), people.show(tweet.user_id), mark)
         if tweet.quote_of is not None:
             json += b',"quoted":%b' % self._show_quoted(tweet)
         reposter_id = None
@@ -121,6 +139,17 @@ class Parts:
             people.follows(tweet.user_id),
         )
 
+    def _with_poll(self, tweet: Entry) -> bytes:
+        if tweet.poll is None:
+            return tweet.json + b',"poll":null'
+        shown = show_poll(tweet.poll, self._find_ballot(tweet) or NO_BALLOT)
+        return b'%b,"poll":%b' % (tweet.json, orjson.dumps(shown))
+
+    def _find_ballot(self, tweet: Entry) -> Ballot | None:
+        """A reset drops no voter's cached ballot: one of another round counts as unknown."""
+        ballot = self.ballots.get(tweet.tweet_id)
+        return ballot if ballot and tweet.poll and ballot.round == tweet.poll.round else None
+
     def _find_quoted(self, tweet: Entry) -> Entry | None:
         return None if tweet.quote_of is None else self.entries.get(tweet.quote_of)
 
@@ -129,7 +158,7 @@ class Parts:
         quoted = self._find_quoted(tweet)
         if quoted is None or not self.people.may_see(quoted.audience, author_id=quoted.user_id):
             return b"null"
-        return b'%b,"author":%b}' % (quoted.json, self.people.show(quoted.user_id))
+        return b'%b,"author":%b}' % (self._with_poll(quoted), self.people.show(quoted.user_id))
 
 
 @lru_cache(MEMOIZED)
@@ -148,6 +177,8 @@ def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
     if cached.mark != ANONYMOUS:
         known &= parts.people.relations.keys()
     for _, entry, tweet in parts.pairs([entry_id]):
+        if parts.lacking_ballots(tweet):
+            return None
         if parts.has_quoted(tweet) and known.issuperset(parts.people_of(entry, tweet)):
             return parts.assemble(entry_id, entry, tweet)
     return None

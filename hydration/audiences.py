@@ -11,6 +11,7 @@ from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.tweets import Marked, Marks
 from hydration.assembly import HydratedTweet, Parts
 from hydration.codec import mark_of
+from hydration.polls import Ballot
 from hydration.read import read_parts
 from hydration.visibility import People
 
@@ -37,7 +38,12 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
     shared = read_parts(list(viewers))
     pairs = list(shared.pairs(list(viewers)))
     marks = tweets.find_marks(
-        {Marked(tweet.tweet_id, viewer_id) for id, _, tweet in pairs for viewer_id in viewers[id]}
+        {
+            Marked(one.tweet_id, viewer_id)
+            for id, _, tweet in pairs
+            for one in (tweet, *shared.with_polls(tweet))
+            for viewer_id in viewers[id]
+        }
     )
     relations = _read_relations(
         {
@@ -51,6 +57,7 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
     own: dict[int, Parts] = {}
     loaded = {}
     for id, entry, tweet in pairs:
+        polls = shared.with_polls(tweet)
         for viewer_id in viewers[id]:
             parts = own.get(viewer_id)
             if parts is None:
@@ -58,6 +65,11 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
                 parts = own[viewer_id] = Parts(people, shared.entries)
             found = marks.get(Marked(tweet.tweet_id, viewer_id), _NO_MARKS)
             parts.marks[tweet.tweet_id] = mark_of(found)
+            for one in polls:
+                assert one.poll
+                choices = marks.get(Marked(one.tweet_id, viewer_id), _NO_MARKS).choices
+                is_author = one.user_id == viewer_id
+                parts.ballots[one.tweet_id] = Ballot(one.poll.round, is_author, choices)
             loaded[id, viewer_id] = parts.assemble(id, entry, tweet)
     return loaded
 

@@ -13,7 +13,6 @@ from common.redis.commands import Command, run_all, value
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import Relation
 from hydration.codec import (
-    MARK_JSON,
     VERSION,
     Entry,
     author_json,
@@ -25,9 +24,11 @@ from hydration.codec import (
     mark_of,
     marks_key,
     relations_key,
+    split_mark,
     tweet_key,
     user_key,
 )
+from hydration.polls import find_ballot
 from hydration.read import keep_current
 from hydration.visibility import People
 
@@ -110,9 +111,15 @@ def _find_stale_users(user_ids: Sequence[int]) -> list[int]:
 
 
 def _find_stale_marks(viewer_id: int) -> list[int]:
-    marks = {id: mark for id, mark in _fetch_hash(marks_key(viewer_id)) if mark in MARK_JSON}
-    actual = {tweet.id: mark_of(tweet) for tweet in tweets.get_tweets(marks, viewer_id=viewer_id)}
-    return [id for id, mark in marks.items() if actual.get(id, mark) != mark]
+    cached = {id: split_mark(value) for id, value in _fetch_hash(marks_key(viewer_id))}
+    stale = []
+    for tweet in tweets.get_tweets([id for id in cached if cached[id][0]], viewer_id=viewer_id):
+        mark, ballot = cached[tweet.entry_id]
+        actual = find_ballot(tweet, viewer_id)
+        is_read = ballot and actual and ballot.round == actual.round  # readers ignore other rounds
+        if mark != mark_of(tweet) or (is_read and ballot != actual):
+            stale.append(tweet.entry_id)
+    return stale
 
 
 def _find_stale_relations(viewer_id: int) -> list[int]:

@@ -3,10 +3,13 @@
 - `tweet.2:{entry_id}`: `T<author's id>|<quoted tweet's id>|<audience>|<checksum>\\n<JSON>` for a
   tweet, without the JSON's closing brace; `R<tweet's id>|<reposter's id>` for a repost; `-` for an
   entry that does not exist. The audience is empty if the tweet is for everyone. Else it is `f` if
-  it includes the followers, or `m`, and the ids of the mentioned, each after a comma;
+  it includes the followers, or `m`, and the ids of the mentioned, each after a comma. A poll
+  follows on a third line. Its totals are secret, so the checksum then begins with `p`, which
+  processes that know no polls take for junk;
 - `user.2:{user_id}`: `U<user's id>|<checksum>\\n<JSON of an author>`, or `-` for a user who is
   suspended or has no account;
-- `marks.2:{feed:{viewer_id}}`: a hash from tweet ids to a digit for each of `MARKS`;
+- `marks.2:{feed:{viewer_id}}`: a hash from tweet ids to a digit for each of `MARKS`. For a poll,
+  `/<round>/` follows, and `a` for its author or a digit for each chosen option;
 - `relations.2:{feed:{viewer_id}}`: a hash from user ids to the viewer's relation: `f` follows the
   user, `b` one blocks the other, `m` mutes the user, with the end in seconds since 1970 if there
   is one; `-` is none of these.
@@ -28,8 +31,11 @@ from zlib import crc32
 
 import orjson
 
+from grpc_services.clients import polls
 from grpc_services.clients.accounts import Relation, User
+from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import Marks, Tweet
+from hydration.polls import Ballot
 from hydration.shapes import MARKS, show_author, show_facts
 from hydration.visibility import Audience, audience_of
 
@@ -46,6 +52,7 @@ MARK_JSON = {ANONYMOUS: b""} | {
     )
     for digits in product((0, 1), repeat=len(MARKS))
 }
+_BALLOT = re.compile(rb"([0-9]{1,9})/(a?)([0-9]*)")
 _RELATION = re.compile(rb"-|(f)?(?:(b)|(m)([0-9]{1,11})?)?")
 
 
@@ -78,6 +85,7 @@ class Entry(NamedTuple):
     json: bytes  # empty for a repost
     quote_of: int | None = None
     audience: Audience | None = None  # None if it is for everyone
+    poll: Poll | None = None
 
 
 def rows_of(values: CachedValues) -> list[Row]:
@@ -104,7 +112,7 @@ def relations_key(viewer_id: int) -> str:
 def original_of(tweet: Tweet) -> Entry:
     """The tweet's own entry, also if `tweet` was read by the id of a repost."""
     json = orjson.dumps(show_facts(tweet))[:-1]
-    return Entry(tweet.user_id, tweet.id, json, tweet.quote_of, audience_of(tweet))
+    return Entry(tweet.user_id, tweet.id, json, tweet.quote_of, audience_of(tweet), poll=tweet.poll)
 
 
 def entry_of(tweet: Tweet) -> Entry:
@@ -121,6 +129,21 @@ def mark_of(tweet: Tweet | Marks) -> bytes:
     return b"".join(b"%d" % bool(getattr(tweet, mark.name)) for mark in MARKS)
 
 
+def with_ballot(mark: bytes, ballot: Ballot) -> bytes:
+    choices = b"".join(b"%d" % choice for choice in ballot.choices)
+    return b"%b/%d/%b" % (mark, ballot.round, b"a" if ballot.is_author else choices)
+
+
+def split_mark(value: bytes | None) -> tuple[bytes | None, Ballot | None]:
+    """The key of `MARK_JSON` and the ballot in a cached mark. None is not cached."""
+    mark, _, rest = (value or b"").partition(b"/")
+    if mark not in MARK_JSON:
+        return None, None
+    if rest and (found := _BALLOT.fullmatch(rest)):
+        return mark, Ballot(int(found[1]), bool(found[2]), tuple(map(int, found[3].decode())))
+    return mark, None
+
+
 def encode_entry(entry_id: int, entry: Entry | None) -> bytes:
     if entry is None:
         return _GONE
@@ -128,6 +151,9 @@ def encode_entry(entry_id: int, entry: Entry | None) -> bytes:
         return b"R%d|%d" % (entry.tweet_id, entry.user_id)
     quoted = b"" if entry.quote_of is None else b"%d" % entry.quote_of
     head = b"%d|%b|%b" % (entry.user_id, quoted, _encode_audience(entry.audience))
+    if entry.poll:
+        body = b"%b\n%b" % (entry.json, polls.dump(entry.poll).encode())
+        return b"T%b|p%d\n%b" % (head, crc32(body, crc32(head)), body)
     return b"T%b|%d\n%b" % (head, crc32(entry.json, crc32(head)), entry.json)
 
 
@@ -183,11 +209,17 @@ def _parse_entry(entry_id: int, value: bytes) -> Entry | None:
     if value[:1] == b"T":
         line, _, json = value[1:].partition(b"\n")
         head, _, checksum = line.rpartition(b"|")
-        if checksum != b"%d" % crc32(json, crc32(head)):
+        if checksum.removeprefix(b"p") != b"%d" % crc32(json, crc32(head)):
             return None
+        json, _, poll = json.partition(b"\n")
         author, quoted, audience = head.split(b"|")
         return Entry(
-            int(author), entry_id, json, int(quoted) if quoted else None, _decode_audience(audience)
+            int(author),
+            entry_id,
+            json,
+            int(quoted) if quoted else None,
+            _decode_audience(audience),
+            poll=polls.load(poll),
         )
     original, _, reposter = value[1:].partition(b"|")
     if value[:1] == b"R" and original.isdigit() and reposter.isdigit():

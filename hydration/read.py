@@ -7,6 +7,7 @@ refuses writes or is down, the services are called.
 
 import logging
 from collections.abc import Collection, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from typing import Protocol, cast
 
@@ -34,8 +35,10 @@ from hydration.codec import (
     rows_of,
     tweet_key,
     user_key,
+    with_ballot,
 )
 from hydration.leases import Hash, fill, take_lease
+from hydration.polls import find_ballot
 from hydration.visibility import NO_RELATION, People, audience_of
 
 log = logging.getLogger(__name__)
@@ -168,6 +171,8 @@ class _Reader:
             shown = tweet if entities is tweet.entities else replace(tweet, entities=entities)
             self.parts.entries[tweet.id] = original_of(shown)
             self.parts.marks[tweet.id] = ANONYMOUS if self._viewer_id is None else mark_of(tweet)
+            if ballot := find_ballot(tweet, self._viewer_id):
+                self.parts.ballots[tweet.id] = ballot
             if tweet.reposted_by_id is not None:
                 self.parts.entries[tweet.entry_id] = entry_of(tweet)
 
@@ -177,6 +182,9 @@ class _Reader:
         quotes = [tweet for _, _, tweet in parts.pairs(entry_ids) if not parts.has_quoted(tweet)]
         self._read_tweets({tweet.quote_of for tweet in quotes if tweet.quote_of})
         pairs = list(parts.pairs(entry_ids))
+        if polls := {id for _, _, tweet in pairs for id in parts.lacking_ballots(tweet)}:
+            self._read_ballots(polls)
+            pairs = list(parts.pairs(entry_ids))
         self.read_people({id for _, *pair in pairs for id in parts.people_of(*pair)})
         return [parts.assemble(*pair) for pair in pairs]
 
@@ -184,7 +192,7 @@ class _Reader:
         if not missing:
             return
         FRAGMENTS_MISSED.labels("tweet").inc(len(missing))
-        entries, marks = self.parts.entries, self.parts.marks
+        entries = self.parts.entries
         # Originals are requested by their own ids, because the id of a deleted repost leads to no
         # original. So a requested id that the answer lacks does not exist, and only requested ids
         # are cached.
@@ -199,8 +207,21 @@ class _Reader:
 
         values = {tweet_key(id): encode_entry(id, entries[id]) for id in requested}
         fill(
-            lease, values, {key.name: {tweet.id: marks[tweet.id] for tweet in fresh} for key in own}
+            lease, values, {key.name: {one.id: self._mark(one.id) for one in fresh} for key in own}
         )
+
+    def _read_ballots(self, tweet_ids: Collection[int]) -> None:
+        """Leaves the cached tweets alone. While tweets is down, polls look as before a vote."""
+        own = Hash(marks_key(self._viewer_id or 0), tweet_ids)
+        lease = take_lease((), [own]) if self._is_cacheable else None
+        with suppress(Unavailable):
+            fresh = self._get_tweets(tweet_ids, viewer_id=self._viewer_id)
+            self.add(fresh)
+            fill(lease, {}, {own.name: {one.id: self._mark(one.id) for one in fresh}})
+
+    def _mark(self, tweet_id: int) -> bytes:
+        mark, ballot = self.parts.marks[tweet_id], self.parts.ballots.get(tweet_id)
+        return with_ballot(mark, ballot) if ballot else mark
 
     def read_people(self, user_ids: Collection[int]) -> None:
         """Tries the cache first: an author may be cached even if the tweet was not."""

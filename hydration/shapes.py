@@ -64,6 +64,7 @@ def example(shape: Iterable[Field]) -> Json:
 ID = Kind(str, serializers.CharField)
 TEXT = Kind(None, serializers.CharField)
 TEXT_OR_EMPTY = Kind(None, partial(serializers.CharField, allow_blank=True))
+TEXTS = Kind(list, partial(serializers.ListField, child=serializers.CharField()))
 COUNT = Kind(None, serializers.IntegerField)
 NUMBER = Kind(None, serializers.FloatField)
 FLAG = Kind(None, serializers.BooleanField)
@@ -216,6 +217,27 @@ _ATTACHMENTS = Kind(
     partial(AttachmentSerializer, many=True),
 )
 
+
+class PollOptionSerializer(ShapeSerializer):
+    shape = (
+        Field("text", TEXT),
+        Field("num_votes", COUNT, help_text="null while you may not see results", is_nullable=True),
+    )
+
+
+class PollSerializer(ShapeSerializer):  # describes `hydration.polls.show_poll`
+    shape = (
+        Field("options", Kind(None, partial(PollOptionSerializer, many=True))),
+        Field("num_voters", COUNT),
+        Field("expires_at", TIME),
+        Field("ended", FLAG),
+        Field("multiple", FLAG, help_text="a voter may choose several options"),
+        Field("hide_totals", FLAG, help_text="nobody sees results before the end"),
+        Field("round", COUNT, help_text="how often an edit has reset the votes"),
+    )
+    choices = serializers.ListField(child=serializers.IntegerField(), help_text="your vote")
+
+
 # The fields that are the same for every viewer, and do not depend on the author's account.
 FACTS = (
     Field("id", ID, "923456789012345678"),
@@ -246,6 +268,7 @@ MARKS = tuple(
 _AUTHOR = Kind(show_author, AuthorSerializer)
 QUOTED = (
     *FACTS,
+    Field("poll", Kind(None, PollSerializer), None, is_nullable=True),
     Field("author", _AUTHOR, AUTHOR_EXAMPLE, "null while accounts is down", is_nullable=True),
 )
 

@@ -84,6 +84,24 @@ class TweetUnliked(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class PollVoted(Event):
+    """A vote was counted, or removed with its account. The choices stay in tweets."""
+
+    routing_key = "poll.voted"
+    tweet_id: int
+    user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class PollEnded(Event):
+    routing_key = "poll.ended"
+    tweet_id: int
+    author_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class TweetReposted(Event):
     routing_key = "tweet.reposted"
     id: int  # the repost's entry id
@@ -334,6 +352,17 @@ class NotificationsSliced(Event):
     tweet_id: int | None = None
     group_id: int | None = None
     after: tuple[int, ...] = ()  # the last one that is done: its recipient and its id
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class PollSliced(Event):
+    """For notifications only: more voters must be notified of a poll's end."""
+
+    routing_key = "notifications.poll_sliced"
+    tweet_id: int
+    author_id: int
+    after_id: int  # voters up to this id are done
     at: datetime
 
 

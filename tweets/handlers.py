@@ -13,6 +13,8 @@ from hydration.invalidate import Change, drop
 from messaging.events import (
     MarksChanged,
     MediaChanged,
+    PollEnded,
+    PollVoted,
     RemainsSliced,
     RemovalSliced,
     TweetCreated,
@@ -69,7 +71,18 @@ def check_reposted(events: Sequence[TweetReposted]) -> None:
         services.remove_reposts(user_id, tweet_ids)
 
 
-def drop_liked(events: Sequence[TweetLiked] | Sequence[TweetUnliked]) -> None:
+def check_voted(events: Sequence[PollVoted]) -> None:
+    """Deletes the votes of deleted accounts."""
+    drop_liked(events)
+    for user_id, tweet_ids in _without_account(events).items():
+        services.remove_votes(user_id, tweet_ids)
+
+
+def drop_ended(events: Sequence[PollEnded]) -> None:
+    drop(Change(entries=[event.tweet_id for event in events]))
+
+
+def drop_liked(events: Sequence[TweetLiked | TweetUnliked | PollVoted]) -> None:
     """Repeats the writer's drop from the cache, in case the writer died before it."""
     for event in events:
         drop(Change(entries=[event.tweet_id], viewer=event.user_id))
@@ -115,7 +128,7 @@ def _counting(events: Sequence[TweetCreated] | Sequence[TweetDeleted]) -> list[i
 
 
 def _without_account(
-    events: Sequence[TweetLiked] | Sequence[TweetReposted],
+    events: Sequence[TweetLiked | TweetReposted | PollVoted],
 ) -> dict[int, list[int]]:
     """The ids of the events' tweets by user, for users whose account is deleted."""
     deleted = accounts.find_deleted({event.user_id for event in events})
@@ -147,6 +160,8 @@ HANDLERS: dict[str, Handler] = {
     "tweet.deleted": count_deleted,
     "tweet.liked": check_liked,
     "tweet.unliked": drop_liked,
+    "poll.voted": check_voted,
+    "poll.ended": drop_ended,
     "tweet.reposted": check_reposted,
     "tweet.unreposted": drop_reposted,
     "user.deleted": remove_users,

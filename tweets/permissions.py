@@ -33,6 +33,11 @@ def pin_tweet(*, user_id: int, author_id: int) -> Decision:
 
 
 @Rule
+def vote(*, user_id: int, author_id: int) -> Decision:
+    return user_id != author_id or Forbidden("you cannot vote in your own poll")
+
+
+@Rule
 def pin_one_more(*, num_pinned: int, limit: int) -> Decision:
     return num_pinned < limit or Invalid(f"at most {limit} tweets can be pinned; unpin one first")
 

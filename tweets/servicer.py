@@ -8,7 +8,7 @@ import grpc
 from common.errors import Malformed
 from common.ids import parse_id
 from common.times import to_ms
-from grpc_services.clients import media
+from grpc_services.clients import media, polls
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.tweets import (
     MAX_ENTRIES,
@@ -109,6 +109,7 @@ class TweetServicer(Base):
                     bookmarked=marks.bookmarked,
                     pinned=marks.pinned,
                     muted=marks.muted,
+                    choices=marks.choices,
                 )
                 for pair, marks in selectors.find_marks(pairs).items()
             )
@@ -125,6 +126,16 @@ class TweetServicer(Base):
             tweet_ids=[tweet_id for tweet_id, _ in undone],
             user_ids=[user_id for _, user_id in undone],
         )
+
+    def GetVoterIds(
+        self, request: pb.GetVoterIdsReq, context: grpc.ServicerContext
+    ) -> pb.GetVoterIdsRes:
+        page = selectors.list_voter_ids(
+            parse_id(request.tweet_id) or 0,
+            after_id=read_cursor("after_id", request.after_id),
+            limit=MAX_IDS,
+        )
+        return pb.GetVoterIdsRes(user_ids=page.items, next_after_id=page.next or 0)
 
     def GetInvolvedIds(
         self, request: pb.GetInvolvedIdsReq, context: grpc.ServicerContext
@@ -177,6 +188,8 @@ def _tweet(tweet: Tweet) -> pb.TweetStruct:
         content_warning=tweet.content_warning,
         sensitive=tweet.sensitive,
         language=tweet.language,
+        poll=polls.dump(tweet.poll),
+        choices=tweet.choices,
         entities=None if tweet.entities == NO_ENTITIES else _entities(tweet.entities),
         media=media.dump(tweet.media),
     )

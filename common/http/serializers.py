@@ -72,7 +72,10 @@ class IdField(TextField):
 class ListField(serializers.ListField):
     default_error_messages = {  # noqa: RUF012
         "null": "must not be null",
+        "required": "is required",
         "not_a_list": "must be a list",
+        "empty": "must not be empty",
+        "min_length": "must have at least {min_length} items",
         "max_length": "must have at most {max_length} items",
     }
 

@@ -73,6 +73,9 @@ INDEX_LAG = Histogram(
     "Seconds from a tweet's creation until it is in the index",
     buckets=_LAG,
 )
+POLL_END_LAG = Histogram(
+    "microblog_poll_end_lag_seconds", "Seconds from a poll's time until it is ended", buckets=_LAG
+)
 NOTIFICATION_LAG = Histogram(
     "microblog_notification_lag_seconds",
     "Seconds from a tweet's creation until those whom it concerns are notified",

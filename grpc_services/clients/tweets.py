@@ -10,9 +10,10 @@ from common.batches import batched
 from common.http.pagination import Page
 from common.times import from_ms
 from grpc_services.channels import channel
-from grpc_services.clients import media
+from grpc_services.clients import media, polls
 from grpc_services.clients.calls import MAX_IDS, call, call_batches
 from grpc_services.clients.media import Attachment
+from grpc_services.clients.polls import Poll
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.generated.tweet_service_pb2_grpc import TweetStub
 from grpc_services.words import PUBLIC as PUBLIC
@@ -97,6 +98,8 @@ class Tweet:
     content_warning: str = ""
     sensitive: bool = False
     language: str = ""
+    poll: Poll | None = None
+    choices: tuple[int, ...] = ()  # the viewer's vote in the poll
     entities: Entities = NO_ENTITIES
     media: tuple[Attachment, ...] = ()
 
@@ -137,6 +140,7 @@ class Marks:
     bookmarked: bool = False
     pinned: bool = False
     muted: bool = False  # the thread
+    choices: tuple[int, ...] = ()  # the vote in its poll
 
 
 class Marked(NamedTuple):
@@ -242,6 +246,7 @@ def find_marks(pairs: Collection[Marked]) -> dict[Marked, Marks]:
             bookmarked=one.bookmarked,
             pinned=one.pinned,
             muted=one.muted,
+            choices=tuple(one.choices),
         )
         for answer in answers
         for one in answer.marks
@@ -265,6 +270,13 @@ def find_undone(kind: ReactionKind, reactions: Collection[Reaction]) -> set[Reac
         for answer in answers
         for reaction in zip(answer.tweet_ids, answer.user_ids, strict=True)
     }
+
+
+def get_voter_ids(tweet_id: int, *, after_id: int = 0) -> Page[int]:
+    """A page of the users whose votes count in the tweet's poll, in order of id."""
+    request = pb.GetVoterIdsReq(tweet_id=str(tweet_id), after_id=str(after_id or ""))
+    answer = call(stub().GetVoterIds, request, SERVICE)
+    return Page(answer.user_ids, answer.next_after_id or None)
 
 
 def get_involved_ids(tweet_id: int, *, before_id: int, limit: int = MAX_INVOLVED) -> Page[int]:
@@ -319,6 +331,8 @@ def _tweet(tweet: pb.TweetStruct) -> Tweet:
         content_warning=tweet.content_warning,
         sensitive=tweet.sensitive,
         language=tweet.language,
+        poll=polls.load(tweet.poll),
+        choices=tuple(tweet.choices) if tweet.poll else (),
         entities=_entities(tweet.entities) if tweet.HasField("entities") else NO_ENTITIES,
         media=media.load(tweet.media),
     )

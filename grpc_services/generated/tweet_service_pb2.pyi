@@ -48,6 +48,8 @@ class TweetStruct(_message.Message):
     IMPORTED_FIELD_NUMBER: _builtins.int
     LANGUAGE_FIELD_NUMBER: _builtins.int
     ENTITIES_FIELD_NUMBER: _builtins.int
+    POLL_FIELD_NUMBER: _builtins.int
+    CHOICES_FIELD_NUMBER: _builtins.int
     ROOT_ID_FIELD_NUMBER: _builtins.int
     QUOTE_USER_ID_FIELD_NUMBER: _builtins.int
     MEDIA_FIELD_NUMBER: _builtins.int
@@ -89,6 +91,8 @@ class TweetStruct(_message.Message):
     """from an archive"""
     language: _builtins.str
     """an ISO 639 code, or empty"""
+    poll: _builtins.str
+    """JSON with secret totals, or empty: see grpc_services/clients/polls.py"""
     root_id: _builtins.str
     """the first tweet of a reply's thread; empty if it is not a reply"""
     quote_user_id: _builtins.str
@@ -97,6 +101,10 @@ class TweetStruct(_message.Message):
     """JSON, or empty: see grpc_services/clients/media.py"""
     @_builtins.property
     def entities(self) -> Global___EntitiesStruct: ...
+    @_builtins.property
+    def choices(self) -> _containers.RepeatedScalarFieldContainer[_builtins.int]:
+        """the viewer's vote in the poll"""
+
     def __init__(
         self,
         *,
@@ -126,13 +134,15 @@ class TweetStruct(_message.Message):
         imported: _builtins.bool = ...,
         language: _builtins.str = ...,
         entities: Global___EntitiesStruct | None = ...,
+        poll: _builtins.str = ...,
+        choices: _abc.Iterable[_builtins.int] | None = ...,
         root_id: _builtins.str = ...,
         quote_user_id: _builtins.str = ...,
         media: _builtins.str = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _typing.Literal["_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_pinned", b"_pinned", "_reposted", b"_reposted", "bookmarked", b"bookmarked", "entities", b"entities", "liked", b"liked", "muted", b"muted", "pinned", b"pinned", "reposted", b"reposted"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_pinned", b"_pinned", "_reposted", b"_reposted", "bookmarked", b"bookmarked", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "imported", b"imported", "language", b"language", "liked", b"liked", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "quote_of", b"quote_of", "quote_user_id", b"quote_user_id", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_pinned", b"_pinned", "_reposted", b"_reposted", "bookmarked", b"bookmarked", "choices", b"choices", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "imported", b"imported", "language", b"language", "liked", b"liked", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "poll", b"poll", "quote_of", b"quote_of", "quote_user_id", b"quote_user_id", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__bookmarked: _TypeAlias = _typing.Literal["bookmarked"]  # noqa: Y015
     _WhichOneofArgType__bookmarked: _TypeAlias = _typing.Literal["_bookmarked", b"_bookmarked"]  # noqa: Y015
@@ -557,6 +567,7 @@ class MarksStruct(_message.Message):
     BOOKMARKED_FIELD_NUMBER: _builtins.int
     PINNED_FIELD_NUMBER: _builtins.int
     MUTED_FIELD_NUMBER: _builtins.int
+    CHOICES_FIELD_NUMBER: _builtins.int
     tweet_id: _builtins.str
     user_id: _builtins.str
     liked: _builtins.bool
@@ -565,6 +576,10 @@ class MarksStruct(_message.Message):
     pinned: _builtins.bool
     muted: _builtins.bool
     """the thread"""
+    @_builtins.property
+    def choices(self) -> _containers.RepeatedScalarFieldContainer[_builtins.int]:
+        """the vote in its poll"""
+
     def __init__(
         self,
         *,
@@ -575,10 +590,11 @@ class MarksStruct(_message.Message):
         bookmarked: _builtins.bool = ...,
         pinned: _builtins.bool = ...,
         muted: _builtins.bool = ...,
+        choices: _abc.Iterable[_builtins.int] | None = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["bookmarked", b"bookmarked", "liked", b"liked", "muted", b"muted", "pinned", b"pinned", "reposted", b"reposted", "tweet_id", b"tweet_id", "user_id", b"user_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["bookmarked", b"bookmarked", "choices", b"choices", "liked", b"liked", "muted", b"muted", "pinned", b"pinned", "reposted", b"reposted", "tweet_id", b"tweet_id", "user_id", b"user_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -677,6 +693,53 @@ class FindUndoneRes(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___FindUndoneRes: _TypeAlias = FindUndoneRes  # noqa: Y015
+
+@_typing.final
+class GetVoterIdsReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    TWEET_ID_FIELD_NUMBER: _builtins.int
+    AFTER_ID_FIELD_NUMBER: _builtins.int
+    tweet_id: _builtins.str
+    after_id: _builtins.str
+    """empty for the first page"""
+    def __init__(
+        self,
+        *,
+        tweet_id: _builtins.str = ...,
+        after_id: _builtins.str = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["after_id", b"after_id", "tweet_id", b"tweet_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetVoterIdsReq: _TypeAlias = GetVoterIdsReq  # noqa: Y015
+
+@_typing.final
+class GetVoterIdsRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_IDS_FIELD_NUMBER: _builtins.int
+    NEXT_AFTER_ID_FIELD_NUMBER: _builtins.int
+    next_after_id: _builtins.int
+    """of the next page; 0 at the end"""
+    @_builtins.property
+    def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.int]: ...
+    def __init__(
+        self,
+        *,
+        user_ids: _abc.Iterable[_builtins.int] | None = ...,
+        next_after_id: _builtins.int = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["next_after_id", b"next_after_id", "user_ids", b"user_ids"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetVoterIdsRes: _TypeAlias = GetVoterIdsRes  # noqa: Y015
 
 @_typing.final
 class GetInvolvedIdsReq(_message.Message):

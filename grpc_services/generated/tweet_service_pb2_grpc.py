@@ -70,6 +70,11 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetInvolvedIdsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetInvolvedIdsRes.FromString,
                 _registered_method=True)
+        self.GetVoterIds = channel.unary_unary(
+                '/tweet_service.Tweet/GetVoterIds',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetVoterIdsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetVoterIdsRes.FromString,
+                _registered_method=True)
         self.GetTweetsByMedia = channel.unary_unary(
                 '/tweet_service.Tweet/GetTweetsByMedia',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsByMediaReq.SerializeToString,
@@ -134,6 +139,13 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetVoterIds(self, request, context):
+        """The users whose votes count in the tweet's poll, 1,000 a page, in order of id.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def GetTweetsByMedia(self, request, context):
         """The tweets that have these pictures; 1,000 ids at most.
         """
@@ -178,6 +190,11 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.GetInvolvedIds,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetInvolvedIdsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetInvolvedIdsRes.SerializeToString,
+            ),
+            'GetVoterIds': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetVoterIds,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetVoterIdsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetVoterIdsRes.SerializeToString,
             ),
             'GetTweetsByMedia': grpc.unary_unary_rpc_method_handler(
                     servicer.GetTweetsByMedia,
@@ -375,6 +392,33 @@ class Tweet:
             '/tweet_service.Tweet/GetInvolvedIds',
             grpc__services_dot_generated_dot_tweet__service__pb2.GetInvolvedIdsReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.GetInvolvedIdsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetVoterIds(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/GetVoterIds',
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetVoterIdsReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetVoterIdsRes.FromString,
             options,
             channel_credentials,
             insecure,

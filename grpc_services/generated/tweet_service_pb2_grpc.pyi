@@ -55,6 +55,8 @@ class TweetStub:
     """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
     be there twice.
     """
+    GetVoterIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetVoterIdsReq, _tweet_service_pb2.GetVoterIdsRes]
+    """The users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
     GetTweetsByMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]
     """The tweets that have these pictures; 1,000 ids at most."""
 
@@ -85,6 +87,8 @@ class TweetAsyncStub(TweetStub):
     """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
     be there twice.
     """
+    GetVoterIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetVoterIdsReq, _tweet_service_pb2.GetVoterIdsRes]  # type: ignore[assignment]
+    """The users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
     GetTweetsByMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]  # type: ignore[assignment]
     """The tweets that have these pictures; 1,000 ids at most."""
 
@@ -154,6 +158,14 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
         be there twice.
         """
+
+    @_abc_1.abstractmethod
+    def GetVoterIds(
+        self,
+        request: _tweet_service_pb2.GetVoterIdsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.GetVoterIdsRes, _abc.Awaitable[_tweet_service_pb2.GetVoterIdsRes]]:
+        """The users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
 
     @_abc_1.abstractmethod
     def GetTweetsByMedia(

@@ -1,4 +1,5 @@
 from tweets.models.origins import Origin
+from tweets.models.polls import OpenPoll, Vote
 from tweets.models.tweets import (
     Bookmark,
     Completion,

@@ -39,6 +39,8 @@ class Tweet(models.Model):
     mentions = models.TextField(blank=True, default="", db_default="")
     # copies of its pictures, as JSON: see `grpc_services.clients.media`
     media = models.TextField(blank=True, default="", db_default="")
+    # its poll with the numbers of votes, as JSON: see `grpc_services.clients.polls`
+    poll = models.TextField(blank=True, default="", db_default="")
     # hides the content until the reader asks for it
     content_warning = models.CharField(max_length=100, blank=True, default="", db_default="")
     sensitive = models.BooleanField(default=False, db_default=False)
@@ -184,6 +186,8 @@ class TweetVersion(models.Model):
     content_warning = models.CharField(max_length=100, blank=True)
     sensitive = models.BooleanField(default=False, db_default=False)
     language = models.CharField(max_length=3, blank=True, default="", db_default="")
+    # a line each
+    poll_options = models.TextField(blank=True, default="", db_default="")
     # when this version was posted
     written_at = models.DateTimeField()
 

@@ -23,4 +23,5 @@ from tweets.operations.marks import (
     unmute_thread,
     unpin,
 )
+from tweets.operations.polls import vote
 from tweets.operations.tweets import delete, edit, get_thread, list_own, post, reply

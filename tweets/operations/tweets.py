@@ -18,6 +18,7 @@ from tweets import serializers as shapes
 from tweets.conversations import Sort, read_conversation
 from tweets.operations.shared import Cursor, lists_tweets
 from tweets.pages import read_page
+from tweets.polls import AskedPoll
 from tweets.presentation import show_one, show_own_page, show_thread
 from tweets.selectors import lists
 from tweets.services.editing import Changes
@@ -32,6 +33,7 @@ class Options(TypedDict, total=False):
     sensitive: bool | None
     language: str | None
     media_ids: list[str] | None
+    poll: AskedPoll | None
 
 
 @operation(
@@ -135,7 +137,8 @@ def get_thread(
 def edit(person: Person, tweet_id: str, **changes: Unpack[Changes]) -> bytes:
     """Edit one's tweet.
 
-    Every version stays readable. The visibility and the pictures do not change.
+    Every version stays readable. The visibility and the pictures do not change. An open `poll` can
+    change; each change but that of `expires_in` resets its votes.
     """
     viewer_id = person.viewer_id
     tweet = services.edit_tweet(

@@ -16,6 +16,7 @@ from tweets.selectors.lists import (
     list_reply_ids,
     pinned_by,
 )
+from tweets.selectors.polls import find_choices, list_voter_ids
 from tweets.selectors.reading import (
     find_marked,
     find_marks,

@@ -9,11 +9,12 @@ from django.db import connections
 
 from common.db import alias
 from common.errors import no_such
-from grpc_services.clients import media
+from grpc_services.clients import media, polls
 from grpc_services.clients.tweets import Marked, Marks
 from grpc_services.clients.tweets import Tweet as ShownTweet
 from hydration.read import check_visible, is_visible
 from tweets.entities import entities_of, load_mentions
+from tweets.selectors.polls import find_choices
 
 
 class MarkedTweet(NamedTuple):
@@ -25,11 +26,14 @@ class MarkedTweet(NamedTuple):
 def get_tweets(entry_ids: Collection[int], *, viewer_id: int | None = None) -> list[ShownTweet]:
     """The existing entries in the order of their ids. A repost's id gives its original.
 
-    Takes one query, and another for the originals of reposts that are not among the ids.
+    Takes one query, another for the originals of reposts that are not among the ids, and one for
+    the viewer's votes if there are polls.
     """
     rows = _find_rows(entry_ids, viewer_id)
     originals = {row.repost_of_id for row in rows.values() if row.repost_of_id is not None}
     rows |= _find_rows(originals - rows.keys(), viewer_id)
+    if viewer_id is not None:
+        _add_choices(rows, viewer_id)
     shown = []
     for entry_id in entry_ids:
         row = rows.get(entry_id)
@@ -83,7 +87,7 @@ def list_tweets(*, after_id: int | None = None, limit: int) -> list[ShownTweet]:
 
 
 def find_marks(pairs: Collection[Marked]) -> dict[Marked, Marks]:
-    """For the pairs with any mark, in one query."""
+    """For the pairs with any mark or a vote. Takes one query, and another if there are polls."""
     if not pairs:
         return {}
     values = ", ".join(["(%s, %s)"] * len(pairs))
@@ -91,14 +95,22 @@ def find_marks(pairs: Collection[Marked]) -> dict[Marked, Marks]:
     with connections[alias("tweets")].cursor() as cursor:
         cursor.execute(
             f"WITH pair (tweet_id, viewer_id) AS (VALUES {values}) "  # noqa: S608 our names
-            f"SELECT id, viewer_id, {marks} FROM pair JOIN tweets_tweet tweet ON id = tweet_id",
+            f"SELECT id, viewer_id, poll, {marks} "
+            "FROM pair JOIN tweets_tweet tweet ON id = tweet_id",
             [id for pair in pairs for id in pair],
         )
-        return {
-            Marked(tweet_id, user_id): Marks(**dict(zip(_MARKS, map(bool, found), strict=True)))
-            for tweet_id, user_id, *found in cursor.fetchall()
-            if any(found)
-        }
+        rows = cursor.fetchall()
+    stored = {tweet_id: poll for tweet_id, _, poll, *_ in rows}
+    asked = {id: poll for id, json in stored.items() if (poll := polls.load(json))}
+    chosen = find_choices(asked, {pair.user_id for pair in pairs}) if asked else {}
+    return {
+        Marked(tweet_id, user_id): Marks(
+            choices=chosen.get(Marked(tweet_id, user_id), ()),
+            **dict(zip(_MARKS, map(bool, found), strict=True)),
+        )
+        for tweet_id, user_id, _, *found in rows
+        if any(found) or Marked(tweet_id, user_id) in chosen
+    }
 
 
 class _Row(NamedTuple):
@@ -111,6 +123,12 @@ def _find_rows(ids: Collection[int], viewer_id: int | None) -> dict[int, _Row]:
         return {}
     placeholders = ", ".join(["%s"] * len(ids))
     return {row.tweet.id: row for row in _read(f"id IN ({placeholders})", list(ids), viewer_id)}
+
+
+def _add_choices(rows: dict[int, _Row], viewer_id: int) -> None:
+    if asked := {id: row.tweet.poll for id, row in rows.items() if row.tweet.poll}:
+        for (id, _), choices in find_choices(asked, [viewer_id]).items():
+            rows[id] = _Row(replace(rows[id].tweet, choices=choices), None)
 
 
 def _is_marked(table: str, tweet_id: str = "mark.tweet_id = tweet.id") -> str:
@@ -136,7 +154,7 @@ _STORED = (
     *(
         field.name
         for field in fields(ShownTweet)
-        if field.name not in {*_COMPUTED, "entry_id", "reposted_by_id", "entities"}
+        if field.name not in {*_COMPUTED, "entry_id", "reposted_by_id", "entities", "choices"}
     ),
     "mentions",
 )
@@ -168,6 +186,7 @@ def _row(selected: Sequence[Any], repost_of_id: int | None, viewer_id: int | Non
     values["sensitive"] = bool(values["sensitive"])
     values["imported"] = bool(values["imported"])
     values["media"] = media.load(values["media"])
+    values["poll"] = polls.load(values["poll"])
     entities = entities_of(values["content"], load_mentions(values.pop("mentions")))
     tweet = ShownTweet(**values, entities=entities, entry_id=values["id"], reposted_by_id=None)
     return _Row(tweet, repost_of_id)

@@ -17,6 +17,7 @@ class Version:
     sensitive: bool
     language: str
     entities: Entities
+    poll_options: tuple[str, ...]
     written_at: datetime
 
 
@@ -28,6 +29,7 @@ def list_versions(tweet: Tweet, *, cursor: int | None, limit: int) -> Page[Versi
         sensitive=tweet.sensitive,
         language=tweet.language,
         entities=tweet.entities,
+        poll_options=tweet.poll.options if tweet.poll else (),
         written_at=tweet.edited_at or tweet.created_at,
     )
     rows = TweetVersion.objects.filter(tweet_id=tweet.id, id__lt=cursor or MAX_ID).order_by("-id")
@@ -44,5 +46,6 @@ def _version(row: TweetVersion) -> Version:
         sensitive=row.sensitive,
         language=row.language,
         entities=entities_of(row.content, load_mentions(row.mentions)),
+        poll_options=tuple(row.poll_options.splitlines()),
         written_at=row.written_at,
     )

@@ -28,5 +28,6 @@ from tweets.services.marks import (
     unmute_thread,
     unpin,
 )
+from tweets.services.polls import end_polls, remove_votes, repair_polls, vote
 from tweets.services.posting import post_tweet, prune_idempotency_keys, reply
 from tweets.services.reposts import repost, undo_repost

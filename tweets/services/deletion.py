@@ -26,15 +26,18 @@ from tweets.models import (
     Bookmark,
     Gap,
     Like,
+    OpenPoll,
     Pin,
     ThreadMute,
     Tweet,
     TweetMedia,
     TweetTag,
     TweetVersion,
+    Vote,
 )
 from tweets.services.counters import uncount
 from tweets.services.likes import unlike_locked
+from tweets.services.polls import remove_votes
 from tweets.services.reposts import delete_entries, undo_reposts_locked
 
 # The most rows of a kind that one transaction deletes.
@@ -119,6 +122,9 @@ def remove_user_batch(user_id: int) -> bool:
     if ids := list(likes.values_list("tweet_id", flat=True)[:BATCH]):
         remove_likes(user_id, ids)
         return True
+    if ids := list(Vote.objects.filter(user_id=user_id).values_list("tweet_id", flat=True)[:BATCH]):
+        remove_votes(user_id, ids)
+        return True
     for model in MARKS:
         if ids := list(model.objects.filter(user_id=user_id).values_list("id", flat=True)[:BATCH]):
             model.objects.filter(id__in=ids).delete()
@@ -175,6 +181,7 @@ def _remove(tweet_ids: Collection[int], by_moderator: bool) -> int:
             "tweets", Change(entries=selectors.list_reply_ids(removed_ids, limit=BATCH))
         )
         TweetMedia.objects.filter(tweet_id__in=[one.id for one in removed if one.media]).delete()
+        OpenPoll.objects.filter(tweet_id__in=[one.id for one in removed if one.poll]).delete()
         TweetTag.objects.filter(tweet_id__in=removed_ids).delete()
         TweetVersion.objects.filter(tweet_id__in=removed_ids).delete()
         _uncount([tweet.parent_id for tweet in removed], "num_replies")
@@ -237,4 +244,4 @@ def _clear_batch(authors: Mapping[int, int]) -> bool:
 
 def _marks_of(tweet_ids: Collection[int]) -> list[QuerySet[Any]]:
     """The marks of deleted tweets, without mutes: a thread may go on without its first tweet."""
-    return [model.objects.filter(tweet_id__in=tweet_ids) for model in (Bookmark, Pin)]
+    return [model.objects.filter(tweet_id__in=tweet_ids) for model in (Bookmark, Pin, Vote)]

@@ -7,6 +7,7 @@ from django.utils import timezone
 from common.db import atomic
 from common.errors import no_such
 from common.text.lines import have_same_lines
+from grpc_services.clients import polls
 from grpc_services.clients.tweets import Tweet as ShownTweet
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import TweetEdited
@@ -15,7 +16,9 @@ from tweets import permissions, selectors
 from tweets.entities import dump_mentions, find_tags, load_mentions, resolve_mentions
 from tweets.length import check_content
 from tweets.models import Tweet, TweetVersion
+from tweets.polls import AskedPoll, change_poll
 from tweets.services.hashtags import replace_tags
+from tweets.services.polls import schedule_ends
 
 
 class Changes(TypedDict, total=False):
@@ -25,6 +28,7 @@ class Changes(TypedDict, total=False):
     content_warning: str
     sensitive: bool
     language: str
+    poll: AskedPoll
 
 
 def edit_tweet(*, tweet_id: int, user_id: int, **changes: Unpack[Changes]) -> ShownTweet:
@@ -52,6 +56,10 @@ def edit_tweet(*, tweet_id: int, user_id: int, **changes: Unpack[Changes]) -> Sh
         tweet = Tweet.objects.lock([tweet_id]).get(tweet_id)
         if tweet is None:
             raise no_such("tweet")
+        if "poll" in changes:
+            poll = change_poll(polls.load(tweet.poll), changes["poll"])
+            values["poll"] = polls.dump(poll)
+            schedule_ends([tweet_id], {tweet_id: poll})
         if any(getattr(tweet, name) != value for name, value in values.items()):
             _write(tweet, values)
     return selectors.get_tweet(tweet_id, viewer_id=user_id)
@@ -65,6 +73,7 @@ def _write(tweet: Tweet, values: dict[str, object]) -> None:
         content_warning=tweet.content_warning,
         sensitive=tweet.sensitive,
         language=tweet.language,
+        poll_options="\n".join(poll.options) if (poll := polls.load(tweet.poll)) else "",
         written_at=tweet.edited_at or tweet.created_at,
     )
     now = timezone.now()

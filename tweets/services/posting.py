@@ -15,7 +15,7 @@ from common.errors import Invalid, ServiceError, no_such
 from common.idempotency import check_key, reused_key
 from common.ids import new_id
 from common.postgresql.statements import Row
-from grpc_services.clients import media
+from grpc_services.clients import media, polls
 from grpc_services.clients.tweets import PUBLIC
 from grpc_services.clients.tweets import Tweet as ShownTweet
 from hydration.visibility import People
@@ -23,7 +23,7 @@ from messaging.outbox import write_and_publish
 from tweets.entities import dump_mentions, entities_of, find_tags, load_mentions
 from tweets.events import tweet_created
 from tweets.length import check_content
-from tweets.models import IdempotencyKey, Tweet, TweetMedia, TweetTag
+from tweets.models import IdempotencyKey, OpenPoll, Tweet, TweetMedia, TweetTag
 from tweets.services.counters import count_quote, write_and_count, write_reply
 from tweets.services.unwritten import Options, complete, draft_of, with_id
 
@@ -166,11 +166,13 @@ def _rows(tweet: ShownTweet, used: _UsedKey | None) -> list[Row]:
     if tweet.media:
         ids = sorted(one.id for one in tweet.media)  # in one order, so two posts cannot deadlock
         rows += [Row(TweetMedia, {"media_id": id, "tweet_id": tweet.id}) for id in ids]
+    if tweet.poll:
+        rows.append(Row(OpenPoll, {"tweet_id": tweet.id, "expires_at": tweet.poll.expires_at}))
     return rows
 
 
 def _unusual(tweet: ShownTweet, names: Sequence[str]) -> dict[str, Any]:
-    """The named values, visibility, mentions and pictures as they are stored, without defaults."""
+    """The named values, visibility, mentions, pictures and poll as stored, without defaults."""
     values = {name: value for name in names if (value := getattr(tweet, name))}
     if tweet.visibility != PUBLIC:
         values["visibility"] = tweet.visibility
@@ -178,6 +180,8 @@ def _unusual(tweet: ShownTweet, names: Sequence[str]) -> dict[str, Any]:
         values["mentions"] = dump_mentions(tweet.entities.mentions)
     if tweet.media:
         values["media"] = media.dump(tweet.media)
+    if tweet.poll:
+        values["poll"] = polls.dump(tweet.poll)
     return values
 
 
@@ -198,5 +202,6 @@ def _find_posted(used: _UsedKey, draft: ShownTweet) -> ShownTweet | None:
     decided = orjson.loads(earlier.decided) if earlier.decided else {}
     entities = entities_of(draft.content, load_mentions(decided.pop("mentions", "")))
     decided["media"] = media.load(decided.get("media"))
+    decided["poll"] = polls.load(decided.get("poll"))
     posted = replace(draft, parent_id=earlier.parent_id, entities=entities, **decided)
     return with_id(posted, earlier.tweet_id)

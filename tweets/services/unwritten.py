@@ -11,6 +11,7 @@ from hydration.visibility import People
 from tweets import permissions, selectors
 from tweets.audience import usual_visibility
 from tweets.entities import entities_of, resolve_mentions
+from tweets.polls import AskedPoll, start_poll
 
 
 class Options(TypedDict, total=False):
@@ -22,6 +23,7 @@ class Options(TypedDict, total=False):
     sensitive: bool
     language: str
     media_ids: list[int]
+    poll: AskedPoll | None
 
 
 def draft_of(user_id: int, content: str, parent_id: int | None, options: Options) -> Tweet:
@@ -48,6 +50,7 @@ def draft_of(user_id: int, content: str, parent_id: int | None, options: Options
         content_warning=options.get("content_warning", ""),
         sensitive=options.get("sensitive", False),
         language=options.get("language", ""),
+        poll=start_poll(asked) if (asked := options.get("poll")) else None,
     )
 
 

@@ -52,5 +52,5 @@ PERIODIC: dict[str, list[str]] = {
         "accounts.services.end_mutes",
         "accounts.services.mail_links",
     ],
-    "tweets": ["tweets.services.complete_old_tweets"],
+    "tweets": ["tweets.services.complete_old_tweets", "tweets.services.end_polls"],
 }

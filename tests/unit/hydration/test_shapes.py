@@ -84,7 +84,7 @@ def assembled(entry_id: int, row: CachedEntry) -> Any:
 
 
 def shown_json(shown: Tweet) -> dict[str, Any]:
-    return show_facts(shown) | {"author": show_author(ALICE)} | show(MARKS, shown)
+    return show_facts(shown) | {"poll": None, "author": show_author(ALICE)} | show(MARKS, shown)
 
 
 def test_a_cached_tweet_has_the_json_of_its_shape() -> None:
@@ -112,7 +112,7 @@ def test_a_cached_quote_has_the_json_of_both_tweets() -> None:
         quoted_author=encode_user(BOB.id, author_json(BOB)),
         relations=b"f|-",
     )
-    shown_quoted = show_facts(quoted) | {"author": show_author(BOB)}
+    shown_quoted = show_facts(quoted) | {"poll": None, "author": show_author(BOB)}
     assert assembled(10, row) == shown_json(quote) | {"quoted": shown_quoted}
     assert assembled(10, row._replace(relations=b"f|b"))["quoted"] is None
 

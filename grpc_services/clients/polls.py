@@ -1,0 +1,48 @@
+"""A tweet's poll, as tweets stores and sends it."""
+
+from dataclasses import dataclass, fields
+from datetime import datetime
+
+import orjson
+
+MIN_OPTIONS = 2
+MAX_OPTIONS = 4
+MAX_OPTION_LENGTH = 50
+USUAL_SECONDS = 24 * 3600
+MAX_SECONDS = 30 * 24 * 3600
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Poll:
+    """Stored polls lack later fields: those need a default."""
+
+    options: tuple[str, ...]
+    # for each option; secret from most viewers, so only `hydration.polls` shows them
+    votes: tuple[int, ...]
+    expires_at: datetime
+    num_voters: int = 0
+    multiple: bool = False  # a voter may choose several options
+    hide_totals: bool = False  # until the end
+    ended: bool = False
+    round: int = 0  # grows with each reset; votes of earlier rounds do not count
+
+
+_FIELDS = frozenset(field.name for field in fields(Poll))
+
+
+def dump(poll: Poll | None) -> str:
+    """One line of JSON for a text column or a protobuf string; empty without a poll."""
+    return orjson.dumps(poll).decode() if poll else ""
+
+
+def load(stored: str | bytes | None) -> Poll | None:
+    """Reads the result of `dump`. Ignores the fields of newer versions."""
+    if not stored:
+        return None
+    values = {name: value for name, value in orjson.loads(stored).items() if name in _FIELDS}
+    return Poll(
+        options=tuple(values.pop("options")),
+        votes=tuple(values.pop("votes")),
+        expires_at=datetime.fromisoformat(values.pop("expires_at")),
+        **values,
+    )

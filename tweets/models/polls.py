@@ -1,0 +1,38 @@
+"""Votes, and the ends of polls. The poll itself is a column of its tweet."""
+
+from typing import ClassVar
+
+from django.db import models
+
+
+class Vote(models.Model):
+    """A user's vote in a poll. Its writer holds the tweet's lock."""
+
+    id = models.BigAutoField(primary_key=True)
+    # no constraint in the database: the worker deletes a popular poll's votes after the tweet
+    tweet_id = models.BigIntegerField()
+    # accounts' id
+    user_id = models.BigIntegerField(db_index=True)
+    # the positions of the chosen options, a digit each, ascending
+    choices = models.CharField(max_length=10)
+    # The vote counts while this is the poll's round. So a reset changes one row, not a million.
+    round = models.IntegerField(default=0)
+
+    class Meta:
+        constraints: ClassVar = [
+            # also lists a poll's voters
+            models.UniqueConstraint(fields=["tweet_id", "user_id"], name="tweets_vote_once"),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.user_id} voted in {self.tweet_id}"
+
+
+class OpenPoll(models.Model):
+    """A poll that has not been ended yet. The transaction that ends it deletes this row."""
+
+    tweet_id = models.BigIntegerField(primary_key=True)
+    expires_at = models.DateTimeField(db_index=True)
+
+    def __str__(self) -> str:
+        return f"poll of {self.tweet_id}"

@@ -1,0 +1,40 @@
+"""Votes. Polls are posted and edited with their tweets."""
+
+from common.ids import require_id
+from operations.declaring import Person, operation
+from tweets import examples, services
+from tweets import serializers as shapes
+from tweets.presentation import show_one
+
+_EXAMPLE = {
+    "options": [{"text": "Skis", "num_votes": 5}, {"text": "Sledge", "num_votes": 3}],
+    "num_voters": 8,
+    "expires_at": "2026-11-24T07:30:00.000Z",
+    "ended": False,
+    "multiple": False,
+    "hide_totals": False,
+    "round": 0,
+    "choices": [0],
+}
+
+
+@operation(
+    "POST /tweet/{tweet_id}/vote",
+    scope="write",
+    body=shapes.VoteBody,
+    answer=shapes.TweetAnswer,
+    errors=[403, 409],
+    asks={"choices": [0]},
+    shows=examples.one("vote counted", poll=_EXAMPLE),
+)
+def vote(person: Person, tweet_id: str, choices: list[int], round: int | None = None) -> bytes:
+    """Vote in a poll.
+
+    Sending the same vote twice counts it once. Another vote, or one after the end, is refused
+    (409). The author cannot vote (403). Nobody is shown who voted.
+    """
+    viewer_id = person.viewer_id
+    tweet = services.vote(
+        tweet_id=require_id(tweet_id, "tweet"), user_id=viewer_id, choices=choices, round=round
+    )
+    return show_one("vote counted", tweet, viewer_id=viewer_id)

@@ -1,0 +1,54 @@
+"""Reads of votes. Only those of a poll's current round count."""
+
+from collections import Counter
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+
+from django.db.models import Count
+
+from common.http.pagination import Page, cut
+from grpc_services.clients import polls
+from grpc_services.clients.polls import Poll
+from grpc_services.clients.tweets import Marked
+from tweets.models import Tweet, Vote
+
+
+def find_choices(
+    found: Mapping[int, Poll], user_ids: Collection[int]
+) -> dict[Marked, tuple[int, ...]]:
+    """The options that these users chose in the polls, which are given by tweet."""
+    votes = Vote.objects.filter(tweet_id__in=list(found), user_id__in=user_ids)
+    return {
+        Marked(vote.tweet_id, vote.user_id): tuple(map(int, vote.choices))
+        for vote in votes
+        if vote.round == found[vote.tweet_id].round
+    }
+
+
+def list_voter_ids(tweet_id: int, *, after_id: int | None, limit: int) -> Page[int]:
+    """In the order of their ids."""
+    poll = polls.load(Tweet.objects.filter(id=tweet_id).values_list("poll", flat=True).first())
+    if poll is None:
+        return Page([], None)
+    votes = Vote.objects.filter(tweet_id=tweet_id, round=poll.round, user_id__gt=after_id or 0)
+    ids = votes.order_by("user_id").values_list("user_id", flat=True)
+    return cut(list(ids[: limit + 1]), limit, key=lambda id: id)
+
+
+def recount(found: Mapping[int, Poll]) -> dict[int, Poll]:
+    """The polls with the numbers that their votes' rows give, by tweet."""
+    voters: Counter[int] = Counter()
+    votes: Counter[tuple[int, int]] = Counter()  # by tweet and option
+    rows = Vote.objects.filter(tweet_id__in=list(found)).values_list("tweet_id", "round", "choices")
+    for id, round, choices, number in rows.annotate(number=Count("id")):
+        if round == found[id].round:
+            voters[id] += number
+            votes.update({(id, int(choice)): number for choice in choices})
+    return {
+        id: replace(
+            poll,
+            num_voters=voters[id],
+            votes=tuple(votes[id, option] for option in range(len(poll.options))),
+        )
+        for id, poll in found.items()
+    }
