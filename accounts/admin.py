@@ -168,7 +168,7 @@ class UserAdmin(LargeTableAdmin):
         count = 0
         for id, username in list(queryset.values_list("id", "username")):
             try:
-                do(user_id=id, by_superuser=_is_superuser(request))
+                do(user_id=id, by_superuser=_is_superuser(request), moderator=str(request.user))
             except ServiceError as error:
                 self.message_user(request, f"{username}: {error.message}", messages.ERROR)
             else:

@@ -6,7 +6,7 @@ from typing import Any
 import grpc
 
 from accounts import selectors, services
-from accounts.models import MAX_KEY_LENGTH
+from accounts.models import LIMIT, MAX_KEY_LENGTH, SUSPEND
 from common.errors import Malformed, NotFound
 from common.http.pagination import Page
 from common.ids import MAX_ID, parse_id
@@ -23,7 +23,14 @@ from grpc_services.clients.accounts import (
 )
 from grpc_services.generated import user_service_pb2 as pb
 from grpc_services.generated.user_service_pb2_grpc import UserServicer as Base
-from grpc_services.requests import check_size, read_cursor, read_ids, read_limit, read_pairs
+from grpc_services.requests import (
+    check_size,
+    read_cursor,
+    read_ids,
+    read_limit,
+    read_option,
+    read_pairs,
+)
 
 DEFAULT_FOLLOWS = 100
 MAX_DELTA = 2**31 - 1
@@ -93,8 +100,36 @@ class UserServicer(Base):
     def FindHidden(
         self, request: pb.FindHiddenReq, context: grpc.ServicerContext
     ) -> pb.FindHiddenRes:
-        hidden = selectors.find_hidden(read_ids("user_ids", request.user_ids))
+        hidden = selectors.find_hidden(
+            read_ids("user_ids", request.user_ids), with_limited=request.with_limited
+        )
         return pb.FindHiddenRes(user_ids=map(str, hidden.user_ids), as_of_us=hidden.as_of_us)
+
+    def GetStandings(
+        self, request: pb.GetStandingsReq, context: grpc.ServicerContext
+    ) -> pb.GetStandingsRes:
+        return pb.GetStandingsRes(
+            standings=(
+                pb.StandingStruct(
+                    user_id=str(row.id),
+                    username=row.username,
+                    is_staff=row.has_privileges,
+                    is_suspended=not row.is_active,
+                    is_limited=row.limited,
+                )
+                for row in selectors.get_accounts(read_ids("user_ids", request.user_ids))
+            )
+        )
+
+    def Restrict(self, request: pb.RestrictReq, context: grpc.ServicerContext) -> pb.RestrictRes:
+        if action_id := parse_id(request.action_id):
+            services.restrict(
+                action_id=action_id,
+                user_id=parse_id(request.user_id) or 0,
+                kind=read_option("kind", request.kind, (LIMIT, SUSPEND)),
+                is_lifted=request.is_lifted,
+            )
+        return pb.RestrictRes()
 
     def RemoveFollows(
         self, request: pb.RemoveFollowsReq, context: grpc.ServicerContext
@@ -249,6 +284,7 @@ def _user(user: User) -> pb.UserStruct:
         created_at_ms=to_ms(user.created_at),
         locked=user.locked,
         bot=user.bot,
+        limited=user.limited,
         website=user.website,
         location=user.location,
         fields=(pb.ProfileFieldStruct(name=one.name, value=one.value) for one in user.fields),

@@ -1,5 +1,6 @@
 """Assembles the JSON of tweets from fragments, without I/O."""
 
+import math
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
@@ -34,6 +35,7 @@ class HydratedTweet(NamedTuple):
     left_out_until: float  # of timelines: see `People.left_out_until`
     json: bytes
     follows_author: bool
+    is_listed: bool  # see `People.is_listed`; if not, timelines leave it out, too
 
 
 @dataclass(slots=True)
@@ -130,13 +132,15 @@ class Parts:
             reposter_id = entry.user_id
             shown = people.show(reposter_id)
             json += b',"entry_id":"%d","reposted_by":%b' % (entry_id, shown)
+        is_listed = people.is_listed(entry.user_id)
         return HydratedTweet(
             entry_id,
             tweet.tweet_id,
             people.may_see(tweet.audience, author_id=tweet.user_id, reposter_id=reposter_id),
-            people.left_out_until(self.people_of(entry, tweet)),
+            people.left_out_until(self.people_of(entry, tweet)) if is_listed else math.inf,
             json + b"}",
             people.follows(tweet.user_id),
+            is_listed,
         )
 
     def _with_poll(self, tweet: Entry) -> bytes:
@@ -177,6 +181,8 @@ def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
     if cached.mark != ANONYMOUS:
         known &= parts.people.relations.keys()
     for _, entry, tweet in parts.pairs([entry_id]):
+        if parts.people.is_limited(entry.user_id):
+            return None  # the viewer may be the author, which the row does not say
         if parts.lacking_ballots(tweet):
             return None
         if parts.has_quoted(tweet) and known.issuperset(parts.people_of(entry, tweet)):

@@ -128,6 +128,9 @@ USER_EXAMPLE = example(USER)
 
 class AuthorSerializer(ShapeSerializer):
     shape = AUTHOR
+    limited = serializers.BooleanField(
+        required=False, help_text="only if moderators keep the author out of public lists"
+    )
 
 
 class RelationSerializer(ShapeSerializer):
@@ -144,7 +147,8 @@ class UserSerializer(ShapeSerializer):
 
 
 def show_author(user: User) -> Json:
-    return show(AUTHOR, user)
+    """`limited` comes last, where `hydration.visibility` looks for it."""
+    return show(AUTHOR, user) | ({"limited": True} if user.limited else {})
 
 
 def show_user(user: User, *, relation: Relation | None = None) -> Json:

@@ -14,6 +14,7 @@ from grpc_services.clients.accounts import Relation
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED, Tweet
 
 _UNKNOWN = b"null"
+_LIMITED = b',"limited":true}'  # the end of a limited author's JSON
 NO_RELATION = Relation()
 
 
@@ -59,6 +60,18 @@ class People:
         In seconds since 1970: 0 is never, infinity for ever.
         """
         return max(map(self._hidden_until, user_ids))
+
+    def is_listed(self, author_id: int) -> bool:
+        """Whether search, public lists and hashtags may bring the author's tweets to the viewer.
+
+        A limited author reaches followers only. Profiles, threads and reposts are as before.
+        """
+        if not self.is_limited(author_id):
+            return True
+        return self.viewer_id == author_id or self.follows(author_id)
+
+    def is_limited(self, user_id: int) -> bool:
+        return self.show(user_id).endswith(_LIMITED)
 
     def follows(self, user_id: int) -> bool:
         return self._relation(user_id).following

@@ -9,8 +9,8 @@ from django.utils.html import format_html
 
 from common.admin import LargeTableAdmin
 from common.errors import NotFound, Unavailable
-from common.ids import created_at
-from grpc_services.clients import accounts
+from common.ids import created_at, parse_id
+from grpc_services.clients import accounts, moderation
 from media import names, permissions, views
 from media.models import Media, State
 from media.services import changes
@@ -56,14 +56,19 @@ class MediaAdmin(LargeTableAdmin):
         return queryset.filter(Q(id=id) | Q(user_id=id) | Q(holder_id=id)), False
 
     def delete_model(self, request: HttpRequest, obj: Media) -> None:
-        changes.remove(Media.objects.filter(id=obj.id))
+        changes.remove_as_staff(Media.objects.filter(id=obj.id), moderator=str(request.user))
 
     def delete_queryset(self, request: HttpRequest, queryset: QuerySet[Media]) -> None:
-        changes.remove(queryset)
+        changes.remove_as_staff(queryset, moderator=str(request.user))
 
     def get_urls(self) -> list[URLPattern]:
         view = self.admin_site.admin_view(self.file_view)
-        return [path("<str:object_id>/file/", view, name="media_media_file"), *super().get_urls()]
+        reported = self.admin_site.admin_view(self.reported_view)
+        return [
+            path("<str:object_id>/file/", view, name="media_media_file"),
+            path("<str:object_id>/reported/", reported, name="media_media_reported"),
+            *super().get_urls(),
+        ]
 
     def file_view(self, request: HttpRequest, object_id: str) -> HttpResponseBase:
         """Also shows the files of suspended users, and reveals no public name."""
@@ -72,6 +77,21 @@ class MediaAdmin(LargeTableAdmin):
         media = self.get_object(request, object_id)
         if media is None or media.state != State.READY:
             raise Http404
+        return self._send(request, media)
+
+    def reported_view(self, request: HttpRequest, object_id: str) -> HttpResponseBase:
+        """Shows moderators a file as long as a report has it, even after its removal."""
+        if not request.user.has_perm("moderation.view_case"):
+            raise PermissionDenied
+        media = Media.objects.filter(id=parse_id(object_id) or 0).first()
+        try:
+            if media is None or not moderation.find_reported_media([media.id]):
+                raise Http404
+        except Unavailable:
+            return HttpResponse(status=503)
+        return self._send(request, media)
+
+    def _send(self, request: HttpRequest, media: Media) -> HttpResponseBase:
         key = media.preview_key if "preview" in request.GET else media.file_key
         try:
             response = views.send(request, media, key)

@@ -50,6 +50,8 @@ class Media(models.Model):
     visibility = models.CharField(max_length=16, default="")
     claimed_at = models.DateTimeField(null=True)  # set while the holder may be changing
     unused_since = models.DateTimeField(null=True)
+    # It is removed, but a report shows it. The worker asks moderation again after this time.
+    kept_until = models.DateTimeField(null=True)
 
     # A worker may begin to encode it after this time. The encoding worker keeps postponing it.
     due_at = models.DateTimeField(null=True)

@@ -152,6 +152,38 @@ class UserRestored(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class UserLimited(Event):
+    """Search, trends and public lists leave a user out, or do so no longer."""
+
+    routing_key = "user.limited"
+    id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class StaffActed(Event):
+    """A member of staff acted on an account in the admin, outside moderation's queue."""
+
+    routing_key = "staff.acted"
+    id: int  # of the action
+    user_id: int
+    moderator: str  # a username
+    kind: str  # suspend, restore, remove or remove_media
+    subject_ids: tuple[int, ...] = ()  # the tweets, the pictures, or the suspensions that end
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class ModerationDecided(Event):
+    """Moderators took, undid or upheld an action that concerns a user."""
+
+    routing_key = "moderation.decided"
+    id: int  # of the log's entry
+    user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class UserDeleted(Event):
     routing_key = "user.deleted"
     id: int

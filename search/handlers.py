@@ -22,6 +22,7 @@ from messaging.events import (
     TweetDeleted,
     TweetEdited,
     UserDeleted,
+    UserLimited,
     UserRestored,
     UserSuspended,
 )
@@ -71,7 +72,9 @@ def write_tombstones(events: Sequence[TweetDeleted]) -> None:
     index().write(Tombstone(id=event.id, deleted_at=event.deleted_at) for event in events)
 
 
-def show_or_hide(events: Sequence[UserSuspended | UserRestored | UserDeleted]) -> None:
+def show_or_hide(
+    events: Sequence[UserSuspended | UserRestored | UserLimited | UserDeleted],
+) -> None:
     """Shows or hides the authors' tweets, by the authors' present state in accounts.
 
     The version is the time of accounts' answer by the clock of its database. The newest answer
@@ -88,7 +91,7 @@ def show_or_hide_slice(events: Sequence[AuthorSliced]) -> None:
 
 def _update(after_ids: Mapping[int, int | None]) -> None:
     """Writes a slice of each author's tweets: after the given id, or the first slice."""
-    hidden = accounts.find_hidden(after_ids)
+    hidden = accounts.find_hidden(after_ids, with_limited=True)
     index().refresh()  # a tweet that is written later is checked by `_hide_unseen`
     for user_id, after_id in after_ids.items():
         page = index().find_by_author(user_id, after_id=after_id, limit=SLICE)
@@ -111,7 +114,9 @@ def _hide_unseen(documents: Sequence[Document]) -> None:
     them out of their pages, and `audit --repair` hides them.
     """
     try:
-        hidden = accounts.find_hidden({document.user_id for document in documents})
+        hidden = accounts.find_hidden(
+            {document.user_id for document in documents}, with_limited=True
+        )
     except Unavailable as error:
         log.warning("the authors of %d new tweets stay unchecked: %s", len(documents), error)
         return
@@ -128,6 +133,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.deleted": write_tombstones,
     "user.suspended": show_or_hide,
     "user.restored": show_or_hide,
+    "user.limited": show_or_hide,
     "user.deleted": show_or_hide,  # tweets also publishes a tweet.deleted for each tweet
 }
 

@@ -49,7 +49,7 @@ def _abandon(building: Rebuild) -> None:
 
 def documents_of(page: Sequence[Tweet], *, version: int | None = None) -> list[Document]:
     """The documents of the tweets for everyone, hidden if accounts says that the author is."""
-    hidden = accounts.find_hidden({tweet.user_id for tweet in page})
+    hidden = accounts.find_hidden({tweet.user_id for tweet in page}, with_limited=True)
     return _documents(page, hidden, hidden.as_of_us if version is None else version)
 
 
@@ -60,7 +60,7 @@ def read_documents(tweet_ids: Collection[int]) -> list[Document]:
     this misses is newer, and its own event gets a higher version.
     """
     authors = {tweet.user_id for tweet in tweets.get_tweets(tweet_ids)}
-    hidden = accounts.find_hidden(authors)
+    hidden = accounts.find_hidden(authors, with_limited=True)
     return _documents(tweets.get_tweets(tweet_ids), hidden, hidden.as_of_us)
 
 

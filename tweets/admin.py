@@ -140,10 +140,12 @@ class TweetAdmin(LargeTableAdmin):
         return queryset, False
 
     def delete_model(self, request: HttpRequest, obj: Tweet) -> None:
-        services.remove_tweets([obj.id], by_moderator=True)
+        services.remove_as_staff([obj.id], moderator=str(request.user))
 
     def delete_queryset(self, request: HttpRequest, queryset: QuerySet[Tweet]) -> None:
-        services.remove_tweets(list(queryset.values_list("id", flat=True)), by_moderator=True)
+        services.remove_as_staff(
+            list(queryset.values_list("id", flat=True)), moderator=str(request.user)
+        )
 
     def _written_by(
         self, request: HttpRequest, queryset: QuerySet[Tweet], username: str

@@ -23,6 +23,13 @@ def delete_tweet(*, user_id: int, author_id: int) -> Decision:
 
 
 @Rule
+def unmark_sensitive(*, by_moderator: bool) -> Decision:
+    """Authors remove only their own mark."""
+    problem = "was set by a moderator; you can answer that decision in the settings"
+    return not by_moderator or Forbidden.of_field("sensitive", problem)
+
+
+@Rule
 def edit_tweet(*, user_id: int, author_id: int) -> Decision:
     return user_id == author_id or Forbidden("only its author may edit a tweet")
 

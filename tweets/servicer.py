@@ -26,7 +26,7 @@ from grpc_services.clients.tweets import (
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.generated.tweet_service_pb2_grpc import TweetServicer as Base
 from grpc_services.requests import read_cursor, read_ids, read_limit, read_option, read_pairs
-from tweets import selectors
+from tweets import selectors, services
 
 DEFAULT_ENTRIES = 100
 DEFAULT_LISTED = 1000
@@ -136,6 +136,20 @@ class TweetServicer(Base):
             limit=MAX_IDS,
         )
         return pb.GetVoterIdsRes(user_ids=page.items, next_after_id=page.next or 0)
+
+    def MarkSensitive(
+        self, request: pb.MarkSensitiveReq, context: grpc.ServicerContext
+    ) -> pb.MarkSensitiveRes:
+        ids = read_ids("tweet_ids", request.tweet_ids)
+        if action_id := parse_id(request.action_id):
+            services.mark_sensitive(ids, action_id=action_id, is_lifted=request.is_lifted)
+        return pb.MarkSensitiveRes()
+
+    def RemoveTweets(
+        self, request: pb.RemoveTweetsReq, context: grpc.ServicerContext
+    ) -> pb.RemoveTweetsRes:
+        services.remove_tweets(read_ids("tweet_ids", request.tweet_ids), by_moderator=True)
+        return pb.RemoveTweetsRes()
 
     def GetInvolvedIds(
         self, request: pb.GetInvolvedIdsReq, context: grpc.ServicerContext

@@ -106,9 +106,9 @@ def _find(hidden: Collection[int]) -> list[tuple[str, int, int]]:
 
 
 def _find_hidden(user_ids: Collection[int]) -> set[int]:
-    """Those who are suspended or deleted; nobody while accounts is down."""
+    """Those who are limited, suspended or deleted; nobody while accounts is down."""
     try:
-        return set(accounts.find_hidden(user_ids).user_ids)
+        return set(accounts.find_hidden(user_ids, with_limited=True).user_ids)
     except Unavailable as error:
         log.warning("trends may count suspended authors: %s", error)
         return set()

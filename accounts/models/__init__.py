@@ -1,5 +1,6 @@
 from accounts.models.former_usernames import FormerUsername
 from accounts.models.relations import Block, Follow, FollowRequest, Mute, Note, TagFollow
+from accounts.models.restrictions import LIMIT, SUSPEND, Restriction
 from accounts.models.sessions import ResetRequest, Revocation, SpentRefresh
 from accounts.models.tweet_counts import MAX_KEY_LENGTH, TweetCount
 from accounts.models.users import User, UserQuerySet

@@ -158,6 +158,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     created_at = models.DateTimeField(default=timezone.now)
     # when staff suspended the account; null while it is active
     suspended_at = models.DateTimeField(null=True, blank=True)
+    # has a `Restriction` that keeps it out of search, trends and public lists
+    limited = models.BooleanField(default=False, db_default=False)
     # incremented to end all sessions: tokens carry the epoch, and lower ones are invalid
     session_epoch = models.IntegerField(default=0)
     # may sign in to the admin

@@ -35,6 +35,7 @@ from accounts.selectors.users import (
     find_user,
     find_user_named,
     get_account,
+    get_accounts,
     get_user,
     get_users,
     get_users_named,

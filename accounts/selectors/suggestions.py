@@ -72,7 +72,7 @@ def suggest(viewer_id: int, *, limit: int) -> list[Suggestion]:
             friends=[users[friend] for friend in ids if friend in users],
         )
         for id, ids in friend_ids.items()
-        if id in users and _is_new(relations[id])
+        if id in users and not users[id].limited and _is_new(relations[id])
     ]
     return suggestions[:limit]
 

@@ -81,12 +81,19 @@ def find_deleted(user_ids: Collection[int]) -> set[int]:
     return set(user_ids).difference(existing)
 
 
-def find_hidden(user_ids: Collection[int]) -> Hidden:
-    """The ids of suspended or deleted users.
+def get_accounts(user_ids: Collection[int]) -> list[models.User]:
+    """The rows, also of suspended users."""
+    return list(models.User.objects.filter(id__in=user_ids))
+
+
+def find_hidden(user_ids: Collection[int], *, with_limited: bool = False) -> Hidden:
+    """The ids of suspended or deleted users, and `with_limited` of limited ones.
 
     Reads the time before the users. An answer that predates a change then has a time before the
     change's commit, so an answer from after the commit always has a higher time.
     """
     as_of_us = now_us("accounts")
     visible = models.User.objects.active().filter(id__in=user_ids).values_list("id", flat=True)
+    if with_limited:
+        visible = visible.filter(limited=False)
     return Hidden(user_ids=frozenset(user_ids).difference(visible), as_of_us=as_of_us)

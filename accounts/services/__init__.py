@@ -19,6 +19,7 @@ from accounts.services.relations import (
 )
 from accounts.services.removal import remove_relations
 from accounts.services.requests import accept_open_requests, accept_request, refuse_request
+from accounts.services.restrictions import restore, restrict, suspend
 from accounts.services.revocations import prune_revocations, restore_revocations
 from accounts.services.sessions import (
     change_password,
@@ -33,4 +34,4 @@ from accounts.services.sessions import (
     set_password,
 )
 from accounts.services.tags import follow_tag, unfollow_tag
-from accounts.services.users import delete_account, delete_user, restore, suspend, update_profile
+from accounts.services.users import delete_account, delete_user, update_profile

@@ -4,7 +4,7 @@ from django.db.models import F, Model
 from django.db.models.functions import Greatest
 from django.utils import timezone
 
-from accounts.models import Block, Follow, FollowRequest, Mute, Note, TagFollow, User
+from accounts.models import Block, Follow, FollowRequest, Mute, Note, Restriction, TagFollow, User
 from common.db import atomic, prune
 from messaging import outbox
 from messaging.events import FollowersRemoved
@@ -15,6 +15,7 @@ BATCH = 200
 # Rows that no counter counts: the column of the deleted account, and one that orders its rows by an
 # index.
 UNCOUNTED: list[tuple[type[Model], str, str]] = [
+    (Restriction, "user_id", "id"),
     *((model, "user_id", "id") for model in (FollowRequest, Block, Mute, Note, TagFollow)),
     *((model, "target_id", "user_id") for model in (FollowRequest, Block, Mute, Note)),
 ]

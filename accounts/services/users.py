@@ -1,4 +1,4 @@
-"""Profiles, deletion, suspension."""
+"""Profiles and deletion."""
 
 from collections.abc import Mapping
 from typing import Any, Unpack, cast
@@ -9,7 +9,7 @@ from accounts import permissions
 from accounts.models import FormerUsername, User
 from accounts.profiles import Profile, check_profile, dump_fields, is_kept
 from accounts.services.pictures import PICTURES, claim_picture
-from accounts.services.revocations import end_all, revoke
+from accounts.services.revocations import revoke
 from accounts.services.sessions import check_own_password
 from common.db import atomic
 from common.errors import NotFound
@@ -17,7 +17,7 @@ from common.http.revocation import of_user
 from common.privacy import check_known_everywhere
 from hydration.invalidate import Change, drop_after_commit, withhold_user
 from messaging import outbox
-from messaging.events import UserDeleted, UserRestored, UserSuspended, UserUpdated
+from messaging.events import UserDeleted, UserUpdated
 
 
 def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Profile]) -> User:
@@ -84,40 +84,3 @@ def delete_user(*, user_id: int) -> None:
         outbox.publish(UserDeleted(id=user_id, at=timezone.now()), service="accounts")
         revoke(of_user(user_id))
         drop_after_commit("accounts", Change(users=[user_id]))
-
-
-def suspend(*, user_id: int, by_superuser: bool = True) -> None:
-    """Hides the account everywhere and ends its sessions. Idempotent.
-
-    Raises `Forbidden` for a staff account unless `by_superuser`.
-    """
-    with atomic("accounts"):
-        user = _lock(user_id, by_superuser=by_superuser)
-        if user.suspended_at is None:
-            user.suspended_at = timezone.now()
-            end_all(user, "suspended_at")
-            outbox.publish(UserSuspended(id=user_id, at=user.suspended_at), service="accounts")
-        drop_after_commit("accounts", Change(users=[user_id]))
-
-
-def restore(*, user_id: int, by_superuser: bool = True) -> None:
-    """Undoes `suspend`, but the ended sessions stay ended. Idempotent.
-
-    Raises `Forbidden` as `suspend` does.
-    """
-    with atomic("accounts"):
-        user = _lock(user_id, by_superuser=by_superuser)
-        if user.suspended_at is None:
-            return
-        user.suspended_at = None
-        user.save(update_fields=["suspended_at"])
-        drop_after_commit("accounts", Change(users=[user_id]))
-        outbox.publish(UserRestored(id=user_id, at=timezone.now()), service="accounts")
-
-
-def _lock(user_id: int, *, by_superuser: bool) -> User:
-    user: User | None = User.objects.lock(user_id).get(user_id)
-    if user is None:
-        raise NotFound(f"no user {user_id}")
-    permissions.manage.check(by_superuser=by_superuser, of_staff=user.has_privileges)
-    return user

@@ -46,6 +46,7 @@ class User:
     created_at: datetime
     locked: bool = False  # approves its followers
     bot: bool = False
+    limited: bool = False  # by moderators: see `hydration.visibility`
     website: str = ""
     location: str = ""
     fields: tuple[ProfileField, ...] = ()
@@ -173,12 +174,12 @@ def find_deleted(user_ids: Collection[int]) -> set[int]:
     return {int(id) for answer in answers for id in answer.user_ids}
 
 
-def find_hidden(user_ids: Collection[int]) -> Hidden:
-    """The users whose tweets nobody may see."""
+def find_hidden(user_ids: Collection[int], *, with_limited: bool = False) -> Hidden:
+    """The users whose tweets nobody may see, or `with_limited` whom search and trends leave out."""
     answers = list(
         call_batches(
             stub().FindHidden,
-            lambda ids: pb.FindHiddenReq(user_ids=map(str, ids)),
+            lambda ids: pb.FindHiddenReq(user_ids=map(str, ids), with_limited=with_limited),
             user_ids,
             SERVICE,
         )
@@ -372,6 +373,7 @@ def _user(user: pb.UserStruct) -> User:
         created_at=from_ms(user.created_at_ms),
         locked=user.locked,
         bot=user.bot,
+        limited=user.limited,
         website=user.website,
         location=user.location,
         fields=tuple(ProfileField(field.name, field.value) for field in user.fields),

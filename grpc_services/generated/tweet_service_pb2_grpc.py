@@ -65,6 +65,16 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindUndoneReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindUndoneRes.FromString,
                 _registered_method=True)
+        self.MarkSensitive = channel.unary_unary(
+                '/tweet_service.Tweet/MarkSensitive',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.MarkSensitiveReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.MarkSensitiveRes.FromString,
+                _registered_method=True)
+        self.RemoveTweets = channel.unary_unary(
+                '/tweet_service.Tweet/RemoveTweets',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemoveTweetsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemoveTweetsRes.FromString,
+                _registered_method=True)
         self.GetInvolvedIds = channel.unary_unary(
                 '/tweet_service.Tweet/GetInvolvedIds',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetInvolvedIdsReq.SerializeToString,
@@ -131,6 +141,20 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def MarkSensitive(self, request, context):
+        """Marks tweets as sensitive for a moderator, or lifts that mark for good; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def RemoveTweets(self, request, context):
+        """Deletes tweets for a moderator; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def GetInvolvedIds(self, request, context):
         """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
         be there twice.
@@ -185,6 +209,16 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.FindUndone,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindUndoneReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindUndoneRes.SerializeToString,
+            ),
+            'MarkSensitive': grpc.unary_unary_rpc_method_handler(
+                    servicer.MarkSensitive,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.MarkSensitiveReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.MarkSensitiveRes.SerializeToString,
+            ),
+            'RemoveTweets': grpc.unary_unary_rpc_method_handler(
+                    servicer.RemoveTweets,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemoveTweetsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemoveTweetsRes.SerializeToString,
             ),
             'GetInvolvedIds': grpc.unary_unary_rpc_method_handler(
                     servicer.GetInvolvedIds,
@@ -365,6 +399,60 @@ class Tweet:
             '/tweet_service.Tweet/FindUndone',
             grpc__services_dot_generated_dot_tweet__service__pb2.FindUndoneReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.FindUndoneRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def MarkSensitive(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/MarkSensitive',
+            grpc__services_dot_generated_dot_tweet__service__pb2.MarkSensitiveReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.MarkSensitiveRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def RemoveTweets(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/RemoveTweets',
+            grpc__services_dot_generated_dot_tweet__service__pb2.RemoveTweetsReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.RemoveTweetsRes.FromString,
             options,
             channel_credentials,
             insecure,

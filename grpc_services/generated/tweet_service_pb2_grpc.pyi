@@ -51,6 +51,10 @@ class TweetStub:
     """Those among some likes or reposts that do not exist, also because the tweet is deleted; 1,000 at
     most.
     """
+    MarkSensitive: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.MarkSensitiveReq, _tweet_service_pb2.MarkSensitiveRes]
+    """Marks tweets as sensitive for a moderator, or lifts that mark for good; 1,000 ids at most."""
+    RemoveTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.RemoveTweetsReq, _tweet_service_pb2.RemoveTweetsRes]
+    """Deletes tweets for a moderator; 1,000 ids at most."""
     GetInvolvedIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetInvolvedIdsReq, _tweet_service_pb2.GetInvolvedIdsRes]
     """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
     be there twice.
@@ -83,6 +87,10 @@ class TweetAsyncStub(TweetStub):
     """Those among some likes or reposts that do not exist, also because the tweet is deleted; 1,000 at
     most.
     """
+    MarkSensitive: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.MarkSensitiveReq, _tweet_service_pb2.MarkSensitiveRes]  # type: ignore[assignment]
+    """Marks tweets as sensitive for a moderator, or lifts that mark for good; 1,000 ids at most."""
+    RemoveTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.RemoveTweetsReq, _tweet_service_pb2.RemoveTweetsRes]  # type: ignore[assignment]
+    """Deletes tweets for a moderator; 1,000 ids at most."""
     GetInvolvedIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetInvolvedIdsReq, _tweet_service_pb2.GetInvolvedIdsRes]  # type: ignore[assignment]
     """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
     be there twice.
@@ -148,6 +156,22 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         """Those among some likes or reposts that do not exist, also because the tweet is deleted; 1,000 at
         most.
         """
+
+    @_abc_1.abstractmethod
+    def MarkSensitive(
+        self,
+        request: _tweet_service_pb2.MarkSensitiveReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.MarkSensitiveRes, _abc.Awaitable[_tweet_service_pb2.MarkSensitiveRes]]:
+        """Marks tweets as sensitive for a moderator, or lifts that mark for good; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def RemoveTweets(
+        self,
+        request: _tweet_service_pb2.RemoveTweetsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.RemoveTweetsRes, _abc.Awaitable[_tweet_service_pb2.RemoveTweetsRes]]:
+        """Deletes tweets for a moderator; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def GetInvolvedIds(

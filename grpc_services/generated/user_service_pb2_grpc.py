@@ -76,6 +76,16 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindHiddenReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.FindHiddenRes.FromString,
                 _registered_method=True)
+        self.GetStandings = channel.unary_unary(
+                '/user_service.User/GetStandings',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetStandingsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetStandingsRes.FromString,
+                _registered_method=True)
+        self.Restrict = channel.unary_unary(
+                '/user_service.User/Restrict',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.RestrictReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RestrictRes.FromString,
+                _registered_method=True)
         self.RemoveFollows = channel.unary_unary(
                 '/user_service.User/RemoveFollows',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoveFollowsReq.SerializeToString,
@@ -179,6 +189,20 @@ class UserServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetStandings(self, request, context):
+        """The facts that moderators need, also of suspended users; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def Restrict(self, request, context):
+        """Imposes or lifts a moderator's restriction. A lifted one is never imposed again.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def RemoveFollows(self, request, context):
         """Deletes some hundred follows of a deleted account. Call it until it finds none.
         """
@@ -276,6 +300,16 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.FindHidden,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.FindHiddenReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindHiddenRes.SerializeToString,
+            ),
+            'GetStandings': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetStandings,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetStandingsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetStandingsRes.SerializeToString,
+            ),
+            'Restrict': grpc.unary_unary_rpc_method_handler(
+                    servicer.Restrict,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RestrictReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.RestrictRes.SerializeToString,
             ),
             'RemoveFollows': grpc.unary_unary_rpc_method_handler(
                     servicer.RemoveFollows,
@@ -536,6 +570,60 @@ class User:
             '/user_service.User/FindHidden',
             grpc__services_dot_generated_dot_user__service__pb2.FindHiddenReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.FindHiddenRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetStandings(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/GetStandings',
+            grpc__services_dot_generated_dot_user__service__pb2.GetStandingsReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.GetStandingsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def Restrict(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/Restrict',
+            grpc__services_dot_generated_dot_user__service__pb2.RestrictReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.RestrictRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -52,6 +52,10 @@ class UserStub:
     """The users who have no account. A suspended user has one."""
     FindHidden: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]
     """The users who are suspended or have no account, and the time of the reading."""
+    GetStandings: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetStandingsReq, _user_service_pb2.GetStandingsRes]
+    """The facts that moderators need, also of suspended users; 1,000 ids at most."""
+    Restrict: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RestrictReq, _user_service_pb2.RestrictRes]
+    """Imposes or lifts a moderator's restriction. A lifted one is never imposed again."""
     RemoveFollows: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]
     """Deletes some hundred follows of a deleted account. Call it until it finds none."""
     RefreshPictures: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]
@@ -92,6 +96,10 @@ class UserAsyncStub(UserStub):
     """The users who have no account. A suspended user has one."""
     FindHidden: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]  # type: ignore[assignment]
     """The users who are suspended or have no account, and the time of the reading."""
+    GetStandings: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetStandingsReq, _user_service_pb2.GetStandingsRes]  # type: ignore[assignment]
+    """The facts that moderators need, also of suspended users; 1,000 ids at most."""
+    Restrict: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RestrictReq, _user_service_pb2.RestrictRes]  # type: ignore[assignment]
+    """Imposes or lifts a moderator's restriction. A lifted one is never imposed again."""
     RemoveFollows: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]  # type: ignore[assignment]
     """Deletes some hundred follows of a deleted account. Call it until it finds none."""
     RefreshPictures: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]  # type: ignore[assignment]
@@ -177,6 +185,22 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.FindHiddenRes, _abc.Awaitable[_user_service_pb2.FindHiddenRes]]:
         """The users who are suspended or have no account, and the time of the reading."""
+
+    @_abc_1.abstractmethod
+    def GetStandings(
+        self,
+        request: _user_service_pb2.GetStandingsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.GetStandingsRes, _abc.Awaitable[_user_service_pb2.GetStandingsRes]]:
+        """The facts that moderators need, also of suspended users; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def Restrict(
+        self,
+        request: _user_service_pb2.RestrictReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.RestrictRes, _abc.Awaitable[_user_service_pb2.RestrictRes]]:
+        """Imposes or lifts a moderator's restriction. A lifted one is never imposed again."""
 
     @_abc_1.abstractmethod
     def RemoveFollows(

@@ -9,6 +9,7 @@ from django.utils import timezone
 from common import media_limits, uploads
 from common.batches import batched
 from common.observability.metrics import ROWS_PRUNED
+from grpc_services.clients import moderation
 from media import files
 from media.models import Media, State
 from media.services.changes import BATCH, remove
@@ -16,6 +17,7 @@ from media.services.claims import reconcile
 
 # Longer than the encoding of a video, and than the time between an upload and its row.
 ABANDONED_AFTER = timedelta(minutes=30)
+_ASK_AGAIN_AFTER = timedelta(hours=1)
 
 _next_sweep = 0.0
 
@@ -44,7 +46,14 @@ def _remove_unused() -> None:
 
 
 def _delete_removed() -> None:
-    for media in Media.objects.filter(state=State.REMOVED)[:BATCH]:
+    """Keeps the files that a report shows: moderators alone can still load them."""
+    now = timezone.now()
+    due = Media.objects.filter(state=State.REMOVED).exclude(kept_until__gt=now)
+    ids = set(due.values_list("id", flat=True)[:BATCH])
+    reported = moderation.find_reported_media(ids)
+    if reported:
+        Media.objects.filter(id__in=reported).update(kept_until=now + _ASK_AGAIN_AFTER)
+    for media in Media.objects.filter(id__in=ids - reported):
         files.delete(media.storage_keys)
         media.delete()
         ROWS_PRUNED.labels("media").inc()

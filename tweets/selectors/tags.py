@@ -42,7 +42,11 @@ def find_tags(prefix: str, *, viewer_id: int) -> list[str]:
     for _ in range(_ROUNDS):
         authors = _find(prefix, hidden)
         people = load_people(set(authors.values()), viewer_id=viewer_id)
-        unseen = {id for id in authors.values() if not people.may_see(None, author_id=id)}
+        unseen = {
+            id
+            for id in authors.values()
+            if not (people.may_see(None, author_id=id) and people.is_listed(id))
+        }
         shown = [tag for tag, author_id in authors.items() if author_id not in unseen]
         if not unseen:
             break

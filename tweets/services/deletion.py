@@ -28,6 +28,7 @@ from tweets.models import (
     Like,
     OpenPoll,
     Pin,
+    SensitiveMark,
     ThreadMute,
     Tweet,
     TweetMedia,
@@ -72,6 +73,7 @@ def clear_remains(authors: Mapping[int, int], batches: int, replies_before: int 
     existing = set(Tweet.objects.filter(id__in=list(authors)).values_list("id", flat=True))
     gone = {id: author for id, author in authors.items() if id not in existing}
     TweetMedia.objects.filter(tweet_id__in=list(gone)).delete()  # older processes leave them
+    SensitiveMark.objects.filter(tweet_id__in=list(gone)).delete()
     replies_before = _drop_replies(list(gone), batches, replies_before)
     if _clear(gone, batches) or replies_before:
         _publish_remains(gone, replies_before)

@@ -15,7 +15,7 @@ from messaging.outbox import publish
 from tweets import permissions, selectors
 from tweets.entities import dump_mentions, find_tags, load_mentions, resolve_mentions
 from tweets.length import check_content
-from tweets.models import Tweet, TweetVersion
+from tweets.models import SensitiveMark, Tweet, TweetVersion
 from tweets.polls import AskedPoll, change_poll
 from tweets.services.hashtags import replace_tags
 from tweets.services.polls import schedule_ends
@@ -56,6 +56,9 @@ def edit_tweet(*, tweet_id: int, user_id: int, **changes: Unpack[Changes]) -> Sh
         tweet = Tweet.objects.lock([tweet_id]).get(tweet_id)
         if tweet is None:
             raise no_such("tweet")
+        if tweet.sensitive and changes.get("sensitive") is False:
+            marks = SensitiveMark.objects.filter(tweet_id=tweet_id, is_lifted=False)
+            permissions.unmark_sensitive.check(by_moderator=marks.exists())
         if "poll" in changes:
             poll = change_poll(polls.load(tweet.poll), changes["poll"])
             values["poll"] = polls.dump(poll)

@@ -15,6 +15,7 @@ GRPC_SERVICERS = {
     "notification_service.Notification": "notifications.servicer.NotificationServicer",
     "people_api.Notifications": "operations.people_api.NotificationsServicer",
     "media_service.Media": "media.servicer.MediaServicer",
+    "moderation_service.Moderation": "moderation.servicer.ModerationServicer",
 }
 GRPC_LISTEN = {
     "accounts": env.str("USERS_GRPC_LISTEN", "127.0.0.1:50051"),

@@ -11,6 +11,9 @@ from django.contrib.contenttypes.models import ContentType
 from django.core.management.commands import flush
 from django.db import connections
 
+from moderation import append_only
+from moderation.models import LogEntry
+
 _KEPT = {ContentType._meta.db_table, Permission._meta.db_table}
 
 
@@ -20,6 +23,17 @@ class Command(flush.Command):
     def handle(self, **options: Any) -> None:
         connection = connections[options["database"]]
         tables = set(connection.introspection.django_table_names()) - _KEPT
+        if append_only.TABLE in tables:
+            tables.remove(append_only.TABLE)
+            _empty_log(connection.alias)
         connection.ops.execute_sql_flush(
             [f"DELETE FROM {connection.ops.quote_name(table)}" for table in sorted(tables)]
         )
+
+
+def _empty_log(using: str) -> None:
+    entries = LogEntry.objects.using(using)
+    if entries.exists():
+        append_only.unprotect(connections[using])
+        entries.delete()
+        append_only.protect(connections[using])

@@ -1,0 +1,103 @@
+"""Suspensions and limits. Each lasts until all of the account's restrictions of its kind end."""
+
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from accounts import permissions
+from accounts.models import LIMIT, SUSPEND, Restriction, User
+from accounts.services.revocations import end_all
+from common.db import atomic
+from common.errors import NotFound
+from common.ids import new_id
+from hydration.invalidate import Change, drop_after_commit
+from messaging import outbox
+from messaging.events import StaffActed, UserLimited, UserRestored, UserSuspended
+
+
+def suspend(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> None:
+    """Hides the account everywhere and ends its sessions. Idempotent.
+
+    Raises `Forbidden` for a staff account unless `by_superuser`. Moderation logs it if a
+    `moderator` is named.
+    """
+    with atomic("accounts"):
+        user = _lock(user_id, by_superuser=by_superuser)
+        if user.is_active:
+            imposed = Restriction.objects.create(id=new_id(), user_id=user_id, kind=SUSPEND)
+            _publish_action(imposed.id, SUSPEND, user_id, moderator)
+        _set_suspended(user, True)
+
+
+def restore(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> None:
+    """Lifts all suspensions, but the ended sessions stay ended. Otherwise like `suspend`."""
+    with atomic("accounts"):
+        user = _lock(user_id, by_superuser=by_superuser)
+        if user.is_active:
+            return
+        suspensions = _in_force(user_id, SUSPEND)
+        lifted = tuple(suspensions.values_list("id", flat=True))
+        suspensions.update(is_lifted=True)
+        _publish_action(new_id(), "restore", user_id, moderator, lifted)
+        _set_suspended(user, False)
+
+
+def restrict(*, action_id: int, user_id: int, kind: str, is_lifted: bool) -> None:
+    """Imposes or lifts one of moderation's actions: see `grpc_services.clients.enforcement`."""
+    with atomic("accounts"):
+        user = User.objects.lock(user_id).get(user_id)
+        if user is None:
+            return
+        if not user.is_active and not _in_force(user_id, SUSPEND).exists():
+            # Earlier versions suspend without a row. Undoing another action must not end that.
+            Restriction.objects.create(id=new_id(), user_id=user_id, kind=SUSPEND)
+        Restriction.objects.get_or_create(id=action_id, defaults={"user_id": user_id, "kind": kind})
+        if is_lifted:
+            _in_force(user_id, kind).filter(id=action_id).update(is_lifted=True)
+        set_state = _set_limited if kind == LIMIT else _set_suspended
+        set_state(user, _in_force(user_id, kind).exists())
+
+
+def _in_force(user_id: int, kind: str) -> QuerySet[Restriction]:
+    return Restriction.objects.filter(user_id=user_id, kind=kind, is_lifted=False)
+
+
+def _set_suspended(user: User, is_suspended: bool) -> None:
+    if is_suspended and user.is_active:
+        user.suspended_at = timezone.now()
+        end_all(user, "suspended_at")
+        outbox.publish(UserSuspended(id=user.id, at=user.suspended_at), service="accounts")
+    elif not is_suspended and not user.is_active:
+        user.suspended_at = None
+        user.save(update_fields=["suspended_at"])
+        outbox.publish(UserRestored(id=user.id, at=timezone.now()), service="accounts")
+    drop_after_commit("accounts", Change(users=[user.id]))
+
+
+def _set_limited(user: User, is_limited: bool) -> None:
+    if user.limited != is_limited:
+        User.objects.filter(id=user.id).update(limited=is_limited)
+        outbox.publish(UserLimited(id=user.id, at=timezone.now()), service="accounts")
+    drop_after_commit("accounts", Change(users=[user.id]))
+
+
+def _publish_action(
+    id: int, kind: str, user_id: int, moderator: str, lifted: tuple[int, ...] = ()
+) -> None:
+    if moderator:
+        event = StaffActed(
+            id=id,
+            user_id=user_id,
+            moderator=moderator,
+            kind=kind,
+            subject_ids=lifted,
+            at=timezone.now(),
+        )
+        outbox.publish(event, service="accounts")
+
+
+def _lock(user_id: int, *, by_superuser: bool) -> User:
+    user: User | None = User.objects.lock(user_id).get(user_id)
+    if user is None:
+        raise NotFound(f"no user {user_id}")
+    permissions.manage.check(by_superuser=by_superuser, of_staff=user.has_privileges)
+    return user

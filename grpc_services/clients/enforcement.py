@@ -1,0 +1,64 @@
+"""The calls by which moderators' actions take effect in accounts and tweets.
+
+Both services keep a row for each action, and a lifted row stays lifted. So calls may come twice and
+in any order, and lifting one action leaves the others.
+"""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+
+from grpc_services.clients import accounts, tweets
+from grpc_services.clients.calls import call, call_batches
+from grpc_services.generated import tweet_service_pb2, user_service_pb2
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Standing:
+    """An account as moderators see it."""
+
+    username: str
+    is_staff: bool
+    is_suspended: bool
+    is_limited: bool
+
+
+def get_standings(user_ids: Collection[int]) -> dict[int, Standing]:
+    """By id, without deleted accounts."""
+    answers = call_batches(
+        accounts.stub().GetStandings,
+        lambda ids: user_service_pb2.GetStandingsReq(user_ids=map(str, ids)),
+        user_ids,
+        accounts.SERVICE,
+    )
+    return {
+        int(one.user_id): Standing(
+            username=one.username,
+            is_staff=one.is_staff,
+            is_suspended=one.is_suspended,
+            is_limited=one.is_limited,
+        )
+        for answer in answers
+        for one in answer.standings
+    }
+
+
+def restrict(*, action_id: int, user_id: int, kind: str, is_lifted: bool) -> None:
+    """`kind` is limit or suspend. Ignores a deleted account."""
+    request = user_service_pb2.RestrictReq(
+        action_id=str(action_id), user_id=str(user_id), kind=kind, is_lifted=is_lifted
+    )
+    call(accounts.stub().Restrict, request, accounts.SERVICE)
+
+
+def mark_sensitive(tweet_ids: Collection[int], *, action_id: int, is_lifted: bool) -> None:
+    """Takes `MAX_IDS` tweets at most, and ignores deleted ones."""
+    request = tweet_service_pb2.MarkSensitiveReq(
+        action_id=str(action_id), tweet_ids=map(str, tweet_ids), is_lifted=is_lifted
+    )
+    call(tweets.stub().MarkSensitive, request, tweets.SERVICE)
+
+
+def remove_tweets(tweet_ids: Collection[int]) -> None:
+    """Takes `MAX_IDS` tweets at most, and ignores deleted ones."""
+    request = tweet_service_pb2.RemoveTweetsReq(tweet_ids=map(str, tweet_ids))
+    call(tweets.stub().RemoveTweets, request, tweets.SERVICE)

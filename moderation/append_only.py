@@ -1,0 +1,42 @@
+"""The triggers that make the log append-only.
+
+SQLite drops a table's triggers when a migration rebuilds it: such a migration calls `protect`.
+"""
+
+from django.db.backends.base.base import BaseDatabaseWrapper
+
+TABLE = "moderation_logentry"
+_MESSAGE = "'the moderation log is append-only'"
+_ABORT = f"BEGIN SELECT RAISE(ABORT, {_MESSAGE}); END"
+_EXISTS = "EXISTS (SELECT 1 FROM moderation_logentry WHERE id = NEW.id)"
+
+_CREATE = {
+    "postgresql": (
+        "CREATE FUNCTION moderation_refuse() RETURNS trigger LANGUAGE plpgsql AS "
+        f"$$ BEGIN RAISE integrity_constraint_violation USING MESSAGE = {_MESSAGE}; END $$",
+        f"CREATE TRIGGER append_only BEFORE UPDATE OR DELETE OR TRUNCATE ON {TABLE} "
+        "EXECUTE FUNCTION moderation_refuse()",
+    ),
+    "sqlite": (
+        f"CREATE TRIGGER log_no_update BEFORE UPDATE ON {TABLE} {_ABORT}",
+        f"CREATE TRIGGER log_no_delete BEFORE DELETE ON {TABLE} {_ABORT}",
+        # REPLACE deletes a row without firing the trigger above.
+        f"CREATE TRIGGER log_no_replace BEFORE INSERT ON {TABLE} WHEN {_EXISTS} {_ABORT}",
+    ),
+}
+_DROP = {
+    "postgresql": ("DROP FUNCTION moderation_refuse CASCADE",),
+    "sqlite": tuple(f"DROP TRIGGER log_no_{verb}" for verb in ("update", "delete", "replace")),
+}
+
+
+def protect(connection: BaseDatabaseWrapper) -> None:
+    with connection.cursor() as cursor:
+        for statement in _CREATE[connection.vendor]:
+            cursor.execute(statement)
+
+
+def unprotect(connection: BaseDatabaseWrapper) -> None:
+    with connection.cursor() as cursor:
+        for statement in _DROP[connection.vendor]:
+            cursor.execute(statement)

@@ -1,0 +1,181 @@
+"""Reports, the actions that moderators take, and their log.
+
+Every writer first locks the `Case` of the person concerned.
+"""
+
+from datetime import datetime
+
+from django.db import models
+from django.db.models import Q
+
+from common import ids
+
+MAX_TEXT = 1000
+
+
+class Reason(models.TextChoices):
+    SPAM = "spam", "Spam or fraud"
+    ABUSE = "abuse", "Harassment or hate"
+    VIOLENCE = "violence", "Threats or violence"
+    SENSITIVE = "sensitive", "Unmarked sexual or graphic content"
+    IMPERSONATION = "impersonation", "Pretending to be somebody else"
+    ILLEGAL = "illegal", "Illegal content"
+    OTHER = "other", "Another breach of the rules"
+
+
+class Kind(models.TextChoices):
+    DISMISS = "dismiss", "Dismiss"
+    WARN = "warn", "Warn"
+    SENSITIVE = "sensitive", "Mark tweets as sensitive"
+    LIMIT = "limit", "Hide from search, trends and public lists"
+    SUSPEND = "suspend", "Suspend"
+    REMOVE = "remove", "Remove tweets"
+    REMOVE_MEDIA = "remove_media", "Remove pictures"
+
+
+ON_TWEETS = (Kind.SENSITIVE, Kind.REMOVE)
+FINAL = (Kind.REMOVE, Kind.REMOVE_MEDIA)
+
+
+class Case(models.Model):
+    """A person who was reported or moderated: one row of the queue."""
+
+    # accounts' id; no foreign key crosses services
+    id = models.BigIntegerField(primary_key=True)
+    username = models.CharField(max_length=30, db_index=True)
+    # the account is deleted; the case goes with its last report
+    is_deleted = models.BooleanField(default=False)
+
+    # These summarize the open reports and answers: see `services.cases.summarize`.
+    waiting_since = models.DateTimeField(null=True, db_index=True)
+    num_reports = models.IntegerField("reports", default=0)
+    num_answers = models.IntegerField("answers", default=0)
+    reasons = models.TextField(default="")
+
+    class Meta:
+        verbose_name = "reported account"
+
+    def __str__(self) -> str:
+        return f"@{self.username}"
+
+
+class Dated(models.Model):
+    """Base of the rows whose id has their time."""
+
+    id = models.BigIntegerField(primary_key=True)
+
+    class Meta:
+        abstract = True
+
+    @property
+    def created_at(self) -> datetime:
+        return ids.created_at(self.id)
+
+
+class Action(Dated):
+    """A moderator's decision. The person concerned reads all but dismissals."""
+
+    case = models.ForeignKey(Case, models.CASCADE, related_name="actions")
+    # a username, shown to staff only
+    moderator = models.CharField(max_length=30)
+    kind = models.CharField(max_length=16, choices=Kind)
+    reason = models.CharField(max_length=16, choices=Reason, default=Reason.OTHER)
+    explanation = models.TextField(default="")
+    tweet_ids = models.JSONField(default=list)
+    undone_at = models.DateTimeField(null=True)
+    # Accounts or tweets may not have this state yet. The relay calls them after this time.
+    due_at = models.DateTimeField(null=True, db_index=True)
+
+    # the one answer of the person concerned
+    answer = models.TextField(default="")
+    answered_at = models.DateTimeField(null=True)
+    # when a moderator read the answer and kept the action
+    upheld_at = models.DateTimeField(null=True)
+
+    def __str__(self) -> str:
+        return self.get_kind_display()
+
+    @property
+    def has_open_answer(self) -> bool:
+        return bool(self.answered_at and not self.upheld_at and not self.undone_at)
+
+
+class Report(Dated):
+    case = models.ForeignKey(Case, models.CASCADE, related_name="reports")
+    # accounts' id; null after the deletion of that account
+    reporter_id = models.BigIntegerField(null=True)
+    reason = models.CharField(max_length=16, choices=Reason)
+    text = models.TextField(default="")
+    closed_at = models.DateTimeField(null=True, db_index=True)
+    closed_by = models.ForeignKey(Action, models.SET_NULL, null=True, related_name="reports")
+
+    idempotency_key = models.TextField(default="")
+    request_hash = models.TextField(default="")
+
+    class Meta:
+        indexes = (models.Index(fields=("reporter_id", "id"), name="moderation_of_reporter"),)
+        constraints = (
+            models.UniqueConstraint(
+                fields=("reporter_id", "idempotency_key"),
+                condition=~Q(idempotency_key=""),
+                name="moderation_key_once",
+            ),
+        )
+
+    def __str__(self) -> str:
+        return f"report {self.id}"
+
+
+class Snapshot(models.Model):
+    """A tweet or a profile as it was reported."""
+
+    report = models.ForeignKey(Report, models.CASCADE, related_name="snapshots")
+    # null for the profile
+    tweet_id = models.BigIntegerField(null=True)
+    text = models.TextField()
+    # the id, kind and alt text of each picture
+    pictures = models.JSONField(default=list)
+
+    def __str__(self) -> str:
+        return self.text[:50]
+
+
+class ReportedMedia(models.Model):
+    """A report shows a picture, so media keeps its files."""
+
+    report = models.ForeignKey(Report, models.CASCADE, related_name="+")
+    media_id = models.BigIntegerField(db_index=True)
+
+    def __str__(self) -> str:
+        return f"picture {self.media_id}"
+
+
+class Note(Dated):
+    """A moderator's remark for other moderators."""
+
+    case = models.ForeignKey(Case, models.CASCADE, related_name="notes")
+    moderator = models.CharField(max_length=30)
+    text = models.TextField()
+
+    def __str__(self) -> str:
+        return self.text[:50]
+
+
+class LogEntry(Dated):
+    """A step of a moderator. Triggers refuse every change (`moderation.append_only`).
+
+    It outlives accounts and reports, so it has no name or text of the reported or the reporters.
+    """
+
+    moderator = models.CharField(max_length=30, db_index=True)
+    # accounts' id of the person concerned
+    user_id = models.BigIntegerField(db_index=True)
+    # a `Kind`, or undo, uphold, restore, note
+    step = models.CharField(max_length=16)
+    detail = models.TextField(default="")
+
+    class Meta:
+        verbose_name_plural = "log"
+
+    def __str__(self) -> str:
+        return f"{self.step} by {self.moderator}"

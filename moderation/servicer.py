@@ -1,0 +1,16 @@
+"""The gRPC service `Moderation`."""
+
+import grpc
+
+from grpc_services.generated import moderation_service_pb2 as pb
+from grpc_services.generated.moderation_service_pb2_grpc import ModerationServicer as Base
+from grpc_services.requests import read_ids
+from moderation import selectors
+
+
+class ModerationServicer(Base):
+    def FindReportedMedia(
+        self, request: pb.FindReportedMediaReq, context: grpc.ServicerContext
+    ) -> pb.FindReportedMediaRes:
+        found = selectors.find_reported_media(read_ids("media_ids", request.media_ids))
+        return pb.FindReportedMediaRes(media_ids=map(str, found))

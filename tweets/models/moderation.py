@@ -1,0 +1,24 @@
+"""Moderators' marks on tweets."""
+
+from django.db import models
+
+
+class SensitiveMark(models.Model):
+    """A moderator's action makes a tweet sensitive."""
+
+    id = models.BigAutoField(primary_key=True)
+    tweet_id = models.BigIntegerField()
+    # moderation's id
+    action_id = models.BigIntegerField()
+    # the author's own choice, which holds again after the last mark is lifted
+    was_sensitive = models.BooleanField()
+    # the row stays, so that a late call cannot impose it again
+    is_lifted = models.BooleanField(default=False)
+
+    class Meta:
+        constraints = (
+            models.UniqueConstraint(fields=("tweet_id", "action_id"), name="tweets_sensitive_once"),
+        )
+
+    def __str__(self) -> str:
+        return f"{self.tweet_id} by action {self.action_id}"

@@ -1,0 +1,41 @@
+"""Moderators' actions on tweets."""
+
+from collections.abc import Collection
+
+from common.batches import batched
+from common.db import atomic
+from hydration.invalidate import Change, drop
+from messaging.staff import publish_removals
+from tweets.models import SensitiveMark, Tweet
+from tweets.services.deletion import BATCH, remove_tweets
+
+
+def mark_sensitive(tweet_ids: Collection[int], *, action_id: int, is_lifted: bool) -> None:
+    """Imposes or lifts an action: see `grpc_services.clients.enforcement`. It is no edit."""
+    with atomic("tweets"):
+        tweets = Tweet.objects.lock(tweet_ids)
+        in_force = SensitiveMark.objects.filter(tweet_id__in=tweets, is_lifted=False)
+        chosen = {id: tweet.sensitive for id, tweet in tweets.items()}
+        chosen.update(in_force.values_list("tweet_id", "was_sensitive"))
+        marks = [
+            SensitiveMark(tweet_id=id, action_id=action_id, was_sensitive=chosen[id])
+            for id in tweets
+        ]
+        SensitiveMark.objects.bulk_create(marks, ignore_conflicts=True)
+        if is_lifted:
+            in_force.filter(action_id=action_id).update(is_lifted=True)
+        marked = set(in_force.values_list("tweet_id", flat=True))
+        for id, tweet in tweets.items():
+            tweet.sensitive = id in marked or chosen[id]
+        Tweet.objects.bulk_update(tweets.values(), ["sensitive"])
+    # Moderation repeats the call if this fails, so no event has to repeat the drop.
+    drop(Change(entries=tweet_ids))
+
+
+def remove_as_staff(tweet_ids: Collection[int], *, moderator: str) -> None:
+    """Deletes tweets for the admin's list. Moderation logs it and notifies the authors."""
+    for ids in batched(tweet_ids, BATCH):
+        with atomic("tweets"):
+            removed = Tweet.objects.tweets().filter(id__in=ids).values_list("id", "user_id")
+            publish_removals("remove", removed, moderator=moderator, service="tweets")
+            remove_tweets(ids, by_moderator=True)
