@@ -41,4 +41,4 @@ QUOTA_BYTES = 5000 * MEGABYTE
 QUOTA_DAILY_BYTES = 1000 * MEGABYTE
 QUOTA_UPLOADS = 20_000
 QUOTA_WAITING_VIDEOS = 3
-UNUSED_HOURS = 24  # then an upload that no tweet or profile shows is deleted
+UNUSED_HOURS = 24  # then an upload that no tweet, draft or profile has is deleted

@@ -300,6 +300,26 @@ class MediaChanged(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class DraftFailed(Event):
+    """A scheduled draft was refused at its time."""
+
+    routing_key = "draft.failed"
+    id: int
+    user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class DraftFailureCleared(Event):
+    """The author changed, posted or deleted a draft that had failed."""
+
+    routing_key = "draft.failure_cleared"
+    id: int
+    user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class MarksChanged(Event):
     """For tweets only: a user's bookmarks, pins or muted threads changed. It names no tweet."""
 

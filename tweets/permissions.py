@@ -6,7 +6,7 @@ another one.
 
 from collections.abc import Container, Mapping
 
-from common.errors import Forbidden, Invalid
+from common.errors import Forbidden, Invalid, no_such
 from common.permissions import Decision, Rule
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED, Visibility
 
@@ -32,6 +32,12 @@ def unmark_sensitive(*, by_moderator: bool) -> Decision:
 @Rule
 def edit_tweet(*, user_id: int, author_id: int) -> Decision:
     return user_id == author_id or Forbidden("only its author may edit a tweet")
+
+
+@Rule
+def use_draft(*, user_id: int, author_id: int) -> Decision:
+    """Read, change, post or delete it. Others don't learn that it exists."""
+    return user_id == author_id or no_such("draft")
 
 
 @Rule

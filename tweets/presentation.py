@@ -31,6 +31,12 @@ def show_one(
     return b'{"message":%b,"tweet":%b}' % (orjson.dumps(message), shown.json)
 
 
+def show_posted(ids: Sequence[int], *, viewer_id: int) -> bytes:
+    """The parts of the viewer's new thread."""
+    shown = _show(selectors.get_tweets(ids, viewer_id=viewer_id), viewer_id)
+    return b'{"message":"tweets created","tweets":%b}' % join([one.json for one in shown])
+
+
 def show_page(page: Page[bytes], **others: bytes) -> bytes:
     """`others` are further fields, as JSON."""
     fields = {"tweets": join(page.items), "next": orjson.dumps(format_cursor(page.next)), **others}

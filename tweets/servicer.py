@@ -27,6 +27,7 @@ from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.generated.tweet_service_pb2_grpc import TweetServicer as Base
 from grpc_services.requests import read_cursor, read_ids, read_limit, read_option, read_pairs
 from tweets import selectors, services
+from tweets.selectors import drafts
 
 DEFAULT_ENTRIES = 100
 DEFAULT_LISTED = 1000
@@ -38,6 +39,12 @@ class TweetServicer(Base):
             read_ids("tweet_ids", request.tweet_ids), viewer_id=parse_id(request.viewer_id)
         )
         return pb.GetTweetsRes(tweets=map(_tweet, tweets))
+
+    def FindFailedDrafts(self, request: pb.AmongIds, context: grpc.ServicerContext) -> pb.AmongIds:
+        return pb.AmongIds(ids=map(str, drafts.find_failed(read_ids("ids", request.ids))))
+
+    def FindDraftedMedia(self, request: pb.AmongIds, context: grpc.ServicerContext) -> pb.AmongIds:
+        return pb.AmongIds(ids=map(str, drafts.find_drafted_media(read_ids("ids", request.ids))))
 
     def GetTweetsByMedia(
         self, request: pb.GetTweetsByMediaReq, context: grpc.ServicerContext

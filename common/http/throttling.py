@@ -28,9 +28,10 @@ from rest_framework.request import Request
 from rest_framework.throttling import BaseThrottle
 
 from common.addresses import without_port
+from common.errors import Invalid, TooMany
 from common.http.authentication import find_viewer_id
 from common.rates import Rate
-from common.redis.buckets import Bucket, take
+from common.redis.buckets import Bucket, give_back, take
 
 # The size of a batch: at most this many tokens, and at most a twentieth of the bucket, so that
 # several processes get a fair share.
@@ -149,6 +150,20 @@ def count_owner(scope: str, owner: str) -> Verdict | None:
     """Counts a request for a user or session. Returns None if there is no limit."""
     rate = rate_of(scope)
     return None if rate is None else local_tokens.spend(scope, owner, rate)
+
+
+def count_several(scope: str, owner: str, number: int, *, field: str) -> None:
+    """Counts the items of one request's `field`: all, or none, and then raises `TooMany`."""
+    rate = rate_of(scope)
+    if rate is None:
+        return
+    if number > rate.tokens:  # waiting would not help
+        raise Invalid.of_field(field, f"must have at most {rate.tokens} items on this site")
+    for spent in range(number):
+        if local_tokens.spend(scope, owner, rate).wait:
+            give_back([Bucket(scope, owner, rate)], spent)
+            wait = _whole((number - spent) * rate.seconds / rate.tokens)
+            raise TooMany(f"too many requests: try again in {wait} seconds", retry_after=wait)
 
 
 def count_address(scope: str, address: str) -> Verdict | None:

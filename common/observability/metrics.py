@@ -76,6 +76,11 @@ INDEX_LAG = Histogram(
 POLL_END_LAG = Histogram(
     "microblog_poll_end_lag_seconds", "Seconds from a poll's time until it is ended", buckets=_LAG
 )
+SCHEDULED_OVERDUE = Gauge(
+    "microblog_scheduled_overdue_seconds",
+    "Seconds since the time of the oldest scheduled tweet that is not posted yet",
+    multiprocess_mode="livemax",
+)
 NOTIFICATION_LAG = Histogram(
     "microblog_notification_lag_seconds",
     "Seconds from a tweet's creation until those whom it concerns are notified",

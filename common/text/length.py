@@ -18,6 +18,8 @@ _LIGHT = re.compile("[\0-\u10ff\u2000-\u200d\u2010-\u201f\u2032-\u2037]")
 # The longest content that is parsed. 140 of the longest emoji (11 code points each) fit, and so
 # does a URL of some 3,700 characters.
 MAX_CHARACTERS = 4000
+# The tweets of a thread that is posted in one go.
+MAX_PARTS = 25
 
 # Most tweets are ASCII without a match: they have neither links nor emoji, and each character
 # counts 1.

@@ -302,6 +302,26 @@ class GetTweetsReq(_message.Message):
 Global___GetTweetsReq: _TypeAlias = GetTweetsReq  # noqa: Y015
 
 @_typing.final
+class AmongIds(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    IDS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        ids: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["ids", b"ids"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___AmongIds: _TypeAlias = AmongIds  # noqa: Y015
+
+@_typing.final
 class GetTweetsByMediaReq(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 

@@ -85,6 +85,16 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetVoterIdsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetVoterIdsRes.FromString,
                 _registered_method=True)
+        self.FindFailedDrafts = channel.unary_unary(
+                '/tweet_service.Tweet/FindFailedDrafts',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.FromString,
+                _registered_method=True)
+        self.FindDraftedMedia = channel.unary_unary(
+                '/tweet_service.Tweet/FindDraftedMedia',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.FromString,
+                _registered_method=True)
         self.GetTweetsByMedia = channel.unary_unary(
                 '/tweet_service.Tweet/GetTweetsByMedia',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsByMediaReq.SerializeToString,
@@ -170,6 +180,20 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def FindFailedDrafts(self, request, context):
+        """Those among some drafts that were not posted at their time; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def FindDraftedMedia(self, request, context):
+        """Those among some uploads that a draft has; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def GetTweetsByMedia(self, request, context):
         """The tweets that have these pictures; 1,000 ids at most.
         """
@@ -229,6 +253,16 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.GetVoterIds,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetVoterIdsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetVoterIdsRes.SerializeToString,
+            ),
+            'FindFailedDrafts': grpc.unary_unary_rpc_method_handler(
+                    servicer.FindFailedDrafts,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.SerializeToString,
+            ),
+            'FindDraftedMedia': grpc.unary_unary_rpc_method_handler(
+                    servicer.FindDraftedMedia,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.SerializeToString,
             ),
             'GetTweetsByMedia': grpc.unary_unary_rpc_method_handler(
                     servicer.GetTweetsByMedia,
@@ -507,6 +541,60 @@ class Tweet:
             '/tweet_service.Tweet/GetVoterIds',
             grpc__services_dot_generated_dot_tweet__service__pb2.GetVoterIdsReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.GetVoterIdsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def FindFailedDrafts(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/FindFailedDrafts',
+            grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def FindDraftedMedia(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/FindDraftedMedia',
+            grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.FromString,
             options,
             channel_credentials,
             insecure,

@@ -61,6 +61,10 @@ class TweetStub:
     """
     GetVoterIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetVoterIdsReq, _tweet_service_pb2.GetVoterIdsRes]
     """The users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
+    FindFailedDrafts: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.AmongIds, _tweet_service_pb2.AmongIds]
+    """Those among some drafts that were not posted at their time; 1,000 ids at most."""
+    FindDraftedMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.AmongIds, _tweet_service_pb2.AmongIds]
+    """Those among some uploads that a draft has; 1,000 ids at most."""
     GetTweetsByMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]
     """The tweets that have these pictures; 1,000 ids at most."""
 
@@ -97,6 +101,10 @@ class TweetAsyncStub(TweetStub):
     """
     GetVoterIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetVoterIdsReq, _tweet_service_pb2.GetVoterIdsRes]  # type: ignore[assignment]
     """The users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
+    FindFailedDrafts: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.AmongIds, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
+    """Those among some drafts that were not posted at their time; 1,000 ids at most."""
+    FindDraftedMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.AmongIds, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
+    """Those among some uploads that a draft has; 1,000 ids at most."""
     GetTweetsByMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]  # type: ignore[assignment]
     """The tweets that have these pictures; 1,000 ids at most."""
 
@@ -190,6 +198,22 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetVoterIdsRes, _abc.Awaitable[_tweet_service_pb2.GetVoterIdsRes]]:
         """The users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
+
+    @_abc_1.abstractmethod
+    def FindFailedDrafts(
+        self,
+        request: _tweet_service_pb2.AmongIds,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.AmongIds, _abc.Awaitable[_tweet_service_pb2.AmongIds]]:
+        """Those among some drafts that were not posted at their time; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def FindDraftedMedia(
+        self,
+        request: _tweet_service_pb2.AmongIds,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.AmongIds, _abc.Awaitable[_tweet_service_pb2.AmongIds]]:
+        """Those among some uploads that a draft has; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def GetTweetsByMedia(

@@ -9,7 +9,7 @@ from django.utils import timezone
 from common import media_limits, uploads
 from common.batches import batched
 from common.observability.metrics import ROWS_PRUNED
-from grpc_services.clients import moderation
+from grpc_services.clients import drafts, moderation
 from media import files
 from media.models import Media, State
 from media.services.changes import BATCH, remove
@@ -40,7 +40,10 @@ def _remove_unused() -> None:
         claimed_at=None,
         is_hidden=False,
     )
-    batch = old.filter(id__in=list(old.values_list("id", flat=True)[:BATCH]))
+    ids = list(old.values_list("id", flat=True)[:BATCH])
+    # A draft's uploads get another day. Drafts come first, because one may become a tweet now.
+    old.filter(id__in=drafts.find_drafted_media(ids)).update(unused_since=timezone.now())
+    batch = old.filter(id__in=ids)
     reconcile(batch)
     remove(batch)
 

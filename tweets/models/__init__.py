@@ -1,3 +1,4 @@
+from tweets.models.drafts import Draft, DraftMedia
 from tweets.models.moderation import SensitiveMark
 from tweets.models.origins import Origin
 from tweets.models.polls import OpenPoll, Vote

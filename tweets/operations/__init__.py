@@ -1,6 +1,17 @@
 """What people can do with tweets: see `operations.declaring`."""
 
 from tweets.operations.about import get_history, list_likes, list_quotes, list_reposts
+from tweets.operations.drafts import (
+    change_draft,
+    delete_draft,
+    get_draft,
+    list_drafts,
+    list_scheduled,
+    post_draft,
+    post_thread,
+    save_draft,
+    schedule,
+)
 from tweets.operations.lists import (
     list_bookmarks,
     list_liked,

@@ -37,6 +37,7 @@ from tweets.models import (
     Vote,
 )
 from tweets.services.counters import uncount
+from tweets.services.drafts import remove_drafts_of
 from tweets.services.likes import unlike_locked
 from tweets.services.polls import remove_votes
 from tweets.services.reposts import delete_entries, undo_reposts_locked
@@ -126,6 +127,8 @@ def remove_user_batch(user_id: int) -> bool:
         return True
     if ids := list(Vote.objects.filter(user_id=user_id).values_list("tweet_id", flat=True)[:BATCH]):
         remove_votes(user_id, ids)
+        return True
+    if remove_drafts_of(user_id):
         return True
     for model in MARKS:
         if ids := list(model.objects.filter(user_id=user_id).values_list("id", flat=True)[:BATCH]):

@@ -32,7 +32,7 @@ KEPT = timedelta(days=2)
 
 # The constraints of keys and of pictures; SQLite names their columns.
 _ONE_KEY = ("tweets_idempotencykey_once", "tweets_idempotencykey.key")
-_ONE_USE = ("tweets_tweetmedia_pkey", "tweets_tweetmedia.media_id")
+ONE_USE = ("tweets_tweetmedia_pkey", "tweets_tweetmedia.media_id")
 
 # Columns that are empty in most tweets.
 _RARE = (
@@ -91,6 +91,10 @@ def prune_idempotency_keys() -> int:
     return prune(old, by="created_at")
 
 
+def used_upload() -> Invalid:
+    return Invalid.of_field("media_ids", "another tweet has this upload; upload the file again")
+
+
 def _post(
     user_id: int,
     parent_id: int | None,
@@ -104,20 +108,19 @@ def _post(
     used = None if key is None else _use(key, draft, options)
     try:
         completed = complete(draft, options, author)
-        return with_new_id(lambda id: _write(with_id(completed, id), used), model=Tweet)
+        return with_new_id(lambda id: write_tweet(with_id(completed, id), used), model=Tweet)
     except (ServiceError, IntegrityError) as error:
-        if isinstance(error, IntegrityError) and not violated(error, *_ONE_KEY, *_ONE_USE):
+        if isinstance(error, IntegrityError) and not violated(error, *_ONE_KEY, *ONE_USE):
             raise
         # The key counts first: the parent may be deleted since the earlier request.
         if used and (earlier := _find_posted(used, draft)):
             return earlier
-        if isinstance(error, IntegrityError) and violated(error, *_ONE_USE):
-            message = "another tweet has this upload; upload the file again"
-            raise Invalid.of_field("media_ids", message) from error
+        if isinstance(error, IntegrityError) and violated(error, *ONE_USE):
+            raise used_upload() from error
         raise
 
 
-def _write(tweet: ShownTweet, used: _UsedKey | None) -> ShownTweet:
+def write_tweet(tweet: ShownTweet, used: _UsedKey | None = None) -> ShownTweet:
     """Writes the tweet with all that belongs to it, and returns it. A reply may get another id."""
     event = tweet_created(tweet, tweet.entities.mentions)
     rows = _rows(tweet, used)

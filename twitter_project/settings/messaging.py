@@ -52,5 +52,9 @@ PERIODIC: dict[str, list[str]] = {
         "accounts.services.end_mutes",
         "accounts.services.mail_links",
     ],
-    "tweets": ["tweets.services.complete_old_tweets", "tweets.services.end_polls"],
+    "tweets": [
+        "tweets.services.complete_old_tweets",
+        "tweets.services.scheduling.post_due_drafts",
+        "tweets.services.end_polls",
+    ],
 }

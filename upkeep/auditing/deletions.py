@@ -17,7 +17,7 @@ from common.ids import first_id_at
 from messaging.codec import decode
 from messaging.events import RemovalSliced
 from messaging.models import OutboxEvent
-from tweets.models import Like, Tweet
+from tweets.models import Draft, Like, Tweet
 from tweets.services.deletion import MARKS
 from upkeep.auditing.checks import Check, Checked, Finding
 
@@ -29,6 +29,7 @@ _SLICE_TIME = timedelta(minutes=5)
 # because the deletion of the tweet removes them.
 _KINDS: dict[str, tuple[Callable[[], QuerySet[Any]], str]] = {
     "tweets": (Tweet.objects.tweets, "user_id"),
+    "drafts": (Draft.objects.all, "user_id"),
     "reposts": (
         lambda: Tweet.objects.reposts().filter(repost_of__user_id__isnull=False),
         "user_id",

@@ -1,0 +1,23 @@
+"""The client of tweets' drafts. Other services learn ids only, never a draft's text."""
+
+from collections.abc import Collection
+
+from grpc_services.clients.calls import call_batches
+from grpc_services.clients.tweets import SERVICE, stub
+from grpc_services.generated import tweet_service_pb2 as pb
+
+
+def find_failed(draft_ids: Collection[int]) -> set[int]:
+    """The drafts that were not posted at their time, and have not been changed since."""
+    answers = call_batches(
+        stub().FindFailedDrafts, lambda ids: pb.AmongIds(ids=map(str, ids)), draft_ids, SERVICE
+    )
+    return {int(id) for answer in answers for id in answer.ids}
+
+
+def find_drafted_media(media_ids: Collection[int]) -> set[int]:
+    """The uploads that a draft has."""
+    answers = call_batches(
+        stub().FindDraftedMedia, lambda ids: pb.AmongIds(ids=map(str, ids)), media_ids, SERVICE
+    )
+    return {int(id) for answer in answers for id in answer.ids}

@@ -1,0 +1,121 @@
+"""The bodies and answers of threads and drafts."""
+
+from typing import Any, get_args
+
+from rest_framework import serializers
+
+from common.http.serializers import IdField, ListField, OptionField, StrictSerializer, TextField
+from common.text.length import MAX_CHARACTERS, MAX_PARTS
+from common.times import format_time, parse_time
+from grpc_services.clients.tweets import Visibility
+from hydration.shapes import AttachmentSerializer, TweetSerializer
+from tweets.serializers import PostBody
+
+_PARTS = "the tweets in their order; errors name a part's field as `parts[0].content`"
+_REPLY_TO = "the id of the tweet that the first part answers"
+_VISIBILITY = "of all parts, as in `POST /tweet`"
+_TIME = "a time with its zone within two years, such as 2027-03-01T09:00:00+01:00"
+
+
+class TimeField(TextField):
+    """Gives the time's text in UTC, with milliseconds."""
+
+    default_error_messages = {  # noqa: RUF012
+        "invalid": "must be a time with its zone, such as 2027-03-01T09:00:00Z"
+    }
+
+    def to_internal_value(self, data: Any) -> str:
+        text = super().to_internal_value(data)
+        try:
+            return format_time(parse_time(text))
+        except ValueError:
+            self.fail("invalid")
+
+
+class PartBody(PostBody):
+    """One tweet of a thread or a draft."""
+
+    content = TextField(
+        default="",
+        allow_blank=True,
+        max_length=MAX_CHARACTERS,
+        help_text="as in `POST /tweet`; a draft without a time may have a longer text, or none",
+    )
+    quote_of = IdField(required=False, help_text="the id of the tweet to quote")
+    visibility = None  # type: ignore[assignment]  # DRF's way to remove a field
+
+
+def _parts(*, required: bool) -> ListField:
+    return ListField(
+        child=PartBody(),
+        required=required,
+        min_length=1,
+        max_length=MAX_PARTS,
+        error_messages={"required": "is required", "min_length": "must not be empty"},
+        help_text=_PARTS,
+    )
+
+
+class ThreadBody(StrictSerializer):
+    parts = _parts(required=True)
+    reply_to = IdField(required=False, help_text=_REPLY_TO)
+    visibility = OptionField(get_args(Visibility), required=False, help_text=_VISIBILITY)
+
+    def to_internal_value(self, data: Any) -> Any:
+        """Names the errors of a part as `tweets.services.threads.naming_part` does."""
+        try:
+            return super().to_internal_value(data)
+        except serializers.ValidationError as error:
+            found: Any = error.detail
+            if isinstance(found.get("parts"), dict):
+                for index, of_part in found.pop("parts").items():
+                    if isinstance(of_part, dict):
+                        found |= {f"parts[{index}].{name}": of_part[name] for name in of_part}
+                    else:
+                        found[f"parts[{index}]"] = of_part
+            raise
+
+
+class ScheduleBody(ThreadBody):
+    scheduled_at = TimeField(help_text=_TIME)
+
+
+class DraftChangesBody(ThreadBody):
+    parts = _parts(required=False)
+    reply_to = IdField(required=False, allow_blank=True, help_text=f"{_REPLY_TO}; empty for none")
+    visibility = OptionField(
+        ["usual", *get_args(Visibility)],
+        required=False,
+        help_text=f"{_VISIBILITY}; `usual` restores the default",
+    )
+    scheduled_at = TimeField(required=False, allow_blank=True, help_text=f"{_TIME}; empty for none")
+
+
+class DraftSerializer(serializers.Serializer[Any]):
+    id = serializers.CharField()
+    parts = PartBody(many=True)
+    reply_to = serializers.CharField(allow_null=True)
+    visibility = serializers.CharField(allow_null=True, help_text="null for the default")
+    media = AttachmentSerializer(many=True, help_text="of all parts; empty while media is down")
+    scheduled_at = serializers.DateTimeField(allow_null=True)
+    failure = serializers.CharField(allow_null=True, help_text="why it was not posted at its time")
+    updated_at = serializers.DateTimeField()
+
+
+class DraftAnswer(serializers.Serializer[Any]):
+    draft = DraftSerializer()
+
+
+class DraftsAnswer(serializers.Serializer[Any]):
+    drafts = DraftSerializer(many=True)
+    next = serializers.CharField(allow_null=True, help_text="the cursor of the next page")
+
+
+class ScheduledAnswer(serializers.Serializer[Any]):
+    scheduled = DraftSerializer(many=True)
+    next = serializers.CharField(allow_null=True, help_text="the cursor of the next page")
+
+
+class PostedAnswer(serializers.Serializer[Any]):
+    message = serializers.CharField()
+    tweets = TweetSerializer(many=True, help_text="the first part first")

@@ -1,0 +1,61 @@
+"""Drafts: tweets and threads that their authors saved for later. A scheduled one has a time."""
+
+from typing import ClassVar
+
+from django.db import models
+from django.db.models import Q
+
+
+class Draft(models.Model):
+    """The transaction that posts a draft deletes its row, so it is posted once."""
+
+    id = models.BigIntegerField(primary_key=True)
+    # accounts' id
+    user_id = models.BigIntegerField()
+    # one `PartBody` for each tweet, as the API validated it
+    parts = models.JSONField()
+    # the tweet that the first part answers, which may have been deleted since
+    reply_to = models.BigIntegerField(null=True)
+    # of all parts; empty for the usual one, see `tweets.audience`
+    visibility = models.CharField(max_length=16, default="")
+    scheduled_at = models.DateTimeField(null=True)
+    # the next attempt to post it: `scheduled_at`, or later after an outage
+    due_at = models.DateTimeField(null=True)
+    # why it was not posted at its time, until its author changes it
+    failure = models.TextField(default="")
+    # A writer that read an earlier value changes nothing.
+    updated_at = models.DateTimeField()
+    # the cursor in its author's list: an id of `scheduled_at`, or else of `updated_at`
+    position = models.BigIntegerField()
+
+    class Meta:
+        indexes: ClassVar = [
+            models.Index(fields=["user_id", "position"], name="tweets_draft_of_user"),
+            models.Index(
+                fields=["due_at", "position"],
+                condition=Q(due_at__isnull=False),
+                name="tweets_draft_due",
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return f"draft {self.id}"
+
+    @property
+    def media_ids(self) -> list[int]:
+        return [int(id) for part in self.parts for id in part.get("media_ids", ())]
+
+    def if_unchanged(self) -> "models.QuerySet[Draft]":
+        """The draft's row, unless it has changed since it was read."""
+        return Draft.objects.filter(id=self.id, updated_at=self.updated_at)
+
+
+class DraftMedia(models.Model):
+    """A draft has an upload, so media does not prune it. The primary key refuses a second draft."""
+
+    # media's id
+    media_id = models.BigIntegerField(primary_key=True)
+    draft_id = models.BigIntegerField(db_index=True)
+
+    def __str__(self) -> str:
+        return f"{self.media_id} in {self.draft_id}"

@@ -1,0 +1,236 @@
+"""Threads in one go, drafts, and scheduled tweets: drafts with a time."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import TypedDict, Unpack
+
+from common.errors import Unavailable
+from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
+from common.idempotency import key_header
+from common.ids import parse_id, require_id
+from common.times import format_time, parse_time
+from grpc_services.clients import media
+from hydration.shapes import TWEET_EXAMPLE, Json
+from operations.declaring import Person, operation
+from tweets import draft_serializers as shapes
+from tweets import examples
+from tweets.models import Draft
+from tweets.operations.shared import Cursor
+from tweets.presentation import show_posted
+from tweets.selectors import drafts as selectors
+from tweets.serializers import MessageAnswer
+from tweets.services import drafts, threads
+
+_POSTS_ONCE = key_header("within two days posts nothing and gets the tweets as they are then")
+_SAVES_ONCE = key_header("within two days saves nothing and gets the draft, or 404 if it is gone")
+
+_PARTS = {"parts": [{"content": one["content"]} for one in (TWEET_EXAMPLE, examples.REPLY)]}
+_TIME = {"scheduled_at": "2027-12-01T08:00:00.000Z"}
+_POSTED = {"message": "tweets created", "tweets": [TWEET_EXAMPLE, TWEET_EXAMPLE | examples.REPLY]}
+_DRAFT: Json = {
+    "id": "923489012345678901",
+    **_PARTS,
+    "reply_to": None,
+    "visibility": None,
+    "media": [],
+    "scheduled_at": None,
+    "failure": None,
+    "updated_at": TWEET_EXAMPLE["created_at"],
+}
+
+
+class Given(TypedDict, total=False):
+    parts: list[Json]
+    reply_to: str | None
+    visibility: str | None
+    scheduled_at: str | None
+
+
+@operation(
+    "POST /threads",
+    scope="write",
+    headers=[_POSTS_ONCE],
+    body=shapes.ThreadBody,
+    answer=shapes.PostedAnswer,
+    errors=[403, 404],
+    asks=_PARTS,
+    shows=_POSTED,
+)
+def post_thread(
+    person: Person,
+    parts: list[Json],
+    reply_to: str | None = None,
+    visibility: str | None = None,
+    idempotency_key: str | None = None,
+) -> bytes:
+    """Post a thread: all parts, or none.
+
+    Each part answers the one before it, and counts for the rate of tweets.
+    """
+    ids = threads.post_thread(
+        user_id=person.viewer_id,
+        parts=parts,
+        reply_to=parse_id(reply_to or ""),
+        visibility=visibility or "",
+        idempotency_key=idempotency_key,
+    )
+    return show_posted(ids, viewer_id=person.viewer_id)
+
+
+@operation(
+    "POST /users/me/drafts",
+    scope="write",
+    headers=[_SAVES_ONCE],
+    body=shapes.ThreadBody,
+    answer=shapes.DraftAnswer,
+    errors=[404],
+    asks=_PARTS,
+    shows={"draft": _DRAFT},
+)
+def save_draft(person: Person, idempotency_key: str | None = None, **given: Unpack[Given]) -> Json:
+    """Save a tweet or a thread as a draft.
+
+    Its uploads are kept as long as the draft.
+    """
+    return _save(person, idempotency_key, given)
+
+
+@operation(
+    "POST /users/me/scheduled",
+    scope="write",
+    headers=[_SAVES_ONCE],
+    body=shapes.ScheduleBody,
+    answer=shapes.DraftAnswer,
+    errors=[403, 404],
+    asks=_PARTS | _TIME,
+    shows={"draft": _DRAFT | _TIME},
+)
+def schedule(person: Person, idempotency_key: str | None = None, **given: Unpack[Given]) -> Json:
+    """Schedule a tweet or a thread.
+
+    It is a draft with a time: `/users/me/drafts/{draft_id}` changes and deletes it. A poll begins
+    when it is posted. If it is refused then, it stays a draft with a `failure`, and you get the
+    notification `draft_failed`.
+    """
+    return _save(person, idempotency_key, given)
+
+
+@operation(
+    "GET /users/me/drafts",
+    scope="read",
+    query=PageQuery,
+    answer=shapes.DraftsAnswer,
+    shows={"drafts": [_DRAFT], "next": None},
+)
+def list_drafts(person: Person, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> Json:
+    """One's drafts without a time, the last changed first."""
+    page = selectors.list_unscheduled(person.viewer_id, cursor=read_cursor(cursor), limit=limit)
+    return {"drafts": _show(page.items), "next": format_cursor(page.next)}
+
+
+@operation(
+    "GET /users/me/scheduled",
+    scope="read",
+    query=PageQuery,
+    answer=shapes.ScheduledAnswer,
+    shows={"scheduled": [_DRAFT | _TIME], "next": None},
+)
+def list_scheduled(person: Person, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> Json:
+    """One's scheduled drafts, the soonest first."""
+    page = selectors.list_scheduled(person.viewer_id, cursor=read_cursor(cursor), limit=limit)
+    return {"scheduled": _show(page.items), "next": format_cursor(page.next)}
+
+
+@operation(
+    "GET /users/me/drafts/{draft_id}",
+    scope="read",
+    answer=shapes.DraftAnswer,
+    shows={"draft": _DRAFT},
+)
+def get_draft(person: Person, draft_id: str) -> Json:
+    """One's draft, scheduled or not."""
+    return _show_one(selectors.get_own(require_id(draft_id, "draft"), user_id=person.viewer_id))
+
+
+@operation(
+    "PATCH /users/me/drafts/{draft_id}",
+    scope="write",
+    body=shapes.DraftChangesBody,
+    answer=shapes.DraftAnswer,
+    errors=[403, 409],
+    asks=_TIME,
+    shows={"draft": _DRAFT | _TIME},
+)
+def change_draft(person: Person, draft_id: str, **given: Unpack[Given]) -> Json:
+    """Change one's draft, or set, move or cancel its time."""
+    id = require_id(draft_id, "draft")
+    return _show_one(drafts.change_draft(draft_id=id, user_id=person.viewer_id, **_read(given)))
+
+
+@operation(
+    "DELETE /users/me/drafts/{draft_id}",
+    scope="write",
+    answer=MessageAnswer,
+    errors=[409],
+    shows={"message": "draft deleted"},
+)
+def delete_draft(person: Person, draft_id: str) -> Json:
+    """Delete one's draft, scheduled or not."""
+    drafts.delete_draft(draft_id=require_id(draft_id, "draft"), user_id=person.viewer_id)
+    return {"message": "draft deleted"}
+
+
+@operation(
+    "POST /users/me/drafts/{draft_id}/publish",
+    scope="write",
+    headers=[_POSTS_ONCE],
+    answer=shapes.PostedAnswer,
+    errors=[403, 409, 422],
+    shows=_POSTED,
+)
+def post_draft(person: Person, draft_id: str, idempotency_key: str | None = None) -> bytes:
+    """Post one's draft now, which deletes it."""
+    id, viewer_id = require_id(draft_id, "draft"), person.viewer_id
+    ids = drafts.post_draft(draft_id=id, user_id=viewer_id, idempotency_key=idempotency_key)
+    return show_posted(ids, viewer_id=viewer_id)
+
+
+def _save(person: Person, key: str | None, given: Given) -> Json:
+    draft = drafts.save_draft(user_id=person.viewer_id, idempotency_key=key, **_read(given))
+    return _show_one(draft)
+
+
+def _read(given: Given) -> drafts.Fields:
+    fields: drafts.Fields = {}
+    if "parts" in given:
+        fields["parts"] = given["parts"]
+    if (reply_to := given.get("reply_to")) is not None:
+        fields["reply_to"] = parse_id(reply_to)
+    if visibility := given.get("visibility"):
+        fields["visibility"] = "" if visibility == "usual" else visibility
+    if (time := given.get("scheduled_at")) is not None:
+        fields["scheduled_at"] = parse_time(time) if time else None
+    return fields
+
+
+def _show_one(draft: Draft) -> Json:
+    return {"draft": _show([draft])[0]}
+
+
+def _show(found: Sequence[Draft]) -> list[Json]:
+    pictures = {}
+    with suppress(Unavailable):
+        pictures = media.get_attachments([id for draft in found for id in draft.media_ids])
+    return [
+        {
+            "id": str(draft.id),
+            "parts": draft.parts,
+            "reply_to": str(draft.reply_to) if draft.reply_to else None,
+            "visibility": draft.visibility or None,
+            "media": [one.show() for id in draft.media_ids if (one := pictures.get(id))],
+            "scheduled_at": format_time(draft.scheduled_at) if draft.scheduled_at else None,
+            "failure": draft.failure or None,
+            "updated_at": format_time(draft.updated_at),
+        }
+        for draft in found
+    ]

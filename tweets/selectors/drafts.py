@@ -1,0 +1,44 @@
+"""Reads of drafts. Only its author sees one."""
+
+from collections.abc import Collection
+
+from django.db.models import QuerySet
+
+from common.errors import no_such
+from common.http.pagination import Page, cut
+from common.ids import MAX_ID
+from tweets import permissions
+from tweets.models import Draft, DraftMedia
+
+
+def get_own(draft_id: int, *, user_id: int) -> Draft:
+    draft = Draft.objects.filter(id=draft_id).first()
+    if draft is None:
+        raise no_such("draft")
+    permissions.use_draft.check(user_id=user_id, author_id=draft.user_id)
+    return draft
+
+
+def list_unscheduled(user_id: int, *, cursor: int | None, limit: int) -> Page[Draft]:
+    """The last changed first."""
+    rows = Draft.objects.filter(user_id=user_id, scheduled_at=None)
+    return _page(rows.filter(position__lt=cursor or MAX_ID).order_by("-position"), limit)
+
+
+def list_scheduled(user_id: int, *, cursor: int | None, limit: int) -> Page[Draft]:
+    """In the order in which they will be posted."""
+    rows = Draft.objects.filter(user_id=user_id).exclude(scheduled_at=None)
+    return _page(rows.filter(position__gt=cursor or 0).order_by("position"), limit)
+
+
+def find_failed(draft_ids: Collection[int]) -> list[int]:
+    failed = Draft.objects.filter(id__in=draft_ids).exclude(failure="")
+    return list(failed.values_list("id", flat=True))
+
+
+def find_drafted_media(media_ids: Collection[int]) -> list[int]:
+    return list(DraftMedia.objects.filter(pk__in=media_ids).values_list("pk", flat=True))
+
+
+def _page(rows: QuerySet[Draft], limit: int) -> Page[Draft]:
+    return cut(list(rows[: limit + 1]), limit, lambda draft: draft.position)

@@ -1,0 +1,215 @@
+"""Saves, changes, posts and deletes drafts. `scheduling` posts those whose time has come."""
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+from typing import TypedDict, Unpack
+
+from django.utils import timezone
+
+from common.db import atomic, lock, with_new_id
+from common.errors import Conflict, Invalid
+from common.ids import created_at, first_id_at, new_id
+from grpc_services.clients import media
+from grpc_services.clients.tweets import PUBLIC, Tweet
+from hydration.shapes import Json
+from hydration.visibility import People
+from messaging.events import DraftFailureCleared
+from messaging.outbox import publish
+from tweets.models import Draft, DraftMedia, TweetMedia
+from tweets.selectors.drafts import get_own
+from tweets.services import threads
+from tweets.services.posting import used_upload
+from tweets.services.repeats import Record, create_once
+
+# The limits of one person. The scheduled count as drafts.
+MAX_DRAFTS = 300
+MAX_AHEAD = timedelta(days=730)
+# Scheduled tweets within a minute of a new one. More would flood feeds and delay other people's.
+MAX_IN_A_MINUTE = 60
+_MINUTE = timedelta(minutes=1)
+
+
+class Fields(TypedDict, total=False):
+    """The columns of a draft that its author chooses."""
+
+    parts: Sequence[Json]
+    reply_to: int | None
+    visibility: str
+    scheduled_at: datetime | None
+
+
+def save_draft(
+    *, user_id: int, idempotency_key: str | None = None, **fields: Unpack[Fields]
+) -> Draft:
+    """A repeated key returns the draft as it is now, or raises `NotFound` if it is gone."""
+    draft = Draft(user_id=user_id, **fields)
+
+    def insert(id: int, record: Record) -> list[int]:
+        draft.id = id
+        with atomic("tweets"):
+            _lock_drafts_of(user_id)
+            if Draft.objects.filter(user_id=user_id).count() >= MAX_DRAFTS:
+                raise Invalid(
+                    f"you have {MAX_DRAFTS} drafts and scheduled tweets; delete one first"
+                )
+            _store(draft, is_new=True)
+            record([id])
+        return [id]
+
+    def create(record: Record) -> list[int]:
+        _check_time(draft.scheduled_at)
+        _check_parts(draft)
+        if draft.scheduled_at:
+            threads.count_parts(user_id, draft.parts)
+        return with_new_id(lambda id: insert(id, record), model=Draft)
+
+    [id] = create_once(create, user_id=user_id, key=idempotency_key, request=["draft", fields])
+    return draft if id == draft.id else get_own(id, user_id=user_id)
+
+
+def change_draft(*, draft_id: int, user_id: int, **changes: Unpack[Fields]) -> Draft:
+    """Any change clears the draft's failure."""
+    draft = get_own(draft_id, user_id=user_id)
+    num_counted = len(draft.parts) if draft.scheduled_at else 0
+    for name, value in changes.items():
+        setattr(draft, name, value)
+    _check_time(changes.get("scheduled_at"))
+    if draft.scheduled_at or "parts" in changes:  # cancelling a time needs no other service
+        _check_parts(draft)
+    if draft.scheduled_at:
+        threads.count_parts(user_id, draft.parts[num_counted:])
+    with atomic("tweets"):
+        _lock_drafts_of(user_id)
+        if not draft.if_unchanged().select_for_update().exists():
+            raise _changed()
+        _clear_failure(draft)
+        _store(draft, is_new=False)
+    return draft
+
+
+def delete_draft(*, draft_id: int, user_id: int) -> None:
+    with atomic("tweets"):
+        _remove(get_own(draft_id, user_id=user_id))
+
+
+def post_draft(*, draft_id: int, user_id: int, idempotency_key: str | None = None) -> list[int]:
+    """Posts it now. Returns the ids of the tweets."""
+
+    def create(record: Record) -> list[int]:
+        draft = get_own(draft_id, user_id=user_id)
+        unwritten = prepare(draft)
+        threads.count_parts(user_id, draft.parts)
+        with atomic("tweets"):
+            ids = replace_by_tweets(draft, unwritten)
+            record(ids)
+        return ids
+
+    return create_once(create, user_id=user_id, key=idempotency_key, request=["post", draft_id])
+
+
+def prepare(draft: Draft, author: People | None = None) -> list[Tweet]:
+    return threads.prepare(draft.user_id, draft.parts, draft.reply_to, draft.visibility, author)
+
+
+def replace_by_tweets(draft: Draft, unwritten: Sequence[Tweet]) -> list[int]:
+    """Needs a transaction. Raises `Conflict` if the draft has changed since it was read."""
+    _remove(draft)
+    return threads.write(unwritten)
+
+
+def remove_drafts_of(user_id: int) -> bool:
+    """For a deleted account. Returns whether it had any."""
+    own = Draft.objects.filter(user_id=user_id)
+    if not own.exists():
+        return False
+    with atomic("tweets"):
+        DraftMedia.objects.filter(draft_id__in=own.values("id")).delete()
+        own.delete()
+    return True
+
+
+def _check_time(moment: datetime | None) -> None:
+    now = timezone.now()
+    if moment and moment <= now:
+        raise Invalid.of_field("scheduled_at", "must be in the future")
+    if moment and moment > now + MAX_AHEAD:
+        raise Invalid.of_field("scheduled_at", f"must be within {MAX_AHEAD.days} days")
+
+
+def _check_parts(draft: Draft) -> None:
+    """A draft may be unfinished, but a scheduled one must be fit to post now.
+
+    Both claim their uploads, so that media prunes none before the draft is written.
+    """
+    if draft.scheduled_at:
+        visibility = prepare(draft)[0].visibility
+        if visibility != PUBLIC:  # unlocking the account meanwhile must not widen it
+            draft.visibility = visibility
+        return
+    for index, part in enumerate(draft.parts):
+        if ids := part.get("media_ids"):
+            with threads.naming_part(index):
+                media.claim(list(map(int, ids)), owner_id=draft.user_id, purpose="tweet")
+
+
+def _lock_drafts_of(user_id: int) -> None:
+    lock("tweets", f"drafts of {user_id}")
+
+
+def _store(draft: Draft, *, is_new: bool) -> None:
+    draft.updated_at, draft.due_at = timezone.now(), draft.scheduled_at
+    draft.position = _find_position(draft, draft.scheduled_at) if draft.scheduled_at else new_id()
+    draft.save(force_insert=is_new)
+    _hold_media(draft)
+
+
+def _find_position(draft: Draft, moment: datetime) -> int:
+    """Behind the author's others of the same time. Raises `Invalid` if too many are near."""
+    near = Draft.objects.filter(
+        user_id=draft.user_id, scheduled_at__gt=moment - _MINUTE, scheduled_at__lt=moment + _MINUTE
+    ).exclude(id=draft.id)
+    if sum(len(one.parts) for one in (draft, *near)) > MAX_IN_A_MINUTE:
+        problem = f"must be another minute: at most {MAX_IN_A_MINUTE} of your tweets fit into one"
+        raise Invalid.of_field("scheduled_at", problem)
+    if draft.position and created_at(draft.position) == moment:
+        return draft.position  # an edit keeps the order
+    behind = [one.position + 1 for one in near if one.scheduled_at == moment]
+    return max(behind, default=first_id_at(moment))
+
+
+def _hold_media(draft: Draft) -> None:
+    DraftMedia.objects.filter(draft_id=draft.id).delete()
+    ids = draft.media_ids
+    drafted = set(DraftMedia.objects.filter(pk__in=ids).values_list("pk", flat=True))
+    to_post = ids if draft.scheduled_at else []
+    posted = set(TweetMedia.objects.filter(pk__in=to_post).values_list("pk", flat=True))
+    for index, part in enumerate(draft.parts):
+        own = set(map(int, part.get("media_ids", ())))
+        with threads.naming_part(index):
+            if own & posted:
+                raise used_upload()
+            if own & drafted:
+                problem = "another draft or part has this upload; upload the file again"
+                raise Invalid.of_field("media_ids", problem)
+        drafted |= own
+    DraftMedia.objects.bulk_create(DraftMedia(media_id=id, draft_id=draft.id) for id in ids)
+
+
+def _remove(draft: Draft) -> None:
+    num_deleted, _ = draft.if_unchanged().delete()
+    if not num_deleted:
+        raise _changed()
+    if draft.media_ids:
+        DraftMedia.objects.filter(draft_id=draft.id).delete()
+    _clear_failure(draft)
+
+
+def _clear_failure(draft: Draft) -> None:
+    if draft.failure:
+        draft.failure = ""
+        cleared = DraftFailureCleared(id=draft.id, user_id=draft.user_id, at=timezone.now())
+        publish(cleared, service="tweets")
+
+
+def _changed() -> Conflict:
+    return Conflict("the draft was posted, changed or deleted just now; load it again")

@@ -1,0 +1,91 @@
+"""Posts scheduled drafts at their time.
+
+One transaction deletes a draft and writes its tweets. No relay holds a lease, so a killed one
+leaves nothing to wait for, and of several relays only one deletes the row.
+"""
+
+import logging
+from collections.abc import Sequence
+from datetime import timedelta
+
+from django.db.models import Min
+from django.utils import timezone
+
+from common.db import atomic
+from common.errors import OUTAGES, Conflict, Forbidden, Invalid, NotFound, ServiceError
+from common.ids import new_id
+from common.observability.metrics import SCHEDULED_OVERDUE
+from grpc_services.clients import accounts
+from hydration.read import load_people
+from hydration.visibility import People
+from messaging.events import DraftFailed
+from messaging.outbox import publish
+from messaging.periodic import punctual
+from tweets.models import Draft
+from tweets.services import drafts
+
+BATCH = 100
+# One call ends after this many batches, so that a relay can stop.
+BATCHES = 20
+# A draft that needs a service that is down waits this long, behind the drafts that don't.
+RETRY_AFTER = timedelta(seconds=1)
+
+log = logging.getLogger(__name__)
+
+
+@punctual
+def post_due_drafts() -> None:
+    """Costs one query while nothing is due."""
+    now = timezone.now()
+    waiting = Draft.objects.filter(due_at__lte=now + RETRY_AFTER, scheduled_at__lte=now)
+    oldest = waiting.aggregate(at=Min("scheduled_at"))["at"]
+    SCHEDULED_OVERDUE.set((now - oldest).total_seconds() if oldest else 0)
+    if oldest is None:
+        return
+    for _ in range(BATCHES):
+        due = list(Draft.objects.filter(due_at__lte=now).order_by("due_at", "position")[:BATCH])
+        if not due:
+            return
+        _post_batch(due)
+
+
+def _post_batch(due: Sequence[Draft]) -> None:
+    """Asks accounts itself about suspensions, because the cache may lag."""
+    user_ids = {draft.user_id for draft in due}
+    hidden = accounts.find_hidden(user_ids).user_ids
+    deleted = accounts.find_deleted(hidden)
+    authors = load_people(user_ids - hidden, viewer_id=None)
+    for draft in due:
+        if draft.user_id in deleted:
+            drafts.remove_drafts_of(draft.user_id)
+        elif draft.user_id in hidden:
+            _fail(draft, "your account was suspended at that time")
+        else:
+            _post(draft, authors)
+
+
+def _post(draft: Draft, authors: People) -> None:
+    try:
+        unwritten = drafts.prepare(draft, authors)
+        with atomic("tweets"):
+            drafts.replace_by_tweets(draft, unwritten)
+    except Conflict:
+        return  # its author or another relay was first
+    except (Invalid, Forbidden, NotFound) as refusal:
+        _fail(draft, refusal.message)
+    except (ServiceError, *OUTAGES) as outage:
+        log.warning("%s is delayed: %s", draft, outage)
+        draft.if_unchanged().update(due_at=timezone.now() + RETRY_AFTER)
+    except Exception:  # one draft must not hold up all later ones
+        log.exception("%s failed", draft)
+        _fail(draft, "the server had an internal error")
+
+
+def _fail(draft: Draft, reason: str) -> None:
+    """Keeps it as a draft without a time. The event notifies its author."""
+    now = timezone.now()
+    with atomic("tweets"):
+        if draft.if_unchanged().update(
+            scheduled_at=None, due_at=None, failure=reason, updated_at=now, position=new_id()
+        ):
+            publish(DraftFailed(id=draft.id, user_id=draft.user_id, at=now), service="tweets")

@@ -1,0 +1,125 @@
+"""Posts the parts of a thread in one transaction. Each part answers the one before it."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+from typing import cast
+
+from django.db import IntegrityError
+
+from common.db import atomic, violated, with_new_id
+from common.errors import Forbidden, Invalid, NotFound
+from common.http.throttling import count_several
+from common.ids import new_id, require_id
+from grpc_services.clients.tweets import Tweet as ShownTweet
+from hydration.shapes import Json
+from hydration.visibility import People
+from tweets import selectors
+from tweets.length import check_content
+from tweets.models import Tweet
+from tweets.services.posting import ONE_USE, used_upload, write_tweet
+from tweets.services.repeats import Record, create_once
+from tweets.services.unwritten import Options, complete, draft_of, with_id
+
+
+def post_thread(
+    *,
+    user_id: int,
+    parts: Sequence[Json],
+    reply_to: int | None = None,
+    visibility: str = "",
+    idempotency_key: str | None = None,
+) -> list[int]:
+    """Returns the ids of the tweets. Each part is a validated `PartBody`."""
+
+    def create(record: Record) -> list[int]:
+        unwritten = prepare(user_id, parts, reply_to, visibility)
+        count_parts(user_id, parts)
+        with atomic("tweets"):
+            ids = write(unwritten)
+            record(ids)
+        return ids
+
+    request = ["thread", parts, reply_to, visibility]
+    return create_once(create, user_id=user_id, key=idempotency_key, request=request)
+
+
+def count_parts(user_id: int, parts: Sequence[Json]) -> None:
+    """Each part counts for the rate of tweets."""
+    count_several("tweet", str(user_id), len(parts), field="parts")
+
+
+def prepare(
+    user_id: int,
+    parts: Sequence[Json],
+    reply_to: int | None,
+    visibility: str,
+    author: People | None = None,
+) -> list[ShownTweet]:
+    """Checks the parts and asks the other services, so that `write` need not."""
+    if reply_to is not None:
+        try:
+            selectors.get_visible_tweet(reply_to, viewer_id=user_id)
+        except NotFound:
+            raise NotFound.of_field("reply_to", "the tweet to answer is unavailable") from None
+    unwritten: list[ShownTweet] = []
+    for index, part in enumerate(parts):
+        with naming_part(index):
+            options = _options_of(part, unwritten[0].visibility if index else visibility)
+            content = check_content(part["content"], has_media=bool(part.get("media_ids")))
+            asked = draft_of(user_id, content, None if index else reply_to, options)
+            unwritten.append(complete(asked, options, author))
+    return unwritten
+
+
+def write(unwritten: Sequence[ShownTweet]) -> list[int]:
+    """Writes the result of `prepare` in the caller's transaction. Returns the ids."""
+    if counting := {id for one in unwritten for id in (one.parent_id, one.quote_of) if id}:
+        Tweet.objects.lock(counting)  # all at once, to keep the order of locks
+    written: list[ShownTweet] = []
+    for index, tweet in enumerate(unwritten):
+        with naming_part(index):
+            written.append(_write_part(_below(written[-1], tweet) if written else tweet))
+    return [tweet.id for tweet in written]
+
+
+@contextmanager
+def naming_part(index: int) -> Iterator[None]:
+    """Makes a refusal name the part's field, such as `parts[1].content`."""
+    try:
+        yield
+    except NotFound as error:
+        problem = "the tweet that it refers to is unavailable"
+        raise NotFound.of_field(f"parts[{index}]", problem) from error
+    except (Invalid, Forbidden) as error:
+        if not error.fields:
+            raise error.of_field(f"parts[{index}]", error.message) from error
+        name, problems = next(iter(error.fields.items()))
+        raise error.of_field(f"parts[{index}].{name}", problems[0]) from error
+
+
+def _options_of(part: Json, visibility: str) -> Options:
+    options = {name: value for name, value in part.items() if name != "content"}
+    options["visibility"] = visibility or None
+    options["media_ids"] = list(map(int, part.get("media_ids", ())))
+    if "quote_of" in part:
+        options["quote_of"] = require_id(part["quote_of"], "tweet")
+    return cast(Options, options)
+
+
+def _below(parent: ShownTweet, tweet: ShownTweet) -> ShownTweet:
+    root_id = parent.root_id or parent.id
+    return replace(tweet, parent_id=parent.id, parent_user_id=parent.user_id, root_id=root_id)
+
+
+def _write_part(tweet: ShownTweet) -> ShownTweet:
+    def attempt(id: int) -> ShownTweet:
+        after = tweet.parent_id or 0  # which may come from a clock that is ahead
+        return write_tweet(with_id(tweet, id if id > after else new_id(after=after)))
+
+    try:
+        return with_new_id(attempt, model=Tweet)
+    except IntegrityError as error:
+        if violated(error, *ONE_USE):
+            raise used_upload() from error
+        raise
