@@ -25,6 +25,7 @@ x-app: &app
     ALLOWED_HOSTS: ${ALLOWED_HOSTS:-localhost,127.0.0.1}
     SITE_NAME: # without a value: that of .env, if it has one
     SITE_URL: ${SITE_URL:-http://127.0.0.1:8000}
+    REGISTRATION:
     EMAIL_FROM: ${EMAIL_FROM:-}
     SECURE_SSL_REDIRECT: ${SECURE_SSL_REDIRECT:-false}
     SECURE_HSTS_SECONDS:

@@ -1,10 +1,12 @@
-"""The admin of users and follows. Changes that have events go through `services`.
+"""The admin of users, follows, applications and the site's pages.
 
+Changes that have events go through `services`.
 Staff suspend accounts. They cannot delete one: only its owner can.
 """
 
 import re
 from collections.abc import Callable, Sequence
+from functools import partial
 from typing import Any
 
 from django.contrib import admin, messages
@@ -14,7 +16,7 @@ from django.forms import ModelForm, ModelMultipleChoiceField
 from django.http import HttpRequest
 
 from accounts import permissions, services
-from accounts.models import Follow, User, UserQuerySet
+from accounts.models import Application, Follow, SitePage, User, UserQuerySet
 from accounts.profiles import check_profile, is_kept
 from common.admin import LargeTableAdmin
 from common.errors import Invalid, ServiceError
@@ -100,7 +102,16 @@ class UserAdmin(LargeTableAdmin):
     search_fields = ("username",)
     search_help_text = "an id, an e-mail address, or the start of a username"
     actions = ("suspend", "restore")
-    fields = ("id", "username", "email", *_PROFILE, *_FACTS, "last_login", *_PRIVILEGES)
+    fields = (
+        "id",
+        "username",
+        "email",
+        "email_state",
+        *_PROFILE,
+        *_FACTS,
+        "last_login",
+        *_PRIVILEGES,
+    )
     readonly_fields = tuple(name for name in fields if name not in (*_PROFILE, *_PRIVILEGES))
 
     def get_search_results(
@@ -199,3 +210,53 @@ class FollowAdmin(LargeTableAdmin):
         if user_id is None:
             user_id = User.objects.named(term).values_list("id", flat=True).first()
         return queryset.filter(Q(follower_id=user_id) | Q(following_id=user_id)), False
+
+
+@admin.register(Application)
+class ApplicationAdmin(LargeTableAdmin):
+    staff_may = permissions.STAFF_MAY["application"]
+    list_display = fields = readonly_fields = ("username", "email", "reason", "created_at")
+    list_display_links = None
+    actions = ("approve", "refuse", "discard")
+
+    def has_change_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
+        """Allows the actions only: saving a form could bring a decided application back."""
+        return obj is None and super().has_change_permission(request)
+
+    @admin.action(description="Approve the selected applications", permissions=["change"])
+    def approve(self, request: HttpRequest, queryset: QuerySet[Application]) -> None:
+        self._decide(request, queryset, services.approve_application, "approved")
+
+    @admin.action(description="Refuse the selected applications", permissions=["change"])
+    def refuse(self, request: HttpRequest, queryset: QuerySet[Application]) -> None:
+        self._decide(request, queryset, services.refuse_application, "refused")
+
+    @admin.action(description="Refuse as spam, without a mail", permissions=["change"])
+    def discard(self, request: HttpRequest, queryset: QuerySet[Application]) -> None:
+        refuse = partial(services.refuse_application, with_mail=False)
+        self._decide(request, queryset, refuse, "refused")
+
+    def _decide(
+        self,
+        request: HttpRequest,
+        queryset: QuerySet[Application],
+        decide: Callable[[Application], object],
+        done: str,
+    ) -> None:
+        count = 0
+        for application in queryset:
+            try:
+                decide(application)
+            except ServiceError as error:
+                self.message_user(request, f"{application}: {error.message}", messages.ERROR)
+            else:
+                count += 1
+        self.message_user(request, f"{count} {done}")
+
+
+@admin.register(SitePage)
+class SitePageAdmin(LargeTableAdmin):
+    staff_may = permissions.STAFF_MAY["sitepage"]
+
+    def view_on_site(self, page: SitePage) -> str:  # type: ignore[override]
+        return f"/about/{page.name}"

@@ -13,3 +13,4 @@ def related(**relation: object) -> Json:
 
 
 PERSON = related(following=True)
+TOKENS = {"token": "eyJhbGciOiJFZERTQSJ9…", "refresh": "eyJhbGciOiJFZERTQSJ9…"}

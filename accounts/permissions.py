@@ -10,6 +10,8 @@ from common.permissions import Decision, Rule
 STAFF_MAY: Mapping[str, Container[str]] = {
     "user": {"view", "change"},  # no deletion, which cannot be undone: staff suspend
     "follow": {"view"},
+    "application": {"view", "change"},  # "change" approves and refuses
+    "sitepage": {"view", "add", "change", "delete"},
 }
 
 
@@ -20,6 +22,20 @@ class Account(Protocol):
 
 
 # Accounts
+
+
+@Rule
+def register(*, registration: str) -> Decision:
+    """Register, or apply for an account."""
+    return registration in ("open", "approval") or Forbidden("this site takes no new accounts")
+
+
+@Rule
+def confirm_email(*, user_id: int, owner_id: int) -> Decision:
+    """Confirm an address by a link that was mailed for the owner's account."""
+    return user_id == owner_id or Forbidden.of_field(
+        "link", "is for another account; log in to that one"
+    )
 
 
 @Rule

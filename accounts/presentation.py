@@ -1,6 +1,6 @@
 """The JSON of accounts, follows and tokens, as pure functions."""
 
-from accounts.models import User
+from accounts.models import EmailState, User
 from accounts.selectors import ListedFollow, Person, Suggestion, as_shown
 from accounts.serializers import FOLLOW
 from accounts.tokens import TokenPair
@@ -14,6 +14,14 @@ _FRIENDS = 3  # named in a suggestion
 def show_account(row: User) -> Json:
     """The account as its owner sees it."""
     return show_user(as_shown(row)) | {"email": row.email}
+
+
+def show_email(row: User) -> Json:
+    return {
+        "email": None if row.email_state == EmailState.RELEASED else row.email,
+        "email_state": row.email_state,
+        "new_email": row.new_email or None,
+    }
 
 
 def show_tokens(tokens: TokenPair) -> dict[str, str]:

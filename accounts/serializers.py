@@ -5,10 +5,11 @@ from typing import Any
 from django.core.validators import EmailValidator
 from rest_framework import serializers
 
+from accounts.models import MAX_REASON_LENGTH, EmailState
 from accounts.passwords import LONGEST_TO_COMPOSE, compose
 from accounts.passwords import MAX_LENGTH as MAX_PASSWORD_LENGTH
 from accounts.passwords import MIN_LENGTH as MIN_PASSWORD_LENGTH
-from accounts.usernames import MAX_LENGTH, is_reserved, is_username
+from accounts.usernames import MAX_LENGTH, PLACEHOLDER_DOMAIN, is_reserved, is_username
 from common.http.pagination import LimitField
 from common.http.serializers import (
     CountField,
@@ -48,7 +49,7 @@ class EmailField(TextField):
 
     def to_internal_value(self, data: Any) -> str:
         text = super().to_internal_value(data)
-        if not text.isascii():
+        if not text.isascii() or text.lower().endswith(PLACEHOLDER_DOMAIN):
             raise serializers.ValidationError("is not an e-mail address", code="invalid")
         _is_email(text)
         return text
@@ -92,6 +93,12 @@ class RegisterBody(StrictSerializer):
     email = EmailField(max_length=254)
     username = UsernameField(max_length=MAX_LENGTH)
     password = NewPasswordField()
+    reason = TextField(
+        max_length=MAX_REASON_LENGTH,
+        required=False,
+        allow_blank=True,
+        help_text="why you want to join; needed where registration is by approval",
+    )
 
 
 class LoginBody(StrictSerializer):
@@ -115,6 +122,15 @@ class ForgotBody(StrictSerializer):
 class ResetBody(StrictSerializer):
     link = TextField(help_text="the value of `link` in the mailed address")
     new_password = NewPasswordField()
+
+
+class EmailBody(StrictSerializer):
+    email = EmailField(max_length=254)
+    password = PasswordField()
+
+
+class LinkBody(StrictSerializer):
+    link = TextField(help_text="the value of `link` in the mailed address")
 
 
 class DeleteAccountBody(StrictSerializer):
@@ -199,6 +215,27 @@ class TokensAnswer(serializers.Serializer[Any]):
 
 class SessionAnswer(TokensAnswer):
     user = UserSerializer()
+
+
+class ApplicationAnswer(serializers.Serializer[Any]):
+    awaits_approval = serializers.BooleanField()
+
+
+class EmailAnswer(serializers.Serializer[Any]):
+    email = serializers.CharField(allow_null=True, help_text="null if its owner released it")
+    email_state = serializers.ChoiceField(
+        EmailState.values, help_text="only `confirmed` and `assumed` addresses can reset a password"
+    )
+    new_email = serializers.CharField(allow_null=True, help_text="waits for its confirmation")
+
+
+class SiteAnswer(serializers.Serializer[Any]):
+    registration = serializers.ChoiceField(["open", "approval", "closed"])
+    sends_email = serializers.BooleanField()
+    pages = serializers.DictField(
+        child=serializers.CharField(),
+        help_text="the plain texts `rules`, `privacy` and `contact`, as far as they are written",
+    )
 
 
 class UsersAnswer(serializers.Serializer[Any]):

@@ -7,6 +7,8 @@ from common.ids import MAX_USERNAME_DIGITS
 _USERNAME = re.compile(r"[A-Za-z0-9_](?:[A-Za-z0-9_.-]{0,28}[A-Za-z0-9_])?", re.ASCII)
 
 MAX_LENGTH = 30
+# No mail reaches this domain (RFC 2606), and nobody can register with it.
+PLACEHOLDER_DOMAIN = "@released.invalid"
 
 # Words in the routes, which nobody can register: `/users/me` must never mean a user. An account
 # that is older than the reservation of its name keeps it.
@@ -21,11 +23,14 @@ RESERVED = frozenset(
         "bookmarks",
         "complete",
         "compose",
+        "confirm",
+        "contact",
         "delete",
         "design",
         "docs",
         "drafts",
         "edit",
+        "email",
         "events",
         "explore",
         "feed",
@@ -54,6 +59,7 @@ RESERVED = frozenset(
         "note",
         "notifications",
         "password",
+        "pending",
         "pin",
         "privacy",
         "profile",
@@ -65,13 +71,16 @@ RESERVED = frozenset(
         "ready",
         "refresh",
         "register",
+        "release",
         "replies",
         "reply",
         "repost",
         "reposts",
         "requests",
+        "resend",
         "reset",
         "rss",
+        "rules",
         "schedule",
         "scheduled",
         "schema",
@@ -80,6 +89,7 @@ RESERVED = frozenset(
         "settings",
         "sidebar",
         "signup",
+        "site",
         "static",
         "suggestions",
         "t",
@@ -108,3 +118,8 @@ def is_username(text: str) -> bool:
 def is_reserved(username: str) -> bool:
     """Whether new accounts are refused this name."""
     return username.lower() in RESERVED
+
+
+def placeholder_email(username: str) -> str:
+    """Fills the unique column of an account without an e-mail address."""
+    return username + PLACEHOLDER_DOMAIN

@@ -54,6 +54,7 @@ class Visitor:
 
     id: int
     username: str
+    email_state: str = ""  # empty if it needs no reminder; as old as the access token
 
     @property
     def page(self) -> str:
@@ -121,6 +122,12 @@ def renew_face(response: HttpResponse) -> None:
 
 def sign_out(request: HttpRequest, response: HttpResponse) -> None:
     """The next page's scripts find the cookie `left`, and clear what earlier pages kept."""
+    end_session(request)
+    response.delete_cookie(cookie_name(request))
+    response.set_cookie("left", "1", max_age=60, samesite="Lax")
+
+
+def end_session(request: HttpRequest) -> None:
     secret = request.COOKIES.get(cookie_name(request), "")
     key = _find_key(secret)
     caches["process"].delete(key)
@@ -130,8 +137,6 @@ def sign_out(request: HttpRequest, response: HttpResponse) -> None:
         # Without its row the session has ended for this browser, even if accounts is down.
         with suppress(ServiceError, *OUTAGES):
             accounts.log_out(read_tokens(secret, session).refresh)
-    response.delete_cookie(cookie_name(request))
-    response.set_cookie("left", "1", max_age=60, samesite="Lax")
 
 
 def prune_sessions() -> int:
@@ -209,7 +214,7 @@ def _cipher(secret: str) -> Fernet:
 @lru_cache(4096)
 def read_visitor(token: str) -> Visitor:
     claims = _claims(token)
-    return Visitor(int(claims["user_id"]), claims["username"])
+    return Visitor(int(claims["user_id"]), claims["username"], claims.get("email_state", ""))
 
 
 def _claims(token: str) -> dict[str, Any]:

@@ -1,6 +1,9 @@
+from accounts.models.applications import MAX_REASON_LENGTH, Application
 from accounts.models.former_usernames import FormerUsername
+from accounts.models.mails import QueuedMail
 from accounts.models.relations import Block, Follow, FollowRequest, Mute, Note, TagFollow
 from accounts.models.restrictions import LIMIT, SUSPEND, Restriction
 from accounts.models.sessions import ResetRequest, Revocation, SpentRefresh
+from accounts.models.site_pages import SitePage
 from accounts.models.tweet_counts import MAX_KEY_LENGTH, TweetCount
-from accounts.models.users import User, UserQuerySet
+from accounts.models.users import EmailState, User, UserQuerySet

@@ -23,6 +23,16 @@ _NAMES = Names("username", "display_name")
 _SEPARATOR = f"[{re.escape(SEPARATORS)}]"
 
 
+class EmailState(models.TextChoices):
+    # Links for forgotten passwords go to confirmed and to assumed addresses.
+    CONFIRMED = "confirmed"
+    # of accounts that are older than confirmations, or that a command created
+    ASSUMED = "assumed"
+    UNCONFIRMED = "unconfirmed"
+    # The address's owner took it off the account: see `accounts.usernames.placeholder_email`.
+    RELEASED = "released"
+
+
 class Bytewise(Func):
     """Compares texts by their bytes, so an index has those with the same beginning in one range."""
 
@@ -127,6 +137,11 @@ class User(AbstractBaseUser, PermissionsMixin):
     id = models.BigIntegerField(primary_key=True)
     # unique ignoring case; shown to the account itself only
     email = models.EmailField(max_length=254)
+    email_state = models.CharField(
+        max_length=11, choices=EmailState, default="assumed", db_default="assumed"
+    )
+    # replaces `email` when it is confirmed; not unique
+    new_email = models.EmailField(max_length=254, blank=True, default="", db_default="")
     # unique ignoring case; shown as typed
     username = models.CharField(max_length=MAX_LENGTH)
     # free text; where it is empty, the username is shown
@@ -234,6 +249,11 @@ class User(AbstractBaseUser, PermissionsMixin):
     @property
     def shown_name(self) -> str:
         return self.display_name or self.username
+
+    @property
+    def has_trusted_email(self) -> bool:
+        """Whether we take the reader of `email` for the account's owner."""
+        return self.email_state in (EmailState.CONFIRMED, EmailState.ASSUMED)
 
     @property
     def has_privileges(self) -> bool:

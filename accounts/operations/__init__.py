@@ -7,6 +7,14 @@ from accounts.operations.discovery import (
     suggest,
     unfollow_tag,
 )
+from accounts.operations.emails import (
+    cancel_email_change,
+    change_email,
+    confirm_email,
+    get_email,
+    release_email,
+    resend_confirmation,
+)
 from accounts.operations.follows import (
     follow,
     follow_user,
@@ -41,4 +49,5 @@ from accounts.operations.sessions import (
     register,
     reset_password,
 )
+from accounts.operations.site import get_site
 from accounts.operations.users import delete_account, get_account, get_user, update_profile

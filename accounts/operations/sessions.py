@@ -2,13 +2,12 @@
 
 from accounts import serializers as shapes
 from accounts import services, tokens
-from accounts.examples import ACCOUNT
+from accounts.examples import ACCOUNT, TOKENS
 from accounts.presentation import show_account, show_tokens
 from accounts.services.sessions import Session
 from hydration.shapes import Json
 from operations.declaring import Person, Stranger, operation
 
-_TOKENS = {"token": "eyJhbGciOiJFZERTQSJ9…", "refresh": "eyJhbGciOiJFZERTQSJ9…"}
 _CREDENTIALS = {"email": "alice@example.com", "password": "pass123"}
 
 
@@ -24,13 +23,25 @@ def _find_session(body: Json) -> str | None:
     rate="register",
     body=shapes.RegisterBody,
     answer=shapes.SessionAnswer,
-    errors=[409],
+    is_unfinished=lambda answer: "awaits_approval" in answer,
+    unfinished_answer=shapes.ApplicationAnswer,
+    errors=[403, 409],
     asks={"email": "alice@example.com", "username": "alice", "password": "pass123"},
-    shows={"user": ACCOUNT, **_TOKENS},
+    shows={"user": ACCOUNT, **TOKENS},
+    shows_named={"application": {"awaits_approval": True}},
 )
-def register(stranger: Stranger, email: str, username: str, password: str) -> Json:
-    """Register."""
-    return _show(services.register(email=email, username=username, password=password))
+def register(
+    stranger: Stranger, email: str, username: str, password: str, reason: str = ""
+) -> Json:
+    """Register.
+
+    Where registration is by approval, the answer is a 202 without tokens. Where it is closed, the
+    answer is a 403. `GET /site` says which it is.
+    """
+    session = services.register(
+        email=email, username=username, password=password, reason=reason, address=stranger.address
+    )
+    return _show(session) if session else {"awaits_approval": True}
 
 
 @operation(
@@ -41,7 +52,7 @@ def register(stranger: Stranger, email: str, username: str, password: str) -> Js
     answer=shapes.SessionAnswer,
     errors=[401],
     asks=_CREDENTIALS,
-    shows={"user": ACCOUNT, **_TOKENS},
+    shows={"user": ACCOUNT, **TOKENS},
 )
 def log_in(stranger: Stranger, email: str, password: str) -> Json:
     """Log in."""
@@ -55,8 +66,8 @@ def log_in(stranger: Stranger, email: str, password: str) -> Json:
     body=shapes.RefreshBody,
     answer=shapes.TokensAnswer,
     errors=[401],
-    asks={"refresh": _TOKENS["refresh"]},
-    shows=_TOKENS,
+    asks={"refresh": TOKENS["refresh"]},
+    shows=TOKENS,
 )
 def refresh_session(stranger: Stranger, refresh: str) -> Json:
     """Get a new pair of tokens.
@@ -73,7 +84,7 @@ def refresh_session(stranger: Stranger, refresh: str) -> Json:
     counts_for=_find_session,
     body=shapes.RefreshBody,
     errors=[401],
-    asks={"refresh": _TOKENS["refresh"]},
+    asks={"refresh": TOKENS["refresh"]},
 )
 def log_out(stranger: Stranger, refresh: str) -> None:
     """Log out.
@@ -138,7 +149,7 @@ def forgot_password(stranger: Stranger, email: str) -> None:
     body=shapes.ResetBody,
     answer=shapes.SessionAnswer,
     asks={"link": "WzkwNzMxMy…", "new_password": "correct horse"},
-    shows={"user": ACCOUNT, **_TOKENS},
+    shows={"user": ACCOUNT, **TOKENS},
 )
 def reset_password(stranger: Stranger, link: str, new_password: str) -> Json:
     """Choose a new password by the mailed link.

@@ -27,6 +27,7 @@ from accounts.selectors.people import (
 from accounts.selectors.relations import find_relations, get_relations
 from accounts.selectors.revocations import find_revocations, iter_revocations
 from accounts.selectors.search import find_people
+from accounts.selectors.site_pages import get_site_pages
 from accounts.selectors.suggestions import Suggestion, suggest
 from accounts.selectors.users import (
     as_shown,

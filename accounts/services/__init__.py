@@ -6,9 +6,23 @@ from accounts.services.counters import (
     repair_follow_counters,
     repair_num_tweets,
 )
+from accounts.services.emails import (
+    cancel_email_change,
+    change_email,
+    confirm_email,
+    release_email,
+    resend_confirmation,
+)
 from accounts.services.follows import follow, remove_follower, unfollow
+from accounts.services.mailing import prune_mails, send_mails
 from accounts.services.pictures import refresh_pictures
 from accounts.services.recovery import forgot_password, mail_links, reset_password
+from accounts.services.registration import (
+    approve_application,
+    prune_applications,
+    refuse_application,
+    register,
+)
 from accounts.services.relations import (
     block,
     end_mutes,
@@ -30,7 +44,6 @@ from accounts.services.sessions import (
     prune_admin_sessions,
     prune_spent_refreshes,
     refresh_session,
-    register,
     set_password,
 )
 from accounts.services.tags import follow_tag, unfollow_tag

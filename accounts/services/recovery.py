@@ -4,22 +4,16 @@ A request only stores the address, whether or not it has an account, so both tak
 relay mails the links: a restart loses none, and no request waits for the mail server.
 """
 
-import logging
-import smtplib
 from datetime import timedelta
 
-from django.conf import settings
 from django.core import signing
-from django.core.mail import send_mail
 from django.utils import timezone
 
-from accounts import tokens
+from accounts import mails, tokens
 from accounts.models import ResetRequest, User
 from accounts.services.sessions import Session, set_password
-from common.errors import Invalid, NotFound, TooMany, Unauthenticated, Unavailable
+from common.errors import NotFound, TooMany, Unauthenticated, Unavailable
 from common.http.throttling import count_owner
-
-log = logging.getLogger(__name__)
 
 # Links expire after this, and so do requests that could not be mailed.
 VALID = timedelta(hours=1)
@@ -27,20 +21,11 @@ VALID = timedelta(hours=1)
 _RETRY = timedelta(minutes=1)
 _BATCH = 100
 _SALT = "accounts.recovery"
-_MAIL = """\
-Hello @{username},
-
-somebody, hopefully you, asked for a new password. Choose it here within an hour:
-
-{address}
-
-The link works once. If it was not you, ignore this e-mail: your password stays as it is.
-"""
 
 
 def forgot_password(*, email: str) -> None:
     """The answer does not say whether the address has an account."""
-    if not settings.DEFAULT_FROM_EMAIL:
+    if not mails.can_send():
         raise Unavailable("this site sends no e-mail; ask its operators for a new password")
     email = email.lower()
     verdict = count_owner("forgot_account", email)
@@ -78,7 +63,7 @@ def reset_password(*, link: str, new_password: str) -> Session:
         user_id, epoch = signing.loads(link, salt=_SALT, max_age=VALID)
         user = set_password(user_id=user_id, new_password=new_password, of_epoch=epoch)
     except (signing.BadSignature, NotFound, Unauthenticated):
-        raise Invalid.of_field("link", "has expired or was used; ask for a new one") from None
+        raise mails.outdated_link() from None
     return Session(user=user, tokens=tokens.issue(user))
 
 
@@ -87,15 +72,9 @@ def make_link(user: User) -> str:
 
 
 def _mail(user: User) -> bool:
-    """Returns False if the server refuses the address for now, for example by greylisting."""
-    address = f"{settings.SITE_URL}/forgot?link={make_link(user)}"
-    text = _MAIL.format(username=user.username, address=address)
-    try:
-        send_mail(f"A new password for {settings.SITE_NAME}", text, None, [user.email])
-    except smtplib.SMTPRecipientsRefused as error:
-        [(code, _)] = error.recipients.values()
-        log.warning("the mail server refuses the address of user %s with code %s", user.id, code)
-        return code >= 500
-    except (OSError, smtplib.SMTPException) as error:
-        raise Unavailable(f"the mail server takes no mail: {error}") from error
-    return True
+    """An unconfirmed address may be a stranger's. Its reader can only take it off the account."""
+    if user.has_trusted_email:
+        kind, link = "reset", make_link(user)
+    else:
+        kind, link = "no_reset", mails.make_link(user.id, user.email)
+    return mails.send(kind, email=user.email, username=user.username, link=link)

@@ -1,11 +1,11 @@
-"""Registration, log-in, refresh and log-out; passwords."""
+"""Log-in, refresh and log-out; passwords."""
 
 import logging
-from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import timedelta
 
 from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
+from django.contrib.sessions.models import Application
 from django.contrib.sessions.models import Session as AdminSession
 from django.db import IntegrityError
 from django.db.models import Exists
@@ -13,18 +13,13 @@ from django.db.models.functions import Now
 from django.utils import timezone
 
 from accounts import attempts, passwords, permissions, selectors, tokens
-from accounts.models import FormerUsername, SpentRefresh, User
+from accounts.models import SpentRefresh, User
 from accounts.services.revocations import end_all, revoke
 from accounts.tokens import RefreshClaims, TokenPair
-from common.db import atomic, prune, violated, with_new_id
-from common.errors import Conflict, NotFound, Unauthenticated
+from accounts.usernames import placeholder_email
+from common.db import atomic, prune, violated
+from common.errors import NotFound, Unauthenticated
 from common.http.revocation import of_family
-from common.ids import created_at
-from messaging import outbox
-from messaging.events import UserRegistered
-
-# The constraint that makes each field unique, ignoring case.
-_UNIQUE = {"email": "accounts_user_email_unique", "username": "accounts_user_username_unique"}
 
 log = logging.getLogger(__name__)
 
@@ -38,45 +33,23 @@ class Session:
     tokens: TokenPair
 
 
-def register(*, email: str, username: str, password: str) -> Session:
-    """Raises `Conflict` with the taken fields; of racing requests, one succeeds."""
-    _refuse_taken(email, username)  # before the costly hash
-    encoded = passwords.encode(password)
-
-    def write(id: int) -> User:
-        user = User(
-            id=id, email=email, username=username, password=encoded, created_at=created_at(id)
-        )
-        with atomic("accounts"):
-            user.save(force_insert=True)
-            if FormerUsername.is_former(username):  # deleted since `_refuse_taken`
-                raise _conflict(["username"])
-            outbox.publish(
-                UserRegistered(id=id, username=username, display_name=user.shown_name),
-                service="accounts",
-            )
-        return user
-
-    try:
-        user = with_new_id(write, model=User)
-    except IntegrityError as error:
-        taken = [name for name, constraint in _UNIQUE.items() if violated(error, constraint)]
-        if not taken:
-            raise
-        raise _conflict(taken) from None
-    return Session(user=user, tokens=tokens.issue(user))
-
-
 def log_in(*, email: str, password: str, address: str) -> Session:
     """Gives one answer, in equal time, for an unknown e-mail address and for a wrong password.
 
-    `address` is the client's IP address, for `accounts.attempts`.
+    `address` is the client's IP address, for `accounts.attempts`. An account without an e-mail
+    address gives its username.
     """
+    if "@" not in email[1:]:
+        email = placeholder_email(email.removeprefix("@"))
     with attempts.counted(account=email, address=address):
         user = User.objects.with_email(email).first()
-        dummy = User(password=UNUSABLE_PASSWORD_PREFIX)  # costs as many hashes, and fails
-        if not (user or dummy).check_password(password) or user is None:
+        application = Application.objects.filter(email=email.lower()).last()
+        # An unusable password costs as many hashes, and fails.
+        dummy = User(password=application.password if application else UNUSABLE_PASSWORD_PREFIX)
+        if not (user or dummy).check_password(password):
             raise Unauthenticated("there is no account with this e-mail address and password")
+        if user is None:
+            raise Unauthenticated("this account is still waiting for approval")
         permissions.log_in.check(user)
     return Session(user=user, tokens=tokens.issue(user))
 
@@ -166,7 +139,8 @@ def set_password(*, user_id: int, new_password: str, of_epoch: int | None = None
         if of_epoch is not None and user.session_epoch != of_epoch:
             raise Unauthenticated("the session has ended; log in again")
         user.password = encoded
-        end_all(user, "password")
+        user.new_email = ""  # a thief of the old password may have asked for it
+        end_all(user, "password", "new_email")
     return user
 
 
@@ -186,20 +160,3 @@ def prune_admin_sessions() -> int:
 def prune_spent_refreshes() -> int:
     """Deletes a batch of rows whose tokens have expired. Returns their number."""
     return prune(SpentRefresh.objects.filter(expires_at__lt=timezone.now()), by="expires_at")
-
-
-def _refuse_taken(email: str, username: str) -> None:
-    taken = []
-    if User.objects.with_email(email).exists():
-        taken.append("email")
-    if User.objects.is_taken(username):
-        taken.append("username")
-    if taken:
-        raise _conflict(taken)
-
-
-def _conflict(taken: Collection[str]) -> Conflict:
-    return Conflict(
-        f"{' and '.join(taken)}: taken by another account; choose another",
-        fields={name: ["is taken by another account; choose another"] for name in taken},
-    )

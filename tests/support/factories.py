@@ -41,6 +41,7 @@ class UserFactory(factory.django.DjangoModelFactory[User]):
     id = factory.LazyFunction(new_id)
     username = factory.Sequence(lambda n: f"user-{n}")
     email = factory.LazyAttribute(lambda user: f"{user.username}@example.com")
+    email_state = "confirmed"
     password = factory.LazyFunction(_password_hash)
     created_at = factory.LazyAttribute(lambda user: created_at(user.id))
 

@@ -1,4 +1,4 @@
-"""E-mail, which carries the links to forgotten accounts. Without a server, the console shows it."""
+"""E-mail, for confirmations and forgotten passwords. Without a server, the console shows it."""
 
 from urllib.parse import unquote
 

@@ -14,6 +14,9 @@ PORT: int = env.int("PORT", 8000, validate=validate.Range(0, 65535))  # of `mana
 SITE_NAME: str = env.str("SITE_NAME", "Microblog")  # of the web client
 # The address that links in e-mails begin with. `serve` and `runserver` set their own by default.
 SITE_URL: str = env.str("SITE_URL", "").rstrip("/")
+REGISTRATION: str = env.str(
+    "REGISTRATION", "open", validate=validate.OneOf(["open", "approval", "closed"])
+)
 ALLOWED_HOSTS = env.list("ALLOWED_HOSTS", ["localhost", "127.0.0.1", "[::1]"])
 ROOT_URLCONF = "twitter_project.urls"
 WSGI_APPLICATION = "twitter_project.wsgi.application"
@@ -44,6 +47,10 @@ RATES: dict[str, str | None] = {
         # Links for forgotten passwords: to one e-mail address, and asked for by one client.
         "forgot": "20/hour",
         "forgot_account": "5/hour",
+        # Links that confirm an address: by client; by account, and by e-mail address.
+        "confirm": "20/hour",
+        "confirm_account": "5/hour",
+        "application": "10/hour",  # by client, where registration is by approval
         # Wrong passwords: of an account from one address, of an account from all addresses that it
         # doesn't know, of an account by clients that are signed in to it, and of one address for
         # all accounts. A bucket gives twice its rate in its first hour, so an account is open to

@@ -39,6 +39,8 @@ PRUNES: dict[str, list[str]] = {
         "accounts.services.prune_revocations",
         "accounts.services.prune_tweet_counts",
         "accounts.services.prune_admin_sessions",
+        "accounts.services.prune_applications",
+        "accounts.services.prune_mails",
     ],
     "tweets": ["tweets.services.prune_idempotency_keys"],
     "notifications": ["notifications.services.prune_notifications"],
@@ -51,6 +53,7 @@ PERIODIC: dict[str, list[str]] = {
         "accounts.services.accept_open_requests",
         "accounts.services.end_mutes",
         "accounts.services.mail_links",
+        "accounts.services.send_mails",
     ],
     "tweets": [
         "tweets.services.complete_old_tweets",

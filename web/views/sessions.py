@@ -9,7 +9,7 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
-from common.errors import ServiceError
+from common.errors import ServiceError, Unavailable
 from common.http.throttling import client_address
 from grpc_services.people import acting
 from hydration.shapes import Json
@@ -21,8 +21,15 @@ _USERNAME = re.compile(r"[A-Za-z0-9_.-]{1,30}")
 
 @page
 def sign_up(request: Request) -> HttpResponse:
-    names = ("username", "email", "password")
-    return _enter(request, "signup.html", accounts.register, names, start="/explore?welcome=1")
+    try:
+        facts = accounts.get_site()
+    except Unavailable:  # the form keeps what was typed, and accounts decides when it is back
+        facts = {}
+    facts["is_sent"] = "sent" in request.GET
+    names = ("username", "email", "password", "reason")
+    return _enter(
+        request, "signup.html", accounts.register, names, start="/explore?welcome=1", **facts
+    )
 
 
 @page
@@ -72,13 +79,14 @@ def _enter(
     names: tuple[str, ...],
     *,
     start: str,
+    **facts: object,
 ) -> HttpResponse:
     """A refused form is shown again with what was typed, but for the password."""
     if request.visitor:
         return redirect("/home")
     purpose = _read_purpose(request)
     # The links between the log-in and the sign-up keep the purpose.
-    context: Json = {**purpose, "onward": f"?{urlencode(purpose)}" if purpose else ""}
+    context: Json = {**facts, **purpose, "onward": f"?{urlencode(purpose)}" if purpose else ""}
     if request.method != "POST":
         return show(request, template, **context)
     typed = {name: request.POST.get(name, "") for name in names}
@@ -87,6 +95,8 @@ def _enter(
     except ServiceError as error:
         typed["password"] = ""
         return show(request, template, status=422, errors=problems(error), **context, **typed)
+    if "awaits_approval" in session:
+        return redirect("/signup?sent=1")
     if "follow" in purpose:
         _follow(request, purpose["follow"], token=session["token"])
     response = back(request, start)

@@ -1,0 +1,124 @@
+"""The texts of mails, their links, and their way to the mail server."""
+
+import logging
+import smtplib
+from collections.abc import Mapping
+from datetime import timedelta
+
+from django.conf import settings
+from django.core import signing
+from django.core.mail import send_mail
+from django.utils.crypto import salted_hmac
+
+from common.errors import Invalid, Unavailable
+
+log = logging.getLogger(__name__)
+
+LINK_LIFETIME = timedelta(days=3)
+_SALT = "accounts.mails"
+
+_CONFIRM = """\
+Confirm this address within three days. The page asks you to log in:
+
+{url}/settings/email/confirm?link={link}"""
+_RELEASE = """\
+If @{username} is not your account, take your address off it. You can then register with it:
+
+{url}/release?link={link}"""
+
+# The subject and the paragraphs of each kind. Anybody can name a recipient, so the username is the
+# only text of a user in them.
+TEXTS: Mapping[str, tuple[str, ...]] = {
+    "reset": (
+        "A new password for {site}",
+        "Hello @{username},",
+        "somebody, hopefully you, asked for a new password. Choose it here within an hour:",
+        "{url}/forgot?link={link}",
+        "The link works once. If it was not you, ignore this e-mail: your password stays as it is.",
+    ),
+    "no_reset": (
+        "Your address is not confirmed on {site}",
+        "Somebody asked for a new password for @{username}. That account has not confirmed this "
+        "address, so this e-mail has no link for a new password.",
+        "If it is your account and you are still logged in somewhere, confirm the address in its "
+        "settings, then ask again. Otherwise write to us: {url}/about/contact",
+        _RELEASE,
+    ),
+    "registered": (
+        "Confirm your address for {site}",
+        "The account @{username} was registered with this address.",
+        _CONFIRM,
+        _RELEASE,
+    ),
+    "confirm": (
+        "Confirm your address for {site}",
+        "The account @{username} wants to use this address.",
+        _CONFIRM,
+        "Until then, log in as before. If @{username} is not your account, ignore this e-mail.",
+    ),
+    "changing": (
+        "Your address on {site} is about to change",
+        "Somebody with the password of @{username} asked to change its e-mail address.",
+        "If it was not you, choose a new password now. That stops the change: {url}/forgot",
+    ),
+    "changed": (
+        "Your address on {site} has changed",
+        "The account @{username} now has another e-mail address.",
+        "If you did not change it, write to us: {url}/about/contact",
+    ),
+    "approved": (
+        "Welcome to {site}",
+        "Your account @{username} is approved, and you can log in.",
+        _CONFIRM,
+        _RELEASE,
+    ),
+    "refused": (
+        "Your application to {site}",
+        "The application for the account @{username} was not approved. We have deleted it.",
+        "If you have questions, write to us: {url}/about/contact",
+    ),
+}
+
+
+def can_send() -> bool:
+    return bool(settings.DEFAULT_FROM_EMAIL)
+
+
+def send(kind: str, *, email: str, username: str, link: str) -> bool:
+    """Returns False if the server refuses the address for now, for example by greylisting."""
+    subject, *paragraphs = (
+        text.format(site=settings.SITE_NAME, url=settings.SITE_URL, username=username, link=link)
+        for text in TEXTS[kind]
+    )
+    try:
+        send_mail(subject, "\n\n".join(paragraphs) + "\n", None, [email])
+    except smtplib.SMTPRecipientsRefused as error:
+        [(code, _)] = error.recipients.values()
+        log.warning("the mail server refuses the address of @%s with code %s", username, code)
+        return code >= 500
+    except (OSError, smtplib.SMTPException) as error:
+        raise Unavailable(f"the mail server takes no mail: {error}") from error
+    return True
+
+
+def make_link(user_id: int, email: str) -> str:
+    """Proves that its holder reads the mailbox. It gives no access to the account."""
+    return signing.dumps([user_id, fingerprint(email)], salt=_SALT)
+
+
+def read_link(link: str) -> tuple[int, str]:
+    """The user's id, and the fingerprint of the address. Raises `Invalid`."""
+    try:
+        user_id, mailbox = signing.loads(link, salt=_SALT, max_age=LINK_LIFETIME)
+    except signing.BadSignature:
+        raise outdated_link() from None
+    return user_id, mailbox
+
+
+def fingerprint(email: str) -> str:
+    """Stands for the address in links, which proxies and browsers record."""
+    return salted_hmac(_SALT, email.lower(), algorithm="sha256").hexdigest()[:24]
+
+
+def outdated_link() -> Invalid:
+    return Invalid.of_field("link", "has expired or was used; ask for a new one")

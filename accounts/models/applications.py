@@ -1,0 +1,31 @@
+"""Registrations that wait for approval."""
+
+from typing import ClassVar
+
+from django.db import models
+from django.db.models.functions import Lower
+from django.utils import timezone
+
+from accounts.usernames import MAX_LENGTH
+
+MAX_REASON_LENGTH = 500
+
+
+class Application(models.Model):
+    """A request for an account. It is not a `User`, so no page or service can show it."""
+
+    # in lower case; not unique, or an application would lock the address's owner out
+    email = models.EmailField(max_length=254, db_index=True)
+    username = models.CharField(max_length=MAX_LENGTH)
+    # hashed
+    password = models.CharField(max_length=128)
+    reason = models.CharField(max_length=MAX_REASON_LENGTH)
+    created_at = models.DateTimeField(default=timezone.now, db_index=True)
+
+    class Meta:
+        constraints: ClassVar = [
+            models.UniqueConstraint(Lower("username"), name="accounts_application_username_unique"),
+        ]
+
+    def __str__(self) -> str:
+        return self.username

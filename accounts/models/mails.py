@@ -1,0 +1,23 @@
+"""Mails that wait for the relay."""
+
+from django.db import models
+from django.utils import timezone
+
+from accounts.usernames import MAX_LENGTH
+
+
+class QueuedMail(models.Model):
+    """The relay writes the text when it sends the mail, so the table holds no links."""
+
+    # a key of `accounts.mails.TEXTS`
+    kind = models.CharField(max_length=20)
+    email = models.CharField(max_length=254)
+    # null for a refused application
+    user_id = models.BigIntegerField(null=True, db_index=True)
+    username = models.CharField(max_length=MAX_LENGTH)
+    created_at = models.DateTimeField(default=timezone.now, db_index=True)
+    # no relay sends it before
+    try_at = models.DateTimeField(default=timezone.now, db_index=True)
+
+    def __str__(self) -> str:
+        return f"{self.kind} for {self.username}"

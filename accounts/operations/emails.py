@@ -1,0 +1,82 @@
+"""The account's e-mail address."""
+
+from accounts import selectors, services
+from accounts import serializers as shapes
+from accounts.examples import ACCOUNT, TOKENS
+from accounts.presentation import show_account, show_email, show_tokens
+from hydration.shapes import Json
+from operations.declaring import Person, Stranger, operation
+
+_EMAIL = {"email": "alice@example.com", "email_state": "confirmed", "new_email": None}
+_LINK = {"link": "WzkwNzMxMy…"}
+
+
+@operation("GET /users/me/email", tag="users", answer=shapes.EmailAnswer, shows=_EMAIL)
+def get_email(person: Person) -> Json:
+    """Get my e-mail address."""
+    return show_email(selectors.get_account(person.viewer_id))
+
+
+@operation(
+    "POST /users/me/email",
+    tag="users",
+    rate="login",
+    body=shapes.EmailBody,
+    answer=shapes.EmailAnswer,
+    errors=[403],
+    asks={"email": "alice@example.org", "password": "pass123"},
+    shows=_EMAIL | {"new_email": "alice@example.org"},
+)
+def change_email(person: Person, email: str, password: str) -> Json:
+    """Change my e-mail address.
+
+    The new address gets a link, and the old one stays until that is confirmed. A wrong `password`
+    is a 403.
+    """
+    user = services.change_email(
+        user_id=person.viewer_id, email=email, password=password, address=person.address
+    )
+    return show_email(user)
+
+
+@operation("DELETE /users/me/email/pending", tag="users", answer=shapes.EmailAnswer, shows=_EMAIL)
+def cancel_email_change(person: Person) -> Json:
+    """Cancel the change of my e-mail address."""
+    return show_email(services.cancel_email_change(user_id=person.viewer_id))
+
+
+@operation("POST /users/me/email/resend", tag="users")
+def resend_confirmation(person: Person) -> None:
+    """Get a link that confirms my e-mail address.
+
+    It goes to the new address if a change is pending.
+    """
+    services.resend_confirmation(user_id=person.viewer_id, address=person.address)
+
+
+@operation(
+    "POST /users/me/email/confirm",
+    tag="users",
+    rate="login",
+    body=shapes.LinkBody,
+    answer=shapes.SessionAnswer,
+    errors=[403, 409],
+    asks=_LINK,
+    shows={"user": ACCOUNT, **TOKENS},
+)
+def confirm_email(person: Person, link: str) -> Json:
+    """Confirm my e-mail address by the mailed link.
+
+    Starts a new session. If the address changes, all other sessions end.
+    """
+    session = services.confirm_email(user_id=person.viewer_id, link=link)
+    return {"user": show_account(session.user), **show_tokens(session.tokens)}
+
+
+@operation("POST /users/email/release", tag="users", rate="login", body=shapes.LinkBody, asks=_LINK)
+def release_email(stranger: Stranger, link: str) -> None:
+    """Take my e-mail address off somebody else's account.
+
+    Works while that account has not confirmed it. `POST /users/forgot` mails the link.
+    """
+    services.release_email(link=link)

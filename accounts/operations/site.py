@@ -1,0 +1,24 @@
+"""Facts about the site that a newcomer needs."""
+
+from django.conf import settings
+
+from accounts import mails, selectors
+from accounts import serializers as shapes
+from hydration.shapes import Json
+from operations.declaring import Visitor, operation
+
+
+@operation(
+    "GET /site",
+    tag="sessions",
+    scope="read",
+    answer=shapes.SiteAnswer,
+    shows={"registration": "open", "sends_email": True, "pages": {"rules": "Be kind."}},
+)
+def get_site(visitor: Visitor) -> Json:
+    """Get the site's rules, and how to register."""
+    return {
+        "registration": settings.REGISTRATION,
+        "sends_email": mails.can_send(),
+        "pages": selectors.get_site_pages(),
+    }

@@ -1,0 +1,123 @@
+"""An account's e-mail address: confirming, changing and releasing it.
+
+A mistyped address is a stranger's. So confirming takes the mailed link and a session of the
+account. The link alone can only take an unconfirmed address off the account.
+"""
+
+from django.db import IntegrityError
+
+from accounts import mails, permissions, selectors, tokens
+from accounts.models import EmailState, User
+from accounts.services.mailing import count_mail, queue_mail
+from accounts.services.revocations import end_all
+from accounts.services.sessions import Session, check_own_password
+from accounts.usernames import placeholder_email
+from common.db import atomic, violated
+from common.errors import Conflict, Invalid, Unauthenticated, Unavailable
+
+
+def change_email(*, user_id: int, email: str, password: str, address: str) -> User:
+    """Mails a link to the new address. The answer does not say whether another account has it."""
+    _require_mail()
+    checked = check_own_password(user_id=user_id, password=password, address=address)
+    if email.lower() == checked.email.lower():
+        raise Invalid.of_field("email", "is your present address")
+    count_mail(email=email, username=checked.username, address=address)
+    with atomic("accounts"):
+        user = _lock(user_id)
+        if user.session_epoch != checked.session_epoch:  # the password may have changed
+            raise Unauthenticated("the session has ended; log in again")
+        user.new_email = email
+        user.save(update_fields=["new_email"])
+        _queue("confirm", user, email)
+        if user.has_trusted_email:
+            _queue("changing", user, user.email)
+    return user
+
+
+def cancel_email_change(*, user_id: int) -> User:
+    with atomic("accounts"):
+        user = _lock(user_id)
+        user.new_email = ""
+        user.save(update_fields=["new_email"])
+    return user
+
+
+def resend_confirmation(*, user_id: int, address: str) -> None:
+    """Mails the new address if there is one. Does nothing if there is nothing to confirm."""
+    _require_mail()
+    user = selectors.get_account(user_id)
+    if not (user.new_email or _awaits_confirmation(user)):
+        return
+    email = user.new_email or user.email
+    count_mail(email=email, username=user.username, address=address)
+    _queue("confirm" if user.new_email or user.has_trusted_email else "registered", user, email)
+
+
+def confirm_email(*, user_id: int, link: str) -> Session:
+    """Starts a new session. A change of address ends all others, and with them all reset links."""
+    owner_id, mailbox = mails.read_link(link)
+    permissions.confirm_email.check(user_id=user_id, owner_id=owner_id)
+    wanted = selectors.get_account(user_id).new_email
+    if mailbox == mails.fingerprint(wanted):
+        # The user reads this mailbox, which an unconfirmed holder has never shown.
+        holder = User.objects.with_email(wanted).first()
+        if holder is not None:
+            _release(holder)
+
+    with atomic("accounts"):
+        user = _lock(user_id)
+        if mailbox == mails.fingerprint(user.new_email):
+            _replace_email(user)
+        elif mailbox == mails.fingerprint(user.email) and _awaits_confirmation(user):
+            user.email_state = EmailState.CONFIRMED
+            user.save(update_fields=["email_state"])
+        else:
+            raise mails.outdated_link()
+    return Session(user=user, tokens=tokens.issue(user))
+
+
+def release_email(*, link: str) -> None:
+    """Frees an unconfirmed address. The account keeps its sessions, and logs in by its username."""
+    user_id, mailbox = mails.read_link(link)
+    user = User.objects.filter(id=user_id).first()
+    if user is None or mailbox != mails.fingerprint(user.email) or not _release(user):
+        raise mails.outdated_link()
+
+
+def _release(user: User) -> bool:
+    """Returns False if the address is trusted, or has changed since the row was read."""
+    row = User.objects.filter(id=user.id, email=user.email, email_state=EmailState.UNCONFIRMED)
+    return bool(row.update(email=placeholder_email(user.username), email_state=EmailState.RELEASED))
+
+
+def _replace_email(user: User) -> None:
+    if user.has_trusted_email:
+        _queue("changed", user, user.email)
+    user.email, user.new_email, user.email_state = user.new_email, "", EmailState.CONFIRMED
+    try:
+        end_all(user, "email", "new_email", "email_state")
+    except IntegrityError as error:
+        if not violated(error, "accounts_user_email_unique"):
+            raise
+        raise Conflict.of_field("link", "is for an address that another account has") from None
+
+
+def _awaits_confirmation(user: User) -> bool:
+    return user.email_state in (EmailState.UNCONFIRMED, EmailState.ASSUMED)
+
+
+def _lock(user_id: int) -> User:
+    user: User | None = User.objects.lock(user_id).get(user_id)
+    permissions.use_account.check(user)
+    assert user is not None  # refused by the rule
+    return user
+
+
+def _queue(kind: str, user: User, email: str) -> None:
+    queue_mail(kind, email=email, username=user.username, user_id=user.id)
+
+
+def _require_mail() -> None:
+    if not mails.can_send():
+        raise Unavailable("this site sends no e-mail, so it cannot confirm an address")

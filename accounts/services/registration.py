@@ -1,0 +1,156 @@
+"""New accounts: at once, or after an application that staff approve."""
+
+from collections.abc import Collection
+from datetime import timedelta
+
+from django.conf import settings
+from django.db import IntegrityError
+from django.db.models.functions import Lower
+from django.utils import timezone
+
+from accounts import passwords, permissions, tokens
+from accounts.models import Application, EmailState, FormerUsername, User
+from accounts.services.mailing import count_mail, queue_mail
+from accounts.services.sessions import Session
+from common.db import atomic, prune, violated, with_new_id
+from common.errors import Conflict, Invalid, NotFound, TooMany
+from common.http.throttling import count_address
+from common.ids import created_at
+from messaging import outbox
+from messaging.events import UserRegistered
+
+# An application without a decision is deleted after this.
+APPLICATION_LIFETIME = timedelta(days=60)
+# The constraint that makes each field unique, ignoring case.
+_UNIQUE = {"email": "accounts_user_email_unique", "username": "accounts_user_username_unique"}
+
+
+def register(
+    *, email: str, username: str, password: str, reason: str = "", address: str = ""
+) -> Session | None:
+    """Returns None if the account waits for approval. `address` is the client's IP address.
+
+    Raises `Conflict` with the taken fields; of racing requests, one succeeds.
+    """
+    permissions.register.check(registration=settings.REGISTRATION)
+    _refuse_taken(email, username)  # before the costly hash
+    if settings.REGISTRATION == "approval":
+        _apply(email=email, username=username, password=password, reason=reason, address=address)
+        return None
+
+    try:
+        count_mail(email=email, username=username, address=address)
+        mail = "registered"
+    except TooMany:  # the account can ask for its link later
+        mail = None
+    user = _create_user(email, username, passwords.encode(password), mail=mail)
+    return Session(user=user, tokens=tokens.issue(user))
+
+
+def approve_application(application: Application) -> User:
+    """Raises `Conflict`, and keeps the application, if an account has its address by now."""
+    return _create_user(
+        application.email,
+        application.username,
+        application.password,
+        mail="approved",
+        application=application,
+    )
+
+
+def refuse_application(application: Application, *, with_mail: bool = True) -> None:
+    with atomic("accounts"):
+        _remove(application)
+        if with_mail:
+            queue_mail("refused", email=application.email, username=application.username)
+
+
+def prune_applications() -> int:
+    """Deletes a batch of expired applications. Returns their number."""
+    old = Application.objects.filter(created_at__lt=timezone.now() - APPLICATION_LIFETIME)
+    return prune(old, by="created_at")
+
+
+def _apply(*, email: str, username: str, password: str, reason: str, address: str) -> None:
+    if not reason:
+        raise Invalid.of_field("reason", "must say why you want to join")
+    verdict = count_address("application", address)
+    if verdict and verdict.wait:
+        raise TooMany("too many applications; try again later", retry_after=verdict.wait)
+    encoded = passwords.encode(password)
+    try:
+        with atomic("accounts"):
+            Application.objects.create(
+                email=email.lower(), username=username, password=encoded, reason=reason
+            )
+    except IntegrityError as error:
+        if not violated(error, "accounts_application_username_unique"):
+            raise
+        raise _conflict(["username"]) from None
+
+
+def _remove(application: Application) -> None:
+    """Of concurrent decisions, the one that deletes the row counts."""
+    deleted, _ = Application.objects.filter(id=application.id).delete()
+    if not deleted:
+        raise NotFound("the application was decided already")
+
+
+def _create_user(
+    email: str,
+    username: str,
+    encoded: str,
+    *,
+    mail: str | None,
+    application: Application | None = None,
+) -> User:
+    """One transaction creates the account, queues its mail and removes its application."""
+
+    def write(id: int) -> User:
+        user = User(
+            id=id,
+            email=email,
+            email_state=EmailState.UNCONFIRMED,
+            username=username,
+            password=encoded,
+            created_at=created_at(id),
+        )
+        with atomic("accounts"):
+            if application:
+                _remove(application)
+            user.save(force_insert=True)
+            if FormerUsername.is_former(username):  # deleted since `_refuse_taken`
+                raise _conflict(["username"])
+            if mail:
+                queue_mail(mail, email=email, username=username, user_id=id)
+            outbox.publish(
+                UserRegistered(id=id, username=username, display_name=user.shown_name),
+                service="accounts",
+            )
+        return user
+
+    try:
+        return with_new_id(write, model=User)
+    except IntegrityError as error:
+        taken = [name for name, constraint in _UNIQUE.items() if violated(error, constraint)]
+        if not taken:
+            raise
+        raise _conflict(taken) from None
+
+
+def _refuse_taken(email: str, username: str) -> None:
+    taken = []
+    if User.objects.with_email(email).exists():
+        taken.append("email")
+    applied = Application.objects.alias(name=Lower("username")).filter(name=username.lower())
+    if User.objects.is_taken(username) or applied.exists():
+        taken.append("username")
+    if taken:
+        raise _conflict(taken)
+
+
+def _conflict(taken: Collection[str]) -> Conflict:
+    return Conflict(
+        f"{' and '.join(taken)}: taken by another account; choose another",
+        fields={name: ["is taken by another account; choose another"] for name in taken},
+    )

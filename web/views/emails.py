@@ -1,0 +1,70 @@
+"""The visitor's e-mail address, and the pages that mailed links open."""
+
+from django.contrib import messages
+from django.http import HttpResponse
+from django.shortcuts import redirect
+
+from accounts import operations as accounts
+from common.errors import TooMany
+from web.pages import page, signed_in, submit
+from web.visitors import Request, end_session, sign_in
+
+
+@signed_in
+def email(request: Request) -> HttpResponse:
+    typed = request.POST.get("email", "")
+
+    def save() -> HttpResponse:
+        accounts.change_email(email=typed, password=request.POST.get("password", ""))
+        messages.success(request, "A link is on its way to the new address.")
+        return redirect("/settings/email")
+
+    facts = accounts.get_email() | {"sends_email": accounts.get_site()["sends_email"]}
+    return submit(request, "settings_email.html", save, typed=typed, **facts)
+
+
+@signed_in
+def pending(request: Request) -> HttpResponse:
+    """Cancels the change of address, or sends the link again."""
+    if "cancel" in request.POST:
+        accounts.cancel_email_change()
+        messages.success(request, "Your address stays as it is.")
+        return redirect("/settings/email")
+    try:
+        accounts.resend_confirmation()
+        messages.success(request, "A link is on its way. It works for three days.")
+    except TooMany:
+        messages.error(request, "We can't send another link now. Try again in 15 minutes.")
+    return redirect("/settings/email")
+
+
+@signed_in
+def confirm(request: Request) -> HttpResponse:
+    link = _read_link(request)
+
+    def save() -> HttpResponse:
+        session = accounts.confirm_email(link=link)
+        messages.success(request, "Your address is confirmed.")
+        response = redirect("/home")
+        end_session(request)
+        sign_in(request, response, session)
+        return response
+
+    return submit(request, "confirm_email.html", save, link=link)
+
+
+@page
+def release(request: Request) -> HttpResponse:
+    """Waits for a press, because mail scanners open links."""
+    link = _read_link(request)
+
+    def save() -> HttpResponse:
+        accounts.release_email(link=link)
+        messages.success(request, "Your address is off that account, and free for you to use.")
+        return redirect("/signup")
+
+    return submit(request, "release_email.html", save, link=link)
+
+
+def _read_link(request: Request) -> str:
+    return request.POST.get("link") or request.GET.get("link", "")

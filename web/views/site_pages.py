@@ -1,0 +1,27 @@
+"""The pages that the administrator writes: rules, privacy and contact."""
+
+from itertools import groupby
+
+from django.http import HttpResponse
+
+from accounts import operations as accounts
+from web.pages import page, show
+from web.visitors import Request
+
+_MARKS = {"# ": "heading", "- ": "list", "": "gap"}
+
+
+@page
+def site_page(request: Request, kind: str) -> HttpResponse:
+    text = accounts.get_site()["pages"].get(kind, "")
+    return show(request, "site_page.html", name=kind, blocks=_split_blocks(text))
+
+
+def _split_blocks(text: str) -> list[tuple[str, list[str]]]:
+    """Runs of lines of one kind, without their marks."""
+    runs = groupby(map(str.strip, text.splitlines()), lambda line: _MARKS.get(line[:2], "text"))
+    return [
+        (kind, [line if kind == "text" else line[2:] for line in lines])
+        for kind, lines in runs
+        if kind != "gap"
+    ]
