@@ -100,3 +100,17 @@ def test_each_paragraph_has_its_own_direction(open_browser: Open) -> None:
 
     visitor.page.goto(f"/compose?quote={tweet.get_attribute('data-id')}")
     assert visitor.page.locator(".quoted .content").evaluate(SIDES) == sides
+
+
+@pytest.mark.demo
+@pytest.mark.long
+def test_a_phone_has_the_further_pages_under_more(open_browser: Open) -> None:
+    page = open_browser(viewport={"width": 360, "height": 740}).log_in("alice").page
+    bar = page.get_by_role("navigation", name="Main")
+    expect(bar.get_by_role("link", name="Messages")).to_be_in_viewport()
+    expect(bar.get_by_role("link", name="Lists")).to_have_count(0)
+
+    bar.locator("summary").click()
+
+    for name in ("Lists", "Bookmarks", "Drafts", "Profile", "Settings", "About"):
+        expect(bar.get_by_role("link", name=name)).to_be_in_viewport(ratio=1)

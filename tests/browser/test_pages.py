@@ -23,12 +23,14 @@ RULES: dict[Literal["light", "dark"], list[str]] = {
 OPEN_TO_ALL = [
     "/", "/signup", "/login", "/forgot", "/forgot?sent=1", "/forgot?link=x", "/explore",
     "/about", "/about/design", "/tags/bread", "/@alice", "/nothing",
+    "/about/rules", "/release?link=x",
 ]  # fmt: skip
 SIGNED_IN = [
     "/home", "/explore", "/explore?q=bread", "/notifications", "/bookmarks", "/compose", "{thread}",
     "/@bob/replies", "/likes", "/tags", "/t/{id}/folder",
     "{thread}/likes", "{thread}/quotes", "{thread}/history", "{thread}/edit", "{thread}/delete",
     "/@bob", "/@bob/mute", "/@bob/note", "/@alice/followers", "/requests",
+    "/settings/email",
     "/settings", "/settings/profile", "/settings/privacy", "/settings/password", "/settings/delete",
     "/blocks", "/@bob/block", "/@bob/unfollow",
 ]  # fmt: skip

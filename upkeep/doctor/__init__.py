@@ -1,6 +1,6 @@
 """Checks every part of the system: that it answers, has a supported version, and is in order.
 
-A check yields findings of one line each. A finding with a remedy is a problem.
+A check yields findings of one line each. A finding with a remedy is a problem or a warning.
 """
 
 from collections.abc import Callable, Iterator
@@ -14,6 +14,7 @@ from upkeep.doctor.configuration import check_secrets, check_settings
 from upkeep.doctor.databases import check_database
 from upkeep.doctor.findings import Finding
 from upkeep.doctor.live import check_live
+from upkeep.doctor.mail import check_mail
 from upkeep.doctor.rabbitmq import check_rabbitmq
 from upkeep.doctor.redis import check_redis
 from upkeep.doctor.servers import check_elasticsearch, check_grpc, check_server
@@ -33,6 +34,7 @@ def run_checks() -> Iterator[Finding]:
         "storage": check_storage,
         "grpc": check_grpc,
         "server": check_server,
+        "mail": check_mail,
         "secrets": check_secrets,
         "settings": check_settings,
     }

@@ -17,10 +17,11 @@ class Finding:
     part: str
     text: str
     remedy: str = ""
+    is_warning: bool = False  # the installation may be meant this way
 
     @property
     def is_problem(self) -> bool:
-        return bool(self.remedy)
+        return bool(self.remedy) and not self.is_warning
 
 
 def compare_clock(part: str, read: Callable[[], float]) -> Finding:

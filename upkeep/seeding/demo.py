@@ -13,7 +13,7 @@ from django.contrib.auth.hashers import make_password
 from django.core.management.base import CommandError
 from rich.progress import Progress
 
-from accounts.models import Follow, User
+from accounts.models import EmailState, Follow, User
 from common.db import atomic
 from common.ids import created_at
 from common.text.mentions import find_mentions
@@ -24,6 +24,7 @@ from notifications.expected import NO_SUBJECT, Key, keys_of
 from tweets.entities import dump_mentions
 from tweets.models import Bookmark, Like, Tweet
 from upkeep.program import PROGRAM
+from upkeep.seeding.demo_pages import add_site_pages
 from upkeep.seeding.rows import (
     PASSWORD,
     add_follows,
@@ -128,6 +129,7 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
     task = progress.add_task("demo data", total=6)
     with demo_pictures.attached(users, tweets) as pictures, atomic("accounts"):
         add_users(list(users.values()))
+        add_site_pages()
         progress.advance(task)
         add_follows(follows)
         progress.advance(task)
@@ -168,6 +170,7 @@ def _users(people: Iterable[Person], since: datetime, draw: random.Random) -> di
             id=id_at(since, draw) // 360 * 360 + hue,
             username=person.username,
             email=email_of(person.username),
+            email_state=EmailState.CONFIRMED,
             password=password,
             display_name=person.display_name,
             bio=person.bio,

@@ -16,7 +16,7 @@ from pytest_django import Settings
 from rest_framework.test import APIClient
 
 from accounts import services
-from accounts.models import ResetRequest, User
+from accounts.models import QueuedMail, ResetRequest, User
 from accounts.services.recovery import VALID, make_link
 from common.errors import Unavailable
 from common.http.revocation import revocations
@@ -182,6 +182,20 @@ def test_a_hung_mail_server_delays_the_mail_and_loses_none(
 
     assert "/forgot?link=" in "".join(received)
     assert not ResetRequest.objects.exists()
+
+
+def test_a_hung_mail_server_loses_no_confirmation(alice: User, mail_server: socket.socket) -> None:
+    QueuedMail.objects.create(kind="confirm", email=alice.email, user_id=alice.id)
+    with pytest.raises(Unavailable, match="mail server"):
+        services.send_mails()
+    services.send_mails()  # waits for the next try
+    QueuedMail.objects.update(try_at=timezone.now())
+
+    with receiving(mail_server) as received:
+        services.send_mails()
+
+    assert "/confirm?link=" in "".join(received)
+    assert not QueuedMail.objects.exists()
 
 
 @pytest.mark.parametrize(("code", "left"), [(550, []), (450, ["bob@example.com"])])

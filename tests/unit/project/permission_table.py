@@ -30,6 +30,13 @@ GET     /hello                                              401     200    200  
 GET     /users/me                                           401     200    200    401        200
 PATCH   /users/me                                           401     200    200    401        200
 DELETE  /users/me                                           401     204    204    401        204
+GET     /users/me/email                                     401     200    200    401        200
+POST    /users/me/email                                     401     200    200    401        200
+DELETE  /users/me/email/pending                             401     200    200    401        200
+POST    /users/me/email/resend                              401     204    204    401        204
+POST    /users/me/email/confirm                             401     200    403    401        403
+POST    /users/email/release                                422     422    422    422        422
+GET     /site                                               200     200    200    401        200
 POST    /users/me/password                                  401     204    204    401        204
 GET     /users/<name>                                       200     200    200    401        200
 GET     /users/<name>/tweets                                200     200    200    401        200
@@ -188,6 +195,30 @@ GET     /admin/accounts/user/<object_id>/change/            302     302    302  
 POST    /admin/accounts/user/<object_id>/change/            302     302    302    302        302
 GET     /admin/accounts/user/<object_id>/                   302     302    302    302        302
 POST    /admin/accounts/user/<object_id>/                   302     302    302    302        302
+GET     /admin/accounts/application/                        302     302    302    302        200
+POST    /admin/accounts/application/                        302     302    302    302        200
+GET     /admin/accounts/application/add/                    302     302    302    302        403
+POST    /admin/accounts/application/add/                    302     302    302    302        403
+GET     /admin/accounts/application/<object_id>/history/    302     302    302    302        200
+POST    /admin/accounts/application/<object_id>/history/    302     302    302    302        200
+GET     /admin/accounts/application/<object_id>/delete/     302     302    302    302        403
+POST    /admin/accounts/application/<object_id>/delete/     302     302    302    302        403
+GET     /admin/accounts/application/<object_id>/change/     302     302    302    302        200
+POST    /admin/accounts/application/<object_id>/change/     302     302    302    302        403
+GET     /admin/accounts/application/<object_id>/            302     302    302    302        302
+POST    /admin/accounts/application/<object_id>/            302     302    302    302        302
+GET     /admin/accounts/sitepage/                           302     302    302    302        200
+POST    /admin/accounts/sitepage/                           302     302    302    302        200
+GET     /admin/accounts/sitepage/add/                       302     302    302    302        200
+POST    /admin/accounts/sitepage/add/                       302     302    302    302        200
+GET     /admin/accounts/sitepage/<object_id>/history/       302     302    302    302        200
+POST    /admin/accounts/sitepage/<object_id>/history/       302     302    302    302        200
+GET     /admin/accounts/sitepage/<object_id>/delete/        302     302    302    302        200
+POST    /admin/accounts/sitepage/<object_id>/delete/        302     302    302    302        302
+GET     /admin/accounts/sitepage/<object_id>/change/        302     302    302    302        200
+POST    /admin/accounts/sitepage/<object_id>/change/        302     302    302    302        200
+GET     /admin/accounts/sitepage/<object_id>/               302     302    302    302        302
+POST    /admin/accounts/sitepage/<object_id>/               302     302    302    302        302
 GET     /admin/accounts/follow/                             302     302    302    302        200
 POST    /admin/accounts/follow/                             302     302    302    302        200
 GET     /admin/accounts/follow/add/                         302     302    302    302        403
@@ -306,6 +337,11 @@ notification_service.Notification/ShowNotifications UNAUTHENTICATED none none no
 
 # Each rule's answer to facts: `allowed`, or the code of its error.
 RULES = """
+accounts.register            registration=open                        allowed
+accounts.register            registration=approval                    allowed
+accounts.register            registration=closed                      forbidden
+accounts.confirm_email       user_id=1 owner_id=1                     allowed
+accounts.confirm_email       user_id=2 owner_id=1                     forbidden
 accounts.log_in              account=active                           allowed
 accounts.log_in              account=suspended                        not_authenticated
 accounts.use_account         account=active                           allowed

@@ -20,8 +20,8 @@ from google.protobuf import message_factory
 from google.protobuf.descriptor import FieldDescriptor, MethodDescriptor
 from rest_framework.test import APIClient
 
-from accounts import services, tokens
-from accounts.models import User
+from accounts import mails, services, tokens
+from accounts.models import Application, SitePage, User
 from accounts.services.recovery import make_link
 from common.http.revocation import revocations
 from grpc_services import credentials
@@ -126,6 +126,7 @@ class Scenario:
         self.users = {
             role: UserFactory.create(
                 username=role,
+                email_state="assumed",
                 password=encoded,
                 is_staff=role == "staff",
                 is_superuser=role == "staff",
@@ -133,6 +134,8 @@ class Scenario:
             for role in ROLES[1:]
         }
         self.owner: User = self.users["owner"]
+        self.application = Application.objects.create(username="applicant")
+        self.page = SitePage.objects.create(name="rules")
         self.friend = FollowFactory.create(follower=self.owner, following__username="friend")
         self.tweet: Tweet = TweetFactory.create(user_id=self.owner.id)
         self.like = Like.objects.create(
@@ -172,6 +175,8 @@ class Scenario:
         """Fills in the id of the existing row of the route's model."""
         ids = {
             "/admin/accounts/user/": self.owner.id,
+            "/admin/accounts/application/": self.application.id,
+            "/admin/accounts/sitepage/": self.page.id,
             "/admin/accounts/follow/": self.friend.id,
             "/admin/tweets/tweet/": self.tweet.id,
             "/admin/tweets/like/": self.like.id,
@@ -210,6 +215,7 @@ class Scenario:
 
     def body(self, call: str, role: str, refresh: str) -> str:
         content = {"content": "hello"}
+        link = {"link": mails.make_link(self.owner.id, self.owner.email)}
         bodies: dict[str, Any] = {
             "POST /users/register": {
                 "email": "new@example.com",
@@ -220,6 +226,9 @@ class Scenario:
             "POST /users/refresh": {"refresh": refresh},
             "POST /users/logout": {"refresh": refresh},
             "POST /users/forgot": {"email": f"{role}@example.com"},
+            "POST /users/me/email": {"email": "new@example.com", "password": PASSWORD},
+            "POST /users/me/email/confirm": link,
+            "POST /users/email/release": link,
             "POST /users/reset": {
                 "link": self.links.get(role, MADE_UP),
                 "new_password": "pass1234",

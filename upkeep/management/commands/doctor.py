@@ -23,6 +23,8 @@ class Command(BaseCommand):
             problems += finding.is_problem
             if finding.is_problem:
                 self.stdout.write(f"PROBLEM  {finding.part}: {finding.text} → {finding.remedy}")
+            elif finding.is_warning and not options["quiet"]:
+                self.stdout.write(f"warning  {finding.part}: {finding.text} → {finding.remedy}")
             elif not options["quiet"]:
                 self.stdout.write(f"ok       {finding.part}: {finding.text}")
             self.stdout.flush()
