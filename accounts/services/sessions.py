@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
-from django.contrib.sessions.models import Application
 from django.contrib.sessions.models import Session as AdminSession
 from django.db import IntegrityError
 from django.db.models import Exists
@@ -13,7 +12,7 @@ from django.db.models.functions import Now
 from django.utils import timezone
 
 from accounts import attempts, passwords, permissions, selectors, tokens
-from accounts.models import SpentRefresh, User
+from accounts.models import Application, SpentRefresh, User
 from accounts.services.revocations import end_all, revoke
 from accounts.tokens import RefreshClaims, TokenPair
 from accounts.usernames import placeholder_email
