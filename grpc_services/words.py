@@ -11,7 +11,7 @@ PUBLIC: Visibility = "public"
 
 # Somebody mentions, answers or quotes the recipient; likes or reposts a tweet of the recipient;
 # follows, asks to follow, or accepts to be followed; edits a tweet that the recipient reposted,
-# quoted or answered.
+# quoted or answered. A poll that the recipient wrote or voted in has ended.
 NotificationKind = Literal[
     "mention",
     "reply",
@@ -22,4 +22,5 @@ NotificationKind = Literal[
     "follow_request",
     "follow_accepted",
     "edited",
+    "poll",
 ]

@@ -33,6 +33,8 @@ from messaging.events import (
     FollowAccepted,
     FollowRefused,
     FollowRequested,
+    PollEnded,
+    PollVoted,
     TweetCreated,
     TweetDeleted,
     TweetEdited,
@@ -124,7 +126,7 @@ def delete_reposts(events: Sequence[TweetUnreposted]) -> Iterator[Record]:
 
 
 def count(
-    events: Sequence[TweetLiked] | Sequence[TweetUnliked] | Sequence[TweetReposted],
+    events: Sequence[TweetLiked | TweetUnliked | TweetReposted | PollVoted | PollEnded],
 ) -> None:
     with outages_reset_clients():
         if presence.is_anyone_connected():
@@ -279,6 +281,8 @@ HANDLERS: dict[str, Handler] = {
     "tweet.liked": count,
     "tweet.unliked": count,
     "tweet.reposted": count,
+    "poll.voted": count,
+    "poll.ended": count,
     "tweet.unreposted": delete_reposts,
     "follow.requested": show_requests,
     "follow.accepted": show_requests,

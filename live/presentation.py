@@ -103,20 +103,24 @@ def present(matched: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
 def present_counts(
     subscribers: Mapping[int, Collection[Subscriber]],
 ) -> list[tuple[Subscriber, bytes]]:
-    """How often these tweets were liked, answered, reposted and quoted."""
+    """How often these tweets were liked, answered, reposted and quoted, and their polls."""
     viewers = {id: {one.viewer_id for one in found} for id, found in subscribers.items()}
     tweets = load_for_viewers(viewers)
-    texts: dict[int, bytes] = {}
+    texts: dict[bytes, bytes] = {}  # by the tweet's JSON: a poll differs between viewers
     presented = []
     for id, found in subscribers.items():
         for subscriber in found:
             tweet = tweets.get((id, subscriber.viewer_id))
             if tweet and tweet.is_visible:
-                if id not in texts:
-                    facts: dict[str, Any] = orjson.loads(tweet.json)
-                    texts[id] = _dump(id=str(id), **{name: facts[name] for name in _COUNTS})
-                presented.append((subscriber, texts[id]))
+                if tweet.json not in texts:
+                    texts[tweet.json] = _show_counts(id, orjson.loads(tweet.json))
+                presented.append((subscriber, texts[tweet.json]))
     return presented
+
+
+def _show_counts(id: int, tweet: Json) -> bytes:
+    names = (*_COUNTS, "poll") if tweet["poll"] else _COUNTS
+    return _dump(id=str(id), **{name: tweet[name] for name in names})
 
 
 def _load_tweets(matched: Sequence[Matched]) -> Tweets:

@@ -119,6 +119,7 @@ _CAUSING = [
     event.routing_key
     for event in (
         *(events.TweetCreated, events.TweetEdited, events.TweetLiked, events.TweetReposted),
+        events.PollEnded,
         *(events.UserFollowed, events.FollowRequested, events.FollowAccepted),
     )
 ]
@@ -130,6 +131,8 @@ def _caused_by(event: events.Event) -> Iterator[Key]:
             yield from keys_of(event)
         case events.TweetEdited():
             yield from _caused_by_edit(event)
+        case events.PollEnded():
+            yield from _caused_by_poll(event)
         case events.TweetLiked():
             yield Key(event.author_id, "like", event.tweet_id, event.user_id)
         case events.TweetReposted():
@@ -140,6 +143,15 @@ def _caused_by(event: events.Event) -> Iterator[Key]:
             yield Key(event.following_id, "follow_request", event.follower_id, event.follower_id)
         case events.FollowAccepted():
             yield Key(event.follower_id, "follow_accepted", event.following_id, event.following_id)
+
+
+def _caused_by_poll(event: events.PollEnded) -> Iterator[Key]:
+    yield Key(event.author_id, "poll", event.tweet_id, event.author_id)
+    after_id: int | None = 0
+    while after_id is not None:
+        page = tweets.get_voter_ids(event.tweet_id, after_id=after_id)
+        yield from (Key(user_id, "poll", event.tweet_id, event.author_id) for user_id in page.items)
+        after_id = page.next
 
 
 def _caused_by_edit(event: events.TweetEdited) -> Iterator[Key]:

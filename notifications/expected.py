@@ -8,7 +8,7 @@ from common.ids import first_id_at
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.notifications import Kind
-from grpc_services.clients.tweets import Reaction, ReactionKind, ThreadMute, Tweet
+from grpc_services.clients.tweets import Marked, Reaction, ReactionKind, ThreadMute, Tweet
 from hydration.visibility import People, audience_of
 from messaging.events import TweetCreated
 from notifications.models import State
@@ -18,7 +18,7 @@ BATCH = 1000
 
 REACTIONS: tuple[ReactionKind, ...] = ("like", "repost")
 # The kinds whose tweet the actor wrote.
-POSTS: tuple[Kind, ...] = ("mention", "reply", "quote", "edited")
+POSTS: tuple[Kind, ...] = ("mention", "reply", "quote", "edited", "poll")
 ABOUT_TWEETS: tuple[Kind, ...] = (*REACTIONS, *POSTS)
 NO_SUBJECT = 0
 
@@ -80,13 +80,19 @@ def expected_states(keys: Collection[Key]) -> dict[Key, State]:
     found = {tweet.id: tweet for tweet in tweets.get_tweets(posts)}
     reasoned = _find_reactions(keys)
     if not are_reactions:
-        reasoned = chain(reasoned, _find_posts(keys, found), _find_follows(keys, relations))
+        reasoned = chain(
+            reasoned,
+            _find_posts(keys, found),
+            _find_polls(keys, found),
+            _find_follows(keys, relations),
+        )
     elif not relations:  # most often nothing hides anybody
         return {key: State.SHOWN for key in reasoned if key.user_id != key.actor_id}
     states = {}
     for key in reasoned:
         relation = relations.get(key.people)
-        if key.user_id != key.actor_id and not (relation and relation.deleted):
+        is_news = key.user_id != key.actor_id or key.kind == "poll"
+        if is_news and not (relation and relation.deleted):
             # A reaction to a tweet depends on no audience: its recipient wrote the tweet.
             tweet = found.get(key.subject_id) if key.kind in POSTS else None
             states[key] = _state_of(key, relation, tweet)
@@ -131,6 +137,18 @@ def _find_posts(keys: Collection[Key], found: Mapping[int, Tweet]) -> Iterator[K
                 tweet_id, among=by_recipient, before_id=first_id_at(edited_at)
             )
             yield from (by_recipient[id] for id in ids)
+
+
+def _find_polls(keys: Collection[Key], found: Mapping[int, Tweet]) -> Iterator[Key]:
+    """The actor is the poll's author, who is notified, too."""
+    ended = {id for id, tweet in found.items() if tweet.poll and tweet.poll.ended}
+    asked = {
+        Marked(key.subject_id, key.user_id): key
+        for key in keys
+        if key.kind == "poll" and key.subject_id in ended
+    }
+    voted = {pair for pair, marks in tweets.find_marks(asked).items() if marks.choices}
+    yield from (key for pair, key in asked.items() if pair in voted or key.user_id == key.actor_id)
 
 
 def _find_follows(keys: Collection[Key], relations: Mapping[Pair, Relation]) -> Iterator[Key]:

@@ -16,6 +16,8 @@ from messaging.events import (
     FollowRefused,
     FollowRequested,
     NotificationsSliced,
+    PollEnded,
+    PollSliced,
     TweetCreated,
     TweetDeleted,
     TweetEdited,
@@ -62,6 +64,12 @@ def notify_of_edits(events: Sequence[TweetEdited]) -> None:
     for event in events:
         before_id = first_id_at(event.edited_at)
         services.notify_of_edit(event.id, before_id=before_id, mentioned_ids=event.mentioned_ids)
+
+
+def notify_of_polls(events: Sequence[PollEnded] | Sequence[PollSliced]) -> None:
+    for event in events:
+        after_id = event.after_id if isinstance(event, PollSliced) else 0
+        services.notify_of_poll(event.tweet_id, author_id=event.author_id, after_id=after_id)
 
 
 def forget_tweets(events: Sequence[TweetDeleted]) -> None:
@@ -169,6 +177,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.created": notify_of_posts,
     "tweet.edited": notify_of_edits,
     "tweet.deleted": forget_tweets,
+    "poll.ended": notify_of_polls,
     "tweet.liked": refresh_likes,
     "tweet.unliked": refresh_likes,
     "tweet.reposted": refresh_reposts,
@@ -186,6 +195,7 @@ HANDLERS: dict[str, Handler] = {
     "user.restored": refresh_caused,
     "user.deleted": forget_users,
     "notifications.sliced": go_on,
+    "notifications.poll_sliced": notify_of_polls,
     "notifications.edit_sliced": notify_more_of_edits,
 }
 

@@ -33,7 +33,7 @@ FROM asked
 JOIN notifications_notification stored
     ON stored.actor_id = asked.actor_id AND stored.user_id = asked.user_id
 JOIN notifications_group own ON own.id = stored.group_id
-WHERE stored.kind IN ('quote', 'edited', 'follow_accepted')
+WHERE stored.kind IN ('quote', 'edited', 'poll', 'follow_accepted')
 """
 
 # The newest rows of one kind. A list merges those of its kinds, so it reads no row of another kind.

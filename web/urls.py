@@ -14,6 +14,7 @@ from web.views import (
     live,
     notifications,
     people,
+    polls,
     sessions,
     settings,
     site,
@@ -108,6 +109,7 @@ ACTIONS = {
     "settings/email/pending": emails.pending,
     "settings/sessions": settings.end_sessions,
     "settings/theme": settings.theme,
+    "t/<tweet:tweet_id>/vote": polls.vote,
     "t/<tweet:tweet_id>/<str:action>": tweets.act,
     f"{_PERSON}/<str:action>": people.act,
 }

@@ -5,6 +5,7 @@ from notifications.services.recipients import drop, drop_older, mark_each_read, 
 from notifications.services.slicing import (
     delete_received,
     notify_of_edit,
+    notify_of_poll,
     refresh_about,
     refresh_caused,
 )

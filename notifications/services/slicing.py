@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from common.db import atomic
 from grpc_services.clients import tweets
-from messaging.events import EditSliced, Event, NotificationsSliced
+from messaging.events import EditSliced, Event, NotificationsSliced, PollSliced
 from messaging.outbox import publish
 from notifications import selectors
 from notifications.expected import ABOUT_TWEETS, BATCH, Key
@@ -81,6 +81,16 @@ def notify_of_edit(tweet_id: int, *, before_id: int, mentioned_ids: Collection[i
                 at=timezone.now(),
             )
             _publish(next)
+
+
+def notify_of_poll(tweet_id: int, *, author_id: int, after_id: int = 0) -> None:
+    """Notifies the author of a poll that has ended, and its voters above `after_id`."""
+    page = tweets.get_voter_ids(tweet_id, after_id=after_id)
+    user_ids = page.items if after_id else [author_id, *page.items]
+    refresh(Key(user_id, "poll", tweet_id, author_id) for user_id in user_ids)
+    if page.next is not None:
+        now = timezone.now()
+        _publish(PollSliced(tweet_id=tweet_id, author_id=author_id, after_id=page.next, at=now))
 
 
 def _publish(*events: Event) -> None:

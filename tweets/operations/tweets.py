@@ -33,7 +33,7 @@ class Options(TypedDict, total=False):
     sensitive: bool | None
     language: str | None
     media_ids: list[str] | None
-    poll: AskedPoll | None
+    poll: AskedPoll | Json | None
 
 
 @operation(

@@ -17,6 +17,7 @@ from web import languages, uploading
 from web.cards import show_card
 from web.composer import TYPED, composer
 from web.pages import is_part, problems, show, signed_in
+from web.polls import read_poll
 from web.templating import address
 from web.unsent import form_page
 from web.visitors import Request, remember_locked, was_locked
@@ -40,6 +41,7 @@ def compose(request: Request) -> HttpResponse:
         typed={name: said.get(name, "") for name in TYPED if name in said},
     )
     context |= uploading.show_again(unsent, uploading.list_attached(unsent))
+    context["poll"] = read_poll(unsent)
     template = "compose_dialog.html" if is_part(request) else "compose.html"
     response = show(request, template, **context)
     remember_locked(response, is_locked)
@@ -91,6 +93,7 @@ def _post(request: Request) -> HttpResponse:
             content_warning=typed["content_warning"].strip() or None,
             language=typed["language"] or None,
             media_ids=media_ids or None,
+            poll=read_poll(said),
             sensitive=True if media_ids and typed["sensitive"] else None,
             idempotency_key=_find_key(said, media_ids),
         )["tweet"]
@@ -108,6 +111,7 @@ def _post(request: Request) -> HttpResponse:
             typed=typed,
         )
         context |= uploading.show_again(said, attached)
+        context["poll"] = read_poll(said)
         errors = problems(error, "content")
         return show(request, "compose.html", status=422, errors=errors, **context)
     response = _show_posted(request, tweet)

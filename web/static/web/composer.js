@@ -4,6 +4,7 @@ import { startCompleting } from "./complete.js";
 import { closeDialog } from "./dialog.js";
 import { dropDraft, readDraft, saveDraft, startDrafts } from "./autosave.js";
 import { askLengths, measure } from "./length.js";
+import { fillPoll, readPoll } from "./poll_fields.js";
 import { showOwnReply } from "./threads.js";
 import { toast } from "./toast.js";
 
@@ -26,15 +27,17 @@ function restore(form, key) {
   }
   if (draft.content_warning) form.querySelector("details.warning").open = true;
   form.elements.sensitive.checked = Boolean(draft.sensitive);
+  if (draft.poll) fillPoll(form, draft.poll);
   restorePictures(form, draft.pictures);
 }
 
 function keep(form, key) {
   const text = form.elements.content;
   const pictures = listPictures(form);
-  if (!pictures.length && (!text.value.trim() || text.value === text.dataset.opening)) return dropDraft(key);
+  const poll = readPoll(form);
+  if (!pictures.length && !poll && (!text.value.trim() || text.value === text.dataset.opening)) return dropDraft(key);
   const draft = Object.fromEntries(KEPT.map((name) => [name, form.elements[name].value]));
-  saveDraft(key, { ...draft, pictures, sensitive: form.elements.sensitive.checked });
+  saveDraft(key, { ...draft, pictures, poll, sensitive: form.elements.sensitive.checked });
 }
 
 // The new tweet goes where the page would show it: into the home feed, or among the thread's replies.
@@ -130,6 +133,7 @@ function assist(form) {
 // The dialog and the page may show the same draft.
 function clear(form, language) {
   form.reset();
+  fillPoll(form);
   form.elements.language.value = language;
   form.querySelector("details.warning").open = false;
   form.elements.content.value = "";

@@ -76,6 +76,7 @@ export function startMarks() {
     target.addEventListener("htmx:afterSettle", () => showPressed(requestConfig.elt, target), { once: true });
   });
   document.addEventListener("htmx:load", ({ target }) => target.matches?.("form.relation") && showRelation(target));
+  document.addEventListener("htmx:beforeSwap", ({ target }) => target.matches("div.poll:focus-within") && target.closest("article").focus({ preventScroll: true }));
 }
 
 const isFocusLost = () => document.activeElement === document.body;

@@ -15,11 +15,17 @@ function age(when) {
   return (when.getFullYear() === new Date().getFullYear() ? thisYear : earlier).format(when);
 }
 
+function left(when) {
+  const seconds = (when - Date.now()) / 1000;
+  const [size, unit] = seconds >= 2 * DAY ? [DAY, "day"] : seconds >= HOUR ? [HOUR, "hour"] : [MINUTE, "minute"];
+  return new Intl.RelativeTimeFormat("en").format(Math.max(1, Math.round(seconds / size)), unit);
+}
+
 export function showTimes(root) {
   for (const time of root.querySelectorAll("time[datetime]")) {
     const when = new Date(time.dateTime);
     const format = time.closest(".exact") ? exact : time.closest(".day") && earlier;
-    time.textContent = format ? format.format(when) : age(when);
+    time.textContent = format ? format.format(when) : time.closest(".until") ? left(when) : age(when);
     time.title = exact.format(when);
   }
 }

@@ -104,6 +104,7 @@ export const handlers = {
         tweet.querySelector(part).replaceChildren(...now.childNodes);
       }
       showTimes(tweet);
+      window.htmx.process(tweet); // the buttons of a poll
     }
   },
   tweet_deleted({ id }) {
@@ -112,7 +113,8 @@ export const handlers = {
     if (repost) hide(repost, "This repost was undone.");
     waiting.remove(id);
   },
-  counts({ id, num_likes, num_replies, num_reposts, num_quotes }) {
+  counts({ id, num_likes, num_replies, num_reposts, num_quotes, poll }) {
+    if (poll) import("./polls.js").then(({ showPoll }) => showPoll(id, poll));
     for (const link of document.querySelectorAll(`[data-stats="${id}"] a`)) {
       const { word } = link.dataset;
       const number = { like: num_likes, repost: num_reposts, quote: num_quotes }[word];

@@ -1,0 +1,30 @@
+"""The fields of poll_fields.html, and the API's `poll` that they stand for."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from grpc_services.clients.polls import MAX_OPTIONS
+from hydration.shapes import Json
+
+_OPTIONS = tuple(f"poll_{place}" for place in range(1, MAX_OPTIONS + 1))
+_FLAGS = ("multiple", "hide_totals")
+
+
+def read_poll(form: Mapping[str, Any]) -> Json | None:
+    """None if no option is filled in. The operation validates the rest."""
+    options = [text for name in _OPTIONS if (text := form.get(name, "").strip())]
+    if not options:
+        return None
+    poll: Json = {"options": options} | {name: bool(form.get(f"poll_{name}")) for name in _FLAGS}
+    if seconds := form.get("poll_expires_in"):
+        poll["expires_in"] = int(seconds) if seconds.isdecimal() and len(seconds) < 10 else seconds
+    return poll
+
+
+def editable_poll(tweet: Json) -> Json | None:
+    """The tweet's poll as an edit would send it unchanged. None unless it is open."""
+    poll = tweet.get("poll")
+    if not poll or poll["ended"]:
+        return None
+    options = [option["text"] for option in poll["options"]]
+    return {"options": options} | {name: poll[name] for name in _FLAGS}

@@ -1,0 +1,35 @@
+"""Votes in polls."""
+
+from django.http import HttpResponse
+
+from common.errors import Conflict, Invalid
+from tweets import operations as tweets
+from web.pages import back, is_part, show, signed_in
+from web.templating import address
+from web.visitors import Request
+
+
+@signed_in
+def vote(request: Request, tweet_id: str) -> HttpResponse:
+    """Answers with the poll as it is now, or goes back to the page."""
+    try:
+        # a set, because a page may show the poll twice
+        choices = sorted(set(map(int, request.POST.getlist(f"choice_{tweet_id}"))))
+        round = int(request.GET["round"]) if "round" in request.GET else None
+    except ValueError:
+        raise Invalid("the vote is unreadable; load the page again") from None
+    if not choices:
+        raise Invalid("choose at least one option")
+
+    refusal = ""
+    try:
+        tweet = tweets.vote(tweet_id, choices, round)["tweet"]
+    except Conflict as error:  # the page shows an outdated poll
+        if not is_part(request):
+            raise
+        tweet, refusal = tweets.get_thread(tweet_id, limit=1)["tweet"], error.message
+    if is_part(request):
+        return show(request, "poll.html", tweet=tweet, refusal=refusal)
+    response = back(request, address(tweet))
+    response["Location"] += f"#t{tweet['id']}"
+    return response
