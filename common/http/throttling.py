@@ -107,6 +107,13 @@ class LocalTokens:
                 held.wait_until = now + taken.wait
             return _judge(held, rate, now)
 
+    def refund(self, scope: str, owner: str, rate: Rate, tokens: int) -> None:
+        """Returns spent tokens to the bucket, where every process can take them."""
+        if tokens:
+            give_back([Bucket(scope, owner, rate)], tokens)
+            with self._lock:
+                self._find(scope, owner).wait_until = 0.0
+
     def forget(self) -> None:
         """Restores the state of a new process. Tests use it."""
         self._owners.clear()
@@ -161,7 +168,7 @@ def count_several(scope: str, owner: str, number: int, *, field: str) -> None:
         raise Invalid.of_field(field, f"must have at most {rate.tokens} items on this site")
     for spent in range(number):
         if local_tokens.spend(scope, owner, rate).wait:
-            give_back([Bucket(scope, owner, rate)], spent)
+            local_tokens.refund(scope, owner, rate, spent)
             wait = _whole((number - spent) * rate.seconds / rate.tokens)
             raise TooMany(f"too many requests: try again in {wait} seconds", retry_after=wait)
 

@@ -72,7 +72,8 @@ def _post(draft: Draft, authors: People) -> None:
     except Conflict:
         return  # its author or another relay was first
     except (Invalid, Forbidden, NotFound) as refusal:
-        _fail(draft, refusal.message)
+        reasons = (f"{name}: {problems[0]}" for name, problems in refusal.fields.items())
+        _fail(draft, next(reasons, refusal.message))
     except (ServiceError, *OUTAGES) as outage:
         log.warning("%s is delayed: %s", draft, outage)
         draft.if_unchanged().update(due_at=timezone.now() + RETRY_AFTER)

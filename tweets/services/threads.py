@@ -19,7 +19,7 @@ from tweets.length import check_content
 from tweets.models import Tweet
 from tweets.services.posting import ONE_USE, used_upload, write_tweet
 from tweets.services.repeats import Record, create_once
-from tweets.services.unwritten import Options, complete, draft_of, with_id
+from tweets.services.unwritten import Options, complete, unwritten_of, with_id
 
 
 def post_thread(
@@ -61,13 +61,13 @@ def prepare(
         try:
             selectors.get_visible_tweet(reply_to, viewer_id=user_id)
         except NotFound:
-            raise NotFound.of_field("reply_to", "the tweet to answer is unavailable") from None
+            raise _unavailable("reply_to", "the tweet to answer") from None
     unwritten: list[ShownTweet] = []
     for index, part in enumerate(parts):
         with naming_part(index):
             options = _options_of(part, unwritten[0].visibility if index else visibility)
             content = check_content(part["content"], has_media=bool(part.get("media_ids")))
-            asked = draft_of(user_id, content, None if index else reply_to, options)
+            asked = unwritten_of(user_id, content, None if index else reply_to, options)
             unwritten.append(complete(asked, options, author))
     return unwritten
 
@@ -89,13 +89,17 @@ def naming_part(index: int) -> Iterator[None]:
     try:
         yield
     except NotFound as error:
-        problem = "the tweet that it refers to is unavailable"
-        raise NotFound.of_field(f"parts[{index}]", problem) from error
+        raise _unavailable(f"parts[{index}]", "the tweet that it refers to") from error
     except (Invalid, Forbidden) as error:
         if not error.fields:
             raise error.of_field(f"parts[{index}]", error.message) from error
         name, problems = next(iter(error.fields.items()))
         raise error.of_field(f"parts[{index}].{name}", problems[0]) from error
+
+
+def _unavailable(field: str, subject: str) -> NotFound:
+    fields = {field: [f"{subject} is unavailable"]}
+    return NotFound(f"there is no such tweet for {field}", fields=fields)
 
 
 def _options_of(part: Json, visibility: str) -> Options:

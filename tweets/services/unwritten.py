@@ -26,7 +26,7 @@ class Options(TypedDict, total=False):
     poll: AskedPoll | None
 
 
-def draft_of(user_id: int, content: str, parent_id: int | None, options: Options) -> Tweet:
+def unwritten_of(user_id: int, content: str, parent_id: int | None, options: Options) -> Tweet:
     """The new tweet as its author sees it, without an id, and as far as the request tells."""
     return Tweet(
         id=0,
@@ -54,37 +54,39 @@ def draft_of(user_id: int, content: str, parent_id: int | None, options: Options
     )
 
 
-def with_id(draft: Tweet, id: int) -> Tweet:
-    return replace(draft, id=id, entry_id=id, created_at=created_at(id))
+def with_id(unwritten: Tweet, id: int) -> Tweet:
+    return replace(unwritten, id=id, entry_id=id, created_at=created_at(id))
 
 
-def complete(draft: Tweet, options: Options, author: People | None) -> Tweet:
-    """The draft with what other tweets, accounts and media add."""
-    user_id, parent = draft.user_id, None
-    if draft.parent_id is not None:
-        parent = selectors.get_visible_tweet(draft.parent_id, viewer_id=user_id)
-        draft = replace(
-            draft,
+def complete(unwritten: Tweet, options: Options, author: People | None) -> Tweet:
+    """The tweet with what other tweets, accounts and media add."""
+    user_id, parent = unwritten.user_id, None
+    if unwritten.parent_id is not None:
+        parent = selectors.get_visible_tweet(unwritten.parent_id, viewer_id=user_id)
+        unwritten = replace(
+            unwritten,
             parent_id=parent.id,
             parent_user_id=parent.user_id,
             root_id=parent.root_id or parent.id,
             muted=bool(parent.muted),
         )
-    if draft.quote_of is not None:
-        quoted = selectors.get_visible_tweet(draft.quote_of, viewer_id=user_id)
+    if unwritten.quote_of is not None:
+        quoted = selectors.get_visible_tweet(unwritten.quote_of, viewer_id=user_id)
         permissions.share_tweet.check(
             user_id=user_id, author_id=quoted.user_id, visibility=quoted.visibility
         )
-        draft = replace(draft, quote_of=quoted.id, quote_user_id=quoted.user_id)
+        unwritten = replace(unwritten, quote_of=quoted.id, quote_user_id=quoted.user_id)
     visibility = options.get("visibility") or usual_visibility(
         user_id, parent=parent, author=author
     )
     if visibility != PUBLIC:
         privacy.check_known_everywhere()
-    mentions = resolve_mentions(draft.content, author_id=user_id)
-    entities = entities_of(draft.content, mentions)
+    mentions = resolve_mentions(unwritten.content, author_id=user_id)
+    entities = entities_of(unwritten.content, mentions)
     if media_ids := options.get("media_ids"):
-        draft = replace(draft, media=media.claim(media_ids, owner_id=user_id, purpose="tweet"))
-    if visibility == draft.visibility and entities == draft.entities:
-        return draft  # as most tweets are
-    return replace(draft, visibility=visibility, entities=entities)
+        unwritten = replace(
+            unwritten, media=media.claim(media_ids, owner_id=user_id, purpose="tweet")
+        )
+    if visibility == unwritten.visibility and entities == unwritten.entities:
+        return unwritten  # as most tweets are
+    return replace(unwritten, visibility=visibility, entities=entities)

@@ -86,6 +86,16 @@ GET     /tweet/<tweet_id>/likes                             200     200    200  
 GET     /tweet/<tweet_id>/reposts                           200     200    200    401        200
 GET     /tweet/<tweet_id>/quotes                            200     200    200    401        200
 
+POST    /threads                                            401     200    200    401        200
+GET     /users/me/drafts                                    401     200    200    401        200
+POST    /users/me/drafts                                    401     200    200    401        200
+GET     /users/me/scheduled                                 401     200    200    401        200
+POST    /users/me/scheduled                                 401     200    200    401        200
+GET     /users/me/drafts/<draft_id>                         401     200    404    401        404
+PATCH   /users/me/drafts/<draft_id>                         401     200    404    401        404
+DELETE  /users/me/drafts/<draft_id>                         401     200    404    401        404
+POST    /users/me/drafts/<draft_id>/publish                 401     200    404    401        404
+
 GET     /users/me/bookmarks                                 401     200    200    401        200
 GET     /users/me/likes                                     401     200    200    401        200
 GET     /tags/<tag>/tweets                                  200     200    200    401        200
@@ -326,6 +336,8 @@ tweet_service.Tweet/ListTweets         UNAUTHENTICATED  found  found  found     
 tweet_service.Tweet/FindThreadMutes    UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindMarks          UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindUndone         UNAUTHENTICATED  none   found  found      found
+tweet_service.Tweet/FindFailedDrafts   UNAUTHENTICATED  none   none   none       none
+tweet_service.Tweet/FindDraftedMedia   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetTweetsByMedia   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetInvolvedIds     UNAUTHENTICATED  none   none   none       none
 media_service.Media/Claim              UNAUTHENTICATED  found  invalid invalid   invalid
@@ -384,6 +396,8 @@ tweets.delete_tweet          user_id=1 author_id=1                    allowed
 tweets.delete_tweet          user_id=2 author_id=1                    forbidden
 tweets.edit_tweet            user_id=1 author_id=1                    allowed
 tweets.edit_tweet            user_id=2 author_id=1                    forbidden
+tweets.use_draft             user_id=1 author_id=1                    allowed
+tweets.use_draft             user_id=2 author_id=1                    not_found
 tweets.pin_tweet             user_id=1 author_id=1                    allowed
 tweets.pin_tweet             user_id=2 author_id=1                    forbidden
 tweets.pin_one_more          num_pinned=4 limit=5                     allowed

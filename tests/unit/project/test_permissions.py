@@ -41,12 +41,14 @@ from messaging.models import OutboxEvent
 from notifications.expected import Key
 from notifications.models import Notification
 from notifications.services import refresh
+from tests.support.drafts import body_of, later
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserFactory
 from tests.support.uploads import make_picture, send_file
 from tests.unit.project import permission_table
 from tests.unit.project.permission_table import ROLES
 from tests.unit.project.rollback import rolled_back
 from tweets.models import Like, Tweet
+from tweets.services.drafts import save_draft
 
 METHODS = ("GET", "POST", "PUT", "PATCH", "DELETE")
 MADE_UP = "made up"
@@ -138,6 +140,7 @@ class Scenario:
         self.page = SitePage.objects.create(name="rules")
         self.friend = FollowFactory.create(follower=self.owner, following__username="friend")
         self.tweet: Tweet = TweetFactory.create(user_id=self.owner.id)
+        self.draft = save_draft(user_id=self.owner.id, **body_of("hello"))
         self.like = Like.objects.create(
             tweet=self.tweet, user_id=self.owner.id, created_at=timezone.now()
         )
@@ -203,6 +206,7 @@ class Scenario:
         values = {
             "<name>": self.owner.username,
             "<tweet_id>": str(self.tweet.id),
+            "<draft_id>": str(self.draft.id),
             "<following_id>": str(self.friend.following_id),
             "<notification_id>": str(self.notification.id),
             "<media_id>": str(self.picture.id),
@@ -241,6 +245,10 @@ class Scenario:
             "POST /users/me/notifications/read": {"up_to": str(self.notification.id)},
             "POST /follow": {"following_id": str(self.owner.id)},
             "PATCH /media/<media_id>": {"alt": "hello"},
+            "POST /threads": body_of("hello"),
+            "POST /users/me/drafts": body_of("hello"),
+            "PATCH /users/me/drafts/<draft_id>": body_of("hello"),
+            "POST /users/me/scheduled": body_of("hello", scheduled_at=later(days=1)),
             "POST /tweet": content,
             "POST /tweet/<tweet_id>/reply": content,
             "PATCH /tweet/<tweet_id>": content,

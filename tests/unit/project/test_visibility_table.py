@@ -18,6 +18,7 @@ from grpc_services.clients.tweets import Marked, Visibility
 from notifications.models import Group, Notification
 from search.index import index
 from search.rebuild import rebuild
+from tests.support.drafts import refer_to
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
 from tests.support.lists import put
 from tests.support.uploads import make_picture
@@ -247,6 +248,8 @@ def ask(scenario: Scenario, row: str, api: APIClient, tweets: Sequence[Tweet]) -
         viewer_id = scenario.viewer.id if api is scenario.signed_in else None
         found = RPCS[row]([tweet.id for tweet in tweets], {t.user_id for t in tweets}, viewer_id)
         return [tweet.visibility[0] if tweet.id in found else "-" for tweet in tweets]
+    if ": a thread's" in row:
+        return [sign(refer_to(tweet, row, api), tweet) for tweet in tweets]
     if row in TAKING_BACK:
         return take_back(scenario, row, api, tweets)
     if ": quote_of" in row or ("<tweet_id>" in row and row not in SHOWN):

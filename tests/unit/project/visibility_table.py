@@ -39,6 +39,9 @@ pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----   
 
 pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----      401
     GET    /users/me/notifications
+    POST   /threads: a thread's parent
+    POST   /users/me/scheduled: a thread's parent
+    POST   /users/me/drafts/<draft_id>/publish: a thread's parent
     POST   /tweet/<tweet_id>/reply
     POST   /tweet/<tweet_id>/like
     POST   /tweet/<tweet_id>/bookmark
@@ -75,6 +78,7 @@ p--- p---     p---      p---     p---      p---  ----   ----    ----     ----   
 
 # Only an author shows a tweet for followers to others, and only to followers.
 puf! pu!-     pu--      pu--     pu!!      pu!!  pu!!   ----    ----     ----      401
+    POST   /threads: a thread's quote
     POST   /tweet: quote_of
     POST   /tweet/<tweet_id>/repost
 

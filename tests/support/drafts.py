@@ -1,0 +1,58 @@
+"""Drafts and scheduled tweets for tests."""
+
+from datetime import timedelta
+from typing import Any
+
+from django.utils import timezone
+from rest_framework.test import APIClient
+
+from common.times import format_time
+from tweets.models import Draft, Tweet
+
+DRAFTS = "/users/me/drafts"
+SCHEDULED = "/users/me/scheduled"
+
+Part = str | dict[str, Any]
+
+
+def body_of(*parts: Part, **fields: Any) -> dict[str, Any]:
+    return {"parts": [{"content": one} if isinstance(one, str) else one for one in parts], **fields}
+
+
+def later(**delta: float) -> str:
+    return format_time(timezone.now() + timedelta(**delta))
+
+
+def save(client: APIClient, *parts: Part, **fields: Any) -> dict[str, Any]:
+    answer = client.post(
+        SCHEDULED if "scheduled_at" in fields else DRAFTS, body_of(*parts, **fields)
+    )
+    assert answer.status_code == 200, answer.content
+    draft: dict[str, Any] = answer.json()["draft"]
+    return draft
+
+
+def schedule(client: APIClient, *parts: Part, **fields: Any) -> dict[str, Any]:
+    return save(client, *parts, **{"scheduled_at": later(hours=1)} | fields)
+
+
+def make_due() -> None:
+    """The time of all scheduled drafts has come."""
+    now = timezone.now()
+    Draft.objects.exclude(scheduled_at=None).update(scheduled_at=now, due_at=now)
+
+
+def posted() -> list[str]:
+    return list(Tweet.objects.order_by("id").values_list("content", flat=True))
+
+
+def refer_to(tweet: Tweet, row: str, client: APIClient) -> Any:
+    """Sends the request of a row of the visibility table, which answers or quotes the tweet."""
+    path, _, field = row.removeprefix("POST ").partition(": ")
+    body = body_of("hi", {"content": "hi", "quote_of": str(tweet.id)})
+    if field == "a thread's parent":
+        body = body_of("hi", reply_to=str(tweet.id))
+    if "<draft_id>" in path:
+        saved = client.post(DRAFTS, body).json().get("draft", {"id": "1"})
+        return client.post(path.replace("<draft_id>", saved["id"]))
+    return client.post(path, body | {"scheduled_at": later(days=1)} if path == SCHEDULED else body)
