@@ -122,6 +122,37 @@ def follow_one_more_tag(*, num_followed: int, limit: int) -> Decision:
     return Invalid.of_field("tag", message)
 
 
+# Muted words and lists. To others, they do not exist.
+
+
+@Rule
+def use_filter(*, user_id: int, owner_id: int | None) -> Decision:
+    return user_id == owner_id or no_such("filter")
+
+
+@Rule
+def mute_one_more_word(*, num_filters: int, limit: int) -> Decision:
+    message = f"exceeds the limit of {limit} muted words; unmute one first"
+    return num_filters < limit or Invalid.of_field("phrase", message)
+
+
+@Rule
+def use_list(*, user_id: int, owner_id: int | None) -> Decision:
+    return user_id == owner_id or no_such("list")
+
+
+@Rule
+def make_one_more_list(*, num_lists: int, limit: int) -> Decision:
+    message = f"exceeds the limit of {limit} lists; delete one first"
+    return num_lists < limit or Invalid.of_field("name", message)
+
+
+@Rule
+def add_one_more_member(*, num_members: int, limit: int) -> Decision:
+    message = f"exceeds the limit of {limit} people on a list; remove one first"
+    return num_members < limit or Invalid.of_field("name", message)
+
+
 # Staff
 
 

@@ -11,7 +11,7 @@ from common.errors import Malformed, NotFound
 from common.http.pagination import Page
 from common.ids import MAX_ID, parse_id
 from common.times import to_ms
-from grpc_services.clients import media
+from grpc_services.clients import filters, media
 from grpc_services.clients.accounts import (
     MAX_FOLLOWER_IDS,
     MAX_FOLLOWS,
@@ -90,6 +90,31 @@ class UserServicer(Base):
                 for (viewer_id, user_id), found in relations.items()
             ]
         )
+
+    def GetFilters(
+        self, request: pb.GetFiltersReq, context: grpc.ServicerContext
+    ) -> pb.GetFiltersRes:
+        check_size("user_ids", request.user_ids, filters.MAX_USERS)
+        return pb.GetFiltersRes(
+            filters=[
+                pb.FilterStruct(
+                    id=str(row.id),
+                    user_id=str(row.user_id),
+                    phrase=row.phrase,
+                    whole_word=row.whole_word,
+                    contexts=row.contexts.split(),
+                    action=row.action,
+                    until_ms=to_ms(row.until) if row.until else 0,
+                )
+                for row in selectors.find_filters(read_ids("user_ids", request.user_ids))
+            ]
+        )
+
+    def GetListMemberIds(
+        self, request: pb.GetListMemberIdsReq, context: grpc.ServicerContext
+    ) -> pb.GetListMemberIdsRes:
+        list_id, user_id = parse_id(request.list_id) or 0, parse_id(request.user_id) or 0
+        return pb.GetListMemberIdsRes(member_ids=selectors.get_member_ids(list_id, user_id=user_id))
 
     def FindDeleted(
         self, request: pb.FindDeletedReq, context: grpc.ServicerContext
@@ -266,6 +291,7 @@ def _relation(user_id: int, found: Relation, **others: Any) -> pb.RelationStruct
         muted_until_ms=to_ms(found.muted_until) if found.muted_until else 0,
         ignoring=found.ignoring,
         ignored_by=found.ignored_by,
+        filtering=found.filtering,
         suspended=found.suspended,
         deleted=found.deleted,
         **others,

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from feed.reading_order import Conversation, arrange
 from feed.timeline import MOST_ENTRIES, ROUNDS, hydrate, skeleton_below
 from hydration.assembly import HydratedTweet
+from hydration.filters import apply_filters
 from hydration.read import load
 from hydration.replies import continues_thread, find_reply, is_in_timelines, is_side_talk
 
@@ -147,5 +148,6 @@ class _Page:
         ids = {reply.parent_id for reply in map(find_reply, tweets) if reply} - self._known.keys()
         self._known.update(dict.fromkeys(ids))
         found = load(list(ids), viewer_id=self._viewer_id)
+        found = apply_filters(found, "home", viewer_id=self._viewer_id)
         self._known.update({one.entry_id: one for one in found if is_in_timelines(one)})
         return bool(ids)

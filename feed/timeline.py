@@ -4,18 +4,22 @@ If the timeline is in order and its tweets are cached, the first two take one ro
 """
 
 import time
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
+from typing import TypeAlias
 
 from feed import older_entries
 from feed.pages import Skeleton, read_part
 from hydration.assembly import HydratedTweet
+from hydration.filters import apply_filters
 from hydration.read import complete, load
 
 # A page by cursor is filled up after the rules have removed tweets, in this many rounds at most,
 # each of this many entries. A page that is still short has a cursor, too.
 ROUNDS = 10
 MOST_ENTRIES = 300
+
+Part: TypeAlias = tuple[Skeleton, list[HydratedTweet]]  # entries, and their tweets
 
 
 @dataclass(slots=True)
@@ -34,13 +38,23 @@ def read_by_offset(viewer_id: int, *, offset: int, limit: int) -> FeedPage:
 
 def read_by_cursor(viewer_id: int, *, before_id: int, limit: int) -> FeedPage:
     """The newest tweets below `before_id`. The last page ends with the oldest tweet."""
+
+    def read(below: int, asked: int) -> Part:
+        skeleton = skeleton_below(viewer_id, below, asked)
+        return skeleton, hydrate(skeleton, viewer_id)
+
+    return fill_page(read, before_id=before_id, limit=limit)
+
+
+def fill_page(read: Callable[[int, int], Part], *, before_id: int, limit: int) -> FeedPage:
+    """`read` takes an id, and the number of entries to read below it."""
     page = FeedPage(next=before_id)
     shown: set[int] = set()
     asked = missing = limit
     for _ in range(ROUNDS):
         assert page.next is not None
-        skeleton = skeleton_below(viewer_id, page.next, asked)
-        kept = rules(hydrate(skeleton, viewer_id), shown)[:missing]
+        skeleton, found = read(page.next, asked)
+        kept = rules(found, shown)[:missing]
         if len(kept) == missing:
             skeleton = skeleton.up_to(kept[-1].entry_id)
         page.tweets += present(kept)
@@ -68,11 +82,16 @@ def skeleton_below(viewer_id: int, before_id: int, limit: int) -> Skeleton:
 
 
 def hydrate(skeleton: Skeleton, viewer_id: int) -> list[HydratedTweet]:
-    """The entries' tweets: from the cache, and all others by one call to each service."""
+    """The entries' tweets: from the cache, and all others by one call to each service.
+
+    The viewer's muted words leave out some, and fold others.
+    """
     ids = [entry for entry in skeleton.entries if isinstance(entry, int)]
     if skeleton.cached is not None:
-        return complete(ids, skeleton.cached, viewer_id=viewer_id)
-    return load(ids, viewer_id=viewer_id)
+        found = complete(ids, skeleton.cached, viewer_id=viewer_id)
+    else:
+        found = load(ids, viewer_id=viewer_id)
+    return apply_filters(found, "home", viewer_id=viewer_id)
 
 
 def rules(found: Sequence[HydratedTweet], shown: set[int]) -> list[HydratedTweet]:

@@ -36,6 +36,7 @@ class HydratedTweet(NamedTuple):
     json: bytes
     follows_author: bool
     is_listed: bool  # see `People.is_listed`; if not, timelines leave it out, too
+    may_be_filtered: bool  # see `hydration.filters`
 
 
 @dataclass(slots=True)
@@ -141,6 +142,7 @@ class Parts:
             json + b"}",
             people.follows(tweet.user_id),
             is_listed,
+            people.filters_words_of(tweet.user_id),
         )
 
     def _with_poll(self, tweet: Entry) -> bytes:

@@ -16,7 +16,7 @@ from hydration.read import read_parts
 from hydration.visibility import People
 
 # The facts that the rule needs.
-_FACTS = ("following", "blocking", "blocked_by", "muting")
+_FACTS = ("following", "blocking", "blocked_by", "muting", "filtering")
 _NO_MARKS = Marks()
 _BATCH = 300  # entries that are read at once
 

@@ -12,6 +12,7 @@ from common.redis.client import redis_client
 from common.redis.commands import Command, run_all, value
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import Relation
+from grpc_services.clients.filters import get_filters
 from hydration.codec import (
     VERSION,
     Entry,
@@ -28,12 +29,13 @@ from hydration.codec import (
     tweet_key,
     user_key,
 )
+from hydration.filter_codec import decode_words, filters_key, words_of
 from hydration.polls import find_ballot
 from hydration.read import keep_current
 from hydration.visibility import People
 
 _SCANNED = 500
-_KINDS = ("tweet", "user", "marks", "relations")
+_KINDS = ("tweet", "user", "marks", "relations", "filters")
 
 
 def iter_cached() -> Iterator[list[str]]:
@@ -54,6 +56,7 @@ def find_stale(names: Sequence[str]) -> list[tuple[str, int]]:
         owners[name.partition(".")[0]].append(_owner(name) or 0)
     stale = [(tweet_key(id), 0) for id in _find_stale_entries(owners["tweet"])]
     stale += [(user_key(id), 0) for id in _find_stale_users(owners["user"])]
+    stale += [(filters_key(id), 0) for id in _find_stale_filters(owners["filters"])]
     for viewer_id in owners["marks"]:
         stale += [(marks_key(viewer_id), id) for id in _find_stale_marks(viewer_id)]
     for viewer_id in owners["relations"]:
@@ -108,6 +111,16 @@ def _find_stale_users(user_ids: Sequence[int]) -> list[int]:
         decode_user(cached, id, blob)
     shown = {id: author_json(user) for id, user in accounts.get_users(cached).items()}
     return [id for id, json in cached.items() if json != shown.get(id)]
+
+
+def _find_stale_filters(viewer_ids: Sequence[int]) -> list[int]:
+    cached = map(decode_words, _fetch(map(filters_key, viewer_ids)))
+    actual = get_filters(set(viewer_ids))
+    return [
+        id
+        for id, words in zip(viewer_ids, cached, strict=True)
+        if words is not None and words != words_of(actual[id])
+    ]
 
 
 def _find_stale_marks(viewer_id: int) -> list[int]:

@@ -12,7 +12,7 @@
   `/<round>/` follows, and `a` for its author or a digit for each chosen option;
 - `relations.2:{feed:{viewer_id}}`: a hash from user ids to the viewer's relation: `f` follows the
   user, `b` one blocks the other, `m` mutes the user, with the end in seconds since 1970 if there
-  is one; `-` is none of these.
+  is one, `w` has muted words; `-` is none of these.
 
 A key may also hold a lease (`L…`, see `hydration.leases`) or junk, which the checksum finds. Both
 count as not cached.
@@ -53,7 +53,7 @@ MARK_JSON = {ANONYMOUS: b""} | {
     for digits in product((0, 1), repeat=len(MARKS))
 }
 _BALLOT = re.compile(rb"([0-9]{1,9})/(a?)([0-9]*)")
-_RELATION = re.compile(rb"-|(f)?(?:(b)|(m)([0-9]{1,11})?)?")
+_RELATION = re.compile(rb"-|(f)?(?:(b)|(m)([0-9]{1,11})?)?(w)?")
 
 
 class CachedEntry(NamedTuple):
@@ -168,6 +168,8 @@ def encode_relation(relation: Relation) -> bytes:
     elif relation.muting:
         until = relation.muted_until
         code += b"m%d" % until.timestamp() if until else b"m"
+    if relation.filtering:
+        code += b"w"
     return code or b"-"
 
 
@@ -177,12 +179,13 @@ def decode_relation(code: bytes) -> Relation | None:
     found = _RELATION.fullmatch(code) if code else None
     if found is None:
         return None
-    follows, blocked, muted, until = found.groups()
+    follows, blocked, muted, until, filtering = found.groups()
     return Relation(
         following=bool(follows),
         blocking=bool(blocked),
         muting=bool(muted),
         muted_until=datetime.fromtimestamp(int(until), tz=UTC) if until else None,
+        filtering=bool(filtering),
     )
 
 

@@ -12,6 +12,7 @@ from common.db import on_commit
 from common.errors import OUTAGES
 from common.redis.commands import Command, run, run_all
 from hydration.codec import marks_key, relations_key, tweet_key, user_key
+from hydration.filter_codec import filters_key
 
 # Longer than a transaction lasts.
 _WITHHELD_SECONDS = 60
@@ -27,6 +28,7 @@ class Change:
     users: Collection[int] = ()  # users who changed their profile, were suspended or restored
     viewer: int | None = None  # the user whose marks of the entries changed
     marks_of: int | None = None  # the user whose marks of any tweets changed
+    filters_of: Collection[int] = ()  # users whose muted words changed
     # pairs of users who follow, block or mute each other since then, or do so no longer
     relations: Collection[tuple[int, int]] = ()
 
@@ -42,6 +44,8 @@ def drop(change: Change) -> None:
         commands.append(("HDEL", marks_key(change.viewer), *change.entries))
     if change.marks_of is not None:
         commands.append(("UNLINK", marks_key(change.marks_of)))
+    for user_id in change.filters_of:  # each relation says whether the viewer has any
+        commands += [("UNLINK", filters_key(user_id)), ("UNLINK", relations_key(user_id))]
     for one, other in change.relations:
         commands += [("HDEL", relations_key(one), other), ("HDEL", relations_key(other), one)]
     run_all(commands)

@@ -291,6 +291,12 @@ TWEET = (
         is_nullable=True,
         is_optional=True,
     ),
+    Field(
+        "filtered",
+        Kind(None, partial(serializers.ListField, child=serializers.CharField())),
+        help_text="your muted words that the tweet has, if any: fold it behind them",
+        is_optional=True,
+    ),
     Field("entry_id", ID, help_text="only in a repost: its own id", is_optional=True),
     Field("reposted_by", _AUTHOR, is_nullable=True, is_optional=True),
 )

@@ -10,6 +10,8 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+import orjson
+
 from grpc_services.clients.accounts import Relation
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED, Tweet
 
@@ -72,6 +74,17 @@ class People:
 
     def is_limited(self, user_id: int) -> bool:
         return self.show(user_id).endswith(_LIMITED)
+
+    def may_list_reposts(self, user_id: int) -> bool:
+        """Reposts of a locked account are for its followers, as are those of an unknown one."""
+        if user_id == self.viewer_id or self.follows(user_id):
+            return True
+        user = orjson.loads(self.show(user_id))
+        return user is not None and not user["locked"]
+
+    def filters_words_of(self, author_id: int) -> bool:
+        """Whether the viewer has muted words. They never apply to the viewer's own tweets."""
+        return author_id != self.viewer_id and self._relation(author_id).filtering
 
     def follows(self, user_id: int) -> bool:
         return self._relation(user_id).following

@@ -30,6 +30,7 @@ from common.live.log import (
 from common.text.tags import hashtags
 from grpc_services.clients import accounts, tweets
 from messaging.events import (
+    FiltersChanged,
     FollowAccepted,
     FollowRefused,
     FollowRequested,
@@ -264,6 +265,12 @@ def show_people_again(events: Sequence[UserUnblocked] | Sequence[UserUnmuted]) -
         yield _reset(users)
 
 
+@_writing
+@_to_connected
+def filter_again(events: Sequence[FiltersChanged]) -> Iterator[Record]:
+    yield _reset(sorted({event.user_id for event in events}))
+
+
 def _reset(user_ids: Sequence[int], topic: str = EVERYTHING) -> Record:
     return Record(event=RESET, subject_id=0, topics=(topic,), user_ids=user_ids)
 
@@ -291,6 +298,7 @@ HANDLERS: dict[str, Handler] = {
     "user.unblocked": show_people_again,
     "user.muted": hide_people,
     "user.unmuted": show_people_again,
+    "user.filters_changed": filter_again,
     "user.suspended": hide_accounts,
     "user.deleted": hide_accounts,
 }

@@ -22,8 +22,10 @@ from common.live.log import (
 )
 from grpc_services.clients import notifications
 from grpc_services.clients.accounts import Pair
+from grpc_services.clients.filters import Context
 from hydration.assembly import HydratedTweet
 from hydration.audiences import load_for_viewers
+from hydration.filters import NO_FILTERS, Filters, find_filters
 from hydration.people import show_people_to
 from hydration.replies import find_reply, is_side_talk
 from hydration.shapes import Json
@@ -33,6 +35,13 @@ from live.subscriber import Event, Subscriber
 Topics = tuple[str, ...]
 Tweets = Mapping[tuple[int, int], HydratedTweet]  # by entry and viewer
 
+# The context of muted words, by the kind of a topic.
+_CONTEXTS: dict[str, Context] = {
+    HOME: "home",
+    PUBLIC: "public",
+    "tag": "public",
+    "tweet": "threads",
+}
 _COUNTS = ("num_likes", "num_replies", "num_reposts", "num_quotes")
 
 
@@ -70,6 +79,7 @@ def present(matched: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
     Takes a fixed number of calls to the services for all tweets.
     """
     tweets = _load_tweets(matched)
+    filters = find_filters(tweets)
     side_talk = _find_side_talk(matched, tweets)
     received = _load_notifications(matched)
     unread = _count_unread(matched)
@@ -82,7 +92,10 @@ def present(matched: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
                 topics = tuple(sorted(subscriber.topics))
             if record.event in (TWEET, EDITED):
                 key = (record.subject_id, subscriber.viewer_id)
-                data, topics = _show_tweet(tweets.get(key), topics)
+                tweet = tweets.get(key)
+                if tweet and (own := filters.get(subscriber.viewer_id)):
+                    tweet, topics = _filter(tweet, topics, own, is_new=record.event == TWEET)
+                data, topics = _show_tweet(tweet, topics)
                 if data and record.event == TWEET and HOME in topics and key in side_talk:
                     data = data[:-1] + b',"side_talk":true}'
             elif record.event == NOTIFICATION:
@@ -144,7 +157,13 @@ def _find_side_talk(matched: Sequence[Matched], tweets: Tweets) -> set[tuple[int
     viewers: dict[int, set[int]] = {}
     for (_, viewer_id), reply in replies.items():
         viewers.setdefault(reply.parent_id, set()).add(viewer_id)
-    parents = load_for_viewers(viewers)
+    found = load_for_viewers(viewers)
+    filters = find_filters(found)
+    parents = {
+        (id, viewer_id): parent
+        for (id, viewer_id), parent in found.items()
+        if not filters.get(viewer_id, NO_FILTERS).hides(parent, "home")
+    }
     return {
         (id, viewer_id)
         for (id, viewer_id), reply in replies.items()
@@ -184,6 +203,19 @@ def _load_asking(matched: Sequence[Matched]) -> dict[Pair, Json]:
             for subscriber in subscribers
         }
     )
+
+
+def _filter(
+    tweet: HydratedTweet, topics: Topics, filters: Filters, *, is_new: bool
+) -> tuple[HydratedTweet, Topics]:
+    """Applies muted words. An edit is only folded, because the client may show the tweet."""
+    contexts = {topic: _CONTEXTS.get(topic.partition(":")[0]) for topic in topics}
+    kept = {
+        topic: context
+        for topic, context in contexts.items()
+        if not (is_new and context and filters.hides(tweet, context))
+    }
+    return filters.fold(tweet, *filter(None, kept.values())), tuple(kept)
 
 
 def _show_tweet(tweet: HydratedTweet | None, topics: Topics) -> tuple[bytes | None, Topics]:

@@ -279,6 +279,15 @@ class UserUnmuted(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class FiltersChanged(Event):
+    """A user's muted words changed, or the time of one is up."""
+
+    routing_key = "user.filters_changed"
+    user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class TagFollowed(Event):
     """A user follows a hashtag, or follows it no longer."""
 
@@ -415,6 +424,16 @@ class PollSliced(Event):
     tweet_id: int
     author_id: int
     after_id: int  # voters up to this id are done
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class FilteringSliced(Event):
+    """For notifications only: changed muted words concern more of a user's notifications."""
+
+    routing_key = "notifications.filtering_sliced"
+    user_id: int
+    before_id: int  # this notification and newer ones are done
     at: datetime
 
 

@@ -9,6 +9,8 @@ from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.notifications import Kind
 from grpc_services.clients.tweets import Marked, Reaction, ReactionKind, ThreadMute, Tweet
+from hydration.audiences import load_for_viewers
+from hydration.filters import find_filters
 from hydration.visibility import People, audience_of
 from messaging.events import TweetCreated
 from notifications.models import State
@@ -96,7 +98,22 @@ def expected_states(keys: Collection[Key]) -> dict[Key, State]:
             # A reaction to a tweet depends on no audience: its recipient wrote the tweet.
             tweet = found.get(key.subject_id) if key.kind in POSTS else None
             states[key] = _state_of(key, relation, tweet)
-    return states
+    return states | dict.fromkeys(_find_filtered(states, relations), State.HIDDEN)
+
+
+def _find_filtered(keys: Collection[Key], relations: Mapping[Pair, Relation]) -> Iterator[Key]:
+    """Those whose tweet a muted word of the recipient hides."""
+    filtering = {pair for pair, relation in relations.items() if relation.filtering}
+    asked = [key for key in keys if key.kind in POSTS and key.people in filtering]
+    readers: dict[int, set[int]] = {}  # by tweet
+    for key in asked:
+        readers.setdefault(key.subject_id, set()).add(key.user_id)
+    found = load_for_viewers(readers)
+    filters = find_filters(found)
+    for key in asked:
+        tweet, own = found.get((key.subject_id, key.user_id)), filters.get(key.user_id)
+        if tweet and own and own.hides(tweet, "notifications"):
+            yield key
 
 
 def _state_of(key: Key, relation: Relation | None, tweet: Tweet | None) -> State:

@@ -12,6 +12,8 @@ from common.ids import first_id_at
 from common.observability.metrics import NOTIFICATION_LAG
 from messaging.events import (
     EditSliced,
+    FilteringSliced,
+    FiltersChanged,
     FollowAccepted,
     FollowRefused,
     FollowRequested,
@@ -54,13 +56,14 @@ def notify_of_edits(events: Sequence[TweetEdited]) -> None:
     """Notifies the newly mentioned, and deletes the notifications of those no longer mentioned.
 
     The notifications of earlier versions may be deleted for their age, and must not come again.
+    The new version may have gained or lost a muted word.
     """
     mentioned = [
         Key(user_id, "mention", event.id, event.user_id)
         for event in events
         for user_id in event.mentioned_ids
     ]
-    services.refresh([*mentioned, *selectors.find_mentions({event.id for event in events})])
+    services.refresh([*mentioned, *selectors.find_addressed({event.id for event in events})])
     for event in events:
         before_id = first_id_at(event.edited_at)
         services.notify_of_edit(event.id, before_id=before_id, mentioned_ids=event.mentioned_ids)
@@ -141,6 +144,16 @@ def refresh_muted(events: Sequence[UserMuted] | Sequence[UserUnmuted]) -> None:
         services.refresh_caused(event.muted_id, user_id=event.user_id)
 
 
+def refresh_filtered(events: Sequence[FiltersChanged]) -> None:
+    for user_id in {event.user_id for event in events}:
+        services.refresh_filtered(user_id)
+
+
+def refresh_more_filtered(events: Sequence[FilteringSliced]) -> None:
+    for event in events:
+        services.refresh_filtered(event.user_id, before_id=event.before_id)
+
+
 def refresh_caused(events: Sequence[UserSuspended] | Sequence[UserRestored]) -> None:
     for event in events:
         services.refresh_caused(event.id)
@@ -191,11 +204,13 @@ HANDLERS: dict[str, Handler] = {
     "user.unblocked": refresh_between,
     "user.muted": refresh_muted,
     "user.unmuted": refresh_muted,
+    "user.filters_changed": refresh_filtered,
     "user.suspended": refresh_caused,
     "user.restored": refresh_caused,
     "user.deleted": forget_users,
     "notifications.sliced": go_on,
     "notifications.poll_sliced": notify_of_polls,
+    "notifications.filtering_sliced": refresh_more_filtered,
     "notifications.edit_sliced": notify_more_of_edits,
 }
 

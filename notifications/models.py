@@ -80,7 +80,8 @@ class Group(models.Model):
 
 class State(models.IntegerChoices):
     SHOWN = 0
-    # The recipient mutes the actor, or may not see the actor or the tweet. It may be shown again.
+    # The recipient mutes the actor or a word of the tweet, or may not see the actor or the tweet.
+    # It may be shown again.
     HIDDEN = 1
     # For good: the recipient deleted it, muted the thread, or accepted the actor's request. The row
     # remains, so that a repeated event does not notify again.

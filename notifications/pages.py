@@ -10,6 +10,7 @@ from common.times import format_time
 from grpc_services.clients.notifications import Kind
 from hydration.assembly import HydratedTweet
 from hydration.audiences import load_for_viewers
+from hydration.filters import apply_filters, find_filters
 from hydration.people import show_people, show_people_to
 from hydration.read import load
 from hydration.shapes import Json
@@ -64,11 +65,14 @@ def show_to_recipients(ids: Collection[int]) -> dict[int, bytes]:
         if item.tweet_id:
             readers.setdefault(item.tweet_id, set()).add(user_id)
     tweets = load_for_viewers(readers)
+    filters = find_filters(tweets)
     people = show_people_to({(user_id, id) for user_id, item in received for id in item.actor_ids})
     read_up_to = selectors.find_read_up_to({user_id for user_id, _ in received})
     shown = {}
     for user_id, item in received:
         tweet = tweets.get((item.tweet_id or 0, user_id))
+        if tweet and user_id in filters:
+            tweet = filters[user_id].fold(tweet, "notifications")
         actors = [people[user_id, id] for id in item.actor_ids if (user_id, id) in people]
         if json := _show_item(item, actors, tweet, read_up_to.get(user_id, 0)):
             shown[item.id] = json
@@ -78,7 +82,10 @@ def show_to_recipients(ids: Collection[int]) -> dict[int, bytes]:
 def _show(items: Sequence[Item], user_id: int, read_up_to: int) -> dict[int, bytes]:
     """By id, without items whose tweet or actors the user may not see."""
     tweet_ids = list(dict.fromkeys(item.tweet_id for item in items if item.tweet_id))
-    tweets = {tweet.entry_id: tweet for tweet in load(tweet_ids, viewer_id=user_id)}
+    found = load(tweet_ids, viewer_id=user_id)
+    # Only the worker hides notifications for their words, so the list has all that count as unread.
+    found = apply_filters(found, "notifications", viewer_id=user_id, may_hide=False)
+    tweets = {tweet.entry_id: tweet for tweet in found}
     actor_ids = list(dict.fromkeys(id for item in items for id in item.actor_ids))
     people = {int(user["id"]): user for user in show_people(actor_ids, viewer_id=user_id)}
     shown = {}

@@ -9,7 +9,7 @@ from common.db import execute, execute_with_values
 from common.ids import MAX_ID
 from grpc_services.clients.accounts import Pair
 from grpc_services.clients.notifications import Kind
-from notifications.expected import ABOUT_TWEETS, GroupKey, Key
+from notifications.expected import ABOUT_TWEETS, POSTS, GroupKey, Key
 from notifications.models import KINDS, Inbox, Notification, State
 
 _FIND_GROUPS = """
@@ -129,9 +129,17 @@ def find_about(tweet_ids: Collection[int], *, limit: int) -> list[Key]:
     return [Key(*row) for row in Notification.objects.filter(groups).values_list(*_KEY)[:limit]]
 
 
-def find_mentions(tweet_ids: Collection[int]) -> list[Key]:
-    groups = Q(group__subject_id__in=tweet_ids, group__kind="mention")
+def find_addressed(tweet_ids: Collection[int]) -> list[Key]:
+    """The notifications of those whom the tweets mention, answer or quote."""
+    groups = Q(group__subject_id__in=tweet_ids, group__kind__in=("mention", "reply", "quote"))
     return [Key(*row) for row in Notification.objects.filter(groups).values_list(*_KEY)]
+
+
+def find_posts_to(user_id: int, *, before_id: int, limit: int) -> list[tuple[int, Key]]:
+    """The user's notifications of others' tweets with their ids, the newest first."""
+    rows = Notification.objects.filter(group__user_id=user_id, group__kind__in=POSTS)
+    found = rows.filter(id__lt=before_id).order_by("-id").values_list("id", *_KEY)[:limit]
+    return [(id, Key(*key)) for id, *key in found]
 
 
 def find_caused(

@@ -11,6 +11,7 @@ import orjson
 from common.errors import no_such
 from common.http.pagination import format_cursor
 from grpc_services.clients.tweets import Tweet
+from hydration.filters import apply_filters
 from hydration.shapes import Json
 from tweets.pages import read_entries, read_page
 from tweets.selectors import conversations, lists
@@ -37,7 +38,7 @@ def read_conversation(
     gaps = conversations.find_gaps(tweet)
     part_ids = conversations.find_parts(tweet, gaps)
     find = partial(_find_replies, gaps.add_to([tweet.id]), sort=sort, without=part_ids)
-    page = read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit)
+    page = read_page(find, viewer_id=viewer_id, context="threads", cursor=cursor, limit=limit)
 
     tree = _Tree(tweet.id, gaps, viewer_id)
     level = tree.add_parts(part_ids) if cursor is None else []
@@ -76,9 +77,15 @@ def _find_replies(
     return [row for row in rows if row.entry_id not in without][:limit]
 
 
-def _read(entry_ids: Sequence[int], viewer_id: int | None) -> dict[int, Json]:
-    """The tweets that the viewer may see, by id, in the given order."""
+def _read(
+    entry_ids: Sequence[int], viewer_id: int | None, *, may_hide: bool = False
+) -> dict[int, Json]:
+    """The tweets that the viewer may see, by id, in the given order.
+
+    Muted words hide only others' replies: a thread can't be read without the rest, which they fold.
+    """
     found = read_entries([Listed(id, id) for id in entry_ids], viewer_id)
+    found = apply_filters(found, "threads", viewer_id=viewer_id, may_hide=may_hide)
     return {tweet.tweet_id: orjson.loads(tweet.json) for tweet in found if tweet.is_visible}
 
 
@@ -117,7 +124,7 @@ class _Tree:
         for row in conversations.list_replies(self._gaps.add_to(parent_ids), each=asked):
             by_parent[self._gaps.skip(row.parent_id)].append(row)
         rows = [row for row in chain(*zip_longest(*by_parent.values())) if row][:asked]
-        visible = _read([row.id for row in rows], self._viewer_id)
+        visible = _read([row.id for row in rows], self._viewer_id, may_hide=True)
         self._hidden += [row for row in rows if row.id not in visible]
         return [self.add(reply) for reply in list(visible.values())[:room]]
 

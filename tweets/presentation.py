@@ -10,6 +10,7 @@ from common.http.pagination import Page, format_cursor
 from grpc_services.clients.tweets import Tweet
 from hydration import shapes
 from hydration.assembly import HydratedTweet
+from hydration.filters import apply_filters
 from hydration.read import keep_current, load_people, show
 from hydration.shapes import Json
 from hydration.visibility import People
@@ -54,7 +55,8 @@ def show_thread(tweet: Tweet, replies: Page[bytes], *, viewer_id: int | None) ->
     """Raises `NotFound` if the viewer may not see the tweet. Ancestors that are hidden are null."""
     ancestors = selectors.find_ancestors(tweet)
     above = selectors.get_tweets(ancestors.ids, viewer_id=viewer_id)
-    shown, *others = _show([tweet, *above], viewer_id)
+    found = _show([tweet, *above], viewer_id)
+    shown, *others = apply_filters(found, "threads", viewer_id=viewer_id, may_hide=False)
     if not shown.is_visible:
         raise no_such("tweet")
     return b'{"tweet":%b,"ancestors":%b,"ancestors_more":%b,"replies":%b,"next":%b}' % (

@@ -15,6 +15,13 @@ from accounts.operations.emails import (
     release_email,
     resend_confirmation,
 )
+from accounts.operations.filters import (
+    create_filter,
+    delete_filter,
+    get_filter,
+    list_filters,
+    update_filter,
+)
 from accounts.operations.follows import (
     follow,
     follow_user,
@@ -24,6 +31,16 @@ from accounts.operations.follows import (
     list_following_of,
     unfollow,
     unfollow_user,
+)
+from accounts.operations.lists import (
+    add_member,
+    create_list,
+    delete_list,
+    get_list,
+    list_lists,
+    list_members,
+    remove_member,
+    rename_list,
 )
 from accounts.operations.relations import (
     accept_request,

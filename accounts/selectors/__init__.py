@@ -1,6 +1,7 @@
 """Reads of accounts. The number of queries does not grow with a batch or a page."""
 
 from accounts.selectors.counters import find_follow_drift, follow_drift
+from accounts.selectors.filters import as_filter, find_filters, get_filter, list_filters
 from accounts.selectors.follows import (
     ListedFollow,
     Side,
@@ -14,6 +15,13 @@ from accounts.selectors.follows import (
     get_tag_follower_ids,
     get_tag_names,
     list_follows,
+)
+from accounts.selectors.lists import (
+    count_members,
+    get_list,
+    get_member_ids,
+    list_lists,
+    list_members,
 )
 from accounts.selectors.people import (
     Person,

@@ -80,22 +80,24 @@ def without_blocked(rows: QuerySet[Row], *, listed: str, viewer_id: int | None) 
 
 def list_blocked(user_id: int, *, cursor: int | None, limit: int) -> Page[Person]:
     """The users that the user blocks, the last one first."""
-    return _list(Block.objects.filter(user_id=user_id), "target", user_id, cursor, limit)
+    return list_side(Block.objects.filter(user_id=user_id), "target", user_id, cursor, limit)
 
 
 def list_muted(user_id: int, *, cursor: int | None, limit: int) -> Page[Person]:
     """The users that the user mutes now, the last one first."""
     mutes = Mute.objects.filter(Q(until=None) | Q(until__gt=timezone.now()), user_id=user_id)
     mutes = without_blocked(mutes, listed="target_id", viewer_id=user_id)
-    return _list(mutes, "target", user_id, cursor, limit)
+    return list_side(mutes, "target", user_id, cursor, limit)
 
 
 def list_requesters(user_id: int, *, cursor: int | None, limit: int) -> Page[Person]:
     """The users that ask to follow the user, the last one first."""
-    return _list(FollowRequest.objects.filter(target_id=user_id), "user", user_id, cursor, limit)
+    return list_side(
+        FollowRequest.objects.filter(target_id=user_id), "user", user_id, cursor, limit
+    )
 
 
-def _list(
+def list_side(
     rows: QuerySet[Any],
     listed: Literal["user", "target"],
     viewer_id: int,

@@ -39,7 +39,14 @@ _OF_PAIRS = {
     "FROM accounts_user WHERE id = person_id AND suspended_at IS NOT NULL) IS NOT NULL",
     "deleted": "SELECT 'deleted', viewer_id, person_id, NULL, NULL FROM pair "
     "WHERE (SELECT id FROM accounts_user WHERE id = person_id) IS NULL",
+    "filtering": "SELECT 'filtering', viewer_id, person_id, NULL, NULL FROM pair "
+    "WHERE (SELECT max(id) FROM accounts_filter WHERE user_id = viewer_id) IS NOT NULL",
 }
+# The same for one viewer: a row without a user is a fact about all of them.
+_FILTERING = (
+    "SELECT 'filtering', NULL, NULL, NULL "
+    "WHERE EXISTS (SELECT 1 FROM accounts_filter WHERE user_id = %s)"
+)
 
 
 def get_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relation]:
@@ -48,7 +55,8 @@ def get_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relati
     if not found:
         return {}
     for fact, user_id, *mute in execute("accounts", *_statement(viewer_id, list(found))):
-        found[user_id] |= _fields(fact, *mute)
+        for id in user_ids if user_id is None else [user_id]:
+            found[id] |= _fields(fact, *mute)
     return {id: Relation(**fields) for id, fields in found.items()}
 
 
@@ -87,7 +95,8 @@ def _statement(viewer_id: int, user_ids: list[int]) -> tuple[str, list[int]]:
             f"SELECT '{fact}', {user}, {_mute(table)} FROM {table} "  # noqa: S608 our names
             f"WHERE {viewer} = %s AND {user} IN ({placeholders})"
         )
-    return " UNION ALL ".join(selects), [viewer_id, *user_ids] * len(_TABLES)
+    values = [viewer_id, *user_ids] * len(_TABLES)
+    return " UNION ALL ".join([*selects, _FILTERING]), [*values, viewer_id]
 
 
 def _as_time(stored: datetime | str | None) -> datetime | None:

@@ -13,7 +13,9 @@ from accounts.services.emails import (
     release_email,
     resend_confirmation,
 )
+from accounts.services.filters import create_filter, delete_filter, end_filters, update_filter
 from accounts.services.follows import follow, remove_follower, unfollow
+from accounts.services.lists import add_member, create_list, delete_list, remove_member, rename_list
 from accounts.services.mailing import prune_mails, send_mails
 from accounts.services.pictures import refresh_pictures
 from accounts.services.recovery import forgot_password, mail_links, reset_password

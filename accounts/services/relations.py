@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from accounts.models import Block, Mute, Note
+from accounts.models import Block, ListMember, Mute, Note
 from accounts.services.follows import end_follow, end_request
 from accounts.services.pairs import locked_pair
 from common.db import atomic, with_new_id
@@ -17,7 +17,7 @@ _ENDED = 500
 
 
 def block(*, user_id: int, target_id: int) -> None:
-    """Ends the follows and requests between the two. Then neither sees the other."""
+    """Ends the follows, requests and listings between the two. Then neither sees the other."""
     check_known_everywhere()
 
     def write(id: int) -> None:
@@ -28,6 +28,7 @@ def block(*, user_id: int, target_id: int) -> None:
             for ids in ((user_id, target_id), (target_id, user_id)):
                 end_follow(*ids)
                 end_request(*ids)
+                ListMember.objects.filter(user_id=ids[0], target_id=ids[1]).delete()
             outbox.publish(
                 UserBlocked(user_id=user_id, blocked_id=target_id, at=timezone.now()),
                 service="accounts",

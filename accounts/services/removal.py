@@ -4,7 +4,19 @@ from django.db.models import F, Model
 from django.db.models.functions import Greatest
 from django.utils import timezone
 
-from accounts.models import Block, Follow, FollowRequest, Mute, Note, Restriction, TagFollow, User
+from accounts.models import (
+    Block,
+    Filter,
+    Follow,
+    FollowRequest,
+    ListMember,
+    Mute,
+    Note,
+    PeopleList,
+    Restriction,
+    TagFollow,
+    User,
+)
 from common.db import atomic, prune
 from messaging import outbox
 from messaging.events import FollowersRemoved
@@ -18,6 +30,8 @@ UNCOUNTED: list[tuple[type[Model], str, str]] = [
     (Restriction, "user_id", "id"),
     *((model, "user_id", "id") for model in (FollowRequest, Block, Mute, Note, TagFollow)),
     *((model, "target_id", "user_id") for model in (FollowRequest, Block, Mute, Note)),
+    *((model, "user_id", "id") for model in (Filter, PeopleList, ListMember)),
+    (ListMember, "target_id", "user_id"),
 ]
 
 

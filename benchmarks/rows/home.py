@@ -22,7 +22,7 @@ def prepare(testbed: Testbed) -> Comparison:
     address, process = testbed.web(threads=4)
     path = f"/feed?view=conversations&limit={PAGE}"
     feeds = [request("GET", path, headers=bearer(token(user))) for user in readers]
-    pages = [request("GET", "/home", headers={"Cookie": _cookies(user)}) for user in readers]
+    pages = [request("GET", "/home", headers={"Cookie": cookies_of(user)}) for user in readers]
     connection = testbed.connect(address)
     bodies = [connection.ask(feed).body for feed in feeds]
     shown = [[tweet["id"].encode() for tweet in json.loads(body)["tweets"]] for body in bodies]
@@ -45,7 +45,7 @@ def prepare(testbed: Testbed) -> Comparison:
     )
 
 
-def _cookies(user: User) -> str:
+def cookies_of(user: User) -> str:
     """Of a browser that comes from another page, which had live updates."""
     response = HttpResponse()
     session = {"token": token(user), "refresh": "unused", "user": {"locked": False}}

@@ -84,6 +84,7 @@ class Relation:
     muted_until: datetime | None = None  # None means for ever
     ignoring: bool = False  # the viewer's mute also hides notifications from the user
     ignored_by: bool = False  # the user's mute also hides notifications from the viewer
+    filtering: bool = False  # the viewer has muted words, which apply to the user's tweets
     suspended: bool = False  # the user is; only `find_relations` says so
     deleted: bool = False  # the user has no account; only `find_relations` says so
     # the newer of two answers about one viewer has the higher version; 0 is unknown
@@ -355,6 +356,7 @@ def _relation(found: pb.RelationStruct) -> Relation:
         muted_until=from_ms(found.muted_until_ms) if found.muted_until_ms else None,
         ignoring=found.ignoring,
         ignored_by=found.ignored_by,
+        filtering=found.filtering,
         suspended=found.suspended,
         deleted=found.deleted,
         version=found.version,

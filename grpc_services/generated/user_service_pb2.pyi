@@ -324,6 +324,7 @@ class RelationStruct(_message.Message):
     MUTED_UNTIL_MS_FIELD_NUMBER: _builtins.int
     IGNORING_FIELD_NUMBER: _builtins.int
     IGNORED_BY_FIELD_NUMBER: _builtins.int
+    FILTERING_FIELD_NUMBER: _builtins.int
     VIEWER_ID_FIELD_NUMBER: _builtins.int
     SUSPENDED_FIELD_NUMBER: _builtins.int
     DELETED_FIELD_NUMBER: _builtins.int
@@ -350,6 +351,8 @@ class RelationStruct(_message.Message):
     """the viewer's mute also hides notifications from the user"""
     ignored_by: _builtins.bool
     """the user's mute also hides notifications from the viewer"""
+    filtering: _builtins.bool
+    """the viewer has muted words"""
     viewer_id: _builtins.str
     """only in FindRelationsRes"""
     suspended: _builtins.bool
@@ -371,13 +374,14 @@ class RelationStruct(_message.Message):
         muted_until_ms: _builtins.int = ...,
         ignoring: _builtins.bool = ...,
         ignored_by: _builtins.bool = ...,
+        filtering: _builtins.bool = ...,
         viewer_id: _builtins.str = ...,
         suspended: _builtins.bool = ...,
         deleted: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["blocked_by", b"blocked_by", "blocking", b"blocking", "deleted", b"deleted", "followed_by", b"followed_by", "following", b"following", "ignored_by", b"ignored_by", "ignoring", b"ignoring", "muted_until_ms", b"muted_until_ms", "muting", b"muting", "requested", b"requested", "requested_by", b"requested_by", "suspended", b"suspended", "user_id", b"user_id", "version", b"version", "viewer_id", b"viewer_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["blocked_by", b"blocked_by", "blocking", b"blocking", "deleted", b"deleted", "filtering", b"filtering", "followed_by", b"followed_by", "following", b"following", "ignored_by", b"ignored_by", "ignoring", b"ignoring", "muted_until_ms", b"muted_until_ms", "muting", b"muting", "requested", b"requested", "requested_by", b"requested_by", "suspended", b"suspended", "user_id", b"user_id", "version", b"version", "viewer_id", b"viewer_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -456,6 +460,130 @@ class FindRelationsRes(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___FindRelationsRes: _TypeAlias = FindRelationsRes  # noqa: Y015
+
+@_typing.final
+class GetFiltersReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_IDS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        user_ids: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["user_ids", b"user_ids"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetFiltersReq: _TypeAlias = GetFiltersReq  # noqa: Y015
+
+@_typing.final
+class FilterStruct(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    ID_FIELD_NUMBER: _builtins.int
+    USER_ID_FIELD_NUMBER: _builtins.int
+    PHRASE_FIELD_NUMBER: _builtins.int
+    WHOLE_WORD_FIELD_NUMBER: _builtins.int
+    CONTEXTS_FIELD_NUMBER: _builtins.int
+    ACTION_FIELD_NUMBER: _builtins.int
+    UNTIL_MS_FIELD_NUMBER: _builtins.int
+    id: _builtins.str
+    user_id: _builtins.str
+    phrase: _builtins.str
+    whole_word: _builtins.bool
+    action: _builtins.str
+    """hide or warn"""
+    until_ms: _builtins.int
+    """0 means for ever"""
+    @_builtins.property
+    def contexts(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
+        """home, notifications, threads, public"""
+
+    def __init__(
+        self,
+        *,
+        id: _builtins.str = ...,
+        user_id: _builtins.str = ...,
+        phrase: _builtins.str = ...,
+        whole_word: _builtins.bool = ...,
+        contexts: _abc.Iterable[_builtins.str] | None = ...,
+        action: _builtins.str = ...,
+        until_ms: _builtins.int = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["action", b"action", "contexts", b"contexts", "id", b"id", "phrase", b"phrase", "until_ms", b"until_ms", "user_id", b"user_id", "whole_word", b"whole_word"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___FilterStruct: _TypeAlias = FilterStruct  # noqa: Y015
+
+@_typing.final
+class GetFiltersRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    FILTERS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def filters(self) -> _containers.RepeatedCompositeFieldContainer[Global___FilterStruct]: ...
+    def __init__(
+        self,
+        *,
+        filters: _abc.Iterable[Global___FilterStruct] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["filters", b"filters"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetFiltersRes: _TypeAlias = GetFiltersRes  # noqa: Y015
+
+@_typing.final
+class GetListMemberIdsReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    LIST_ID_FIELD_NUMBER: _builtins.int
+    USER_ID_FIELD_NUMBER: _builtins.int
+    list_id: _builtins.str
+    user_id: _builtins.str
+    def __init__(
+        self,
+        *,
+        list_id: _builtins.str = ...,
+        user_id: _builtins.str = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["list_id", b"list_id", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetListMemberIdsReq: _TypeAlias = GetListMemberIdsReq  # noqa: Y015
+
+@_typing.final
+class GetListMemberIdsRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    MEMBER_IDS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def member_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.int]: ...
+    def __init__(
+        self,
+        *,
+        member_ids: _abc.Iterable[_builtins.int] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["member_ids", b"member_ids"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetListMemberIdsRes: _TypeAlias = GetListMemberIdsRes  # noqa: Y015
 
 @_typing.final
 class FindDeletedReq(_message.Message):

@@ -66,6 +66,16 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindRelationsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.FindRelationsRes.FromString,
                 _registered_method=True)
+        self.GetFilters = channel.unary_unary(
+                '/user_service.User/GetFilters',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetFiltersReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetFiltersRes.FromString,
+                _registered_method=True)
+        self.GetListMemberIds = channel.unary_unary(
+                '/user_service.User/GetListMemberIds',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetListMemberIdsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetListMemberIdsRes.FromString,
+                _registered_method=True)
         self.FindDeleted = channel.unary_unary(
                 '/user_service.User/FindDeleted',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindDeletedReq.SerializeToString,
@@ -170,6 +180,20 @@ class UserServicer:
 
     def FindRelations(self, request, context):
         """The same for pairs, without those who have no relation; 1,000 pairs at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def GetFilters(self, request, context):
+        """The muted words of 40 users at most, newest first.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def GetListMemberIds(self, request, context):
+        """The people on a list, 500 at most. NOT_FOUND unless the list is the user's.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -290,6 +314,16 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.FindRelations,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.FindRelationsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindRelationsRes.SerializeToString,
+            ),
+            'GetFilters': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetFilters,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetFiltersReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetFiltersRes.SerializeToString,
+            ),
+            'GetListMemberIds': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetListMemberIds,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetListMemberIdsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetListMemberIdsRes.SerializeToString,
             ),
             'FindDeleted': grpc.unary_unary_rpc_method_handler(
                     servicer.FindDeleted,
@@ -516,6 +550,60 @@ class User:
             '/user_service.User/FindRelations',
             grpc__services_dot_generated_dot_user__service__pb2.FindRelationsReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.FindRelationsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetFilters(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/GetFilters',
+            grpc__services_dot_generated_dot_user__service__pb2.GetFiltersReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.GetFiltersRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetListMemberIds(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/GetListMemberIds',
+            grpc__services_dot_generated_dot_user__service__pb2.GetListMemberIdsReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.GetListMemberIdsRes.FromString,
             options,
             channel_credentials,
             insecure,

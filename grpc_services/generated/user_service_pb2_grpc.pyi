@@ -48,6 +48,10 @@ class UserStub:
     """How the viewer and each user stand to each other now: follows, requests, blocks and mutes."""
     FindRelations: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindRelationsReq, _user_service_pb2.FindRelationsRes]
     """The same for pairs, without those who have no relation; 1,000 pairs at most."""
+    GetFilters: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFiltersReq, _user_service_pb2.GetFiltersRes]
+    """The muted words of 40 users at most, newest first."""
+    GetListMemberIds: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetListMemberIdsReq, _user_service_pb2.GetListMemberIdsRes]
+    """The people on a list, 500 at most. NOT_FOUND unless the list is the user's."""
     FindDeleted: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindDeletedReq, _user_service_pb2.FindDeletedRes]
     """The users who have no account. A suspended user has one."""
     FindHidden: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]
@@ -92,6 +96,10 @@ class UserAsyncStub(UserStub):
     """How the viewer and each user stand to each other now: follows, requests, blocks and mutes."""
     FindRelations: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindRelationsReq, _user_service_pb2.FindRelationsRes]  # type: ignore[assignment]
     """The same for pairs, without those who have no relation; 1,000 pairs at most."""
+    GetFilters: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFiltersReq, _user_service_pb2.GetFiltersRes]  # type: ignore[assignment]
+    """The muted words of 40 users at most, newest first."""
+    GetListMemberIds: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetListMemberIdsReq, _user_service_pb2.GetListMemberIdsRes]  # type: ignore[assignment]
+    """The people on a list, 500 at most. NOT_FOUND unless the list is the user's."""
     FindDeleted: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindDeletedReq, _user_service_pb2.FindDeletedRes]  # type: ignore[assignment]
     """The users who have no account. A suspended user has one."""
     FindHidden: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]  # type: ignore[assignment]
@@ -169,6 +177,22 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.FindRelationsRes, _abc.Awaitable[_user_service_pb2.FindRelationsRes]]:
         """The same for pairs, without those who have no relation; 1,000 pairs at most."""
+
+    @_abc_1.abstractmethod
+    def GetFilters(
+        self,
+        request: _user_service_pb2.GetFiltersReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.GetFiltersRes, _abc.Awaitable[_user_service_pb2.GetFiltersRes]]:
+        """The muted words of 40 users at most, newest first."""
+
+    @_abc_1.abstractmethod
+    def GetListMemberIds(
+        self,
+        request: _user_service_pb2.GetListMemberIdsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.GetListMemberIdsRes, _abc.Awaitable[_user_service_pb2.GetListMemberIdsRes]]:
+        """The people on a list, 500 at most. NOT_FOUND unless the list is the user's."""
 
     @_abc_1.abstractmethod
     def FindDeleted(

@@ -8,5 +8,6 @@ from notifications.services.slicing import (
     notify_of_poll,
     refresh_about,
     refresh_caused,
+    refresh_filtered,
 )
 from notifications.services.writing import refresh

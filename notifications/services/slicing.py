@@ -9,8 +9,9 @@ from collections.abc import Collection, Sequence
 from django.utils import timezone
 
 from common.db import atomic
+from common.ids import MAX_ID
 from grpc_services.clients import tweets
-from messaging.events import EditSliced, Event, NotificationsSliced, PollSliced
+from messaging.events import EditSliced, Event, FilteringSliced, NotificationsSliced, PollSliced
 from messaging.outbox import publish
 from notifications import selectors
 from notifications.expected import ABOUT_TWEETS, BATCH, Key
@@ -44,6 +45,18 @@ def refresh_caused(actor_id: int, *, user_id: int | None = None, after: Sequence
             actor_id=actor_id, user_id=user_id, after=(last.user_id, last_id), at=timezone.now()
         )
         _publish(next)
+
+
+def refresh_filtered(user_id: int, *, before_id: int = MAX_ID) -> None:
+    """Hides or shows the user's notifications, as the muted words are now.
+
+    A slice is smaller than others, because it reads every tweet.
+    """
+    found = selectors.find_posts_to(user_id, before_id=before_id, limit=BATCH)
+    refresh(key for _, key in found)
+    if len(found) == BATCH:
+        last_id, _ = found[-1]
+        _publish(FilteringSliced(user_id=user_id, before_id=last_id, at=timezone.now()))
 
 
 def delete_received(user_id: int) -> None:

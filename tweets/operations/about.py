@@ -98,4 +98,6 @@ def list_quotes(
     viewer_id = visitor.viewer_id
     tweet = selectors.get_visible_tweet(require_id(tweet_id, "tweet"), viewer_id=viewer_id)
     find = partial(lists.quotes_of, tweet.id)
-    return show_page(read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit))
+    return show_page(
+        read_page(find, viewer_id=viewer_id, context="public", cursor=cursor, limit=limit)
+    )

@@ -119,7 +119,14 @@ def list_of_hashtag(
     """
     find, viewer_id = partial(lists.tagged, require_hashtag(tag)), visitor.viewer_id
     return show_page(
-        read_page(find, viewer_id=viewer_id, is_timeline=True, cursor=cursor, limit=limit)
+        read_page(
+            find,
+            viewer_id=viewer_id,
+            is_timeline=True,
+            context="public",
+            cursor=cursor,
+            limit=limit,
+        )
     )
 
 
@@ -189,5 +196,12 @@ def list_public(visitor: Visitor, cursor: Cursor = None, limit: int = DEFAULT_LI
     """
     viewer_id = visitor.viewer_id
     return show_page(
-        read_page(lists.public, viewer_id=viewer_id, is_timeline=True, cursor=cursor, limit=limit)
+        read_page(
+            lists.public,
+            viewer_id=viewer_id,
+            is_timeline=True,
+            context="public",
+            cursor=cursor,
+            limit=limit,
+        )
     )

@@ -119,7 +119,7 @@ def get_thread(
         "newest": partial(lists.replies_to, tweet.id, newest_first=True),
         "top": partial(lists.top_replies_to, [tweet.id]),
     }[sort]
-    replies = read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit)
+    replies = read_page(find, viewer_id=viewer_id, context="threads", cursor=cursor, limit=limit)
     return show_thread(tweet, replies, viewer_id=viewer_id)
 
 

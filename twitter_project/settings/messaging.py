@@ -52,6 +52,7 @@ PERIODIC: dict[str, list[str]] = {
         "accounts.services.restore_revocations",
         "accounts.services.accept_open_requests",
         "accounts.services.end_mutes",
+        "accounts.services.end_filters",
         "accounts.services.mail_links",
         "accounts.services.send_mails",
     ],

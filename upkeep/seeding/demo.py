@@ -24,6 +24,7 @@ from notifications.expected import NO_SUBJECT, Key, keys_of
 from tweets.entities import dump_mentions
 from tweets.models import Bookmark, Like, Tweet
 from upkeep.program import PROGRAM
+from upkeep.seeding.demo_lists import add_list
 from upkeep.seeding.demo_pages import add_site_pages
 from upkeep.seeding.rows import (
     PASSWORD,
@@ -132,6 +133,7 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
         add_site_pages()
         progress.advance(task)
         add_follows(follows)
+        add_list(users)
         progress.advance(task)
         with atomic("tweets"):
             posts = add_tweets(tweets)

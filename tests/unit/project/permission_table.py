@@ -60,6 +60,21 @@ POST    /users/<name>/mute                                  401     400    200  
 DELETE  /users/<name>/mute                                  401     400    200    401        200
 POST    /users/<name>/note                                  401     400    200    401        200
 
+GET     /users/me/filters                                   401     200    200    401        200
+POST    /users/me/filters                                   401     200    200    401        200
+GET     /users/me/filters/<filter_id>                       401     200    404    401        404
+PATCH   /users/me/filters/<filter_id>                       401     200    404    401        404
+DELETE  /users/me/filters/<filter_id>                       401     204    404    401        404
+GET     /users/me/lists                                     401     200    200    401        200
+POST    /users/me/lists                                     401     200    200    401        200
+GET     /lists/<list_id>                                    401     200    404    401        404
+PATCH   /lists/<list_id>                                    401     200    404    401        404
+DELETE  /lists/<list_id>                                    401     204    404    401        404
+GET     /lists/<list_id>/feed                               401     200    404    401        404
+GET     /lists/<list_id>/members                            401     200    404    401        404
+POST    /lists/<list_id>/members/<name>                     401     200    404    401        404
+DELETE  /lists/<list_id>/members/<name>                     401     200    404    401        404
+
 GET     /follow                                             401     200    200    401        200
 POST    /follow                                             401     400    200    401        200
 DELETE  /follow/<following_id>                              401     204    404    401        404
@@ -319,7 +334,9 @@ user_service.User/GetUsers             UNAUTHENTICATED  found  found  none      
 user_service.User/IncrementTweets      UNAUTHENTICATED  found  found  found      found
 user_service.User/IncrementTweetsBatch UNAUTHENTICATED  none   none   none       none
 user_service.User/GetRelations         UNAUTHENTICATED  found  found  found      found
-user_service.User/FindRelations        UNAUTHENTICATED  none   none   found      none
+user_service.User/FindRelations        UNAUTHENTICATED  found  none   found      none
+user_service.User/GetFilters           UNAUTHENTICATED  found  none   none       none
+user_service.User/GetListMemberIds     UNAUTHENTICATED  none   NOT_FOUND NOT_FOUND NOT_FOUND
 user_service.User/FindDeleted          UNAUTHENTICATED  none   none   none       none
 user_service.User/FindHidden           UNAUTHENTICATED  found  found  found      found
 user_service.User/RefreshPictures      UNAUTHENTICATED  none   none   none       none
@@ -385,6 +402,17 @@ accounts.follow_one_more     num_following=2 limit=3                  allowed
 accounts.follow_one_more     num_following=3 limit=3                  invalid
 accounts.follow_one_more_tag num_followed=99 limit=100                allowed
 accounts.follow_one_more_tag num_followed=100 limit=100               invalid
+
+accounts.use_filter          user_id=1 owner_id=1                     allowed
+accounts.use_filter          user_id=2 owner_id=1                     not_found
+accounts.use_list            user_id=1 owner_id=1                     allowed
+accounts.use_list            user_id=2 owner_id=1                     not_found
+accounts.mute_one_more_word  num_filters=2 limit=3                    allowed
+accounts.mute_one_more_word  num_filters=3 limit=3                    invalid
+accounts.make_one_more_list  num_lists=2 limit=3                      allowed
+accounts.make_one_more_list  num_lists=3 limit=3                      invalid
+accounts.add_one_more_member num_members=2 limit=3                    allowed
+accounts.add_one_more_member num_members=3 limit=3                    invalid
 
 accounts.grant_privileges    by_superuser=yes                         allowed
 accounts.grant_privileges    by_superuser=no                          forbidden

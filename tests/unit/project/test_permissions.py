@@ -148,6 +148,8 @@ class Scenario:
         Like.objects.create(tweet=self.tweet, user_id=friend_id, created_at=timezone.now())
         refresh([Key(self.owner.id, "like", self.tweet.id, friend_id)])
         self.notification = Notification.objects.get()
+        self.filter = services.create_filter(user_id=self.owner.id, phrase="rain")
+        self.list = services.create_list(user_id=self.owner.id, name="Friends")
         self.picture = make_picture(self.owner.id)
         self.group = Group.objects.create(name="moderators")
         self.tokens = {role: tokens.issue(user) for role, user in self.users.items()}
@@ -207,6 +209,8 @@ class Scenario:
             "<name>": self.owner.username,
             "<tweet_id>": str(self.tweet.id),
             "<draft_id>": str(self.draft.id),
+            "<filter_id>": str(self.filter.id),
+            "<list_id>": str(self.list.id),
             "<following_id>": str(self.friend.following_id),
             "<notification_id>": str(self.notification.id),
             "<media_id>": str(self.picture.id),
@@ -241,6 +245,10 @@ class Scenario:
             "DELETE /users/me": {"password": PASSWORD},
             "POST /users/me/password": {"password": PASSWORD, "new_password": "pass1234"},
             "POST /users/<name>/note": {"note": "hello"},
+            "POST /users/me/filters": {"phrase": "hail"},
+            "PATCH /users/me/filters/<filter_id>": {"phrase": "hail"},
+            "POST /users/me/lists": {"name": "Family"},
+            "PATCH /lists/<list_id>": {"name": "Family"},
             "POST /users/me/notifications/read-each": {"ids": [str(self.notification.id)]},
             "POST /users/me/notifications/read": {"up_to": str(self.notification.id)},
             "POST /follow": {"following_id": str(self.owner.id)},
@@ -380,6 +388,7 @@ def _ask(
     ids: dict[str, Any] = {
         "user_id": str(scenario.users[role].id if role in scenario.users else 1),
         "tweet_ids": [str(scenario.tweet.id)],
+        "list_id": str(scenario.list.id),
         "idempotency_key": role,
     }
     ids |= {"viewer_id": ids["user_id"], "user_ids": [ids["user_id"]]}

@@ -11,7 +11,7 @@ import pytest
 from django.utils import timezone
 from rest_framework.test import APIClient
 
-from accounts.models import Block, FollowRequest, Mute, User
+from accounts.models import Block, FollowRequest, ListMember, Mute, PeopleList, User
 from common.ids import MAX_ID, new_id
 from grpc_services.clients import tweets as rpcs
 from grpc_services.clients.tweets import Marked, Visibility
@@ -148,6 +148,13 @@ def deliver(made_by: Callable[..., Made] | None = None) -> Callable[..., Made]:
     return prepare
 
 
+def list_authors(scenario: Scenario, tweets: Sequence[Tweet]) -> Made:
+    own = PeopleList.objects.create(id=new_id(), user=scenario.viewer)
+    for author in scenario.authors.values():
+        ListMember.objects.create(id=new_id(), list_id=own.id, user=own.user, target=author)
+    return {tweet.id: own.id for tweet in tweets}
+
+
 def notify(scenario: Scenario, tweets: Sequence[Tweet]) -> Made:
     """The viewer was notified of each tweet when it was visible."""
     for tweet in tweets:
@@ -210,6 +217,7 @@ SHOWN: dict[str, tuple[Callable[..., Made], str]] = {
     "GET /feed: quoted": (deliver(react("quote_of")), "/feed?limit=100"),
     "GET /feed: conversations": (deliver(), "/feed?limit=100&view=conversations"),
     "GET /feed: above a reply": (deliver(repost_replies), "/feed?limit=100&view=conversations"),
+    "GET /lists/<list_id>/feed": (list_authors, "/lists/{made}/feed?limit=100"),
     "GET /search": (index_all, "/search?q=hello&limit=100"),
     "GET /public": (nothing, "/public?limit=100"),
     "GET /tags/<tag>/tweets": (nothing, "/tags/snow/tweets?limit=100"),

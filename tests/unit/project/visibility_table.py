@@ -68,6 +68,7 @@ pufm puf-     pu--      pu--     pufm      pufm  ----   ----    ----     ----   
     GET    /feed: quoted
     GET    /feed: conversations
     GET    /feed: above a reply
+    GET    /lists/<list_id>/feed
 
 # Only public tweets are found by people who do not know the author.
 p--- p---     p---      p---     p---      p---  p---   ----    ----     ----      401

@@ -29,6 +29,8 @@ def fill(route: str, author: User) -> str:
         "<username:name>": author.username,
         "<tweet:tweet_id>": str(tweet.id),
         "<int:media_id>": "1",
+        "<int:filter_id>": "1",
+        "<int:list_id>": "1",
         "<str:tag>": "bread",
         "<str:action>": "like" if route.startswith("t/") else "follow",
     }

@@ -92,12 +92,14 @@ export const handlers = {
     if (tweet.author?.username !== visitor) add();
     else setTimeout(add, OWN_PAUSE);
   },
-  async tweet_edited({ id }) {
+  async tweet_edited({ id, filtered }) {
     if (!tweets(id).length) return;
     const answer = await fetch(`/t/${id}`, { headers: { "HX-Request": "true" } });
     if (!answer.ok) return;
     const edited = new DOMParser().parseFromString(await answer.text(), "text/html");
     for (const tweet of tweets(id)) {
+      // The card comes from the thread, where other words may be muted.
+      if ((filtered || tweet.querySelector(".filtered")) && !edited.querySelector(".filtered")) continue;
       for (const part of [":scope > header", ":scope > .text"]) {
         const now = edited.querySelector(".tweet").querySelector(part).cloneNode(true);
         if (tweet.matches(".focus")) now.querySelector(".when:has(time)")?.remove(); // it is below the text

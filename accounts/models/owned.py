@@ -1,0 +1,81 @@
+"""Muted words and lists of people, which only their owner sees.
+
+As with relations, no row has a foreign key constraint.
+"""
+
+from typing import ClassVar
+
+from django.db import models
+from django.db.models import Q
+
+from accounts.models.relations import Directed
+from accounts.models.users import User
+
+MAX_PHRASE_LENGTH = 100
+MAX_LIST_NAME_LENGTH = 50
+
+
+class Owned(models.Model):
+    """Base of a row of which a user has a limited number. Writers lock the user."""
+
+    id = models.BigIntegerField(primary_key=True)
+    user = models.ForeignKey(
+        User, on_delete=models.DO_NOTHING, related_name="+", db_constraint=False, db_index=False
+    )
+    # of the request that created the row; empty if it had no key
+    idempotency_key = models.TextField(blank=True, default="")
+    request_digest = models.TextField(blank=True, default="")
+
+    class Meta:
+        abstract = True
+        indexes: ClassVar = [
+            models.Index(fields=["user", "-id"], name="%(app_label)s_%(class)s_of"),
+        ]
+
+
+class Filter(Owned):
+    """A word or phrase that the user mutes."""
+
+    # as typed
+    phrase = models.CharField(max_length=MAX_PHRASE_LENGTH)
+    whole_word = models.BooleanField()
+    # words of `grpc_services.clients.filters.Context`, separated by spaces
+    contexts = models.TextField()
+    # hide or warn
+    action = models.TextField()
+    # null means for ever
+    until = models.DateTimeField(null=True, blank=True)
+
+    class Meta(Owned.Meta):
+        indexes: ClassVar = [
+            *Owned.Meta.indexes,
+            # finds those that have ended
+            models.Index(fields=["until"], condition=~Q(until=None), name="accounts_filter_until"),
+        ]
+
+    def __str__(self) -> str:
+        return f"filter {self.id} of {self.user_id}"
+
+
+class PeopleList(Owned):
+    """People whose tweets the user reads together."""
+
+    name = models.CharField(max_length=MAX_LIST_NAME_LENGTH)
+
+    def __str__(self) -> str:
+        return f"list {self.id} of {self.user_id}"
+
+
+class ListMember(Directed):
+    """The target is on a list of the user. The target may be the user."""
+
+    list_id = models.BigIntegerField()
+
+    class Meta(Directed.Meta):
+        constraints: ClassVar = [
+            models.UniqueConstraint(fields=["list_id", "target"], name="accounts_listmember_once"),
+        ]
+        indexes: ClassVar = [
+            *Directed.Meta.indexes,
+            models.Index(fields=["target", "user"], name="accounts_listmember_pair"),
+        ]

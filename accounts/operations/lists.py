@@ -1,0 +1,149 @@
+"""Lists of people. Their tweets are an operation of feed."""
+
+from collections.abc import Sequence
+
+from accounts import owned_serializers as shapes
+from accounts import selectors, services
+from accounts.examples import related
+from accounts.models import PeopleList
+from accounts.operations.shared import act, changes_person, lists_people
+from accounts.presentation import show_people
+from common.http.pagination import DEFAULT_LIMIT, format_cursor, read_cursor
+from common.idempotency import key_header
+from common.ids import parse_id, require_id
+from hydration.shapes import Json, example
+from operations.declaring import Person, operation
+
+_LIST = example(shapes.LIST)
+
+
+@operation(
+    "GET /users/me/lists",
+    tag="people",
+    scope="read",
+    query=shapes.ListsQuery,
+    answer=shapes.ListsAnswer,
+    shows={"lists": [_LIST], "next": None},
+)
+def list_lists(
+    person: Person,
+    member_id: str | None = None,
+    cursor: str | None = None,
+    limit: int = DEFAULT_LIMIT,
+) -> Json:
+    """My lists of people.
+
+    The newest first.
+    """
+    page = selectors.list_lists(
+        person.viewer_id,
+        member_id=None if member_id is None else parse_id(member_id) or 0,
+        cursor=read_cursor(cursor),
+        limit=limit,
+    )
+    return {"lists": _show_all(page.items), "next": format_cursor(page.next)}
+
+
+@operation(
+    "POST /users/me/lists",
+    tag="people",
+    scope="write",
+    body=shapes.ListBody,
+    headers=[key_header("answers with the same list, as long as that exists")],
+    answer=shapes.ListAnswer,
+    errors=[409],
+    asks={"name": _LIST["name"]},
+    shows={"list": _LIST},
+)
+def create_list(person: Person, name: str, idempotency_key: str | None = None) -> Json:
+    """Make a list of people.
+
+    Only you see it. You can have 50.
+    """
+    return _show(services.create_list(user_id=person.viewer_id, name=name, key=idempotency_key))
+
+
+@operation(
+    "GET /lists/{list_id}",
+    tag="people",
+    scope="read",
+    answer=shapes.ListAnswer,
+    shows={"list": _LIST},
+)
+def get_list(person: Person, list_id: str) -> Json:
+    """One of my lists."""
+    return _show(selectors.get_list(require_id(list_id, "list"), user_id=person.viewer_id))
+
+
+@operation(
+    "PATCH /lists/{list_id}",
+    tag="people",
+    scope="write",
+    body=shapes.ListBody,
+    answer=shapes.ListAnswer,
+    errors=[409],
+    asks={"name": _LIST["name"]},
+    shows={"list": _LIST},
+)
+def rename_list(person: Person, list_id: str, name: str) -> Json:
+    """Rename a list."""
+    id = require_id(list_id, "list")
+    return _show(services.rename_list(user_id=person.viewer_id, list_id=id, name=name))
+
+
+@operation("DELETE /lists/{list_id}", tag="people", scope="write")
+def delete_list(person: Person, list_id: str) -> None:
+    """Delete a list."""
+    services.delete_list(user_id=person.viewer_id, list_id=require_id(list_id, "list"))
+
+
+@lists_people("GET /lists/{list_id}/members", related(), query=shapes.MembersQuery)
+def list_members(
+    person: Person,
+    list_id: str,
+    among: str | None = None,
+    cursor: str | None = None,
+    limit: int = DEFAULT_LIMIT,
+) -> Json:
+    """The people on a list.
+
+    The last added first.
+    """
+    page = selectors.list_members(
+        require_id(list_id, "list"),
+        user_id=person.viewer_id,
+        among=None if among is None else [parse_id(id) or 0 for id in among.split(",")],
+        cursor=read_cursor(cursor),
+        limit=limit,
+    )
+    return show_people(page)
+
+
+@changes_person("POST /lists/{list_id}/members/{name}", related(), scope="write", errors=[403, 422])
+def add_member(person: Person, list_id: str, name: str) -> Json:
+    """Add a user to a list.
+
+    By id or username, followed or not. The user is not told. A list holds 500 people. A block takes
+    both users off each other's lists.
+    """
+    return act(services.add_member, person, name, list_id=require_id(list_id, "list"))
+
+
+@changes_person("DELETE /lists/{list_id}/members/{name}", related(), scope="write")
+def remove_member(person: Person, list_id: str, name: str) -> Json:
+    """Take a user off a list.
+
+    A user who is not on it is no error.
+    """
+    return act(services.remove_member, person, name, list_id=require_id(list_id, "list"))
+
+
+def _show(row: PeopleList) -> Json:
+    return {"list": _show_all([row])[0]}
+
+
+def _show_all(rows: Sequence[PeopleList]) -> list[Json]:
+    numbers = selectors.count_members([row.id for row in rows])
+    return [
+        {"id": str(row.id), "name": row.name, "num_members": numbers.get(row.id, 0)} for row in rows
+    ]

@@ -1,0 +1,46 @@
+"""Reads of muted words."""
+
+from collections.abc import Collection
+from typing import cast
+
+from django.db.models import Q, QuerySet
+from django.utils import timezone
+
+from accounts import models, permissions
+from common.http.pagination import Page, cut
+from common.ids import MAX_ID
+from grpc_services.clients.filters import Action, Filter
+
+
+def as_filter(row: models.Filter) -> Filter:
+    return Filter(
+        id=row.id,
+        phrase=row.phrase,
+        whole_word=row.whole_word,
+        contexts=tuple(row.contexts.split()),
+        action=cast(Action, row.action),
+        until=row.until,
+    )
+
+
+def get_filter(filter_id: int, *, user_id: int) -> models.Filter:
+    """Raises `NotFound` unless it is the user's."""
+    row = _current().filter(id=filter_id).first()
+    permissions.use_filter.check(user_id=user_id, owner_id=row.user_id if row else None)
+    assert row is not None  # refused by the rule
+    return row
+
+
+def list_filters(user_id: int, *, cursor: int | None, limit: int) -> Page[Filter]:
+    """The newest first."""
+    rows = _current().filter(user_id=user_id, id__lt=cursor or MAX_ID).order_by("-id")
+    return cut(list(map(as_filter, rows[: limit + 1])), limit, key=lambda one: one.id)
+
+
+def find_filters(user_ids: Collection[int]) -> QuerySet[models.Filter]:
+    """The newest first, with those that have ended and are not deleted yet."""
+    return models.Filter.objects.filter(user_id__in=user_ids).order_by("-id")
+
+
+def _current() -> QuerySet[models.Filter]:
+    return models.Filter.objects.filter(Q(until=None) | Q(until__gt=timezone.now()))

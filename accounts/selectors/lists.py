@@ -1,0 +1,55 @@
+"""Reads of lists of people. Suspended and deleted members are left out."""
+
+from collections.abc import Collection
+
+from django.db.models import Count, QuerySet
+
+from accounts import permissions
+from accounts.models import ListMember, PeopleList
+from accounts.selectors.people import Person, list_side
+from common.http.pagination import Page, cut
+from common.ids import MAX_ID
+
+
+def get_list(list_id: int, *, user_id: int) -> PeopleList:
+    """Raises `NotFound` unless it is the user's."""
+    row = PeopleList.objects.filter(id=list_id).first()
+    permissions.use_list.check(user_id=user_id, owner_id=row.user_id if row else None)
+    assert row is not None  # refused by the rule
+    return row
+
+
+def list_lists(
+    user_id: int, *, member_id: int | None, cursor: int | None, limit: int
+) -> Page[PeopleList]:
+    """The newest first. `member_id` leaves out the lists without that user."""
+    rows = PeopleList.objects.filter(user_id=user_id, id__lt=cursor or MAX_ID)
+    if member_id is not None:
+        places = ListMember.objects.filter(user_id=user_id, target_id=member_id)
+        rows = rows.filter(id__in=places.values("list_id"))
+    return cut(list(rows.order_by("-id")[: limit + 1]), limit, key=lambda row: row.id)
+
+
+def count_members(list_ids: Collection[int]) -> dict[int, int]:
+    """By list, without empty ones."""
+    return dict(_members(list_ids).values_list("list_id").annotate(Count("id")))
+
+
+def get_member_ids(list_id: int, *, user_id: int) -> list[int]:
+    get_list(list_id, user_id=user_id)
+    return list(_members([list_id]).values_list("target_id", flat=True))
+
+
+def list_members(
+    list_id: int, *, user_id: int, among: Collection[int] | None, cursor: int | None, limit: int
+) -> Page[Person]:
+    """The last added first."""
+    get_list(list_id, user_id=user_id)
+    rows = _members([list_id])
+    if among is not None:
+        rows = rows.filter(target_id__in=among)
+    return list_side(rows, "target", user_id, cursor, limit)
+
+
+def _members(list_ids: Collection[int]) -> QuerySet[ListMember]:
+    return ListMember.objects.filter(list_id__in=list_ids, target__suspended_at=None)

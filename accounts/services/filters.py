@@ -1,0 +1,101 @@
+"""Muted words. `hydration.filters` applies them."""
+
+from collections.abc import Collection, Sequence
+from datetime import timedelta
+from typing import TypedDict, Unpack
+
+from django.utils import timezone
+
+from accounts import permissions, selectors
+from accounts.models import Filter
+from accounts.services.owned import create_once, locked_owner
+from common.db import atomic
+from common.errors import Conflict, Invalid
+from common.text.phrases import normalise
+from grpc_services.clients.filters import CONTEXTS, MAX_FILTERS
+from hydration.invalidate import Change, drop_after_commit
+from messaging import outbox
+from messaging.events import FiltersChanged
+
+# Filters that one transaction ends.
+_ENDED = 500
+
+
+class FilterFields(TypedDict, total=False):
+    phrase: str
+    whole_word: bool
+    contexts: Sequence[str]
+    action: str
+    duration: int  # seconds from now; 0 is for ever
+
+
+def create_filter(
+    *, user_id: int, key: str | None = None, **fields: Unpack[FilterFields]
+) -> Filter:
+    """By default it hides whole words, everywhere and for ever."""
+
+    def admit(row: Filter) -> None:
+        num_filters = Filter.objects.filter(user_id=user_id).count()
+        permissions.mute_one_more_word.check(num_filters=num_filters, limit=MAX_FILTERS)
+        _check_phrase(row)
+        _announce([user_id])
+
+    row = Filter(user_id=user_id, whole_word=True, contexts=" ".join(CONTEXTS), action="hide")
+    _set(row, fields)
+    return create_once(row, key=key, request=sorted(fields.items()), admit=admit)
+
+
+def update_filter(*, user_id: int, filter_id: int, **fields: Unpack[FilterFields]) -> Filter:
+    with locked_owner(user_id):
+        row = selectors.get_filter(filter_id, user_id=user_id)
+        _set(row, fields)
+        _check_phrase(row)
+        row.save()
+        _announce([user_id])
+    return row
+
+
+def delete_filter(*, user_id: int, filter_id: int) -> None:
+    with locked_owner(user_id):
+        selectors.get_filter(filter_id, user_id=user_id).delete()
+        _announce([user_id])
+
+
+def end_filters() -> int:
+    """Deletes a batch of filters whose time is up. Returns their number.
+
+    Readers ignore them from that moment; the event shows the notifications that they hid.
+    """
+    ended = Filter.objects.filter(until__lt=timezone.now())
+    if not ended.exists():
+        return 0
+    with atomic("accounts"):
+        rows = list(ended.order_by("until").select_for_update(skip_locked=True)[:_ENDED])
+        ended.filter(id__in=[row.id for row in rows]).delete()
+        _announce({row.user_id for row in rows})
+    return len(rows)
+
+
+def _set(row: Filter, fields: FilterFields) -> None:
+    row.phrase = fields.get("phrase", row.phrase)
+    row.whole_word = fields.get("whole_word", row.whole_word)
+    row.action = fields.get("action", row.action)
+    if "contexts" in fields:
+        row.contexts = " ".join(one for one in CONTEXTS if one in fields["contexts"])
+    if (seconds := fields.get("duration")) is not None:
+        row.until = timezone.now() + timedelta(seconds=seconds) if seconds else None
+
+
+def _check_phrase(row: Filter) -> None:
+    phrase = normalise(row.phrase)
+    if not phrase:
+        raise Invalid.of_field("phrase", "must contain a letter, a digit or a sign")
+    others = selectors.list_filters(row.user_id, cursor=None, limit=MAX_FILTERS).items
+    if any(one.id != row.id and normalise(one.phrase) == phrase for one in others):
+        raise Conflict.of_field("phrase", "is muted already; change that entry instead")
+
+
+def _announce(user_ids: Collection[int]) -> None:
+    drop_after_commit("accounts", Change(filters_of=user_ids))
+    now = timezone.now()
+    outbox.publish(*(FiltersChanged(user_id=id, at=now) for id in user_ids), service="accounts")

@@ -1,0 +1,75 @@
+"""Lists of people. They publish no events: members are not told, and nothing is fanned out."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from accounts import permissions, selectors
+from accounts.models import ListMember, PeopleList
+from accounts.services.owned import create_once, locked_owner
+from accounts.services.pairs import locked_pair
+from common.db import with_new_id
+from common.errors import Conflict
+from grpc_services.clients.lists import MAX_LISTS, MAX_MEMBERS
+
+
+def create_list(*, user_id: int, name: str, key: str | None = None) -> PeopleList:
+    def admit(row: PeopleList) -> None:
+        num_lists = PeopleList.objects.filter(user_id=user_id).count()
+        permissions.make_one_more_list.check(num_lists=num_lists, limit=MAX_LISTS)
+        _check_name(row)
+
+    return create_once(PeopleList(user_id=user_id, name=name), key=key, request=name, admit=admit)
+
+
+def rename_list(*, user_id: int, list_id: int, name: str) -> PeopleList:
+    with locked_owner(user_id):
+        row = selectors.get_list(list_id, user_id=user_id)
+        row.name = name
+        _check_name(row)
+        row.save(update_fields=["name"])
+    return row
+
+
+def delete_list(*, user_id: int, list_id: int) -> None:
+    with locked_owner(user_id):
+        selectors.get_list(list_id, user_id=user_id).delete()
+        ListMember.objects.filter(list_id=list_id).delete()
+
+
+def add_member(*, user_id: int, list_id: int, target_id: int) -> None:
+    """Idempotent."""
+
+    def write(id: int) -> None:
+        with _locked_member(user_id, target_id):
+            selectors.get_list(list_id, user_id=user_id)
+            members = ListMember.objects.filter(list_id=list_id)
+            if members.filter(target_id=target_id).exists():
+                return
+            permissions.add_one_more_member.check(num_members=members.count(), limit=MAX_MEMBERS)
+            members.create(id=id, list_id=list_id, user_id=user_id, target_id=target_id)
+
+    with_new_id(write, model=ListMember)
+
+
+def remove_member(*, user_id: int, list_id: int, target_id: int) -> None:
+    """Idempotent."""
+    with locked_owner(user_id):
+        selectors.get_list(list_id, user_id=user_id)
+        ListMember.objects.filter(list_id=list_id, target_id=target_id).delete()
+
+
+@contextmanager
+def _locked_member(user_id: int, target_id: int) -> Iterator[None]:
+    """Users may list themselves, and everybody whom they may follow."""
+    if user_id == target_id:
+        with locked_owner(user_id):
+            yield
+    else:
+        with locked_pair(user_id, target_id) as pair:
+            permissions.follow.check(blocking=pair.relation.blocking)
+            yield
+
+
+def _check_name(row: PeopleList) -> None:
+    if PeopleList.objects.filter(user_id=row.user_id, name=row.name).exclude(id=row.id).exists():
+        raise Conflict.of_field("name", "is the name of another of your lists; choose another")

@@ -1,0 +1,50 @@
+"""The steps that writers of muted words and of lists share."""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from hashlib import sha256
+from typing import TypeVar
+
+import orjson
+
+from accounts import permissions
+from accounts.models import User
+from accounts.models.owned import Owned
+from common.db import atomic, with_new_id
+from common.idempotency import check_key, reused_key
+
+Row = TypeVar("Row", bound=Owned)
+
+
+@contextmanager
+def locked_owner(user_id: int) -> Iterator[None]:
+    """Opens a transaction in which nobody else changes the user's rows, so limits are exact."""
+    with atomic("accounts"):
+        permissions.use_account.check(User.objects.lock(user_id).get(user_id))
+        yield
+
+
+def create_once(row: Row, *, key: str | None, request: object, admit: Callable[[Row], None]) -> Row:
+    """Inserts the row, or returns the one that a request with the same key created.
+
+    `admit` runs in the transaction before a row is inserted, and may refuse it.
+    """
+    model = type(row)
+    if key is not None:
+        check_key(key)
+        row.idempotency_key = key
+        row.request_digest = sha256(orjson.dumps(request)).hexdigest()
+
+    def write(id: int) -> Row:
+        with locked_owner(row.user_id):
+            own = model._base_manager.filter(user_id=row.user_id)
+            if key and (earlier := own.filter(idempotency_key=key).first()):
+                if earlier.request_digest != row.request_digest:
+                    raise reused_key()
+                return earlier
+            row.id = id
+            admit(row)
+            row.save(force_insert=True)
+            return row
+
+    return with_new_id(write, model=model)

@@ -1,0 +1,53 @@
+import re
+import time
+
+from accounts import services
+from accounts.models import Follow, User
+from benchmarks.datasets import HeavyReader, newest_entries
+from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.http_load import request
+from benchmarks.rows.home import cookies_of
+from benchmarks.samples import CheckFailed, Sample
+from benchmarks.testbed import Testbed
+from common.http.pagination import DEFAULT_LIMIT
+from grpc_services.clients.lists import MAX_MEMBERS
+
+TWEETS = 20_000
+_READS = 5  # in a round
+
+
+def prepare(testbed: Testbed) -> Comparison:
+    """The page in a browser, with an empty cache."""
+    user_id = HeavyReader.make("listed", followed=MAX_MEMBERS, tweets=TWEETS).user_id
+    list_id = services.create_list(user_id=user_id, name="Everybody").id
+    for follow in Follow.objects.filter(follower_id=user_id):
+        services.add_member(user_id=user_id, list_id=list_id, target_id=follow.following_id)
+    expected = newest_entries(user_id, DEFAULT_LIMIT)
+    address, process = testbed.web(threads=4)
+    connection = testbed.connect(address)
+    cookies = cookies_of(User.objects.get(id=user_id))
+    page = request("GET", f"/l/{list_id}", headers={"Cookie": cookies})
+
+    def ours() -> Sample:
+        slowest = 0.0
+        for _ in range(_READS):
+            testbed.empty_redis()
+            begun = time.perf_counter()
+            body = connection.ask(page).body
+            slowest = max(slowest, time.perf_counter() - begun)
+            if list(map(int, re.findall(rb'data-id="(\d+)"', body))) != expected:
+                raise CheckFailed("the list does not show its members' newest tweets")
+        return Sample(slowest * 1000)
+
+    return Comparison(ours=ours, pid=process.pid)
+
+
+ROW = Row(
+    name="list",
+    quantity="page of a list of 500 people, nothing cached, slowest of five",
+    unit="ms",
+    sense=Sense.WITHIN,
+    gate=100,
+    goal=50,
+    prepare=prepare,
+)

@@ -1,0 +1,28 @@
+"""Reads the feed of a list of people from its members' own tweets. Nothing is stored for it."""
+
+from collections.abc import Sequence
+from functools import partial
+
+from feed.pages import Skeleton
+from feed.timeline import FeedPage, Part, fill_page, hydrate
+from grpc_services.clients import lists, tweets
+from hydration.read import load_people
+
+
+def read_list(list_id: int, *, viewer_id: int, before_id: int, limit: int) -> FeedPage:
+    """Raises `NotFound` unless the list is the viewer's."""
+    member_ids = lists.get_member_ids(list_id=list_id, user_id=viewer_id)
+    return fill_page(partial(_read_part, viewer_id, member_ids), before_id=before_id, limit=limit)
+
+
+def _read_part(viewer_id: int, member_ids: Sequence[int], before_id: int, limit: int) -> Part:
+    entries = tweets.get_author_tweets(
+        member_ids, viewer_id=viewer_id, before_id=before_id, limit=limit + 1
+    )
+    skeleton = Skeleton([entry.id for entry in entries[:limit]], has_more=len(entries) > limit)
+
+    # Unlike a timeline, a list has people whom the viewer does not follow.
+    reposts = [entry for entry in entries if entry.id != entry.tweet_id]
+    people = load_people({entry.user_id for entry in reposts}, viewer_id=viewer_id)
+    hidden = {entry.id for entry in reposts if not people.may_list_reposts(entry.user_id)}
+    return skeleton, [one for one in hydrate(skeleton, viewer_id) if one.entry_id not in hidden]

@@ -1,0 +1,54 @@
+"""The client of accounts for muted words."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal, cast, get_args
+
+from common.batches import batched
+from common.times import from_ms
+from grpc_services.clients.accounts import SERVICE, stub
+from grpc_services.clients.calls import call
+from grpc_services.generated import user_service_pb2 as pb
+
+MAX_FILTERS = 200  # of a user
+MAX_USERS = 40  # in one call, so that the longest answer is below gRPC's 4 MB
+
+# The places where a filter applies. Lists of people are `home`; hashtags, quotes and search are
+# `public`.
+Context = Literal["home", "notifications", "threads", "public"]
+CONTEXTS: tuple[Context, ...] = get_args(Context)
+Action = Literal["hide", "warn"]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Filter:
+    """A word or phrase that a user mutes."""
+
+    id: int
+    phrase: str  # as typed
+    whole_word: bool
+    contexts: tuple[str, ...]
+    action: Action
+    until: datetime | None  # None means for ever
+
+
+def get_filters(user_ids: Collection[int]) -> dict[int, list[Filter]]:
+    """The filters of each of the users, the newest first. Some may have ended just now."""
+    found: dict[int, list[Filter]] = {id: [] for id in user_ids}
+    for ids in batched(user_ids, MAX_USERS):
+        request = pb.GetFiltersReq(user_ids=map(str, ids))
+        for one in call(stub().GetFilters, request, SERVICE).filters:
+            found[int(one.user_id)].append(_filter(one))
+    return found
+
+
+def _filter(found: pb.FilterStruct) -> Filter:
+    return Filter(
+        id=int(found.id),
+        phrase=found.phrase,
+        whole_word=found.whole_word,
+        contexts=tuple(found.contexts),
+        action=cast(Action, found.action),
+        until=from_ms(found.until_ms) if found.until_ms else None,
+    )

@@ -1,0 +1,16 @@
+"""The client of accounts for lists of people."""
+
+from collections.abc import Sequence
+
+from grpc_services.clients.accounts import SERVICE, stub
+from grpc_services.clients.calls import call
+from grpc_services.generated import user_service_pb2 as pb
+
+MAX_LISTS = 50  # of a user
+MAX_MEMBERS = 500  # of a list
+
+
+def get_member_ids(*, list_id: int, user_id: int) -> Sequence[int]:
+    """Without suspended and deleted users. Raises `NotFound` unless the list is the user's."""
+    request = pb.GetListMemberIdsReq(list_id=str(list_id), user_id=str(user_id))
+    return call(stub().GetListMemberIds, request, SERVICE).member_ids

@@ -1,0 +1,126 @@
+"""Applies a viewer's muted words to tweets. Every surface calls this before it cuts a page.
+
+The viewer's relation to a tweet's author says whether the viewer has filters. Pages read that
+relation anyway, so other viewers pay no round trip.
+"""
+
+import logging
+import time
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from functools import lru_cache
+
+import orjson
+
+from common.errors import OUTAGES, Unavailable
+from common.observability.metrics import FRAGMENTS_MISSED
+from common.redis.commands import run_all, value
+from common.text.phrases import contains, normalise
+from grpc_services.clients.filters import Context, get_filters
+from hydration.assembly import HydratedTweet
+from hydration.filter_codec import MutedWord, decode_words, encode_words, filters_key, words_of
+from hydration.leases import fill, take_lease
+from hydration.shapes import Json
+
+log = logging.getLogger(__name__)
+
+
+class Filters:
+    """The muted words of one viewer."""
+
+    def __init__(self, viewer_id: int, words: Sequence[MutedWord] = ()) -> None:
+        now = time.time()
+        self._viewer_id = str(viewer_id)
+        self._words = [word for word in words if word.until is None or word.until > now]
+
+    def hides(self, tweet: HydratedTweet, context: Context) -> bool:
+        return any(word.hides for word in self._find(tweet, [context]))
+
+    def fold(self, tweet: HydratedTweet, *contexts: Context) -> HydratedTweet:
+        """Names the tweet's muted words, if it has any, in its field `filtered`."""
+        phrases = [word.phrase for word in self._find(tweet, contexts)]
+        if not phrases:
+            return tweet
+        return tweet._replace(json=b'%b,"filtered":%b}' % (tweet.json[:-1], orjson.dumps(phrases)))
+
+    def _find(self, tweet: HydratedTweet, contexts: Collection[Context]) -> Iterator[MutedWord]:
+        if not tweet.may_be_filtered:
+            return
+        text = "\n".join(text for id, text in _read_texts(tweet.json) if id != self._viewer_id)
+        for word in self._words:
+            is_found = contains(text, word.normalised, whole_word=word.whole_word)
+            if is_found and any(context in word.contexts for context in contexts):
+                yield word
+
+
+NO_FILTERS = Filters(0)
+
+
+def apply_filters(
+    tweets: list[HydratedTweet], context: Context, *, viewer_id: int | None, may_hide: bool = True
+) -> list[HydratedTweet]:
+    """Leaves out the tweets that a filter hides, and folds those of which one warns.
+
+    Without `may_hide` both are folded. While accounts is down, only cached filters apply.
+    """
+    if viewer_id is None or not any(tweet.may_be_filtered for tweet in tweets):
+        return tweets
+    filters = Filters(viewer_id, _load_words(viewer_id))
+    kept = []
+    for tweet in tweets:
+        folded = filters.fold(tweet, context)
+        if folded is tweet or not (may_hide and filters.hides(tweet, context)):
+            kept.append(folded)
+    return kept
+
+
+def find_filters(tweets: Mapping[tuple[int, int], HydratedTweet]) -> dict[int, Filters]:
+    """By viewer, for an answer of `hydration.audiences`; without viewers who need none.
+
+    Raises `Unavailable` if accounts is down.
+    """
+    viewer_ids = {viewer_id for (_, viewer_id), one in tweets.items() if one.may_be_filtered}
+    return {id: Filters(id, words_of(found)) for id, found in get_filters(viewer_ids).items()}
+
+
+def _load_words(viewer_id: int) -> Sequence[MutedWord]:
+    key = filters_key(viewer_id)
+    try:
+        [reply] = run_all([("GET", key)])
+    except OUTAGES as error:
+        log.warning("the cache is down: %s", error)
+        lease = None
+    else:
+        if (cached := decode_words(value(reply))) is not None:
+            return cached
+        lease = take_lease([key])
+
+    FRAGMENTS_MISSED.labels("filters").inc()
+    try:
+        words = words_of(get_filters([viewer_id])[viewer_id])
+    except Unavailable:
+        return ()
+    fill(lease, {key: encode_words(words)})
+    return words
+
+
+@lru_cache(2048)
+def _read_texts(json: bytes) -> list[tuple[str, str]]:
+    """The author's id and the normalised text of a tweet, and of the tweet that it quotes.
+
+    Line breaks separate the parts of a text, so that no phrase is found across two of them.
+    """
+    tweet = orjson.loads(json)
+    return [
+        (one["user_id"], "\n".join(map(normalise, _parts_of(one))))
+        for one in (tweet, tweet.get("quoted"))
+        if one
+    ]
+
+
+def _parts_of(tweet: Json) -> Iterator[str]:
+    """A tweet that an older version cached lacks the newer fields."""
+    yield tweet["content"]
+    yield tweet["content_warning"]
+    yield from (picture["alt"] for picture in tweet.get("media", ()))
+    if poll := tweet.get("poll"):
+        yield from (option["text"] for option in poll["options"])
