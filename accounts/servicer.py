@@ -7,9 +7,10 @@ import grpc
 
 from accounts import selectors, services
 from accounts.models import LIMIT, MAX_KEY_LENGTH, SUSPEND
+from accounts.services import importing
 from common.errors import Malformed, NotFound
 from common.http.pagination import Page
-from common.ids import MAX_ID, parse_id
+from common.ids import MAX_ID, parse_id, require_id
 from common.times import to_ms
 from grpc_services.clients import filters, media
 from grpc_services.clients.accounts import (
@@ -21,6 +22,7 @@ from grpc_services.clients.accounts import (
     TweetIncrement,
     User,
 )
+from grpc_services.clients.imports import MAX_LINES, OldRelation
 from grpc_services.generated import user_service_pb2 as pb
 from grpc_services.generated.user_service_pb2_grpc import UserServicer as Base
 from grpc_services.requests import (
@@ -115,6 +117,23 @@ class UserServicer(Base):
     ) -> pb.GetListMemberIdsRes:
         list_id, user_id = parse_id(request.list_id) or 0, parse_id(request.user_id) or 0
         return pb.GetListMemberIdsRes(member_ids=selectors.get_member_ids(list_id, user_id=user_id))
+
+    def ImportRelations(
+        self, request: pb.ImportRelationsReq, context: grpc.ServicerContext
+    ) -> pb.ImportRelationsRes:
+        check_size("relations", request.relations, MAX_LINES)
+        relations = [
+            OldRelation(
+                read_option("kind", one.kind, importing.KINDS),
+                one.username,
+                one.hides_notifications,
+            )
+            for one in request.relations
+        ]
+        user_id = require_id(request.user_id, "user")
+        return pb.ImportRelationsRes(
+            refusals=importing.import_relations(relations, user_id=user_id)
+        )
 
     def FindDeleted(
         self, request: pb.FindDeletedReq, context: grpc.ServicerContext

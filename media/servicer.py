@@ -2,13 +2,17 @@
 
 import grpc
 
-from common.ids import parse_id
+from common import uploads
+from common.errors import Invalid
+from common.ids import parse_id, require_id
+from common.media_limits import MAX_ALT_LENGTH
 from grpc_services.clients.media import dump
 from grpc_services.generated import media_service_pb2 as pb
 from grpc_services.generated.media_service_pb2_grpc import MediaServicer as Base
 from grpc_services.requests import check_size, read_ids, read_option
 from media import selectors
-from media.services import claims
+from media.models import State
+from media.services import claims, uploading
 
 
 class MediaServicer(Base):
@@ -20,6 +24,24 @@ class MediaServicer(Base):
             purpose=read_option("purpose", request.purpose, claims.FIELDS),
         )
         return pb.AttachmentsRes(attachments=dump([*map(selectors.attachment_of, claimed)]))
+
+    def ImportUpload(
+        self, request: pb.ImportUploadReq, context: grpc.ServicerContext
+    ) -> pb.ImportUploadRes:
+        if not uploads.KEY.fullmatch(request.upload_key):
+            raise Invalid("upload_key: must be the key of an upload")
+        check_size("alt", request.alt, MAX_ALT_LENGTH)
+        media = uploading.upload(
+            request.upload_key,
+            user_id=require_id(request.owner_id, "user"),
+            alt=request.alt,
+            key=request.idempotency_key,
+        )
+        if media.state not in (State.PROCESSING, State.READY):
+            raise Invalid(media.error or "it was removed")
+        return pb.ImportUploadRes(
+            id=str(media.id), is_image=media.kind == "image", is_ready=media.state == State.READY
+        )
 
     def GetAttachments(
         self, request: pb.GetAttachmentsReq, context: grpc.ServicerContext

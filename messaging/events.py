@@ -35,6 +35,7 @@ class TweetImported(Event):
     routing_key = "tweet.imported"
     user_id: int
     ids: tuple[int, ...]
+    counting_ids: tuple[int, ...]  # earlier tweets that these answer or quote
     at: datetime
 
 

@@ -21,6 +21,7 @@ from messaging.events import (
     TweetCreated,
     TweetDeleted,
     TweetEdited,
+    TweetImported,
     UserDeleted,
     UserLimited,
     UserRestored,
@@ -66,6 +67,14 @@ def write_edited(events: Sequence[TweetEdited]) -> None:
     """
     for _ in range(2):
         index().write(read_documents({event.id for event in events}))
+
+
+def add_imported(events: Sequence[TweetImported]) -> None:
+    """An event has hundreds of tweets, so each is a request of its own."""
+    for event in events:
+        documents = read_documents(event.ids)
+        index().write(documents)
+        _hide_unseen(documents)
 
 
 def write_tombstones(events: Sequence[TweetDeleted]) -> None:
@@ -130,6 +139,7 @@ def _hide_unseen(documents: Sequence[Document]) -> None:
 HANDLERS: dict[str, Handler] = {
     "tweet.created": add,
     "tweet.edited": write_edited,
+    "tweet.imported": add_imported,
     "tweet.deleted": write_tombstones,
     "user.suspended": show_or_hide,
     "user.restored": show_or_hide,

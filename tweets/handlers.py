@@ -19,6 +19,7 @@ from messaging.events import (
     RemovalSliced,
     TweetCreated,
     TweetDeleted,
+    TweetImported,
     TweetLiked,
     TweetReposted,
     TweetUnliked,
@@ -36,6 +37,19 @@ def count_created(events: Sequence[TweetCreated]) -> None:
     drop(Change(entries=_counting(events)))
     without_account = _count(events, +1)
     services.remove_tweets([event.id for event in events if event.user_id in without_account])
+
+
+def count_imported(events: Sequence[TweetImported]) -> None:
+    drop(Change(entries=[id for event in events for id in event.counting_ids]))
+    increments = [
+        TweetIncrement(
+            user_id=event.user_id,
+            delta=len(event.ids),
+            idempotency_key=f"{event.routing_key}:{event.ids[0]}",
+        )
+        for event in events
+    ]
+    _remove(sorted(accounts.increment_tweets(increments)))
 
 
 def count_deleted(events: Sequence[TweetDeleted]) -> None:
@@ -157,6 +171,7 @@ def _count(events: Sequence[TweetCreated] | Sequence[TweetDeleted], delta: int) 
 
 HANDLERS: dict[str, Handler] = {
     "tweet.created": count_created,
+    "tweet.imported": count_imported,
     "tweet.deleted": count_deleted,
     "tweet.liked": check_liked,
     "tweet.unliked": drop_liked,

@@ -1,14 +1,11 @@
 """Checks the content of a tweet."""
 
-import re
-
 from common.errors import Invalid
 from common.text.invisible import is_invisible
 from common.text.length import MAX_CHARACTERS, measure
+from common.text.storable import UNSTORABLE
 
 MAX_LENGTH = 280
-
-_UNSTORABLE = re.compile("[\x00\ud800-\udfff\ufeff\ufffe\uffff]")
 
 
 def check_content(content: str, *, has_media: bool = False) -> str:
@@ -18,7 +15,7 @@ def check_content(content: str, *, has_media: bool = False) -> str:
         return content
     if not content or is_invisible(content):
         raise _invalid("must not be empty")
-    if _UNSTORABLE.search(content):
+    if UNSTORABLE.search(content):
         raise _invalid(
             "contains a character that cannot be stored; "
             "remove NUL, surrogates, U+FEFF, U+FFFE and U+FFFF"

@@ -27,13 +27,14 @@ from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.generated.tweet_service_pb2_grpc import TweetServicer as Base
 from grpc_services.requests import read_cursor, read_ids, read_limit, read_option, read_pairs
 from tweets import selectors, services
+from tweets.import_servicer import ImportServicer
 from tweets.selectors import drafts
 
 DEFAULT_ENTRIES = 100
 DEFAULT_LISTED = 1000
 
 
-class TweetServicer(Base):
+class TweetServicer(ImportServicer, Base):
     def GetTweets(self, request: pb.GetTweetsReq, context: grpc.ServicerContext) -> pb.GetTweetsRes:
         tweets = selectors.get_tweets(
             read_ids("tweet_ids", request.tweet_ids), viewer_id=parse_id(request.viewer_id)

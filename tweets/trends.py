@@ -1,7 +1,8 @@
 """The hashtags that most people use now.
 
 A hashtag's score is the number of its authors, each weighted by the age of the newest use: half
-after six hours. So one author cannot make a trend by many tweets, nor two.
+after six hours. So one author cannot make a trend by many tweets, nor two. Imported tweets don't
+count.
 """
 
 import logging
@@ -36,7 +37,9 @@ _ROUNDS = 5
 _FIND = """
 WITH
 newest AS (
-    SELECT tag, tweet_id FROM tweets_tweettag WHERE tweet_id > %s ORDER BY tweet_id DESC LIMIT %s
+    SELECT tag, tweet_id FROM tweets_tweettag
+    WHERE tweet_id > %s AND NOT EXISTS (SELECT 1 FROM tweets_origin WHERE id = tweet_id)
+    ORDER BY tweet_id DESC LIMIT %s
 ),
 uses AS (
     SELECT tag, user_id, max(tweet_id) AS tweet_id

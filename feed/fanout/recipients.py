@@ -48,6 +48,8 @@ def keep_followed(tags: Mapping[int, Collection[str]]) -> dict[int, set[str]]:
 
 def tags_of(tweet: TweetCreated | Tweet) -> list[str]:
     """The hashtags whose followers get the tweet."""
+    if isinstance(tweet, Tweet) and tweet.imported:
+        return []
     return hashtags(tweet.content)[:MAX_TAGS] if tweet.visibility == PUBLIC else []
 
 

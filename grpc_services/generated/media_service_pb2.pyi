@@ -46,6 +46,60 @@ class ClaimReq(_message.Message):
 Global___ClaimReq: _TypeAlias = ClaimReq  # noqa: Y015
 
 @_typing.final
+class ImportUploadReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    UPLOAD_KEY_FIELD_NUMBER: _builtins.int
+    OWNER_ID_FIELD_NUMBER: _builtins.int
+    ALT_FIELD_NUMBER: _builtins.int
+    IDEMPOTENCY_KEY_FIELD_NUMBER: _builtins.int
+    upload_key: _builtins.str
+    """see common/uploads.py"""
+    owner_id: _builtins.str
+    alt: _builtins.str
+    idempotency_key: _builtins.str
+    def __init__(
+        self,
+        *,
+        upload_key: _builtins.str = ...,
+        owner_id: _builtins.str = ...,
+        alt: _builtins.str = ...,
+        idempotency_key: _builtins.str = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["alt", b"alt", "idempotency_key", b"idempotency_key", "owner_id", b"owner_id", "upload_key", b"upload_key"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___ImportUploadReq: _TypeAlias = ImportUploadReq  # noqa: Y015
+
+@_typing.final
+class ImportUploadRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    ID_FIELD_NUMBER: _builtins.int
+    IS_IMAGE_FIELD_NUMBER: _builtins.int
+    IS_READY_FIELD_NUMBER: _builtins.int
+    id: _builtins.str
+    is_image: _builtins.bool
+    is_ready: _builtins.bool
+    def __init__(
+        self,
+        *,
+        id: _builtins.str = ...,
+        is_image: _builtins.bool = ...,
+        is_ready: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["id", b"id", "is_image", b"is_image", "is_ready", b"is_ready"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___ImportUploadRes: _TypeAlias = ImportUploadRes  # noqa: Y015
+
+@_typing.final
 class GetAttachmentsReq(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 

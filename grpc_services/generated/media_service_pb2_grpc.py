@@ -40,6 +40,11 @@ class MediaStub:
                 request_serializer=grpc__services_dot_generated_dot_media__service__pb2.ClaimReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.AttachmentsRes.FromString,
                 _registered_method=True)
+        self.ImportUpload = channel.unary_unary(
+                '/media_service.Media/ImportUpload',
+                request_serializer=grpc__services_dot_generated_dot_media__service__pb2.ImportUploadReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.ImportUploadRes.FromString,
+                _registered_method=True)
         self.GetAttachments = channel.unary_unary(
                 '/media_service.Media/GetAttachments',
                 request_serializer=grpc__services_dot_generated_dot_media__service__pb2.GetAttachmentsReq.SerializeToString,
@@ -53,6 +58,13 @@ class MediaServicer:
 
     def Claim(self, request, context):
         """Checks that uploads may be used, and keeps them for a while. Refuses all or none.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def ImportUpload(self, request, context):
+        """Takes a file of a user's archive as POST /media does. Repeat the call until it is ready.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -72,6 +84,11 @@ def add_MediaServicer_to_server(servicer, server):
                     servicer.Claim,
                     request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.ClaimReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_media__service__pb2.AttachmentsRes.SerializeToString,
+            ),
+            'ImportUpload': grpc.unary_unary_rpc_method_handler(
+                    servicer.ImportUpload,
+                    request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.ImportUploadReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_media__service__pb2.ImportUploadRes.SerializeToString,
             ),
             'GetAttachments': grpc.unary_unary_rpc_method_handler(
                     servicer.GetAttachments,
@@ -107,6 +124,33 @@ class Media:
             '/media_service.Media/Claim',
             grpc__services_dot_generated_dot_media__service__pb2.ClaimReq.SerializeToString,
             grpc__services_dot_generated_dot_media__service__pb2.AttachmentsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def ImportUpload(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/media_service.Media/ImportUpload',
+            grpc__services_dot_generated_dot_media__service__pb2.ImportUploadReq.SerializeToString,
+            grpc__services_dot_generated_dot_media__service__pb2.ImportUploadRes.FromString,
             options,
             channel_credentials,
             insecure,

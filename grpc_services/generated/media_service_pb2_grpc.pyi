@@ -35,6 +35,8 @@ class MediaStub:
     def __new__(cls, channel: _aio.Channel) -> MediaAsyncStub: ...
     Claim: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.ClaimReq, _media_service_pb2.AttachmentsRes]
     """Checks that uploads may be used, and keeps them for a while. Refuses all or none."""
+    ImportUpload: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.ImportUploadReq, _media_service_pb2.ImportUploadRes]
+    """Takes a file of a user's archive as POST /media does. Repeat the call until it is ready."""
     GetAttachments: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.GetAttachmentsReq, _media_service_pb2.AttachmentsRes]
     """The current state of those that are ready; 1,000 ids at most."""
 
@@ -45,6 +47,8 @@ class MediaAsyncStub(MediaStub):
     def __init__(self, channel: _aio.Channel) -> None: ...
     Claim: _aio.UnaryUnaryMultiCallable[_media_service_pb2.ClaimReq, _media_service_pb2.AttachmentsRes]  # type: ignore[assignment]
     """Checks that uploads may be used, and keeps them for a while. Refuses all or none."""
+    ImportUpload: _aio.UnaryUnaryMultiCallable[_media_service_pb2.ImportUploadReq, _media_service_pb2.ImportUploadRes]  # type: ignore[assignment]
+    """Takes a file of a user's archive as POST /media does. Repeat the call until it is ready."""
     GetAttachments: _aio.UnaryUnaryMultiCallable[_media_service_pb2.GetAttachmentsReq, _media_service_pb2.AttachmentsRes]  # type: ignore[assignment]
     """The current state of those that are ready; 1,000 ids at most."""
 
@@ -58,6 +62,14 @@ class MediaServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_media_service_pb2.AttachmentsRes, _abc.Awaitable[_media_service_pb2.AttachmentsRes]]:
         """Checks that uploads may be used, and keeps them for a while. Refuses all or none."""
+
+    @_abc_1.abstractmethod
+    def ImportUpload(
+        self,
+        request: _media_service_pb2.ImportUploadReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_media_service_pb2.ImportUploadRes, _abc.Awaitable[_media_service_pb2.ImportUploadRes]]:
+        """Takes a file of a user's archive as POST /media does. Repeat the call until it is ready."""
 
     @_abc_1.abstractmethod
     def GetAttachments(

@@ -65,6 +65,21 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindUndoneReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindUndoneRes.FromString,
                 _registered_method=True)
+        self.ImportTweets = channel.unary_unary(
+                '/tweet_service.Tweet/ImportTweets',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.ImportTweetsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.ImportTweetsRes.FromString,
+                _registered_method=True)
+        self.FindImported = channel.unary_unary(
+                '/tweet_service.Tweet/FindImported',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindImportedReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindImportedRes.FromString,
+                _registered_method=True)
+        self.ImportBookmarks = channel.unary_unary(
+                '/tweet_service.Tweet/ImportBookmarks',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.ImportBookmarksReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.ImportBookmarksRes.FromString,
+                _registered_method=True)
         self.MarkSensitive = channel.unary_unary(
                 '/tweet_service.Tweet/MarkSensitive',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.MarkSensitiveReq.SerializeToString,
@@ -115,7 +130,7 @@ class TweetServicer:
         raise NotImplementedError('Method not implemented!')
 
     def GetAuthorTweets(self, request, context):
-        """The entries of authors and of hashtags, newest first, to build timelines.
+        """The entries of authors and of hashtags, newest first, to build timelines; none imported.
         1,000 authors and a limit of 1,000 at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
@@ -146,6 +161,27 @@ class TweetServicer:
     def FindUndone(self, request, context):
         """Those among some likes or reposts that do not exist, also because the tweet is deleted; 1,000 at
         most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def ImportTweets(self, request, context):
+        """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def FindImported(self, request, context):
+        """The keys whose tweets the user has, or has imported before; 1,000 at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def ImportBookmarks(self, request, context):
+        """Bookmarks the tweets that the user may see; 100 at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -233,6 +269,21 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.FindUndone,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindUndoneReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindUndoneRes.SerializeToString,
+            ),
+            'ImportTweets': grpc.unary_unary_rpc_method_handler(
+                    servicer.ImportTweets,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.ImportTweetsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.ImportTweetsRes.SerializeToString,
+            ),
+            'FindImported': grpc.unary_unary_rpc_method_handler(
+                    servicer.FindImported,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindImportedReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindImportedRes.SerializeToString,
+            ),
+            'ImportBookmarks': grpc.unary_unary_rpc_method_handler(
+                    servicer.ImportBookmarks,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.ImportBookmarksReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.ImportBookmarksRes.SerializeToString,
             ),
             'MarkSensitive': grpc.unary_unary_rpc_method_handler(
                     servicer.MarkSensitive,
@@ -433,6 +484,87 @@ class Tweet:
             '/tweet_service.Tweet/FindUndone',
             grpc__services_dot_generated_dot_tweet__service__pb2.FindUndoneReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.FindUndoneRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def ImportTweets(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/ImportTweets',
+            grpc__services_dot_generated_dot_tweet__service__pb2.ImportTweetsReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.ImportTweetsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def FindImported(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/FindImported',
+            grpc__services_dot_generated_dot_tweet__service__pb2.FindImportedReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.FindImportedRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def ImportBookmarks(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/ImportBookmarks',
+            grpc__services_dot_generated_dot_tweet__service__pb2.ImportBookmarksReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.ImportBookmarksRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -38,7 +38,7 @@ class TweetStub:
     the original with entry_id and reposted_by_id.
     """
     GetAuthorTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetAuthorTweetsReq, _tweet_service_pb2.GetAuthorTweetsRes]
-    """The entries of authors and of hashtags, newest first, to build timelines.
+    """The entries of authors and of hashtags, newest first, to build timelines; none imported.
     1,000 authors and a limit of 1,000 at most.
     """
     ListTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListTweetsReq, _tweet_service_pb2.ListTweetsRes]
@@ -51,6 +51,12 @@ class TweetStub:
     """Those among some likes or reposts that do not exist, also because the tweet is deleted; 1,000 at
     most.
     """
+    ImportTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportTweetsReq, _tweet_service_pb2.ImportTweetsRes]
+    """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most."""
+    FindImported: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindImportedReq, _tweet_service_pb2.FindImportedRes]
+    """The keys whose tweets the user has, or has imported before; 1,000 at most."""
+    ImportBookmarks: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportBookmarksReq, _tweet_service_pb2.ImportBookmarksRes]
+    """Bookmarks the tweets that the user may see; 100 at most."""
     MarkSensitive: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.MarkSensitiveReq, _tweet_service_pb2.MarkSensitiveRes]
     """Marks tweets as sensitive for a moderator, or lifts that mark for good; 1,000 ids at most."""
     RemoveTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.RemoveTweetsReq, _tweet_service_pb2.RemoveTweetsRes]
@@ -78,7 +84,7 @@ class TweetAsyncStub(TweetStub):
     the original with entry_id and reposted_by_id.
     """
     GetAuthorTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetAuthorTweetsReq, _tweet_service_pb2.GetAuthorTweetsRes]  # type: ignore[assignment]
-    """The entries of authors and of hashtags, newest first, to build timelines.
+    """The entries of authors and of hashtags, newest first, to build timelines; none imported.
     1,000 authors and a limit of 1,000 at most.
     """
     ListTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListTweetsReq, _tweet_service_pb2.ListTweetsRes]  # type: ignore[assignment]
@@ -91,6 +97,12 @@ class TweetAsyncStub(TweetStub):
     """Those among some likes or reposts that do not exist, also because the tweet is deleted; 1,000 at
     most.
     """
+    ImportTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportTweetsReq, _tweet_service_pb2.ImportTweetsRes]  # type: ignore[assignment]
+    """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most."""
+    FindImported: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindImportedReq, _tweet_service_pb2.FindImportedRes]  # type: ignore[assignment]
+    """The keys whose tweets the user has, or has imported before; 1,000 at most."""
+    ImportBookmarks: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportBookmarksReq, _tweet_service_pb2.ImportBookmarksRes]  # type: ignore[assignment]
+    """Bookmarks the tweets that the user may see; 100 at most."""
     MarkSensitive: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.MarkSensitiveReq, _tweet_service_pb2.MarkSensitiveRes]  # type: ignore[assignment]
     """Marks tweets as sensitive for a moderator, or lifts that mark for good; 1,000 ids at most."""
     RemoveTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.RemoveTweetsReq, _tweet_service_pb2.RemoveTweetsRes]  # type: ignore[assignment]
@@ -127,7 +139,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.GetAuthorTweetsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetAuthorTweetsRes, _abc.Awaitable[_tweet_service_pb2.GetAuthorTweetsRes]]:
-        """The entries of authors and of hashtags, newest first, to build timelines.
+        """The entries of authors and of hashtags, newest first, to build timelines; none imported.
         1,000 authors and a limit of 1,000 at most.
         """
 
@@ -164,6 +176,30 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         """Those among some likes or reposts that do not exist, also because the tweet is deleted; 1,000 at
         most.
         """
+
+    @_abc_1.abstractmethod
+    def ImportTweets(
+        self,
+        request: _tweet_service_pb2.ImportTweetsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.ImportTweetsRes, _abc.Awaitable[_tweet_service_pb2.ImportTweetsRes]]:
+        """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most."""
+
+    @_abc_1.abstractmethod
+    def FindImported(
+        self,
+        request: _tweet_service_pb2.FindImportedReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.FindImportedRes, _abc.Awaitable[_tweet_service_pb2.FindImportedRes]]:
+        """The keys whose tweets the user has, or has imported before; 1,000 at most."""
+
+    @_abc_1.abstractmethod
+    def ImportBookmarks(
+        self,
+        request: _tweet_service_pb2.ImportBookmarksReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.ImportBookmarksRes, _abc.Awaitable[_tweet_service_pb2.ImportBookmarksRes]]:
+        """Bookmarks the tweets that the user may see; 100 at most."""
 
     @_abc_1.abstractmethod
     def MarkSensitive(

@@ -586,6 +586,78 @@ class GetListMemberIdsRes(_message.Message):
 Global___GetListMemberIdsRes: _TypeAlias = GetListMemberIdsRes  # noqa: Y015
 
 @_typing.final
+class OldRelationStruct(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    KIND_FIELD_NUMBER: _builtins.int
+    USERNAME_FIELD_NUMBER: _builtins.int
+    HIDES_NOTIFICATIONS_FIELD_NUMBER: _builtins.int
+    kind: _builtins.str
+    """follows, blocks or mutes"""
+    username: _builtins.str
+    hides_notifications: _builtins.bool
+    """of a mute"""
+    def __init__(
+        self,
+        *,
+        kind: _builtins.str = ...,
+        username: _builtins.str = ...,
+        hides_notifications: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["hides_notifications", b"hides_notifications", "kind", b"kind", "username", b"username"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___OldRelationStruct: _TypeAlias = OldRelationStruct  # noqa: Y015
+
+@_typing.final
+class ImportRelationsReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    RELATIONS_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    @_builtins.property
+    def relations(self) -> _containers.RepeatedCompositeFieldContainer[Global___OldRelationStruct]: ...
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        relations: _abc.Iterable[Global___OldRelationStruct] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["relations", b"relations", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___ImportRelationsReq: _TypeAlias = ImportRelationsReq  # noqa: Y015
+
+@_typing.final
+class ImportRelationsRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    REFUSALS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def refusals(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
+        """for each relation the reason, or empty"""
+
+    def __init__(
+        self,
+        *,
+        refusals: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["refusals", b"refusals"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___ImportRelationsRes: _TypeAlias = ImportRelationsRes  # noqa: Y015
+
+@_typing.final
 class FindDeletedReq(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 

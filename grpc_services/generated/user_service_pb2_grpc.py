@@ -76,6 +76,11 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetListMemberIdsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetListMemberIdsRes.FromString,
                 _registered_method=True)
+        self.ImportRelations = channel.unary_unary(
+                '/user_service.User/ImportRelations',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.ImportRelationsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.ImportRelationsRes.FromString,
+                _registered_method=True)
         self.FindDeleted = channel.unary_unary(
                 '/user_service.User/FindDeleted',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindDeletedReq.SerializeToString,
@@ -194,6 +199,13 @@ class UserServicer:
 
     def GetListMemberIds(self, request, context):
         """The people on a list, 500 at most. NOT_FOUND unless the list is the user's.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def ImportRelations(self, request, context):
+        """Follows, blocks or mutes for a user, by the rules of the user's own requests; 100 at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -324,6 +336,11 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.GetListMemberIds,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetListMemberIdsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetListMemberIdsRes.SerializeToString,
+            ),
+            'ImportRelations': grpc.unary_unary_rpc_method_handler(
+                    servicer.ImportRelations,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.ImportRelationsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.ImportRelationsRes.SerializeToString,
             ),
             'FindDeleted': grpc.unary_unary_rpc_method_handler(
                     servicer.FindDeleted,
@@ -604,6 +621,33 @@ class User:
             '/user_service.User/GetListMemberIds',
             grpc__services_dot_generated_dot_user__service__pb2.GetListMemberIdsReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.GetListMemberIdsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def ImportRelations(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/ImportRelations',
+            grpc__services_dot_generated_dot_user__service__pb2.ImportRelationsReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.ImportRelationsRes.FromString,
             options,
             channel_credentials,
             insecure,

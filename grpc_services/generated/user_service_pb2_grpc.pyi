@@ -52,6 +52,8 @@ class UserStub:
     """The muted words of 40 users at most, newest first."""
     GetListMemberIds: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetListMemberIdsReq, _user_service_pb2.GetListMemberIdsRes]
     """The people on a list, 500 at most. NOT_FOUND unless the list is the user's."""
+    ImportRelations: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.ImportRelationsReq, _user_service_pb2.ImportRelationsRes]
+    """Follows, blocks or mutes for a user, by the rules of the user's own requests; 100 at most."""
     FindDeleted: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindDeletedReq, _user_service_pb2.FindDeletedRes]
     """The users who have no account. A suspended user has one."""
     FindHidden: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]
@@ -100,6 +102,8 @@ class UserAsyncStub(UserStub):
     """The muted words of 40 users at most, newest first."""
     GetListMemberIds: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetListMemberIdsReq, _user_service_pb2.GetListMemberIdsRes]  # type: ignore[assignment]
     """The people on a list, 500 at most. NOT_FOUND unless the list is the user's."""
+    ImportRelations: _aio.UnaryUnaryMultiCallable[_user_service_pb2.ImportRelationsReq, _user_service_pb2.ImportRelationsRes]  # type: ignore[assignment]
+    """Follows, blocks or mutes for a user, by the rules of the user's own requests; 100 at most."""
     FindDeleted: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindDeletedReq, _user_service_pb2.FindDeletedRes]  # type: ignore[assignment]
     """The users who have no account. A suspended user has one."""
     FindHidden: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]  # type: ignore[assignment]
@@ -193,6 +197,14 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.GetListMemberIdsRes, _abc.Awaitable[_user_service_pb2.GetListMemberIdsRes]]:
         """The people on a list, 500 at most. NOT_FOUND unless the list is the user's."""
+
+    @_abc_1.abstractmethod
+    def ImportRelations(
+        self,
+        request: _user_service_pb2.ImportRelationsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.ImportRelationsRes, _abc.Awaitable[_user_service_pb2.ImportRelationsRes]]:
+        """Follows, blocks or mutes for a user, by the rules of the user's own requests; 100 at most."""
 
     @_abc_1.abstractmethod
     def FindDeleted(

@@ -8,13 +8,13 @@ rule would drop in bulk.
 from collections.abc import Collection, Iterable
 from typing import Literal, NamedTuple
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from common.errors import Unavailable, no_such
 from common.ids import MAX_ID, find_named_id
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Entry, FollowedTag
-from tweets.models import Bookmark, Like, Pin, Tweet, TweetMedia, TweetTag
+from tweets.models import Bookmark, Like, Origin, Pin, Tweet, TweetMedia, TweetTag
 
 MAX_FOLDERS = 100
 
@@ -37,11 +37,11 @@ def list_entries(
     before_id: int | None = None,
     limit: int,
 ) -> list[Entry]:
-    """The authors' tweets and reposts, and the hashtags' public tweets.
+    """The authors' tweets and reposts, and the hashtags' public tweets, without imported ones.
 
     Tweets for the mentioned only are left out, unless the viewer wrote them or is mentioned.
     """
-    by_author = Tweet.objects.filter(user_id__in=author_ids).filter(
+    by_author = Tweet.objects.filter(user_id__in=author_ids, imported=False).filter(
         ~Q(visibility=MENTIONED) | _concerns(viewer_id)
     )
     found = _entries(by_author, before_id, limit) if author_ids else []
@@ -62,9 +62,12 @@ def _entries(tweets: QuerySet[Tweet], before_id: int | None, limit: int) -> list
 
 def _newest_tagged(tags: Iterable[FollowedTag], before_id: int | None, limit: int) -> list[int]:
     """One query, which reads `limit` rows of each hashtag at most, however many tweets it has."""
+    posted = ~Exists(Origin.objects.filter(id=OuterRef("tweet_id")))
     # SQLite allows a limit within a union only in a subquery.
     first, *others = (
-        TweetTag.objects.filter(id__in=_tagged(one, before_id)[:limit]).values_list("tweet_id")
+        TweetTag.objects.filter(id__in=_tagged(one, before_id).filter(posted)[:limit]).values_list(
+            "tweet_id"
+        )
         for one in tags
     )
     rows = first.union(*others) if others else first
@@ -117,8 +120,10 @@ def pinned_by(author_id: int) -> list[int]:
 
 
 def public(key: int | None, limit: int) -> list[Listed]:
-    """Everyone's tweets for everyone, without replies and reposts."""
-    return _newest(Tweet.objects.tweets().filter(visibility=PUBLIC, parent_id=None), key, limit)
+    """Everyone's tweets for everyone, without replies, reposts and imported ones."""
+    return _newest(
+        Tweet.objects.tweets().filter(visibility=PUBLIC, parent_id=None, imported=False), key, limit
+    )
 
 
 def tagged(tag: str, key: int | None, limit: int) -> list[Listed]:

@@ -117,7 +117,9 @@ def _complete(tweets: Sequence[Tweet]) -> None:
     facts = _Facts(
         contents={tweet.id: tweet.content for tweet in tweets},
         # earlier versions had public tweets only
-        mentions=resolve_late([t for t in tweets if t.visibility == PUBLIC and not t.mentions]),
+        mentions=resolve_late(
+            [t for t in tweets if t.visibility == PUBLIC and not (t.mentions or t.imported)]
+        ),
         root_ids=selectors.thread_drift(tweets),
         parent_user_ids=selectors.find_parent_authors(tweets),
     )

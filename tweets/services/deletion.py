@@ -27,6 +27,7 @@ from tweets.models import (
     Gap,
     Like,
     OpenPoll,
+    Origin,
     Pin,
     SensitiveMark,
     ThreadMute,
@@ -130,7 +131,7 @@ def remove_user_batch(user_id: int) -> bool:
         return True
     if remove_drafts_of(user_id):
         return True
-    for model in MARKS:
+    for model in (*MARKS, Origin):
         if ids := list(model.objects.filter(user_id=user_id).values_list("id", flat=True)[:BATCH]):
             model.objects.filter(id__in=ids).delete()
             return True

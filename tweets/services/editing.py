@@ -48,8 +48,11 @@ def edit_tweet(*, tweet_id: int, user_id: int, **changes: Unpack[Changes]) -> Sh
         values |= {"content": earlier.content, "mentions": earlier.mentions}
     elif "content" in changes:
         content = check_content(changes["content"], has_media=bool(earlier.media))
+        # The names in an imported tweet mean another site's accounts.
         mentions = resolve_mentions(
-            content, author_id=user_id, earlier=load_mentions(earlier.mentions)
+            "" if earlier.imported else content,
+            author_id=user_id,
+            earlier=load_mentions(earlier.mentions),
         )
         values |= {"content": content, "mentions": dump_mentions(mentions)}
     with atomic("tweets"):

@@ -57,7 +57,7 @@ _SOURCES = (
         name="tweet",
         service="tweets",
         event=TweetCreated,
-        rows=Tweet.objects.tweets,
+        rows=lambda: Tweet.objects.tweets().filter(imported=False),
         make_event=lambda tweet: tweet_created(tweet, load_mentions(tweet.mentions)),
     ),
     _Source(

@@ -18,6 +18,7 @@ REFUSED = {
         ("GetUsers", of_users.GetUsersReq(user_ids=TEXTS)),
         ("GetUsers", of_users.GetUsersReq(usernames=TEXTS)),
         ("GetRelations", of_users.GetRelationsReq(user_ids=TEXTS)),
+        ("ImportRelations", of_users.ImportRelationsReq(relations=[{"kind": "mutes"}] * 101)),
         ("FindRelations", of_users.FindRelationsReq(viewer_ids=IDS, user_ids=IDS)),
         ("GetFollowers", of_users.GetFollowersReq(cursor="x")),
         *(("GetFollowers", of_users.GetFollowersReq(limit=n)) for n in (-1, 5001)),
@@ -29,6 +30,9 @@ REFUSED = {
     ],
     tweets: [
         ("GetTweets", of_tweets.GetTweetsReq(tweet_ids=TEXTS)),
+        ("ImportTweets", of_tweets.ImportTweetsReq(tweets=[{"key": "1", "visibility": "all"}])),
+        ("FindImported", of_tweets.FindImportedReq(keys=TEXTS)),
+        ("ImportBookmarks", of_tweets.ImportBookmarksReq(tweet_ids=TEXTS[:101])),
         ("FindUndone", of_tweets.FindUndoneReq(kind="like", tweet_ids=IDS, user_ids=IDS)),
         ("GetAuthorTweets", of_tweets.GetAuthorTweetsReq(author_ids=TEXTS)),
         *(("GetAuthorTweets", of_tweets.GetAuthorTweetsReq(limit=n)) for n in (-1, 1001)),

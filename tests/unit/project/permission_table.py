@@ -337,6 +337,7 @@ user_service.User/GetRelations         UNAUTHENTICATED  found  found  found     
 user_service.User/FindRelations        UNAUTHENTICATED  found  none   found      none
 user_service.User/GetFilters           UNAUTHENTICATED  found  none   none       none
 user_service.User/GetListMemberIds     UNAUTHENTICATED  none   NOT_FOUND NOT_FOUND NOT_FOUND
+user_service.User/ImportRelations      UNAUTHENTICATED  none   none   none       none
 user_service.User/FindDeleted          UNAUTHENTICATED  none   none   none       none
 user_service.User/FindHidden           UNAUTHENTICATED  found  found  found      found
 user_service.User/RefreshPictures      UNAUTHENTICATED  none   none   none       none
@@ -352,12 +353,16 @@ tweet_service.Tweet/GetAuthorTweets    UNAUTHENTICATED  found  none   none      
 tweet_service.Tweet/ListTweets         UNAUTHENTICATED  found  found  found      found
 tweet_service.Tweet/FindThreadMutes    UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindMarks          UNAUTHENTICATED  none   none   none       none
+tweet_service.Tweet/ImportTweets       UNAUTHENTICATED  none   none   none       none
+tweet_service.Tweet/FindImported       UNAUTHENTICATED  none   none   none       none
+tweet_service.Tweet/ImportBookmarks    UNAUTHENTICATED  found  found  found      found
 tweet_service.Tweet/FindUndone         UNAUTHENTICATED  none   found  found      found
 tweet_service.Tweet/FindFailedDrafts   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindDraftedMedia   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetTweetsByMedia   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetInvolvedIds     UNAUTHENTICATED  none   none   none       none
 media_service.Media/Claim              UNAUTHENTICATED  found  invalid invalid   invalid
+media_service.Media/ImportUpload       UNAUTHENTICATED  invalid invalid invalid  invalid
 media_service.Media/GetAttachments                 UNAUTHENTICATED found found found found
 notification_service.Notification/GetUnread        UNAUTHENTICATED found none none none
 notification_service.Notification/ShowNotifications UNAUTHENTICATED none none none none

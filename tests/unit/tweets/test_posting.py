@@ -67,6 +67,7 @@ def test_posting_responds_with_the_tweet(as_alice: APIClient, alice: User) -> No
             "num_replies": 0,
             "num_reposts": 0,
             "num_quotes": 0,
+            "imported": False,
             "created_at": row.created_at.isoformat(timespec="milliseconds").replace("+00:00", "Z"),
             "edited_at": None,
             "content_warning": "",

@@ -1,0 +1,51 @@
+"""Cuts records into batches, and hands each record to the importer of its kind."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from archives.importing import lists, tweets
+from archives.importing.outcomes import Outcome
+from archives.reading.records import Listed, Problem, Record, Tweet
+from common.errors import no_such
+from grpc_services.clients import accounts
+
+# The work of a batch, in plain tweets. A line of a list takes a transaction of its own.
+_BATCH = 200
+_LINE = 4
+_PICTURE = 25
+
+
+def batches(records: Iterable[Record]) -> Iterator[list[Record]]:
+    """Each takes a few seconds at most."""
+    batch: list[Record] = []
+    work = 0
+    for record in records:
+        batch.append(record)
+        work += _weigh(record)
+        if work >= _BATCH:
+            yield batch
+            batch, work = [], 0
+    if batch:
+        yield batch
+
+
+def _weigh(record: Record) -> int:
+    if isinstance(record, Tweet):
+        return 1 + len(record.text) // 1000 + _PICTURE * len(record.pictures)
+    return _LINE if isinstance(record, Listed) else 1
+
+
+def apply(batch: Sequence[Record], *, user_id: int, visibility: str | None = None) -> Outcome:
+    """`visibility` is the widest that a tweet gets.
+
+    After `Unavailable` and `TooMany` the caller repeats the batch. `NotFound` means that the
+    account is suspended or deleted.
+    """
+    user = accounts.find_user(user_id=user_id)
+    if user is None:
+        raise no_such("user")
+    outcome = Outcome(problems=[one for one in batch if isinstance(one, Problem)])
+    lists.apply([one for one in batch if isinstance(one, Listed)], user_id, outcome)
+    tweets.apply([one for one in batch if isinstance(one, Tweet)], user, visibility, outcome)
+    positions = {record.where: position for position, record in enumerate(batch)}
+    outcome.problems.sort(key=lambda problem: positions[problem.where])
+    return outcome

@@ -1,0 +1,20 @@
+"""The result of a batch."""
+
+from dataclasses import dataclass, field
+
+from archives.reading.records import Listed, Problem, Tweet, problem
+
+
+@dataclass(slots=True)
+class Outcome:
+    used: int = 0  # records that are in the account now, also from earlier
+    problems: list[Problem] = field(default_factory=list)
+
+    def add(self, record: Listed | Tweet, refusal: str | None) -> None:
+        if refusal:
+            self.report(record, refusal)
+        else:
+            self.used += 1
+
+    def report(self, record: Listed | Tweet, cause: str) -> None:
+        self.problems.append(problem(record.where, record.text, cause))

@@ -1,0 +1,42 @@
+"""Decodes text files as editors and spreadsheets save them."""
+
+import io
+import json
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from typing import IO
+
+from archives.reading.records import Unreadable
+
+_UNDECODED = re.compile("[\udc80-\udcff]+")
+
+
+@contextmanager
+def as_text(file: IO[bytes]) -> Iterator[IO[str]]:
+    """Reads UTF-8, -16 and -32 from the start, with any line ends. Leaves the file open.
+
+    Bytes of a code page become surrogates: see `as_western`.
+    """
+    file.seek(0)
+    encoding = json.detect_encoding(file.read(4))
+    file.seek(0)
+    text = io.TextIOWrapper(file, encoding, errors="surrogateescape")
+    try:
+        yield text
+    except UnicodeError:
+        raise Unreadable("is no readable text; save it as UTF-8") from None
+    finally:
+        with suppress(ValueError):  # the caller has closed the file
+            text.detach()
+
+
+def has_code_page(text: str) -> bool:
+    return bool(_UNDECODED.search(text))
+
+
+def as_western(text: str) -> str:
+    """Reads the bytes that were no UTF-8 as Windows-1252."""
+    return _UNDECODED.sub(
+        lambda run: run[0].encode(errors="surrogateescape").decode("cp1252", "replace"), text
+    )

@@ -1,0 +1,97 @@
+"""Tells a file's format by its content, and chooses the reader."""
+
+import re
+from collections.abc import Iterator
+from itertools import islice
+from typing import IO, NamedTuple
+
+from archives.reading import lists, own_archives, x_archives, x_tweets
+from archives.reading.decoding import as_text
+from archives.reading.json_records import START, read_objects
+from archives.reading.records import Kind, Record, Unreadable
+from archives.reading.zips import Zip, folder_of
+
+_HEAD_LENGTH = 4096
+_HEAD_OBJECTS = 5
+# X's files of deleted and of private tweets have the same shape under other names.
+_OTHER_FILE_OF_X = re.compile(r"YTD\.(?!tweets?\.)")
+_SPREADSHEET = "is a spreadsheet; save it as CSV"
+# The reasons to refuse other ZIPs, by a file in them.
+_OTHER_ZIPS = {
+    r"xl/workbook\.xml|content\.xml|index/document\.iwa": _SPREADSHEET,
+    r"outbox\.json": "has Mastodon's posts, which can't be imported; its CSV files can",
+    r"[^/]*\.(?:zip|csv)": "has no tweets; unpack it, and import the ZIP or each CSV file in it",
+}
+
+
+class _Archive(NamedTuple):
+    records: Iterator[Record]  # lazy
+    tells_visibility: bool
+
+
+def recognise(
+    file: IO[bytes], *, name: str = "", kind: Kind | None = None, visibility: str | None = None
+) -> Kind:
+    """Reads only the file's beginning, or a ZIP's directory. Raises `Unreadable`.
+
+    `kind` and `visibility` are the person's choices. They are needed where the file does not tell.
+    """
+    archive = _find_archive(file)
+    if archive is None:
+        return lists.recognise(file, name=name, kind=kind)
+    if kind not in (None, "tweets"):
+        raise Unreadable(f"is {kind}, but the file has tweets", field="kind")
+    if not (visibility or archive.tells_visibility):
+        raise Unreadable(
+            "is needed, because X's file does not say whether your tweets were protected: "
+            "choose who may see them, such as public or followers",
+            field="visibility",
+        )
+    return "tweets"
+
+
+def read(file: IO[bytes], kind: Kind) -> Iterator[Record]:
+    """The records, always in the same order. Raises `Unreadable`."""
+    archive = _find_archive(file)
+    return archive.records if archive else lists.read(file, kind)
+
+
+def count(file: IO[bytes], kind: Kind) -> int:
+    """Reads the whole file, so it finds damage before anything is imported."""
+    return sum(1 for _ in read(file, kind))
+
+
+def _find_archive(file: IO[bytes]) -> _Archive | None:
+    file.seek(0)
+    signature = file.read(4)
+    if signature in (b"PK\3\4", b"PK\5\6"):
+        return _open_zip(Zip(file))
+    if signature == b"\xd0\xcf\x11\xe0":
+        raise Unreadable(_SPREADSHEET)
+    with as_text(file) as text:
+        start = START.match(text.read(_HEAD_LENGTH))
+    if start is None:
+        return None
+    if _OTHER_FILE_OF_X.search(start["variable"] or ""):
+        raise Unreadable("is another file of X's archive; choose the ZIP, or tweets.js in it")
+    head = [entry for _, entry in islice(read_objects(file), _HEAD_OBJECTS)]
+    if any(map(own_archives.is_tweet, head)):
+        return _Archive(own_archives.read_tweets(read_objects(file)), tells_visibility=True)
+    if any(map(x_tweets.is_tweet, head)):
+        return _Archive(x_archives.read_alone(read_objects(file)), tells_visibility=False)
+    raise Unreadable(lists.UNKNOWN if head else "has no tweets")
+
+
+def _open_zip(zip: Zip) -> _Archive:
+    if (folder := own_archives.find_folder(zip)) is not None:
+        return _Archive(own_archives.read_zip(zip, folder), tells_visibility=True)
+    folders = {folder_of(path) for path in zip.find(x_archives.TWEETS)}
+    if len(folders) > 1:
+        raise Unreadable("has tweets in several folders; import each archive by itself")
+    for folder in folders:
+        head = islice(zip.read_objects(x_archives.TWEETS, folder), _HEAD_OBJECTS)
+        if any(x_tweets.is_tweet(entry) for _, entry in head):
+            visibility = x_archives.find_visibility(zip, folder)
+            return _Archive(x_archives.read_zip(zip, folder), tells_visibility=bool(visibility))
+    reasons = (reason for pattern, reason in _OTHER_ZIPS.items() if zip.find(pattern))
+    raise Unreadable(next(reasons, "has no tweets of X (data/tweets.js) or of this site"))

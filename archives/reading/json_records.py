@@ -1,0 +1,111 @@
+"""Streams the objects of a JSON array, of X's `window.YTD.… = […]`, or of JSON lines.
+
+The parser sees a window of the text, which bounds a record's size and the memory.
+"""
+
+import json
+import re
+from collections.abc import Iterator
+from typing import IO, Any, TypeAlias
+
+from archives.reading.decoding import as_text
+from archives.reading.records import MAX_RECORD_LENGTH, MAX_TWEETS, Unreadable
+
+Json: TypeAlias = dict[str, Any]
+
+# The errors of reading an object whose values are missing or have other types.
+MISSHAPEN = (LookupError, TypeError, AttributeError, ValueError, OverflowError)
+
+# White space, marks that editors leave, comments and separators.
+_GAP = r"(?:[\s\ufeff\x1a,;]++|//[^\n]*+|/\*(?s:.*?)\*/)*+"
+_BETWEEN = re.compile(_GAP)
+START = re.compile(
+    rf"{_GAP}(?:(?P<variable>[\w. ]{{1,80}}+)\s*+=)?\s*+(?:(?P<array>\[)(?={_GAP}[{{\]])|(?={{))"
+)
+_DECODER = json.JSONDecoder(strict=False)
+
+
+class _Window:
+    """The text from `position` on is a longest record at least, or the rest of the file."""
+
+    def __init__(self, source: IO[str]) -> None:
+        self._source = source
+        self.text, self.position, self.line = "", 0, 1
+        self.move_to(0)
+
+    def move_to(self, position: int) -> None:
+        self.line += self.text.count("\n", self.position, position)
+        self.position = position
+        is_short = len(self.text) - position < MAX_RECORD_LENGTH
+        if is_short and (more := self._source.read(MAX_RECORD_LENGTH)):
+            self.text, self.position = self.text[position:] + more, 0
+
+    def skip(self, pattern: re.Pattern[str]) -> re.Match[str] | None:
+        found = pattern.match(self.text, self.position)
+        if found:
+            self.move_to(found.end())
+        return found
+
+    def peek(self) -> str:
+        """The first character after a gap; empty at the end."""
+        self.skip(_BETWEEN)
+        return self.text[self.position : self.position + 1]
+
+
+def read_objects(file: IO[bytes], name: str = "") -> Iterator[tuple[str, Json]]:
+    """Each object with its place. `name` is the file's in a ZIP."""
+    prefix = f"{name}, " if name else ""
+    with as_text(file) as source:
+        window = _Window(source)
+        start = window.skip(START)
+        end = "]" if start and start["array"] else ""
+        for _ in range(MAX_TWEETS + 1):
+            if window.peek() == end:
+                break
+            yield f"{prefix}line {window.line}", _decode(window, prefix)
+        else:
+            raise too_many()
+        window.move_to(window.position + len(end))
+        if window.peek():
+            raise Unreadable(
+                f"goes on after its end in {prefix}line {window.line}; import each part by itself"
+            )
+
+
+def _decode(window: _Window, prefix: str) -> Json:
+    start = window.position
+    try:
+        value, end = _DECODER.raw_decode(window.text, start)
+    except (ValueError, RecursionError) as error:
+        line = window.line + window.text.count("\n", start, getattr(error, "pos", start))
+        raise Unreadable(
+            f"has JSON that is damaged, cut off or too long in {prefix}line {line}; "
+            "use the file as you downloaded it"
+        ) from None
+    if end - start > MAX_RECORD_LENGTH:
+        raise Unreadable(f"has a record that is too long in {prefix}line {window.line}")
+    window.move_to(end)
+    return value if isinstance(value, dict) else {}
+
+
+def too_many() -> Unreadable:
+    return Unreadable(f"must have at most {MAX_TWEETS:,} tweets")
+
+
+def text_of(value: object) -> str:
+    """Empty for null. Raises `TypeError` for anything else that is no string."""
+    if not isinstance(value, str | None):
+        raise TypeError("not a text")
+    return value or ""
+
+
+def id_of(value: object) -> int:
+    """Of a string or a number; 0 for none. Raises `ValueError`."""
+    id = int(str(value or 0))
+    if not 0 <= id < 2**63:
+        raise ValueError("not an id")
+    return id
+
+
+def is_true(value: object) -> bool:
+    return str(value).lower() in ("true", "1")

@@ -1,0 +1,86 @@
+"""Reads the archives that this program exports, on any site."""
+
+from collections.abc import Iterable, Iterator
+
+from archives.reading import lists
+from archives.reading.decoding import has_code_page
+from archives.reading.json_records import MISSHAPEN, Json, id_of, is_true, text_of
+from archives.reading.records import Kind, Problem, Record, Tweet, Unreadable, problem
+from archives.reading.zips import Zip, folder_of
+from common.times import parse_time
+
+_FORMAT = "microblog-archive"
+_VERSION = 1
+_MANIFEST = r"manifest\.json"
+# Blocks come first, so that the blocked never see the tweets.
+_LISTS: dict[str, Kind] = {
+    "blocked_accounts.csv": "blocks",
+    "muted_accounts.csv": "mutes",
+    "following_accounts.csv": "follows",
+    "bookmarks.csv": "bookmarks",
+}
+
+
+def find_folder(zip: Zip) -> str | None:
+    """The folder of the archive, or None if the ZIP is not ours."""
+    for folder in map(folder_of, zip.find(_MANIFEST)[:1]):
+        _, manifest = next(zip.read_objects(_MANIFEST, folder), ("", {}))
+        if manifest.get("format") == _FORMAT:
+            if manifest.get("version") != _VERSION:
+                raise Unreadable("comes from a newer version of this site's program")
+            return folder
+    return None
+
+
+def is_tweet(entry: Json) -> bool:
+    return {"id", "content", "created_at", "visibility"} <= entry.keys()
+
+
+def read_zip(zip: Zip, folder: str) -> Iterator[Record]:
+    for name, kind in _LISTS.items():
+        for path in zip.find(name, folder):
+            with zip.open_text(path) as file:
+                yield from lists.read(file, kind, name)
+    for name in (r"tweets\.jsonl", r"messages\.jsonl"):
+        yield from read_tweets(zip.read_objects(name, folder), zip, folder)
+
+
+def read_tweets(
+    entries: Iterable[tuple[str, Json]], zip: Zip | None = None, folder: str = ""
+) -> Iterator[Tweet | Problem]:
+    for where, entry in entries:
+        try:
+            tweet = _read_tweet(entry, zip, folder)
+        except MISSHAPEN:
+            yield problem(where, "", "this tweet has no readable id, created_at or content")
+            continue
+        if has_code_page(tweet.text + tweet.content_warning):
+            yield problem(where, tweet.text, "this text has an unknown encoding; save it as UTF-8")
+        else:
+            yield tweet
+
+
+def _read_tweet(entry: Json, zip: Zip | None, folder: str) -> Tweet:
+    id = id_of(entry["id"])
+    pictures = [
+        zip.take_picture(folder + text_of(one["path"]), text_of(one.get("alt"))) if zip else None
+        for one in entry.get("media") or []
+    ]
+    losses = {
+        "a picture is not in the file": not all(pictures),
+        "the tweet's poll is left out": bool(entry.get("poll")),
+    }
+    return Tweet(
+        where=f"tweet {id}",
+        text=text_of(entry["content"]),
+        key=str(id),
+        created_at=parse_time(entry["created_at"].strip()),
+        visibility=text_of(entry.get("visibility")).strip().lower() or "mentioned",
+        parent_key=str(id_of(entry.get("parent_id")) or ""),
+        quote_key=str(id_of(entry.get("quote_of")) or ""),
+        content_warning=text_of(entry.get("content_warning")),
+        sensitive=is_true(entry.get("sensitive")),
+        language=text_of(entry.get("language")),
+        pictures=tuple(filter(None, pictures)),
+        losses=tuple(cause for cause, applies in losses.items() if applies),
+    )

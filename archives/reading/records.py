@@ -1,0 +1,88 @@
+"""The records of a file, and the limits on it."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import IO, Literal, TypeAlias, get_args
+
+Kind: TypeAlias = Literal["follows", "blocks", "mutes", "bookmarks", "tweets"]
+KINDS: tuple[Kind, ...] = get_args(Kind)
+
+MEGABYTE = 1024 * 1024
+MAX_ENTRIES = 50_000  # files in a ZIP
+MAX_UNPACKED_BYTES = 4096 * MEGABYTE
+MAX_TEXT_BYTES = 1024 * MEGABYTE  # of these, in the files that are parsed
+MAX_TWEETS = 500_000
+MAX_RECORD_LENGTH = 500_000  # characters of one tweet's JSON
+MAX_LINES = 100_000  # of a list
+MAX_LINE_LENGTH = 4000
+_EXCERPT_LENGTH = 100
+
+
+class Unreadable(Exception):
+    """The file can't be imported. `message` continues the name of the request's `field`."""
+
+    def __init__(self, message: str, *, field: str = "file") -> None:
+        super().__init__(message)
+        self.message = message
+        self.field = field
+
+
+@dataclass(frozen=True, slots=True)
+class Problem:
+    """A line or a tweet that was not used, or only in part."""
+
+    where: str
+    text: str  # from the file
+    cause: str
+
+
+def problem(where: str, text: str, cause: str) -> Problem:
+    return Problem(where, excerpt(text), cause)
+
+
+def excerpt(text: str) -> str:
+    """The beginning, in one line that every database stores."""
+    return "".join(one if one.isprintable() else " " for one in text.strip()[:_EXCERPT_LENGTH])
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Listed:
+    """A line of a list: an account, or a bookmarked tweet."""
+
+    where: str
+    text: str
+    kind: Kind
+    name: str  # a username in lower case, or a tweet's id
+    host: str  # in lower case, without a port; empty if the line names none
+    hides_notifications: bool = True  # of a mute
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Picture:
+    """A picture or a video in a ZIP."""
+
+    size: int
+    alt: str
+    copy_to: Callable[[IO[bytes]], None] = field(repr=False, compare=False)  # raises `Unreadable`
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Tweet:
+    """A tweet. Its keys are those of `grpc_services.clients.imports.OldTweet`."""
+
+    where: str
+    text: str
+    key: str
+    created_at: datetime
+    visibility: str | None  # None if the archive does not say
+    parent_key: str = ""
+    quote_key: str = ""
+    content_warning: str = ""
+    sensitive: bool = False
+    language: str = ""
+    pictures: tuple[Picture, ...] = ()
+    losses: tuple[str, ...] = ()  # a cause for each part that can't be imported
+
+
+Record: TypeAlias = Listed | Tweet | Problem

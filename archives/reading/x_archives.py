@@ -1,0 +1,163 @@
+"""Reads X's archives, the oldest tweet first, so that a reply follows the tweet that it answers.
+
+X's files have no order. They are sorted in a temporary SQLite file, which keeps the memory flat.
+"""
+
+import json
+import sqlite3
+from collections.abc import Iterable, Iterator
+from contextlib import closing, suppress
+from dataclasses import dataclass, field, replace
+from itertools import islice
+
+from archives.reading import x_tweets
+from archives.reading.decoding import as_western, has_code_page
+from archives.reading.json_records import MISSHAPEN, Json, too_many
+from archives.reading.records import MAX_TWEETS, Problem, Tweet, Unreadable, problem
+from archives.reading.x_tweets import XTweet
+from archives.reading.zips import Zip
+from common.times import from_ms
+
+_PART = r"(?:-part\d{1,3})?\.js"
+TWEETS = f"tweets?{_PART}"
+_NOTES = f"note-tweet{_PART}"
+_RESTRICTED = f"(?:twitter-circle|community)-tweet{_PART}"
+
+_TABLES = """
+CREATE TABLE tweet (id INTEGER PRIMARY KEY, first_id, at_ms, json);
+CREATE INDEX tweet_by_time ON tweet (at_ms, id);
+CREATE TABLE note (at_ms, json);
+CREATE INDEX note_by_time ON note (at_ms);
+CREATE TABLE restricted (id INTEGER PRIMARY KEY);
+"""
+# A note's time may differ a little from its tweet's. A thread has 25 parts at most.
+_NEAR_NOTES = "SELECT json FROM note WHERE at_ms BETWEEN :at - 2000 AND :at + 2000 LIMIT 25"
+_MAX_CHANGES = 100  # of the account's protection
+# Their Windows code page is 1252.
+_WESTERN = ("ca", "da", "de", "en", "es", "fi", "fr", "it", "nl", "no", "pt", "sv")
+
+
+@dataclass(frozen=True, slots=True)
+class _Surroundings:
+    """The facts that a ZIP has beside the tweets."""
+
+    zip: Zip | None = None
+    visibility: str | None = None
+    paths: dict[str, list[str]] = field(default_factory=dict)  # of pictures, by tweet id
+
+
+def find_visibility(zip: Zip, folder: str) -> str | None:
+    """X records only the changes of the last six months, so most archives give None."""
+    entries = islice(zip.read_objects(r"protected-history\.js", folder), _MAX_CHANGES)
+    with suppress(*MISSHAPEN):
+        changes = [entry["protectedHistory"] for _, entry in entries]
+        last = max(changes, key=lambda change: change["protectedAt"])
+        if len(changes) < _MAX_CHANGES:
+            return "public" if last["action"].lower().startswith("unprotect") else "followers"
+    return None
+
+
+def read_zip(zip: Zip, folder: str) -> Iterator[Tweet | Problem]:
+    around = _Surroundings(zip, find_visibility(zip, folder))
+    for path in zip.find(r"tweets?_media/\d+-[^/]+", folder):
+        around.paths.setdefault(path.rpartition("/")[2].partition("-")[0], []).append(path)
+    with _open_database() as database:
+        for where, entry in _limit(zip.read_objects(_NOTES, folder)):
+            try:
+                at_ms, text = x_tweets.read_note(entry)
+                database.execute("INSERT INTO note VALUES (?, ?)", [at_ms, json.dumps(text)])
+            except MISSHAPEN:
+                yield problem(where, "", "the rest of this long tweet can't be read")
+        for where, entry in _limit(zip.read_objects(_RESTRICTED, folder)):
+            try:
+                database.execute("REPLACE INTO restricted VALUES (?)", [x_tweets.read_id(entry)])
+            except MISSHAPEN:
+                raise Unreadable(f"has a private tweet without an id in {where}") from None
+        tweets = zip.read_objects(f"{TWEETS}|{_RESTRICTED}", folder)
+        yield from _sort(tweets, database, around)
+
+
+def read_alone(entries: Iterable[tuple[str, Json]]) -> Iterator[Tweet | Problem]:
+    with _open_database() as database:
+        yield from _sort(entries, database, _Surroundings())
+
+
+def _open_database() -> closing[sqlite3.Connection]:
+    """A database without a name is a file that is deleted with its process at the latest."""
+    database = sqlite3.connect("", check_same_thread=False)
+    database.executescript(_TABLES)
+    return closing(database)
+
+
+def _limit(entries: Iterable[tuple[str, Json]]) -> Iterator[tuple[str, Json]]:
+    for number, entry in enumerate(entries):
+        if number == MAX_TWEETS:
+            raise too_many()
+        yield entry
+
+
+def _sort(
+    entries: Iterable[tuple[str, Json]], database: sqlite3.Connection, around: _Surroundings
+) -> Iterator[Tweet | Problem]:
+    for where, entry in _limit(entries):
+        try:
+            tweet = x_tweets.read_tweet(entry)
+        except MISSHAPEN:
+            yield problem(where, "", "this tweet has no readable id_str, created_at or full_text")
+            continue
+        row = [tweet.id, tweet.first_id, tweet.at_ms, json.dumps(tweet)]
+        database.execute("REPLACE INTO tweet VALUES (?, ?, ?, ?)", row)
+    for (stored,) in database.execute("SELECT json FROM tweet ORDER BY at_ms, id"):
+        yield _record(XTweet(*json.loads(stored)), database, around)
+
+
+def _record(tweet: XTweet, database: sqlite3.Connection, around: _Surroundings) -> Tweet | Problem:
+    where = f"tweet {tweet.id}"
+    if tweet.is_retweet:
+        return problem(where, tweet.text, "this is a retweet, and its original is not on this site")
+    if tweet.newest_id != tweet.id and _find_key(tweet.newest_id, database):
+        return problem(where, tweet.text, "this is an earlier version of an edited tweet")
+    if has_code_page(tweet.text) and tweet.language not in _WESTERN:
+        return problem(where, tweet.text, "this text has an unknown encoding; save it as UTF-8")
+
+    notes = (json.loads(note) for (note,) in database.execute(_NEAR_NOTES, {"at": tweet.at_ms}))
+    restricted = database.execute("SELECT 1 FROM restricted WHERE id = ?", [tweet.id]).fetchone()
+    parent_id = tweet.parent_id
+    record = Tweet(
+        where=where,
+        text=as_western(x_tweets.complete(tweet.text, notes)),
+        key=f"x:{tweet.first_id}",
+        created_at=from_ms(tweet.at_ms),
+        visibility="mentioned" if restricted or tweet.is_restricted else around.visibility,
+        parent_key=(_find_key(parent_id, database) or f"x:{parent_id}") if parent_id else "",
+        sensitive=tweet.sensitive,
+        language=tweet.language,
+    )
+    return _with_pictures(record, tweet, around) if tweet.files else record
+
+
+def _find_key(id: int, database: sqlite3.Connection) -> str | None:
+    """Each version of an edited tweet has an id of its own. They share the first one's key."""
+    row = database.execute("SELECT first_id FROM tweet WHERE id = ?", [id]).fetchone()
+    return f"x:{row[0]}" if row else None
+
+
+def _with_pictures(record: Tweet, tweet: XTweet, around: _Surroundings) -> Tweet:
+    """A file's name is the tweet's id and the name in its URL. A video has another name."""
+    paths = around.paths.get(str(tweet.id)) or around.paths.get(str(tweet.first_id), [])
+    by_name = {path.rpartition("/")[2].partition("-")[2]: path for path in paths}
+    named = [(by_name.pop(name, None), alt) for name, alt in tweet.files]
+    others = iter(by_name.values())
+    pictures = tuple(
+        picture
+        for path, alt in named
+        if around.zip and (picture := around.zip.take_picture(path or next(others, ""), alt))
+    )
+    if len(pictures) == len(tweet.files):
+        return replace(record, pictures=pictures)
+    return replace(
+        record,
+        pictures=pictures,
+        text=f"{record.text} {tweet.files_link}".strip(),
+        losses=("a picture is not in the file, so the tweet links to it",),
+    )

@@ -1,0 +1,125 @@
+"""Reads single tweets of X's archives. Each function raises `MISSHAPEN` for another shape."""
+
+import re
+from collections.abc import Iterable, Mapping
+from datetime import UTC, datetime
+from email.utils import parsedate_to_datetime
+from typing import NamedTuple
+
+from archives.reading.json_records import Json, id_of, is_true, text_of
+from archives.reading.records import MAX_RECORD_LENGTH
+from common.times import parse_time, to_ms
+
+_ID_EPOCH_MS = 1288834974657  # X's ids count milliseconds from here, above 22 other bits
+_SHORT_LINK = re.compile(r"https?://t\.co/[A-Za-z0-9]+")
+# X escapes these only. `html.unescape` would also change the `&copy=1` of a link.
+_ESCAPES = {"&lt;": "<", "&gt;": ">", "&quot;": '"', "&#39;": "'", "&amp;": "&"}
+_RETWEET = re.compile(r"RT @\w+: ")
+_ANSWERED = re.compile(r"(?:@\w+ )*")
+_COMPARED_LENGTH = 100
+# X has outdated codes, and three-letter ones for tweets without a language.
+_LANGUAGES = {"in": "id", "iw": "he", "ckb": "ckb"}
+
+
+class XTweet(NamedTuple):
+    """The used part of a tweet. All values are plain JSON."""
+
+    id: int
+    at_ms: int
+    text: str
+    parent_id: int
+    language: str
+    sensitive: bool
+    is_restricted: bool  # to a community, or deleted
+    is_retweet: bool
+    newest_id: int  # of its versions
+    first_id: int
+    files: list[tuple[str, str]]  # the name and the alt text of each picture
+    files_link: str  # shows the pictures on X
+
+
+def is_tweet(entry: Json) -> bool:
+    tweet = entry.get("tweet", entry)
+    return isinstance(tweet, dict) and any(
+        keys <= tweet.keys() for keys in ({"full_text"}, {"text", "id_str"})
+    )
+
+
+def read_id(entry: Json) -> int:
+    tweet = entry.get("tweet", entry)
+    return id_of(tweet.get("id_str") or tweet["id"])
+
+
+def read_tweet(entry: Json) -> XTweet:
+    tweet = entry.get("tweet", entry)  # archives before 2020 have no wrapper
+    id = read_id(entry)
+    entities = tweet.get("entities") or {}
+    media = (tweet.get("extended_entities") or entities).get("media") or []
+    links = {one.get("url"): one.get("expanded_url") for one in entities.get("urls") or []}
+    text = text_of(tweet["full_text"] if "full_text" in tweet else tweet["text"])
+    for escape, character in _ESCAPES.items():
+        text = text.replace(escape, character)
+    edits = tweet.get("edit_info") or {}
+    first = edits.get("initial") or (edits.get("edit") or {}).get("editControlInitial") or {}
+    versions = [id, *map(id_of, first.get("editTweetIds") or [])]
+    language = text_of(tweet.get("lang")).lower().partition("-")[0]
+    return XTweet(
+        id=id,
+        at_ms=_read_time(tweet["created_at"], id),
+        text=_expand(text, links | {one.get("url"): "" for one in media}),
+        parent_id=id_of(
+            tweet.get("in_reply_to_status_id_str") or tweet.get("in_reply_to_status_id")
+        ),
+        language=_LANGUAGES.get(language, language if len(language) == 2 else ""),
+        sensitive=is_true(tweet.get("possibly_sensitive")),
+        is_restricted=any(tweet.get(name) for name in ("community_id", "deleted_at")),
+        is_retweet=bool(_RETWEET.match(text) or tweet.get("retweeted_status")),
+        newest_id=max(versions),
+        first_id=min(versions),
+        files=[(_file_name(one), text_of(one.get("ext_alt_text"))) for one in media],
+        files_link=text_of(media[0].get("expanded_url") or media[0].get("url")) if media else "",
+    )
+
+
+def read_note(entry: Json) -> tuple[int, str]:
+    """The time and the whole text of a long tweet. X does not escape this text."""
+    note = entry["noteTweet"]
+    links = {one["shortUrl"]: one["expandedUrl"] for one in note["core"].get("urls") or []}
+    return to_ms(parse_time(note["createdAt"])), _expand(text_of(note["core"]["text"]), links)
+
+
+def complete(text: str, notes: Iterable[str]) -> str:
+    """The note that begins as the cut text does, or else the text. A note names no tweet's id.
+
+    A reply's text begins with the answered names, and its note does not.
+    """
+    body = _ANSWERED.sub("", text, count=1)
+    beginning = body.rpartition("…")[0].rstrip()
+    if not beginning and len(body) > _COMPARED_LENGTH:  # cut without a mark
+        beginning = body[:_COMPARED_LENGTH]
+    for note in notes:
+        whole = _ANSWERED.sub("", note, count=1)
+        if beginning and whole.startswith(beginning) and not body.startswith(whole):
+            return text.removesuffix(body) + whole
+    return text
+
+
+def _expand(text: str, links: Mapping[str, str | None]) -> str:
+    targets = {short: text_of(long) for short, long in links.items() if long is not None}
+    if sum(len(targets.get(short, "")) for short in _SHORT_LINK.findall(text)) > MAX_RECORD_LENGTH:
+        raise ValueError("the links are too long")
+    return _SHORT_LINK.sub(lambda link: targets.get(link[0], link[0]), text).strip()
+
+
+def _read_time(text: str, id: int) -> int:
+    """The date has whole seconds. Since 2010 the id has the milliseconds."""
+    text = text.strip()
+    moment = datetime.fromisoformat(text) if text[:4].isdigit() else parsedate_to_datetime(text)
+    at_ms = to_ms(moment.replace(tzinfo=moment.tzinfo or UTC).astimezone(UTC))
+    exact_ms = (id >> 22) + _ID_EPOCH_MS
+    return exact_ms if exact_ms // 1000 == at_ms // 1000 else at_ms
+
+
+def _file_name(media: Json) -> str:
+    url = text_of(media.get("media_url_https") or media.get("media_url"))
+    return url.rpartition("/")[2].lower()

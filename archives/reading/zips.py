@@ -1,0 +1,113 @@
+"""Reads a ZIP within limits. No name in it is ever used as a path."""
+
+import re
+import shutil
+import struct
+import zipfile
+import zlib
+from collections.abc import Iterator
+from contextlib import contextmanager
+from functools import partial
+from typing import IO
+
+from archives.reading.json_records import Json, read_objects
+from archives.reading.records import (
+    MAX_ENTRIES,
+    MAX_TEXT_BYTES,
+    MAX_UNPACKED_BYTES,
+    MEGABYTE,
+    Picture,
+    Unreadable,
+    excerpt,
+)
+
+_MAX_DIRECTORY_BYTES = 140 * MAX_ENTRIES
+_TOO_MANY = f"must hold at most {MAX_ENTRIES:,} files; pack only the tweets and their pictures"
+_DAMAGED = (zipfile.BadZipFile, zlib.error, struct.error, EOFError, ValueError, NotImplementedError)
+# `zipfile` unpacks the others without a limit on memory, or not at all.
+_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
+_ENCRYPTED = 0x1
+
+
+class _Limited:
+    """Refuses a huge directory, which `zipfile` reads in one call and parses as a whole."""
+
+    def __init__(self, file: IO[bytes]) -> None:
+        self._file = file
+        self.seek, self.tell, self.seekable = file.seek, file.tell, file.seekable
+
+    def read(self, size: int = -1, /) -> bytes:
+        if size > _MAX_DIRECTORY_BYTES:
+            raise Unreadable(_TOO_MANY)
+        return self._file.read(size)
+
+
+class Zip:
+    """Paths are in lower case, with forward slashes."""
+
+    def __init__(self, file: IO[bytes]) -> None:
+        self._size = file.seek(0, 2)
+        try:
+            self._zip = zipfile.ZipFile(_Limited(file))
+        except _DAMAGED:
+            raise Unreadable("is a damaged or incomplete ZIP; download it again") from None
+        entries = self._zip.infolist()
+        if len(entries) > MAX_ENTRIES:
+            raise Unreadable(_TOO_MANY)
+        if sum(entry.file_size for entry in entries) > MAX_UNPACKED_BYTES:
+            raise Unreadable(f"must unpack to at most {MAX_UNPACKED_BYTES // MEGABYTE:,} MB")
+        self._entries = {entry.filename.replace("\\", "/").lower(): entry for entry in entries}
+        self._text_bytes = 0
+        self._taken: set[zipfile.ZipInfo] = set()
+
+    def find(self, pattern: str, folder: str | None = None) -> list[str]:
+        """The paths that match below the folder, or below any. The shortest comes first."""
+        start = "(?:.*/)?" if folder is None else re.escape(folder)
+        found = filter(re.compile(f"{start}(?:{pattern})").fullmatch, self._entries)
+        return sorted(found, key=lambda path: (len(path), path))
+
+    @contextmanager
+    def open_text(self, path: str) -> Iterator[IO[bytes]]:
+        self._text_bytes += self._entries[path].file_size
+        if self._text_bytes > MAX_TEXT_BYTES:
+            raise Unreadable(f"must unpack to at most {MAX_TEXT_BYTES // MEGABYTE:,} MB of text")
+        with self._open(self._entries[path]) as file:
+            yield file
+
+    def read_objects(self, pattern: str, folder: str) -> Iterator[tuple[str, Json]]:
+        """The objects of all files that match."""
+        for path in self.find(pattern, folder):
+            with self.open_text(path) as file:
+                yield from read_objects(file, path.removeprefix(folder))
+
+    def take_picture(self, path: str, alt: str) -> Picture | None:
+        """Gives each file once, so that all pictures together keep within the unpacked size."""
+        entry = self._entries.get(path.lower())
+        if entry is None or entry in self._taken:
+            return None
+        self._taken.add(entry)
+        return Picture(size=entry.file_size, alt=alt, copy_to=partial(self._copy, entry))
+
+    def _copy(self, entry: zipfile.ZipInfo, target: IO[bytes]) -> None:
+        with self._open(entry) as file:
+            shutil.copyfileobj(file, target)
+
+    @contextmanager
+    def _open(self, entry: zipfile.ZipInfo) -> Iterator[IO[bytes]]:
+        if entry.flag_bits & _ENCRYPTED:
+            raise Unreadable("has a password; pack it without one")
+        if entry.compress_type not in _METHODS:
+            raise Unreadable("has an unusual compression; pack it with the method Deflate")
+        damaged = Unreadable(f"is damaged in {excerpt(entry.filename)}; download it again")
+        if not 0 <= entry.header_offset < self._size:
+            raise damaged
+        try:
+            with self._zip.open(entry) as file:
+                yield file
+        except _DAMAGED as error:
+            raise damaged from error
+
+
+def folder_of(path: str) -> str:
+    """With its slash, or empty."""
+    return path[: path.rfind("/") + 1]

@@ -1,0 +1,126 @@
+"""The calls by which an import writes to accounts, tweets and media. Each is idempotent.
+
+A refusal is a sentence for the importing person, or empty if the item was taken.
+"""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import NamedTuple
+
+from common import media_limits
+from common.batches import batched
+from common.times import to_ms
+from grpc_services.clients import accounts, media, tweets
+from grpc_services.clients.calls import MAX_IDS, call, call_batches
+from grpc_services.generated import media_service_pb2, tweet_service_pb2, user_service_pb2
+
+# Characters of an imported tweet. `MAX_IDS` of them fit into one message with all their hashtags.
+MAX_CONTENT = 2000
+MAX_LINES = 100  # relations or bookmarks in one call; each takes a transaction
+_EXTRA_SECONDS = 20
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OldTweet:
+    """A tweet of an archive. Its key is its id in our archives, and `x:` with its id in X's."""
+
+    key: str
+    created_at: datetime
+    content: str
+    visibility: str
+    # These two count only if they name an older tweet of the same user.
+    parent_key: str = ""
+    quote_key: str = ""
+    content_warning: str = ""
+    sensitive: bool = False
+    language: str = ""
+    media_ids: Sequence[int] = ()
+
+
+class Imported(NamedTuple):
+    refusals: dict[str, str]  # by key
+    unquoted: set[str]  # the keys of new tweets that lack the tweet which they quoted
+
+
+class OldRelation(NamedTuple):
+    kind: str  # follows, blocks or mutes
+    username: str
+    hides_notifications: bool
+
+
+class Upload(NamedTuple):
+    id: int
+    is_image: bool
+    is_ready: bool
+
+
+def add_relations(relations: Sequence[OldRelation], *, user_id: int) -> list[str]:
+    """Returns a refusal for each."""
+    refusals: list[str] = []
+    for batch in batched(relations, MAX_LINES):
+        request = user_service_pb2.ImportRelationsReq(
+            user_id=str(user_id),
+            relations=[user_service_pb2.OldRelationStruct(**one._asdict()) for one in batch],
+        )
+        method = accounts.stub().ImportRelations
+        refusals += call(method, request, accounts.SERVICE, extra_seconds=_EXTRA_SECONDS).refusals
+    return refusals
+
+
+def add_bookmarks(tweet_ids: Sequence[str], *, user_id: int) -> list[str]:
+    """Returns a refusal for each."""
+    refusals: list[str] = []
+    for batch in batched(tweet_ids, MAX_LINES):
+        request = tweet_service_pb2.ImportBookmarksReq(user_id=str(user_id), tweet_ids=batch)
+        method = tweets.stub().ImportBookmarks
+        refusals += call(method, request, tweets.SERVICE, extra_seconds=_EXTRA_SECONDS).refusals
+    return refusals
+
+
+def find_known(keys: Collection[str], *, user_id: int) -> set[str]:
+    """The keys for which `add_tweets` would write nothing, because the user has or had them."""
+    answers = call_batches(
+        tweets.stub().FindImported,
+        lambda batch: tweet_service_pb2.FindImportedReq(user_id=str(user_id), keys=batch),
+        keys,
+        tweets.SERVICE,
+    )
+    return {key for answer in answers for key in answer.keys}
+
+
+def add_tweets(old: Sequence[OldTweet], *, user_id: int) -> Imported:
+    """Takes the oldest first."""
+    imported = Imported({}, set())
+    for batch in batched(map(_struct, old), MAX_IDS):
+        request = tweet_service_pb2.ImportTweetsReq(user_id=str(user_id), tweets=batch)
+        method = tweets.stub().ImportTweets
+        answer = call(method, request, tweets.SERVICE, extra_seconds=_EXTRA_SECONDS)
+        imported.refusals.update(answer.refusals)
+        imported.unquoted.update(answer.unquoted)
+    return imported
+
+
+def _struct(tweet: OldTweet) -> tweet_service_pb2.OldTweetStruct:
+    return tweet_service_pb2.OldTweetStruct(
+        key=tweet.key,
+        created_at_ms=to_ms(tweet.created_at),
+        content=tweet.content,
+        visibility=tweet.visibility,
+        parent_key=tweet.parent_key,
+        quote_key=tweet.quote_key,
+        content_warning=tweet.content_warning,
+        sensitive=tweet.sensitive,
+        language=tweet.language,
+        media_ids=map(str, tweet.media_ids),
+    )
+
+
+def add_upload(upload_key: str, *, user_id: int, alt: str, key: str) -> Upload:
+    """As `POST /media` with the idempotency `key`. Raises `Invalid` for a refused file."""
+    request = media_service_pb2.ImportUploadReq(
+        upload_key=upload_key, owner_id=str(user_id), alt=alt, idempotency_key=key
+    )
+    seconds = media_limits.DECODER_WAIT_SECONDS + media_limits.DECODER_IMAGE_SECONDS
+    answer = call(media.stub().ImportUpload, request, media.SERVICE, extra_seconds=seconds)
+    return Upload(int(answer.id), answer.is_image, answer.is_ready)

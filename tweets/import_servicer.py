@@ -1,0 +1,76 @@
+"""The RPCs of `tweet_service.proto` that imports call."""
+
+import re
+from typing import get_args
+
+import grpc
+
+from common.errors import Malformed, NotFound
+from common.ids import require_id
+from common.times import from_ms
+from grpc_services.clients.imports import MAX_LINES, OldTweet
+from grpc_services.generated import tweet_service_pb2 as pb
+from grpc_services.requests import check_size, read_ids, read_option
+from grpc_services.words import Visibility
+from tweets.services import importing, marks
+
+_KEY = re.compile(r"[a-z0-9:+]{0,40}")
+_LATEST_MS = 2**43  # far in the future, and still a date on every system
+
+
+class ImportServicer:
+    def ImportTweets(
+        self, request: pb.ImportTweetsReq, context: grpc.ServicerContext
+    ) -> pb.ImportTweetsRes:
+        check_size("tweets", request.tweets)
+        refusals, unquoted = importing.import_tweets(
+            [*map(_read_tweet, request.tweets)], user_id=require_id(request.user_id, "user")
+        )
+        return pb.ImportTweetsRes(refusals=refusals, unquoted=unquoted)
+
+    def FindImported(
+        self, request: pb.FindImportedReq, context: grpc.ServicerContext
+    ) -> pb.FindImportedRes:
+        check_size("keys", request.keys)
+        known = importing.find_known(
+            [*map(_read_key, request.keys)], user_id=require_id(request.user_id, "user")
+        )
+        return pb.FindImportedRes(keys=list(known))
+
+    def ImportBookmarks(
+        self, request: pb.ImportBookmarksReq, context: grpc.ServicerContext
+    ) -> pb.ImportBookmarksRes:
+        check_size("tweet_ids", request.tweet_ids, MAX_LINES)
+        user_id = require_id(request.user_id, "user")
+        return pb.ImportBookmarksRes(refusals=[_bookmark(id, user_id) for id in request.tweet_ids])
+
+
+def _bookmark(tweet_id: str, user_id: int) -> str:
+    try:
+        marks.bookmark(tweet_id=require_id(tweet_id, "tweet"), user_id=user_id)
+    except NotFound as error:
+        return error.message
+    return ""
+
+
+def _read_key(key: str) -> str:
+    if not _KEY.fullmatch(key):
+        raise Malformed(f"key: must match {_KEY.pattern}")
+    return key
+
+
+def _read_tweet(tweet: pb.OldTweetStruct) -> OldTweet:
+    if not tweet.key:
+        raise Malformed("key: must not be empty")
+    return OldTweet(
+        key=_read_key(tweet.key),
+        created_at=from_ms(min(max(tweet.created_at_ms, 0), _LATEST_MS)),
+        content=tweet.content,
+        visibility=read_option("visibility", tweet.visibility, get_args(Visibility)),
+        parent_key=_read_key(tweet.parent_key),
+        quote_key=_read_key(tweet.quote_key),
+        content_warning=tweet.content_warning,
+        sensitive=tweet.sensitive,
+        language=tweet.language,
+        media_ids=read_ids("media_ids", tweet.media_ids),
+    )
