@@ -1,0 +1,68 @@
+"""Imported follows, blocks, mutes and bookmarks keep the rules of a person's own requests."""
+
+import pytest
+
+from accounts import services as accounts
+from accounts.models import Block, Follow, FollowRequest, Mute, User
+from common.errors import NotFound
+from messaging.models import OutboxEvent
+from tests.support.archive_samples import BLOCKS, FOLLOWS, MUTES, import_file
+from tests.support.factories import TweetFactory
+from tweets.models import Bookmark
+
+ELSEWHERE = "this is on another site"
+
+
+def test_a_locked_account_is_asked(alice, bob, carol):
+    User.objects.filter(id=carol.id).update(locked=True)
+    assert import_file(alice, FOLLOWS) == (2, [ELSEWHERE])
+    assert Follow.objects.get().following_id == bob.id
+    assert FollowRequest.objects.get().target_id == carol.id
+
+
+@pytest.mark.parametrize(
+    ("kind", "model"), [("follows", Follow), ("blocks", Block), ("mutes", Mute)]
+)
+def test_twice_equals_once(alice, bob, carol, kind, model):
+    for _ in range(2):
+        assert import_file(alice, BLOCKS, kind=kind) == (2, [ELSEWHERE])
+        assert model.objects.count() == OutboxEvent.objects.count() == 2
+
+
+def test_the_limit_on_follows_holds(alice, bob, carol, settings):
+    settings.MAX_FOLLOWING = 1
+    used, causes = import_file(alice, FOLLOWS)
+    assert used == 1
+    assert causes[0].startswith("this exceeds the limit of 1 ")
+
+
+def test_a_namesake_on_another_site_is_not_followed(alice, bob, settings):
+    settings.ALLOWED_HOSTS, settings.SITE_URL = ["*"], "https://here.example"
+    assert import_file(alice, "bob@example.org", kind="follows") == (0, [ELSEWHERE])
+    assert import_file(alice, "@Bob@Here.Example", kind="follows") == (1, [])
+
+
+def test_a_blocker_looks_like_an_unknown_account(alice, bob):
+    accounts.block(user_id=bob.id, target_id=alice.id)
+    _, causes = import_file(alice, "bob\nnobody\nalice", kind="follows")
+    assert causes == ["there is no such user"] * 2 + ["this is your own account"]
+
+
+def test_a_timed_mute_keeps_its_end(alice, bob, carol):
+    accounts.mute(user_id=alice.id, target_id=bob.id, duration=60)
+    assert import_file(alice, MUTES) == (2, [])
+    assert Mute.objects.get(target_id=bob.id).until
+    assert not Mute.objects.get(target_id=carol.id).hides_notifications
+
+
+def test_only_visible_tweets_are_bookmarked(alice, bob):
+    seen, hidden = (TweetFactory(user_id=bob.id, visibility=one) for one in ("public", "followers"))
+    links = "".join(f"http://localhost/t/{id}\n" for id in (seen.id, hidden.id, 7, seen.id))
+    assert import_file(alice, links) == (2, ["there is no such tweet"] * 2)
+    assert Bookmark.objects.get().tweet_id == seen.id
+
+
+def test_a_suspended_account_imports_nothing(alice, bob):
+    User.objects.filter(id=alice.id).update(is_active=False)
+    with pytest.raises(NotFound):
+        import_file(alice, FOLLOWS)

@@ -1,0 +1,214 @@
+"""Imported tweets in all services."""
+
+from datetime import timedelta
+
+import pytest
+from django.core.management import call_command
+from django.utils import timezone
+
+from accounts.models import User
+from common.errors import TooMany
+from common.ids import EPOCH, created_at
+from grpc_services.clients import media
+from media.models import Media
+from media.services import encoding
+from messaging import draining
+from messaging.codec import decode
+from messaging.models import OutboxEvent
+from notifications.models import Notification
+from search.index import index
+from tests.support import media_samples
+from tests.support.archive_samples import (
+    import_file,
+    own_tweet,
+    own_zip,
+    x_file,
+    x_photos,
+    x_protection,
+    x_tweet,
+    zipped,
+)
+from tests.support.factories import TweetFactory
+from tests.support.timelines import Person
+from tweets import handlers, services, trends
+from tweets.models import Origin, Tweet
+from tweets.services import importing
+
+THREAD = x_file(
+    x_tweet(4, "four", "2021-06-01T12:00:00", answers=3),
+    x_tweet(3, "three", "2019-12-31T23:59:59", answers=2),
+    x_tweet(2, "two", "2007-01-01T00:00:00", answers=1),
+    x_tweet(1, "one", "2007-01-01T00:00:00"),
+)
+
+
+@pytest.fixture
+def empty_index(db):
+    index().clear()
+    yield
+    index().clear()
+
+
+def stored(field="content", **conditions):
+    return list(Tweet.objects.filter(**conditions).order_by("id").values_list(field, flat=True))
+
+
+def recent(text):
+    return x_file(x_tweet(9, text, (timezone.now() - timedelta(seconds=1)).isoformat()))
+
+
+def test_a_thread_keeps_its_dates_and_its_order(alice, api):
+    for _ in range(2):
+        assert import_file(alice, THREAD) == (4, [])
+    ids = stored("id")
+    assert stored() == ["one", "two", "three", "four"]
+    assert stored("parent_id") == [None, *ids[:3]]
+    assert stored("num_replies") == [1, 1, 1, 0]
+    assert created_at(ids[2]).date() == EPOCH.date()
+    assert created_at(ids[3]) == stored("created_at")[3]
+    shown = api.get("/users/alice/tweets").json()["tweets"][-1]
+    assert (shown["created_at"], shown["imported"]) == ("2007-01-01T00:00:00.000Z", True)
+
+
+def test_the_card_has_the_mark_and_the_text_stays_text(alice, client):
+    import_file(alice, x_file(x_tweet(1, "&lt;b&gt;bold\0", "2007-01-01T00:00:00")))
+    page = client.get(f"/@alice/{stored('id')[0]}", headers={"Accept": "text/html"}).text
+    assert ">imported</span>" in page
+    assert "&lt;b&gt;bold</div>" in page
+
+
+def test_a_taken_id_is_drawn_again_even_if_its_tweet_is_deleted(alice, bob, carol, monkeypatch):
+    monkeypatch.setattr(importing, "_SPREADS", (1, 2**22))
+    import_file(alice, THREAD)
+    import_file(bob, THREAD)
+    services.remove_tweets(stored("id", user_id=alice.id))
+    import_file(carol, THREAD)
+    assert stored(user_id=bob.id) == stored(user_id=carol.id) == ["one", "two", "three", "four"]
+
+
+def test_a_later_archive_continues_a_thread_and_restores_nothing(alice):
+    import_file(alice, x_file(x_tweet(1), x_tweet(2)))
+    first, second = stored("id")
+    services.delete_tweet(tweet_id=second, user_id=alice.id)
+    later = x_file(x_tweet(2), x_tweet(3, at="2023-01-01", answers=1))
+    assert import_file(alice, later) == (1, ["this tweet was imported before, and then deleted"])
+    assert (stored("parent_id"), stored("num_replies")) == ([None, first], [1, 0])
+
+
+def test_they_are_found_and_counted_and_reach_nobody(
+    alice, bob, carol, drain, empty_index, monkeypatch
+):
+    author, follower, reader = map(Person, (alice, bob, carol))
+    follower.client.post("/users/alice/follow")
+    reader.follow_tag("snow")
+    reader.follow_tag("rain")
+    drain()
+    assert reader.feed() == []
+    import_file(alice, THREAD)
+    import_file(alice, recent("@bob #snow"))
+    author.edit(stored("id")[-1], "@bob #snow #rain")
+    author.delete(stored("id")[1])
+    services.complete(tweet_ids=stored("id"))
+    drain()
+    events = OutboxEvent.objects.filter(routing_key="tweet.imported")
+    handlers.count_imported([decode(one.routing_key, one.body.encode()) for one in events])
+
+    index().refresh()
+    assert len(reader.client.get("/search?q=three until:2020-01-05").json()["results"]) == 1
+    assert User.objects.get(id=alice.id).num_tweets == 4
+    assert author.feed() == follower.feed() == reader.feed() == []
+    assert reader.client.get("/public").json()["tweets"] == []
+    assert not any(stored("mentions"))
+    assert not Notification.objects.filter(user_id=bob.id).exists()
+    monkeypatch.setattr(draining, "HANDLING_SECONDS", 0.0)
+    call_command("audit", wait=0)
+
+
+def test_they_make_no_trend(alice, bob, carol):
+    for user in (alice, bob, carol):
+        import_file(user, recent("#snow"))
+    assert trends.calculate() == []
+
+
+def test_nothing_becomes_more_public(alice, bob, carol):
+    files = {
+        "data/tweets.js": x_file(x_tweet(1), x_tweet(2)),
+        "data/twitter-circle-tweet.js": x_file(x_tweet(2), name="twitter_circle_tweet"),
+    }
+    import_file(alice, zipped(files | x_protection("Unprotect", "Protect")))
+    assert stored("visibility") == ["followers", "mentioned"]
+
+    ours = own_tweet(1) + own_tweet(2, visibility="followers") + own_tweet(3, visibility="new")
+    import_file(bob, ours, visibility="unlisted")
+    assert stored("visibility", user_id=bob.id) == ["unlisted", "followers", "mentioned"]
+    User.objects.filter(id=carol.id).update(locked=True)
+    import_file(carol, own_tweet(1), visibility=None)
+    assert stored("visibility", user_id=carol.id) == ["followers"]
+
+
+def test_ones_own_tweets_are_not_doubled_and_those_of_others_not_touched(alice, bob):
+    own, other = (TweetFactory(user_id=user.id) for user in (alice, bob))
+    now = (timezone.now()).isoformat()
+    lines = own_tweet(own.id) + own_tweet(1, parent_id=other.id, quote_of=other.id, created_at=now)
+    used, causes = import_file(alice, own_zip({"tweets.jsonl": lines}))
+    assert (used, causes) == (2, ["the quoted tweet is left out: it is not among yours"])
+    assert stored("parent_id") == stored("quote_of") == [None] * 3
+
+
+def test_a_very_long_tweet_goes_on_in_replies(alice):
+    text = " ".join(["word"] * 1000)
+    for _ in range(2):
+        assert import_file(alice, x_file(x_tweet(1, text))) == (1, [])
+    assert " ".join(stored()) == text
+    assert stored("num_replies") == [1, 1, 0]
+
+
+def test_wrong_dates_empty_tweets_and_too_many_are_named(alice, monkeypatch):
+    monkeypatch.setattr(importing, "MAX_IMPORTED", 1)
+    lines = [own_tweet(year, created_at=f"{year}-01-01T00:00:00Z") for year in (1900, 9999)]
+    used, causes = import_file(
+        alice, "".join([*lines, own_tweet(1, " "), own_tweet(2), own_tweet(3)])
+    )
+    assert used == 1
+    assert causes == [
+        *["the date is before 2006 or in the future"] * 2,
+        "this tweet has neither text nor picture",
+        "you can import at most 1 tweets",
+    ]
+
+
+def test_an_import_during_the_accounts_deletion_leaves_nothing(alice, drain, empty_index):
+    import_file(alice, THREAD)
+    User.objects.filter(id=alice.id).delete()
+    drain()
+    assert not Tweet.objects.exists()
+    assert not Origin.objects.exists()
+
+
+def test_photos_come_along_once_and_in_order(alice):
+    archive = zipped(
+        {
+            "data/tweets.js": x_file(x_photos(1, "B.jpg", "a.jpg", "c.jpg")),
+            "data/tweets_media/1-a.jpg": media_samples.photo((60, 40)),
+            "data/tweets_media/1-B.jpg": media_samples.photo((90, 60)),
+            "data/tweets_media/1-c.jpg": "no picture",
+        }
+    )
+    _, [cause] = import_file(alice, archive)
+    assert cause.startswith("a picture is left out: it ")
+    assert import_file(alice, archive) == (1, [])
+    assert stored() == ["look"]
+    assert [one.width for one in media.load(stored("media")[0])] == [90, 60]
+    assert Media.objects.count() == 2
+
+
+@pytest.mark.long
+def test_a_batch_waits_for_its_video(alice):
+    tweet = own_tweet(1, "", media=[{"path": "media/1.mp4", "alt": "Waves"}])
+    archive = own_zip({"tweets.jsonl": tweet, "media/1.mp4": media_samples.video()})
+    with pytest.raises(TooMany):
+        import_file(alice, archive)
+    encoding.encode_videos()
+    assert import_file(alice, archive) == (1, [])
+    [video] = media.load(stored("media")[0])
+    assert (video.id, video.kind, video.alt) == (Media.objects.get().id, "video", "Waves")

@@ -1,0 +1,172 @@
+"""The tweets of X's archives and of ours, and the files that are refused."""
+
+import json
+import random
+import time
+import tracemalloc
+import zipfile
+from contextlib import suppress
+
+import pytest
+
+from archives.reading import Unreadable, count, recognise, zips
+from archives.reading.records import MAX_ENTRIES, MAX_RECORD_LENGTH, MEGABYTE
+from tests.support.archive_samples import (
+    FOLLOWS,
+    as_file,
+    own_tweet,
+    own_zip,
+    records_of,
+    x_file,
+    x_note,
+    x_photos,
+    x_protection,
+    x_tweet,
+    zipped,
+)
+
+FIRST = x_tweet(1, "Café “one”", "2012-01-02T03:04:05")
+SECOND = x_tweet(2, "two", answers=1)
+ALONE = x_file(SECOND, FIRST)
+SAVED = {
+    "ZIP": zipped({"data/tweets.js": ALONE, "data/deleted-tweets.js": x_file(x_tweet(3))}),
+    "repacked": zipped({"my x/data/tweets.js": ALONE, "__MACOSX/my x/data/._tweets.js": "\0"}),
+    "repacked on Windows": zipped({"X\\Data\\Tweets.js": ALONE}),
+    "parts": zipped({"data/tweet.js": x_file(SECOND), "data/tweet-part1.js": x_file(FIRST)}),
+    "before 2020": x_file(SECOND["tweet"], FIRST["tweet"], name="tweet"),
+    "plain JSON": json.dumps([SECOND, FIRST]),
+    "semicolon and CRLF": f"\n{ALONE};\n".replace("\n", "\r\n"),
+    "byte-order mark": ALONE.encode("utf-8-sig"),
+    "UTF-16": ALONE.encode("utf-16"),
+    "code page": ALONE.encode("cp1252"),
+    "a tweet twice": x_file(SECOND, FIRST, SECOND),
+}
+REFUSED = {
+    "is empty": b"",
+    "no text": b"\x89PNG\r\n\x1a\n\0\0",
+    "must be an archive": "Dear Bob,\nhow are you?\n",
+    "another file of X": x_file(FIRST, name="deleted_tweets"),
+    "has no tweets": zipped({"holiday.jpg": "…"}),
+    "save it as CSV": zipped({"xl/workbook.xml": ""}),
+    "Mastodon's posts": zipped({"outbox.json": "{}"}),
+    "unpack it": zipped({"follows.csv": FOLLOWS}),
+    "incomplete ZIP": SAVED["ZIP"][:-30],
+    "unusual compression": zipped({"tweets.js": ALONE}, zipfile.ZIP_BZIP2),
+    "cut off or too long in line 6": ALONE[: ALONE.index("Mar")],
+    "too long": x_file(x_tweet(1, "a" * MAX_RECORD_LENGTH)),
+    "damaged": '[{"a":' + "[" * 100_000,
+    "each part by itself": ALONE + ALONE,
+    "newer version": own_zip({"manifest.json": '{"format": "microblog-archive", "version": 2}'}),
+}
+
+
+@pytest.mark.parametrize("way", SAVED)
+def test_an_archive_gives_its_oldest_tweet_first_however_it_was_saved(way):
+    records = records_of(SAVED[way])
+    assert [(one.key, one.parent_key, one.text, str(one.created_at)) for one in records] == [
+        ("x:1", "", "Café “one”", "2012-01-02 03:04:05+00:00"),
+        ("x:2", "x:1", "two", "2022-03-04 10:00:00+00:00"),
+    ]
+
+
+@pytest.mark.parametrize("cause", REFUSED)
+def test_another_file_is_refused_with_its_cause(cause):
+    with pytest.raises(Unreadable, match=cause):
+        records_of(REFUSED[cause])
+
+
+def test_texts_are_unescaped_once_and_links_expanded():
+    urls = [{"url": "https://t.co/a", "expanded_url": "https://example.org/?a&copy=1"}]
+    tweet = x_tweet(1, "&lt;3 &amp;lt; https://t.co/a https://t.co/ab", entities={"urls": urls})
+    [record] = records_of(x_file(tweet))
+    assert record.text == "<3 &lt; https://example.org/?a&copy=1 https://t.co/ab"
+
+
+def test_long_tweets_of_one_second_each_get_their_own_rest():
+    tweets = x_file(
+        x_tweet(1, "A &amp; b… https://t.co/x"), x_tweet(2, "@bob C d…"), x_tweet(3, "A")
+    )
+    notes = x_file(x_note("C d e"), x_note("A & b c"), name="note_tweet")
+    records = records_of(zipped({"data/tweets.js": tweets, "data/note-tweet.js": notes}))
+    assert [one.text for one in records] == ["A & b c", "@bob C d e", "A"]
+
+
+def test_retweets_earlier_versions_and_broken_tweets_are_named():
+    versions = {"editTweetIds": ["2", "3"]}
+    broken, retweet, earlier, edited, reply = records_of(
+        x_file(
+            x_tweet(9, created_at="yesterday"),
+            x_tweet(1, "RT @bob: hello"),
+            x_tweet(2, "helo", edit_info={"initial": versions}),
+            x_tweet(3, "hello", edit_info={"edit": {"editControlInitial": versions}}),
+            x_tweet(4, answers=3),
+        )
+    )
+    assert [one.where for one in (broken, retweet, earlier)] == ["line 2", "tweet 1", "tweet 2"]
+    assert "retweet" in retweet.cause
+    assert "earlier version" in earlier.cause
+    assert reply.parent_key == edited.key == "x:2"
+
+
+def test_a_text_in_an_unknown_code_page_is_not_guessed():
+    [record] = records_of(x_file(x_tweet(1, "Привет", lang="ru")).encode("cp1251"))
+    assert "UTF-8" in record.cause
+
+
+def test_a_missing_photo_becomes_a_link():
+    [record] = records_of(x_file(x_photos(1, "a.jpg")))
+    assert record.text == "look https://x.com/a/status/1/photo/1"
+    assert record.losses
+
+
+def test_the_person_says_who_may_see_tweets_unless_the_archive_does():
+    files = {"data/tweets.js": ALONE}
+    for content in (ALONE, zipped(files | x_protection())):
+        with pytest.raises(Unreadable) as raised:
+            recognise(as_file(content))
+        assert raised.value.field == "visibility"
+    for content in (own_tweet(1), zipped(files | x_protection("Protect", "Unprotect"))):
+        assert recognise(as_file(content)) == "tweets"
+        assert records_of(content)[0].visibility == "public"
+
+
+@pytest.mark.parametrize("limit", ["MAX_ENTRIES", "MAX_UNPACKED_BYTES", "MAX_TEXT_BYTES"])
+def test_a_zip_has_limits(limit, monkeypatch):
+    monkeypatch.setattr(zips, limit, 1)
+    with pytest.raises(Unreadable, match="at most"):
+        recognise(as_file(SAVED["ZIP"]))
+
+
+@pytest.mark.long
+def test_a_damaged_file_raises_no_other_error():
+    chance = random.Random(1)
+    own = own_zip({"tweets.jsonl": own_tweet(1), "following_accounts.csv": FOLLOWS})
+    for sample in [*SAVED.values(), FOLLOWS, own_tweet(1), own] * 500:
+        content = bytearray(as_file(sample).read())
+        for _ in range(chance.randint(1, 3)):
+            content[chance.randrange(len(content))] = chance.randrange(256)
+        with suppress(Unreadable):
+            records_of(content)
+
+
+@pytest.mark.long
+def test_a_large_file_of_another_kind_is_refused_within_a_second():
+    files = [part * 20 * MEGABYTE for part in (b"\n", b" ", b"[", b"{", b"a b\n", b"PK\3\4")]
+    for number in (MAX_ENTRIES, 3 * MAX_ENTRIES):
+        files.append(zipped({f"photos/{one}.jpg": "" for one in range(number)}, zipfile.ZIP_STORED))
+    for content in files:
+        before = time.thread_time()
+        with pytest.raises(Unreadable):
+            recognise(as_file(content))
+        assert time.thread_time() - before < 1
+
+
+@pytest.mark.long
+def test_memory_does_not_grow_with_the_file():
+    file = as_file(x_file(*(x_tweet(id, "word " * 400) for id in range(1, 10_001))))
+    tracemalloc.start()
+    try:
+        assert count(file, "tweets") == 10_000
+        assert tracemalloc.get_traced_memory()[1] < 6 * MEGABYTE
+    finally:
+        tracemalloc.stop()

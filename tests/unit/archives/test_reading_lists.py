@@ -1,0 +1,97 @@
+"""Lists give the same records however they were saved, or name the line and the cause."""
+
+import pytest
+
+from archives.reading import Problem, Unreadable, recognise
+from tests.support.archive_samples import BLOCKS, BOOKMARKS, FOLLOWS, MUTES, as_file, records_of
+
+SAMPLES = {"follows": FOLLOWS, "mutes": MUTES, "blocks": BLOCKS, "bookmarks": BOOKMARKS}
+
+
+def each_line(change):
+    return lambda text: "".join(f"{change(line)}\n" for line in text.splitlines())
+
+
+SAVED = {
+    "semicolons": lambda text: text.replace(",", ";"),
+    "tabs": lambda text: text.replace(",", "\t"),
+    "spaces around cells": lambda text: text.replace(",", " ,  "),
+    "Excel's hint": lambda text: "sep=;\n" + text.replace(",", ";"),
+    "byte-order mark": lambda text: text.encode("utf-8-sig"),
+    "UTF-16": lambda text: text.encode("utf-16"),
+    "UTF-16 without a mark": lambda text: text.encode("utf-16-le"),
+    "Western code page": lambda text: f"Für später\n{text}".encode("cp1252"),
+    "Cyrillic code page": lambda text: f"Мой список\n{text}".encode("cp1251"),
+    "CRLF": lambda text: text.replace("\n", "\r\n"),
+    "CR": lambda text: text.replace("\n", "\r"),
+    "no last line end": str.rstrip,
+    "title rows": lambda text: f"My list,,\nSaved in May,,\n,,\n{text}",
+    "title of one word": lambda text: f"Following\n{text}",
+    "upper case": str.upper,
+    "empty lines": each_line(lambda line: f"\n{line}\n ,,"),
+    "empty columns": each_line(lambda line: f",{line},,"),
+    "a line in one cell": each_line(lambda line: '"{}";'.format(line.replace('"', '""'))),
+    "invisible marks": each_line(lambda line: f"\u200e{line}\xa0"),
+    "signs before names": lambda text: text.replace("bob@", "'@bob@"),
+    "links to profiles": lambda text: text.replace("bob@localhost", "http://localhost:80/@bob"),
+    "German truth": lambda text: text.replace("true", "WAHR").replace("false", "FALSCH"),
+    "comments": lambda text: f"# mine\n{text}# the end\n",
+}
+
+
+def read(content, kind):
+    return [
+        one if isinstance(one, Problem) else (one.name, one.host, one.hides_notifications)
+        for one in records_of(content, kind=kind)
+    ]
+
+
+def test_mastodons_files_are_read():
+    people = [("bob", "localhost", True), ("carol", "localhost", True)]
+    assert read(FOLLOWS, None) == [*people, ("dr.no", "example.org", True)]
+    assert read(BLOCKS, "blocks") == read(FOLLOWS, None)
+    assert read(MUTES, None) == [people[0], ("carol", "localhost", False)]
+    assert read(BOOKMARKS, None)[0] == ("905226700000000001", "localhost", True)
+
+
+@pytest.mark.parametrize("way", SAVED)
+def test_a_list_saved_another_way_gives_the_same(way):
+    for kind, sample in SAMPLES.items():
+        assert read(SAVED[way](sample), kind) == read(sample, kind)
+
+
+def test_a_typed_list_is_read():
+    names = [name for name, *_ in read("bob\n- @Carol\n@dan, @eve\n", "follows")]
+    assert names == ["bob", "carol", "dan", "eve"]
+
+
+def test_a_wrong_line_is_named_and_costs_no_other():
+    records = read(f'{MUTES}\n"my friend,true\ndan,maybe\neve,no\n', "mutes")
+    assert [(one.where, one.text) for one in records[2:4]] == [
+        ("line 5", '"my friend,true'),
+        ("line 6", "dan,maybe"),
+    ]
+    assert records[4:] == [("eve", "", False)]
+
+
+def test_the_name_tells_the_kind_of_a_bare_list():
+    assert recognise(as_file(BLOCKS), name="Blocked_Accounts (1).CSV") == "blocks"
+    assert recognise(as_file(BLOCKS), name="following_accounts.csv") == "follows"
+
+
+@pytest.mark.parametrize(
+    ("content", "name", "kind"),
+    [
+        (BLOCKS, "export.csv", None),
+        (f"Account address\n{BLOCKS}", "", None),
+        (BLOCKS, "followers.csv", None),
+        (BLOCKS, "unfollows.csv", None),
+        (BLOCKS, "blocks.csv", "follows"),
+        (FOLLOWS, "blocks.csv", None),
+        (MUTES, "", "follows"),
+    ],
+)
+def test_nobody_is_followed_by_a_guess(content, name, kind):
+    with pytest.raises(Unreadable) as raised:
+        recognise(as_file(content), name=name, kind=kind)
+    assert raised.value.field == "kind"
