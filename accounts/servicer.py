@@ -7,6 +7,7 @@ import grpc
 
 from accounts import selectors, services
 from accounts.models import LIMIT, MAX_KEY_LENGTH, SUSPEND
+from accounts.selectors.own_data import OWN_DATA
 from accounts.services import importing
 from common.errors import Malformed, NotFound
 from common.http.pagination import Page
@@ -24,7 +25,9 @@ from grpc_services.clients.accounts import (
 )
 from grpc_services.clients.imports import MAX_LINES, OldRelation
 from grpc_services.generated import user_service_pb2 as pb
+from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
 from grpc_services.generated.user_service_pb2_grpc import UserServicer as Base
+from grpc_services.own_data import answer_own_data
 from grpc_services.requests import (
     check_size,
     read_cursor,
@@ -53,6 +56,19 @@ class UserServicer(Base):
         if request.usernames:
             users += selectors.get_users_named(request.usernames)
         return pb.GetUsersRes(users=map(_user, users))
+
+    def GetOwnData(self, request: OwnDataReq, context: grpc.ServicerContext) -> OwnDataRes:
+        return answer_own_data(request, OWN_DATA)
+
+    def CheckPassword(
+        self, request: pb.CheckPasswordReq, context: grpc.ServicerContext
+    ) -> pb.CheckPasswordRes:
+        services.check_own_password(
+            user_id=parse_id(request.user_id) or 0,
+            password=request.password,
+            address=request.address,
+        )
+        return pb.CheckPasswordRes()
 
     def IncrementTweets(
         self, request: pb.IncrementTweetsReq, context: grpc.ServicerContext

@@ -1,5 +1,25 @@
+"""The queue `archives` deletes the jobs of deleted accounts. Jobs run in other threads."""
+
+from collections.abc import Sequence
+
+from archives.models import Job
+from archives.services import pruning
+from messaging import events
 from messaging.worker import Handler, Worker
 
-HANDLERS: dict[str, Handler] = {}
 
-WORKER = Worker(queue="archives", handlers=HANDLERS)
+def delete_of_users(batch: Sequence[events.UserDeleted]) -> None:
+    pruning.delete(list(Job.objects.filter(user_id__in={event.id for event in batch})))
+
+
+HANDLERS: dict[str, Handler] = {events.UserDeleted.routing_key: delete_of_users}
+
+WORKER = Worker(
+    queue="archives",
+    handlers=HANDLERS,
+    periodic=(
+        "archives.services.running.run_jobs",
+        "archives.services.running.watch_jobs",
+        "archives.services.pruning.prune_jobs",
+    ),
+)

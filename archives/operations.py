@@ -1,1 +1,158 @@
-"""Exports and imports of one's own data."""
+"""Exports and imports of one's own data. None has a scope: they are closed to apps of others."""
+
+from django.http import HttpRequest, HttpResponseBase
+
+from archives import reading, selectors, views
+from archives import serializers as shapes
+from archives.models import KEPT, UNFINISHED, Job, Kind, State
+from archives.serializers import show_job
+from archives.services import starting
+from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
+from common.idempotency import key_header
+from common.ids import created_at, require_id
+from operations.declaring import Json, Person, operation
+
+_KEY = key_header("starts no second job and gets the first one, as long as that exists")
+_MOVE_SECONDS = 30  # S3 copies the upload
+
+_ID = 905226700000000011
+_EXPORT = {"kind": Kind.EXPORT, "file_name": "alice-2026-11-02.zip"}
+_IMPORT = {"kind": Kind.IMPORT, "file_name": "following_accounts.csv", "content": "follows"}
+_DONE = {"state": State.DONE, "total": 120, "done": 120, "used": 120, "size": 48213}
+
+
+def _example(**values: object) -> Json:
+    return {"job": show_job(Job(id=_ID, expires_at=created_at(_ID) + KEPT, **values))}
+
+
+def _is_unfinished(answer: Json) -> bool:
+    return answer["job"]["state"] in UNFINISHED
+
+
+@operation(
+    f"POST {shapes.EXPORT_PATH}",
+    rate="login",
+    headers=[_KEY],
+    body=shapes.ExportBody,
+    answer=shapes.JobAnswer,
+    is_unfinished=_is_unfinished,
+    errors=[403, 409],
+    asks={"password": "pass123"},
+    shows=_example(**_EXPORT),
+    shows_named={"repeated": _example(**_EXPORT, **_DONE)},
+)
+def start_export(person: Person, password: str, idempotency_key: str | None = None) -> Json:
+    """Export my data.
+
+    Starts a job that replaces the earlier export. Ask for the job until it is done, then download
+    the ZIP within a week. A wrong password is a 403.
+    """
+    job = starting.start_export(
+        user_id=person.viewer_id,
+        username=person.username,
+        password=password,
+        address=person.address,
+        key=idempotency_key,
+    )
+    return {"job": show_job(job)}
+
+
+def send_export(request: HttpRequest) -> HttpResponseBase:
+    """The download, for gateways. The bytes come from the storage, since a call is one message."""
+    return views.send(request, list_jobs(kind="export", limit=1)["jobs"])
+
+
+@operation(
+    "POST /users/me/import",
+    headers=[_KEY],
+    body=shapes.ImportBody,
+    answer=shapes.JobAnswer,
+    is_unfinished=_is_unfinished,
+    extra_seconds=_MOVE_SECONDS,
+    errors=[409],
+    asks={"file": "(the bytes of following_accounts.csv)"},
+    shows=_example(**_IMPORT),
+    shows_named={"repeated": _example(**_IMPORT, **_DONE)},
+)
+def start_import(
+    person: Person,
+    file: str,
+    file_name: str = "",
+    kind: reading.Kind | None = None,
+    visibility: str | None = None,
+    idempotency_key: str | None = None,
+) -> Json:
+    """Import a file.
+
+    Starts a job that adds follows, blocks, mutes, bookmarks or tweets. Any other file is a 422.
+    """
+    job = starting.start_import(
+        file,
+        user_id=person.viewer_id,
+        file_name=file_name,
+        kind=kind,
+        visibility=visibility,
+        key=idempotency_key,
+    )
+    return {"job": show_job(job)}
+
+
+@operation(
+    "GET /users/me/jobs",
+    query=shapes.JobsQuery,
+    answer=shapes.JobsAnswer,
+    shows={"jobs": [_example(**_EXPORT, **_DONE)["job"]], "next": None},
+)
+def list_jobs(
+    person: Person, kind: str | None = None, cursor: str | None = None, limit: int = DEFAULT_LIMIT
+) -> Json:
+    """My exports and imports.
+
+    Those of the last week, newest first.
+    """
+    page = selectors.list_jobs(
+        user_id=person.viewer_id, kind=kind, cursor=read_cursor(cursor), limit=limit
+    )
+    return {"jobs": [show_job(job) for job in page.items], "next": format_cursor(page.next)}
+
+
+@operation(
+    "GET /users/me/jobs/{job_id}", answer=shapes.JobAnswer, shows=_example(**_EXPORT, **_DONE)
+)
+def get_job(person: Person, job_id: str) -> Json:
+    """An export or import.
+
+    `done` of `total` is its progress.
+    """
+    return {"job": show_job(selectors.get_own(require_id(job_id, "job"), user_id=person.viewer_id))}
+
+
+@operation("DELETE /users/me/jobs/{job_id}")
+def remove_job(person: Person, job_id: str) -> None:
+    """Stop and remove an export or import.
+
+    Deletes its file. Records that were imported stay.
+    """
+    starting.remove_own(require_id(job_id, "job"), user_id=person.viewer_id)
+
+
+@operation(
+    "GET /users/me/jobs/{job_id}/problems",
+    query=PageQuery,
+    answer=shapes.ProblemsAnswer,
+    shows={
+        "problems": [{"where": "line 7", "text": "zoe", "cause": "there is no such user"}],
+        "next": None,
+    },
+)
+def list_problems(
+    person: Person, job_id: str, cursor: str | None = None, limit: int = DEFAULT_LIMIT
+) -> Json:
+    """The lines that an import could not use.
+
+    The first 5,000, each with its cause.
+    """
+    job = selectors.get_own(require_id(job_id, "job"), user_id=person.viewer_id)
+    page = selectors.list_problems(job, cursor=read_cursor(cursor), limit=limit)
+    problems = [{"where": one.where, "text": one.text, "cause": one.cause} for one in page.items]
+    return {"problems": problems, "next": format_cursor(page.next)}

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 from datetime import timedelta
 from pathlib import Path
-from typing import IO, Any
+from typing import IO
 
 from django.core.files import File
 from django.core.files.storage import FileSystemStorage, default_storage
@@ -18,27 +18,6 @@ from common.uploads import reaching_storage
 FOLDER = "files"
 _SUBFOLDERS = 1021  # keeps each listing short
 _WORK_PREFIX = "microblog-media-"
-
-
-class Part:
-    """Some bytes of a stored file, as a stream. Raises `FileNotFoundError`."""
-
-    def __init__(self, key: str, part: range) -> None:
-        self._left = len(part)
-        with reaching_storage():
-            self._stream: Any = default_storage.open(key)
-            if s3_object := getattr(self._stream, "obj", None):  # a seek would download all of it
-                self._stream = s3_object.get(Range=f"bytes={part[0]}-{part[-1]}")["Body"]
-            else:
-                self._stream.seek(part.start)
-
-    def read(self, size: int) -> bytes:
-        block: bytes = self._stream.read(min(size, self._left))
-        self._left -= len(block)
-        return block
-
-    def close(self) -> None:
-        self._stream.close()
 
 
 def new_key(media_id: int, suffix: str) -> str:

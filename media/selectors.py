@@ -6,6 +6,8 @@ from typing import NamedTuple
 from common.errors import no_such
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.media import Attachment
+from grpc_services.clients.own_data import Row, show_picture
+from grpc_services.own_data import Source, each
 from media import names, permissions
 from media.models import Media, State
 
@@ -55,6 +57,16 @@ def attachment_of(media: Media) -> Attachment:
         focus_y=media.focus_y,
         duration=media.duration,
     )
+
+
+def _show_own(media: Media) -> Row:
+    """The export reads the file by `key`, and keeps the key out of the archive."""
+    return {"id": str(media.id), "key": media.file_key, **show_picture(attachment_of(media))}
+
+
+OWN_DATA = {
+    "media": Source(lambda id: Media.objects.filter(user_id=id, state=State.READY), each(_show_own))
+}
 
 
 def find_uses(rows: Collection[Media]) -> dict[int, Use]:

@@ -9,9 +9,12 @@ from common.media_limits import MAX_ALT_LENGTH
 from grpc_services.clients.media import dump
 from grpc_services.generated import media_service_pb2 as pb
 from grpc_services.generated.media_service_pb2_grpc import MediaServicer as Base
+from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
+from grpc_services.own_data import answer_own_data
 from grpc_services.requests import check_size, read_ids, read_option
 from media import selectors
 from media.models import State
+from media.selectors import OWN_DATA
 from media.services import claims, uploading
 
 
@@ -42,6 +45,9 @@ class MediaServicer(Base):
         return pb.ImportUploadRes(
             id=str(media.id), is_image=media.kind == "image", is_ready=media.state == State.READY
         )
+
+    def GetOwnData(self, request: OwnDataReq, context: grpc.ServicerContext) -> OwnDataRes:
+        return answer_own_data(request, OWN_DATA)
 
     def GetAttachments(
         self, request: pb.GetAttachmentsReq, context: grpc.ServicerContext

@@ -24,11 +24,14 @@ from grpc_services.clients.tweets import (
     Tweet,
 )
 from grpc_services.generated import tweet_service_pb2 as pb
+from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
 from grpc_services.generated.tweet_service_pb2_grpc import TweetServicer as Base
+from grpc_services.own_data import answer_own_data
 from grpc_services.requests import read_cursor, read_ids, read_limit, read_option, read_pairs
 from tweets import selectors, services
 from tweets.import_servicer import ImportServicer
 from tweets.selectors import drafts
+from tweets.selectors.own_data import OWN_DATA
 
 DEFAULT_ENTRIES = 100
 DEFAULT_LISTED = 1000
@@ -46,6 +49,9 @@ class TweetServicer(ImportServicer, Base):
 
     def FindDraftedMedia(self, request: pb.AmongIds, context: grpc.ServicerContext) -> pb.AmongIds:
         return pb.AmongIds(ids=map(str, drafts.find_drafted_media(read_ids("ids", request.ids))))
+
+    def GetOwnData(self, request: OwnDataReq, context: grpc.ServicerContext) -> OwnDataRes:
+        return answer_own_data(request, OWN_DATA)
 
     def GetTweetsByMedia(
         self, request: pb.GetTweetsByMediaReq, context: grpc.ServicerContext

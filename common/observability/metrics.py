@@ -47,6 +47,17 @@ STORAGE_FAILURES = Counter(
     "microblog_storage_failures_total", "Files that the storage failed to take or to give"
 )
 
+JOBS_ENDED = Counter(
+    "microblog_jobs_ended_total",
+    "Exports and imports that were done, were refused for their file, or failed",
+    ["kind", "outcome"],
+)
+JOB_WAIT_SECONDS = Gauge(
+    "microblog_job_wait_seconds",
+    "The longest wait of an export or import that no worker has room for",
+    multiprocess_mode="mostrecent",
+)
+
 FRAGMENTS_READ = Counter(
     "microblog_fragments_read_total", "Entries that were read for pages, cached or not"
 )

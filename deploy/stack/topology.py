@@ -9,6 +9,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 SERVICES = ("accounts", "tweets", "feed", "search", "notifications", "media")
+# These run in the processes of notifications and of media.
+_GUESTS = ("moderation", "archives")
 TOPOLOGIES = ("one", "services", "databases")
 
 PGBOUNCER = "pgbouncer"
@@ -74,7 +76,7 @@ def choose_ports(first: int, first_grpc: int) -> dict[str, int]:
 def name_databases(topology: str, stack: str) -> dict[str, str]:
     """The database of each service."""
     own = topology == "databases"
-    return {service: f"{stack}_{service}" if own else stack for service in SERVICES}
+    return {service: f"{stack}_{service}" if own else stack for service in (*SERVICES, *_GUESTS)}
 
 
 def list_programs(topology: str, ports: dict[str, int], folder: str) -> list[Program]:

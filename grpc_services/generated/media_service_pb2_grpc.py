@@ -4,6 +4,7 @@ import grpc
 import warnings
 
 from grpc_services.generated import media_service_pb2 as grpc__services_dot_generated_dot_media__service__pb2
+from grpc_services.generated import own_data_pb2 as grpc__services_dot_generated_dot_own__data__pb2
 
 GRPC_GENERATED_VERSION = '1.85.1'
 GRPC_VERSION = grpc.__version__
@@ -45,6 +46,11 @@ class MediaStub:
                 request_serializer=grpc__services_dot_generated_dot_media__service__pb2.ImportUploadReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.ImportUploadRes.FromString,
                 _registered_method=True)
+        self.GetOwnData = channel.unary_unary(
+                '/media_service.Media/GetOwnData',
+                request_serializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataRes.FromString,
+                _registered_method=True)
         self.GetAttachments = channel.unary_unary(
                 '/media_service.Media/GetAttachments',
                 request_serializer=grpc__services_dot_generated_dot_media__service__pb2.GetAttachmentsReq.SerializeToString,
@@ -70,6 +76,13 @@ class MediaServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetOwnData(self, request, context):
+        """A user's own rows, private ones included, for an export.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def GetAttachments(self, request, context):
         """The current state of those that are ready; 1,000 ids at most.
         """
@@ -89,6 +102,11 @@ def add_MediaServicer_to_server(servicer, server):
                     servicer.ImportUpload,
                     request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.ImportUploadReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_media__service__pb2.ImportUploadRes.SerializeToString,
+            ),
+            'GetOwnData': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetOwnData,
+                    request_deserializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataRes.SerializeToString,
             ),
             'GetAttachments': grpc.unary_unary_rpc_method_handler(
                     servicer.GetAttachments,
@@ -151,6 +169,33 @@ class Media:
             '/media_service.Media/ImportUpload',
             grpc__services_dot_generated_dot_media__service__pb2.ImportUploadReq.SerializeToString,
             grpc__services_dot_generated_dot_media__service__pb2.ImportUploadRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetOwnData(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/media_service.Media/GetOwnData',
+            grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.SerializeToString,
+            grpc__services_dot_generated_dot_own__data__pb2.OwnDataRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -6,6 +6,7 @@ isort:skip_file
 from collections import abc as _abc
 from grpc import aio as _aio
 from grpc_services.generated import media_service_pb2 as _media_service_pb2
+from grpc_services.generated import own_data_pb2 as _own_data_pb2
 import abc as _abc_1
 import grpc as _grpc
 import sys
@@ -37,6 +38,8 @@ class MediaStub:
     """Checks that uploads may be used, and keeps them for a while. Refuses all or none."""
     ImportUpload: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.ImportUploadReq, _media_service_pb2.ImportUploadRes]
     """Takes a file of a user's archive as POST /media does. Repeat the call until it is ready."""
+    GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
+    """A user's own rows, private ones included, for an export."""
     GetAttachments: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.GetAttachmentsReq, _media_service_pb2.AttachmentsRes]
     """The current state of those that are ready; 1,000 ids at most."""
 
@@ -49,6 +52,8 @@ class MediaAsyncStub(MediaStub):
     """Checks that uploads may be used, and keeps them for a while. Refuses all or none."""
     ImportUpload: _aio.UnaryUnaryMultiCallable[_media_service_pb2.ImportUploadReq, _media_service_pb2.ImportUploadRes]  # type: ignore[assignment]
     """Takes a file of a user's archive as POST /media does. Repeat the call until it is ready."""
+    GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
+    """A user's own rows, private ones included, for an export."""
     GetAttachments: _aio.UnaryUnaryMultiCallable[_media_service_pb2.GetAttachmentsReq, _media_service_pb2.AttachmentsRes]  # type: ignore[assignment]
     """The current state of those that are ready; 1,000 ids at most."""
 
@@ -70,6 +75,14 @@ class MediaServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_media_service_pb2.ImportUploadRes, _abc.Awaitable[_media_service_pb2.ImportUploadRes]]:
         """Takes a file of a user's archive as POST /media does. Repeat the call until it is ready."""
+
+    @_abc_1.abstractmethod
+    def GetOwnData(
+        self,
+        request: _own_data_pb2.OwnDataReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_own_data_pb2.OwnDataRes, _abc.Awaitable[_own_data_pb2.OwnDataRes]]:
+        """A user's own rows, private ones included, for an export."""
 
     @_abc_1.abstractmethod
     def GetAttachments(

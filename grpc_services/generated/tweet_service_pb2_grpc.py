@@ -3,6 +3,7 @@
 import grpc
 import warnings
 
+from grpc_services.generated import own_data_pb2 as grpc__services_dot_generated_dot_own__data__pb2
 from grpc_services.generated import tweet_service_pb2 as grpc__services_dot_generated_dot_tweet__service__pb2
 
 GRPC_GENERATED_VERSION = '1.85.1'
@@ -39,6 +40,11 @@ class TweetStub:
                 '/tweet_service.Tweet/GetTweets',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsRes.FromString,
+                _registered_method=True)
+        self.GetOwnData = channel.unary_unary(
+                '/tweet_service.Tweet/GetOwnData',
+                request_serializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataRes.FromString,
                 _registered_method=True)
         self.GetAuthorTweets = channel.unary_unary(
                 '/tweet_service.Tweet/GetAuthorTweets',
@@ -124,6 +130,13 @@ class TweetServicer:
     def GetTweets(self, request, context):
         """The entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost returns
         the original with entry_id and reposted_by_id.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def GetOwnData(self, request, context):
+        """A user's own rows, private ones included, for an export.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -245,6 +258,11 @@ def add_TweetServicer_to_server(servicer, server):
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsRes.SerializeToString,
             ),
+            'GetOwnData': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetOwnData,
+                    request_deserializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataRes.SerializeToString,
+            ),
             'GetAuthorTweets': grpc.unary_unary_rpc_method_handler(
                     servicer.GetAuthorTweets,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetAuthorTweetsReq.FromString,
@@ -349,6 +367,33 @@ class Tweet:
             '/tweet_service.Tweet/GetTweets',
             grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetOwnData(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/GetOwnData',
+            grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.SerializeToString,
+            grpc__services_dot_generated_dot_own__data__pb2.OwnDataRes.FromString,
             options,
             channel_credentials,
             insecure,

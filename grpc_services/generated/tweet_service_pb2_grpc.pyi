@@ -5,6 +5,7 @@ isort:skip_file
 
 from collections import abc as _abc
 from grpc import aio as _aio
+from grpc_services.generated import own_data_pb2 as _own_data_pb2
 from grpc_services.generated import tweet_service_pb2 as _tweet_service_pb2
 import abc as _abc_1
 import grpc as _grpc
@@ -37,6 +38,8 @@ class TweetStub:
     """The entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost returns
     the original with entry_id and reposted_by_id.
     """
+    GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
+    """A user's own rows, private ones included, for an export."""
     GetAuthorTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetAuthorTweetsReq, _tweet_service_pb2.GetAuthorTweetsRes]
     """The entries of authors and of hashtags, newest first, to build timelines; none imported.
     1,000 authors and a limit of 1,000 at most.
@@ -83,6 +86,8 @@ class TweetAsyncStub(TweetStub):
     """The entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost returns
     the original with entry_id and reposted_by_id.
     """
+    GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
+    """A user's own rows, private ones included, for an export."""
     GetAuthorTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetAuthorTweetsReq, _tweet_service_pb2.GetAuthorTweetsRes]  # type: ignore[assignment]
     """The entries of authors and of hashtags, newest first, to build timelines; none imported.
     1,000 authors and a limit of 1,000 at most.
@@ -132,6 +137,14 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         """The entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost returns
         the original with entry_id and reposted_by_id.
         """
+
+    @_abc_1.abstractmethod
+    def GetOwnData(
+        self,
+        request: _own_data_pb2.OwnDataReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_own_data_pb2.OwnDataRes, _abc.Awaitable[_own_data_pb2.OwnDataRes]]:
+        """A user's own rows, private ones included, for an export."""
 
     @_abc_1.abstractmethod
     def GetAuthorTweets(

@@ -3,6 +3,7 @@
 import grpc
 import warnings
 
+from grpc_services.generated import own_data_pb2 as grpc__services_dot_generated_dot_own__data__pb2
 from grpc_services.generated import user_service_pb2 as grpc__services_dot_generated_dot_user__service__pb2
 
 GRPC_GENERATED_VERSION = '1.85.1'
@@ -45,6 +46,16 @@ class UserStub:
                 '/user_service.User/GetUsers',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetUsersReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetUsersRes.FromString,
+                _registered_method=True)
+        self.GetOwnData = channel.unary_unary(
+                '/user_service.User/GetOwnData',
+                request_serializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataRes.FromString,
+                _registered_method=True)
+        self.CheckPassword = channel.unary_unary(
+                '/user_service.User/CheckPassword',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.CheckPasswordReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.CheckPasswordRes.FromString,
                 _registered_method=True)
         self.IncrementTweets = channel.unary_unary(
                 '/user_service.User/IncrementTweets',
@@ -158,6 +169,20 @@ class UserServicer:
 
     def GetUsers(self, request, context):
         """Missing associated documentation comment in .proto file."""
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def GetOwnData(self, request, context):
+        """A user's own rows, private ones included, for an export.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def CheckPassword(self, request, context):
+        """Refuses a wrong password, and counts it as a guess.
+        """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
@@ -306,6 +331,16 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.GetUsers,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetUsersReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetUsersRes.SerializeToString,
+            ),
+            'GetOwnData': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetOwnData,
+                    request_deserializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataRes.SerializeToString,
+            ),
+            'CheckPassword': grpc.unary_unary_rpc_method_handler(
+                    servicer.CheckPassword,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.CheckPasswordReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.CheckPasswordRes.SerializeToString,
             ),
             'IncrementTweets': grpc.unary_unary_rpc_method_handler(
                     servicer.IncrementTweets,
@@ -459,6 +494,60 @@ class User:
             '/user_service.User/GetUsers',
             grpc__services_dot_generated_dot_user__service__pb2.GetUsersReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.GetUsersRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetOwnData(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/GetOwnData',
+            grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.SerializeToString,
+            grpc__services_dot_generated_dot_own__data__pb2.OwnDataRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def CheckPassword(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/CheckPassword',
+            grpc__services_dot_generated_dot_user__service__pb2.CheckPasswordReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.CheckPasswordRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -5,6 +5,7 @@ isort:skip_file
 
 from collections import abc as _abc
 from grpc import aio as _aio
+from grpc_services.generated import own_data_pb2 as _own_data_pb2
 from grpc_services.generated import user_service_pb2 as _user_service_pb2
 import abc as _abc_1
 import grpc as _grpc
@@ -40,6 +41,10 @@ class UserStub:
     status is OK.
     """
     GetUsers: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetUsersReq, _user_service_pb2.GetUsersRes]
+    GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
+    """A user's own rows, private ones included, for an export."""
+    CheckPassword: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.CheckPasswordReq, _user_service_pb2.CheckPasswordRes]
+    """Refuses a wrong password, and counts it as a guess."""
     IncrementTweets: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsReq, _user_service_pb2.IncrementTweetsRes]
     """Adds to the number of a user's tweets. An idempotency_key is kept for 90 days and counts once."""
     IncrementTweetsBatch: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsBatchReq, _user_service_pb2.IncrementTweetsBatchRes]
@@ -90,6 +95,10 @@ class UserAsyncStub(UserStub):
     status is OK.
     """
     GetUsers: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetUsersReq, _user_service_pb2.GetUsersRes]  # type: ignore[assignment]
+    GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
+    """A user's own rows, private ones included, for an export."""
+    CheckPassword: _aio.UnaryUnaryMultiCallable[_user_service_pb2.CheckPasswordReq, _user_service_pb2.CheckPasswordRes]  # type: ignore[assignment]
+    """Refuses a wrong password, and counts it as a guess."""
     IncrementTweets: _aio.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsReq, _user_service_pb2.IncrementTweetsRes]  # type: ignore[assignment]
     """Adds to the number of a user's tweets. An idempotency_key is kept for 90 days and counts once."""
     IncrementTweetsBatch: _aio.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsBatchReq, _user_service_pb2.IncrementTweetsBatchRes]  # type: ignore[assignment]
@@ -149,6 +158,22 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.GetUsersReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.GetUsersRes, _abc.Awaitable[_user_service_pb2.GetUsersRes]]: ...
+
+    @_abc_1.abstractmethod
+    def GetOwnData(
+        self,
+        request: _own_data_pb2.OwnDataReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_own_data_pb2.OwnDataRes, _abc.Awaitable[_own_data_pb2.OwnDataRes]]:
+        """A user's own rows, private ones included, for an export."""
+
+    @_abc_1.abstractmethod
+    def CheckPassword(
+        self,
+        request: _user_service_pb2.CheckPasswordReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.CheckPasswordRes, _abc.Awaitable[_user_service_pb2.CheckPasswordRes]]:
+        """Refuses a wrong password, and counts it as a guess."""
 
     @_abc_1.abstractmethod
     def IncrementTweets(

@@ -221,8 +221,9 @@ def test_haproxy_sends_each_route_to_its_service(service: str) -> None:
     patterns = import_string(f"{service}.urls.urlpatterns")
     paths = ["/" + re.sub(r"<.+?>", "7", str(pattern.pattern)) for pattern in patterns]
 
-    backend = "pages" if service == "web" else service
-    expected = {path: "media" if path == "/compose/media" else backend for path in paths}
+    backend = "pages" if service == "web" else settings.SERVICE_HOSTS.get(service, service)
+    transfers = ("/compose/media", "/settings/data/export", "/settings/data/import")
+    expected = {path: "media" if path in transfers else backend for path in paths}
     assert {path: find_backend(path) for path in paths} == expected
 
 

@@ -32,7 +32,7 @@ SIGNED_IN = [
     "/@bob", "/@bob/mute", "/@bob/note", "/@alice/followers", "/requests",
     "/settings/email",
     "/settings", "/settings/profile", "/settings/privacy", "/settings/password", "/settings/delete",
-    "/blocks", "/@bob/block", "/@bob/unfollow",
+    "/settings/data", "/blocks", "/@bob/block", "/@bob/unfollow",
 ]  # fmt: skip
 
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from messaging.draining import wait_until_drained
 from messaging.worker import workers
 from upkeep.auditing import (
+    archives,
     cache,
     counters,
     dead_letters,
@@ -31,6 +32,7 @@ CHECKS: tuple[Check, ...] = (
     derived.THREADS,
     notifications.CHECK,
     media.CHECK,
+    archives.CHECK,
     timelines.CHECK,
     index.CHECK,
     cache.CHECK,

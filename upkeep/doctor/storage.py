@@ -11,6 +11,7 @@ from django.core.files.storage import default_storage
 from django.db import Error as DatabaseError
 from django.utils import timezone
 
+from archives.selectors import due_jobs
 from common import uploads
 from common.errors import Unavailable, one_line
 from common.media_limits import MAX_VIDEO_BYTES, MEGABYTE
@@ -39,6 +40,7 @@ def check_storage() -> Iterator[Finding]:
     with suppress(DatabaseError):  # the database has a check of its own
         yield from _check_shared(place)
         yield from _check_videos()
+        yield from _check_jobs()
 
 
 def _check_space() -> Finding:
@@ -62,3 +64,10 @@ def _check_videos() -> Iterator[Finding]:
     if count := Media.objects.filter(state=State.PROCESSING, due_at__lt=late).count():
         text = f"{count} have waited for over {_LATE_MINUTES} minutes"
         yield Finding("videos", text, f"start another {PROGRAM} run_media_worker")
+
+
+def _check_jobs() -> Iterator[Finding]:
+    late = timezone.now() - timedelta(minutes=_LATE_MINUTES)
+    if count := due_jobs().filter(due_at__lt=late).count():
+        text = f"{count} exports or imports have waited for over {_LATE_MINUTES} minutes"
+        yield Finding("jobs", text, f"start another {PROGRAM} run_media_worker")

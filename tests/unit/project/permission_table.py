@@ -131,6 +131,14 @@ GET     /media/<media_id>                                   401     200    404  
 PATCH   /media/<media_id>                                   401     200    404    401        404
 GET     /media/files/<file_name>                            200     200    200    200        200
 
+POST    /users/me/export                                    401     202    202    401        202
+GET     /users/me/export                                    401     200    404    401        404
+POST    /users/me/import                                    401     202    202    401        202
+GET     /users/me/jobs                                      401     200    200    401        200
+GET     /users/me/jobs/<job_id>                             401     200    404    401        404
+DELETE  /users/me/jobs/<job_id>                             401     204    404    401        404
+GET     /users/me/jobs/<job_id>/problems                    401     200    404    401        404
+
 GET     /feed                                               401     200    200    401        200
 GET     /search                                             401     200    200    401        200
 
@@ -361,6 +369,10 @@ tweet_service.Tweet/FindFailedDrafts   UNAUTHENTICATED  none   none   none      
 tweet_service.Tweet/FindDraftedMedia   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetTweetsByMedia   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetInvolvedIds     UNAUTHENTICATED  none   none   none       none
+user_service.User/CheckPassword        UNAUTHENTICATED  none   none   UNAUTHENTICATED none
+user_service.User/GetOwnData           UNAUTHENTICATED  found  none   none       none
+tweet_service.Tweet/GetOwnData         UNAUTHENTICATED  found  none   none       none
+media_service.Media/GetOwnData         UNAUTHENTICATED  found  none   none       none
 media_service.Media/Claim              UNAUTHENTICATED  found  invalid invalid   invalid
 media_service.Media/ImportUpload       UNAUTHENTICATED  invalid invalid invalid  invalid
 media_service.Media/GetAttachments                 UNAUTHENTICATED found found found found
@@ -441,6 +453,8 @@ tweets.share_tweet           user_id=2 author_id=1 visibility=followers forbidde
 tweets.share_tweet           user_id=2 author_id=1 visibility=mentioned forbidden
 tweets.share_tweet           user_id=1 author_id=1 visibility=followers allowed
 tweets.share_tweet           user_id=1 author_id=1 visibility=mentioned forbidden
+archives.use_job             user_id=1 owner_id=1                     allowed
+archives.use_job             user_id=2 owner_id=1                     not_found
 media.use_upload             user_id=1 owner_id=1 state=ready         allowed
 media.use_upload             user_id=2 owner_id=1 state=ready         not_found
 media.use_upload             user_id=1 owner_id=1 state=removed       not_found

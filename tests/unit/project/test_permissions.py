@@ -43,6 +43,7 @@ from notifications.models import Notification
 from notifications.services import refresh
 from tests.support.drafts import body_of, later
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserFactory
+from tests.support.jobs import make_export, start_import
 from tests.support.uploads import make_picture, send_file
 from tests.unit.project import permission_table
 from tests.unit.project.permission_table import ROLES
@@ -150,6 +151,7 @@ class Scenario:
         self.notification = Notification.objects.get()
         self.filter = services.create_filter(user_id=self.owner.id, phrase="rain")
         self.list = services.create_list(user_id=self.owner.id, name="Friends")
+        self.export = make_export(self.owner.id)
         self.picture = make_picture(self.owner.id)
         self.group = Group.objects.create(name="moderators")
         self.tokens = {role: tokens.issue(user) for role, user in self.users.items()}
@@ -164,6 +166,8 @@ class Scenario:
             client.credentials(HTTP_AUTHORIZATION=f"Bearer {pair.token}")
         if (method, route) == ("POST", "/media"):
             return send_file(client)
+        if (method, route) == ("POST", "/users/me/import"):
+            return start_import(client)
         body = self.body(f"{method} {route}", role, pair.refresh if pair else MADE_UP)
         return client.generic(method, self._address(route), body, content_type="application/json")
 
@@ -214,6 +218,7 @@ class Scenario:
             "<following_id>": str(self.friend.following_id),
             "<notification_id>": str(self.notification.id),
             "<media_id>": str(self.picture.id),
+            "<job_id>": str(self.export.id),
             "<file_name>": name_of(self.picture, self.picture.file_key),
             "<tag>": "snow",
         }
@@ -242,6 +247,7 @@ class Scenario:
                 "new_password": "pass1234",
             },
             "PATCH /users/me": {"bio": "hello"},
+            "POST /users/me/export": {"password": PASSWORD},
             "DELETE /users/me": {"password": PASSWORD},
             "POST /users/me/password": {"password": PASSWORD, "new_password": "pass1234"},
             "POST /users/<name>/note": {"note": "hello"},
@@ -393,6 +399,8 @@ def _ask(
     }
     ids |= {"viewer_id": ids["user_id"], "user_ids": [ids["user_id"]]}
     ids |= {"author_ids": ids["user_ids"]}
+    ids["part"] = "following" if service == "accounts" else service
+    ids |= {"count_only": True, "password": PASSWORD}
     ids["increments"] = [{"user_id": ids["user_id"], "idempotency_key": role}]
     ids |= {"viewer_ids": ids["user_ids"], "kind": "like"}
     ids |= {"ids": [str(scenario.picture.id)], "owner_id": ids["user_id"], "purpose": "tweet"}

@@ -25,6 +25,7 @@ ROUTES = [str(route.pattern) for route in urls.urlpatterns]
 def fill(route: str, author: User) -> str:
     tweet = TweetFactory.create(user_id=author.id)
     values = {
+        "<int:job_id>": "1",
         "<int:user_id>": str(author.id),
         "<username:name>": author.username,
         "<tweet:tweet_id>": str(tweet.id),

@@ -1,0 +1,91 @@
+"""Accounts' parts of an export. As in all lists, suspended and deleted people are left out."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+import orjson
+
+from accounts.models import (
+    Block,
+    Filter,
+    Follow,
+    FollowRequest,
+    ListMember,
+    Mute,
+    Note,
+    PeopleList,
+    TagFollow,
+    User,
+)
+from common.ids import created_at
+from grpc_services.clients import media
+from grpc_services.clients.own_data import Row, show_picture
+from grpc_services.own_data import Source, each
+
+_OF_PROFILE = (
+    *("username", "email", "display_name", "bio", "website", "location"),
+    *("locked", "bot", "created_at"),
+)
+
+
+def _show_profile(user: User) -> Row:
+    pictures = {name: media.load_one(getattr(user, name)) for name in ("avatar", "header")}
+    facts = orjson.loads(user.fields or "[]")
+    return {
+        "id": str(user.id),
+        **{name: getattr(user, name) for name in _OF_PROFILE},
+        "fields": [{"name": name, "value": value} for name, value in facts],
+        **{name: picture and show_picture(picture) for name, picture in pictures.items()},
+    }
+
+
+def _people(model: Any, *columns: str, own: str = "user", other: str = "target") -> Source:
+    """The relations with the user in the column `own`."""
+
+    def show(row: Any) -> Row:
+        person = getattr(row, other)
+        return {
+            "user_id": str(person.id),
+            "username": person.username,
+            "created_at": created_at(row.id),
+            **{name: getattr(row, name) for name in columns},
+        }
+
+    rows = model.objects.filter(**{f"{other}__suspended_at": None}).select_related(other)
+    rows = rows.only(f"{other}__username", *columns)
+    return Source(lambda id: rows.filter(**{own: id}), each(show))
+
+
+def _show_lists(lists: Sequence[PeopleList]) -> Iterator[Row]:
+    members = defaultdict(list)
+    rows = ListMember.objects.filter(
+        list_id__in=[one.id for one in lists], target__suspended_at=None
+    )
+    for list_id, id, name in rows.order_by("id").values_list(
+        "list_id", "target", "target__username"
+    ):
+        members[list_id].append({"user_id": str(id), "username": name})
+    return ({"id": str(one.id), "name": one.name, "members": members[one.id]} for one in lists)
+
+
+def _show_filter(muted: Filter) -> Row:
+    shown = {name: getattr(muted, name) for name in ("phrase", "whole_word", "action", "until")}
+    return shown | {"contexts": muted.contexts.split()}
+
+
+OWN_DATA = {
+    "profile": Source(lambda id: User.objects.filter(id=id), each(_show_profile)),
+    "following": _people(Follow, own="follower", other="following"),
+    "followers": _people(Follow, own="following", other="follower"),
+    "follow_requests": _people(FollowRequest),
+    "blocks": _people(Block),
+    "mutes": _people(Mute, "until", "hides_notifications"),
+    "notes": _people(Note, "text"),
+    "lists": Source(lambda id: PeopleList.objects.filter(user_id=id), _show_lists, page_size=10),
+    "muted_words": Source(lambda id: Filter.objects.filter(user_id=id), each(_show_filter)),
+    "hashtags": Source(
+        lambda id: TagFollow.objects.filter(user_id=id),
+        each(lambda follow: {"tag": follow.name or follow.tag}),
+    ),
+}

@@ -1,0 +1,131 @@
+"""The files of jobs in the storage: a folder for each job.
+
+An export is stored in chunks while it is written. So no step takes long, and no machine needs room
+for all of it. Each function raises `Unavailable` while the storage is down.
+"""
+
+import tempfile
+from contextlib import suppress
+from pathlib import Path
+from typing import IO
+
+from django.conf import settings
+from django.core.files import File
+from django.core.files.storage import default_storage
+
+from common.ids import parse_id
+from common.media_limits import MEGABYTE
+from common.stored_files import Part
+from common.uploads import reaching_storage
+
+FOLDER = "archives"
+CHUNK_BYTES = 4 * MEGABYTE
+
+
+def upload_key(job_id: int) -> str:
+    return f"{FOLDER}/{job_id}/upload"
+
+
+def _chunk_key(job_id: int, run: int, offset: int) -> str:
+    return f"{FOLDER}/{job_id}/{run}-{offset // CHUNK_BYTES}"
+
+
+def temporary_file() -> IO[bytes]:
+    """Has no name, so it does not outlive a killed process."""
+    folder: Path | None = settings.ARRIVING_UPLOADS_DIR
+    with reaching_storage():
+        if folder:
+            folder.mkdir(parents=True, exist_ok=True)
+        return tempfile.TemporaryFile(dir=folder)
+
+
+class ChunkWriter:
+    """A stream that can't seek. `finish` stores the last chunk; after `close`, nothing is."""
+
+    def __init__(self, job_id: int, run: int) -> None:
+        self._job_id, self._run = job_id, run
+        self._chunk = temporary_file()
+        self.size = 0
+
+    def write(self, data: bytes) -> int:
+        rest = memoryview(data)
+        while rest and not self._chunk.closed:
+            with reaching_storage():
+                written = self._chunk.write(rest[: CHUNK_BYTES - self.size % CHUNK_BYTES])
+            self.size += written
+            rest = rest[written:]
+            if self.size % CHUNK_BYTES == 0:
+                self._store()
+        return len(data)
+
+    def flush(self) -> None:
+        """Does nothing: all chunks but the last must be full."""
+
+    def finish(self) -> None:
+        if self.size % CHUNK_BYTES:
+            self._store()
+
+    def close(self) -> None:
+        self._chunk.close()
+
+    def _store(self) -> None:
+        key = _chunk_key(self._job_id, self._run, self.size - 1)
+        with reaching_storage(), self._chunk:
+            default_storage.save(key, File(self._chunk))
+        self._chunk = temporary_file()
+
+
+class ChunkReader:
+    """Some bytes of an export, as a stream. Raises `FileNotFoundError`."""
+
+    def __init__(self, job_id: int, run: int, part: range) -> None:
+        self._job_id, self._run, self._left = job_id, run, part
+        self._chunk = self._open()
+
+    def read(self, size: int) -> bytes:
+        block = self._chunk.read(size)
+        if self._left and not block:
+            self._chunk.close()
+            self._chunk = self._open()
+            block = self._chunk.read(size)
+        self._left = self._left[len(block) :]
+        return block
+
+    def close(self) -> None:
+        self._chunk.close()
+
+    def _open(self) -> Part:
+        within = range(self._left.start % CHUNK_BYTES, CHUNK_BYTES)[: len(self._left)]
+        return Part(_chunk_key(self._job_id, self._run, self._left.start), within)
+
+
+def is_complete(job_id: int, run: int, size: int) -> bool:
+    """Whether the storage has all chunks of an export."""
+    chunks = {_chunk_key(job_id, run, offset) for offset in range(0, size, CHUNK_BYTES)}
+    return chunks <= set(list_keys(job_id))
+
+
+def list_job_ids() -> list[int]:
+    folders, _ = _list(FOLDER)
+    return [id for name in folders if (id := parse_id(name))]
+
+
+def list_keys(job_id: int) -> list[str]:
+    _, names = _list(f"{FOLDER}/{job_id}")
+    return [f"{FOLDER}/{job_id}/{name}" for name in names]
+
+
+def delete(key: str) -> None:
+    with reaching_storage():
+        default_storage.delete(key)
+
+
+def delete_folder(job_id: int) -> None:
+    for key in (*list_keys(job_id), f"{FOLDER}/{job_id}"):
+        delete(key)
+
+
+def _list(folder: str) -> tuple[list[str], list[str]]:
+    with suppress(FileNotFoundError), reaching_storage():
+        return default_storage.listdir(folder)
+    return [], []

@@ -1,0 +1,84 @@
+"""One row for each export and import. Its files are in the storage: see `archives.files`."""
+
+from datetime import timedelta
+
+from django.db import models
+from django.db.models import Q
+from django.utils import timezone
+
+# A job that has ended, or has made no progress, is deleted after this time.
+KEPT = timedelta(days=7)
+
+
+class Kind(models.TextChoices):
+    EXPORT = "export"
+    IMPORT = "import"
+
+
+class State(models.TextChoices):
+    WAITING = "waiting"
+    RUNNING = "running"
+    DONE = "done"
+    FAILED = "failed"
+    REMOVED = "removed"  # by its owner; the row still counts for the daily limit
+
+
+UNFINISHED = (State.WAITING, State.RUNNING)
+
+
+class Job(models.Model):
+    id = models.BigIntegerField(primary_key=True)
+    user_id = models.BigIntegerField()  # accounts' id; no foreign key crosses
+    kind = models.CharField(max_length=8, choices=Kind)
+    state = models.CharField(max_length=8, choices=State, default=State.WAITING)
+    error = models.TextField(default="")  # why it failed, for its owner
+    expires_at = models.DateTimeField(db_index=True)
+
+    file_name = models.TextField(default="")
+    size = models.BigIntegerField(default=0)  # of a finished export, in bytes
+    has_files = models.BooleanField(default=True)  # until the worker has deleted them
+    # Of an import: one of `archives.reading.KINDS`, and the widest visibility of its tweets.
+    content = models.CharField(max_length=16, default="")
+    visibility = models.CharField(max_length=16, default="")
+
+    # Numbers of records. An import resumes after `done`.
+    total = models.IntegerField(null=True)
+    done = models.IntegerField(default=0)
+    used = models.IntegerField(default=0)
+    num_problems = models.IntegerField(default=0)
+
+    # A worker may take it after this time. The worker that has it keeps postponing the time.
+    due_at = models.DateTimeField(default=timezone.now)
+    # Grows whenever a worker takes it, so that an earlier worker can't write any more.
+    run = models.IntegerField(default=0)
+    # Runs in a row that may have ended with their worker's death.
+    attempts = models.SmallIntegerField(default=0)
+
+    idempotency_key = models.TextField(default="")
+    request_hash = models.TextField(default="")
+
+    class Meta:
+        indexes = (
+            models.Index(fields=("user_id", "id"), name="archives_job_of_user"),
+            models.Index(
+                fields=("state", "due_at"), condition=Q(has_files=True), name="archives_job_due"
+            ),
+        )
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.id}"
+
+
+class Problem(models.Model):
+    """A line of an imported file that could not be used, or only in part."""
+
+    job = models.ForeignKey(Job, on_delete=models.CASCADE, related_name="problems", db_index=False)
+    where = models.TextField()  # "line 7"
+    text = models.TextField()  # from the file
+    cause = models.TextField()
+
+    class Meta:
+        indexes = (models.Index(fields=("job", "id"), name="archives_problem_of_job"),)
+
+    def __str__(self) -> str:
+        return f"{self.where}: {self.cause}"

@@ -1,0 +1,10 @@
+"""Rules for jobs. The admin does not show them: an export holds private data."""
+
+from common.errors import no_such
+from common.permissions import Decision, Rule
+
+
+@Rule
+def use_job(*, user_id: int, owner_id: int) -> Decision:
+    """To read or remove it. Others do not learn that it exists."""
+    return user_id == owner_id or no_such("job")

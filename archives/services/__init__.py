@@ -1,0 +1,1 @@
+"""Writes: jobs are started, run under a lease, and pruned."""

@@ -1,0 +1,37 @@
+"""The steps of an export. An interrupted one begins again: a ZIP can't be continued."""
+
+import time
+from contextlib import closing
+
+from archives import files
+from archives.models import Job
+from archives.services import leases
+from archives.writing.archive import Archive
+from archives.writing.parts import PARTS
+from grpc_services.clients import own_data
+
+_RECORD_SECONDS = 0.5
+
+
+def export_steps(job: Job) -> leases.Steps:
+    earlier_chunks = files.list_keys(job.id)
+    leases.record(job, done=0)  # proves that no later run wrote them
+    for key in earlier_chunks:
+        files.delete(key)
+        yield None
+
+    total = 0
+    for part in PARTS:
+        total += own_data.count(part.service, part.name, user_id=job.user_id)
+        yield None
+
+    done, next_record = 0, 0.0
+    with closing(files.ChunkWriter(job.id, job.run)) as chunks:
+        for rows in Archive(job.user_id, chunks).write():
+            done += rows
+            if time.monotonic() >= next_record:
+                leases.record(job, done=done, total=max(total, done))
+                next_record = time.monotonic() + _RECORD_SECONDS
+            yield None
+        chunks.finish()
+    leases.record(job, done=done, total=done, used=done, size=chunks.size)

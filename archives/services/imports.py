@@ -1,0 +1,70 @@
+"""The steps of an import. It resumes after its last recorded batch; a repeated one is harmless."""
+
+from collections.abc import Generator
+from concurrent.futures import Future, ThreadPoolExecutor, wait
+from itertools import islice
+from typing import TypeVar, cast
+
+from archives import files, importing, reading
+from archives.models import Job, Problem
+from archives.services import leases
+from common.db import atomic
+from common.errors import TooMany
+from common.stored_files import open_seekable
+
+T = TypeVar("T")
+
+MAX_PROBLEMS = 5000  # of one job; further ones are only counted
+_WAIT_SECONDS = 0.1
+
+
+def import_steps(job: Job) -> leases.Steps:
+    """Counting, sorting and skipping read the whole file at once, so another thread reads.
+
+    When a job stops, its file closes first: that ends the thread.
+    """
+    kind = cast(reading.Kind, job.content)
+    with ThreadPoolExecutor(1) as reader, open_seekable(files.upload_key(job.id)) as file:
+        if job.total is None:
+            total = yield from _await(reader.submit(reading.count, file, kind))
+            leases.record(job, total=total)
+        batches = importing.batches(islice(reading.read(file, kind), job.done, None))
+        while batch := (yield from _await(reader.submit(lambda: next(batches, None)))):
+            yield from _apply(job, batch)
+
+
+def _await(future: Future[T]) -> Generator[None, None, T]:
+    while not wait([future], _WAIT_SECONDS).done:
+        yield None
+    return future.result()
+
+
+def _apply(job: Job, batch: list[reading.Record]) -> leases.Steps:
+    outcome = None
+    while outcome is None:
+        try:
+            outcome = importing.apply(batch, user_id=job.user_id, visibility=job.visibility or None)
+        except TooMany as error:
+            yield max(error.retry_after, 1)
+
+    kept = outcome.problems[: max(MAX_PROBLEMS - job.num_problems, 0)]
+    with atomic("archives"):
+        leases.record(
+            job,
+            done=job.done + len(batch),
+            used=job.used + outcome.used,
+            num_problems=job.num_problems + len(outcome.problems),
+            attempts=0,
+        )
+        Problem.objects.bulk_create(
+            Problem(
+                job=job, where=_clean(one.where), text=_clean(one.text), cause=_clean(one.cause)
+            )
+            for one in kept
+        )
+    yield None
+
+
+def _clean(text: str) -> str:
+    """PostgreSQL refuses NUL and lone surrogates, which a file may hold."""
+    return text.replace("\0", "").encode(errors="replace").decode()

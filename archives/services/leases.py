@@ -1,0 +1,55 @@
+"""A worker holds a lease on each of its jobs. After it dies, the lease expires for the next one."""
+
+from collections.abc import Collection, Generator
+from datetime import timedelta
+from typing import Any, TypeAlias
+
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from archives import selectors
+from archives.models import KEPT, Job, State
+
+LEASE = timedelta(seconds=15)
+
+# A job's work. It yields after each short step: nothing, or the seconds that it has to wait.
+Steps: TypeAlias = Generator[float | None, None, None]
+
+
+class Lost(Exception):
+    """The job was removed, or another worker has taken it."""
+
+
+def take_next(*, besides: Collection[int] = ()) -> Job | None:
+    due = selectors.due_jobs().exclude(id__in=besides)
+    while job := due.first():
+        taken = due.filter(id=job.id, run=job.run, done=job.done)
+        job.run += 1
+        job.attempts += 1
+        due_at = timezone.now() + LEASE
+        if taken.update(state=State.RUNNING, due_at=due_at, run=job.run, attempts=job.attempts):
+            return job
+    return None
+
+
+def renew(job: Job) -> bool:
+    """Whether the worker still has the job."""
+    return bool(_held(job).update(due_at=timezone.now() + LEASE))
+
+
+def record(job: Job, **values: Any) -> None:
+    """Writes progress or the end to the row and to `job`. Raises `Lost`."""
+    if not _held(job).update(expires_at=timezone.now() + KEPT, **values):
+        raise Lost
+    for name, value in values.items():
+        setattr(job, name, value)
+
+
+def release(job: Job, seconds: float) -> None:
+    """Any worker may take it after the pause, which does not count as an attempt."""
+    due_at = timezone.now() + timedelta(seconds=seconds)
+    _held(job).update(state=State.WAITING, due_at=due_at, attempts=0)
+
+
+def _held(job: Job) -> QuerySet[Job]:
+    return Job.objects.filter(id=job.id, run=job.run, state=State.RUNNING)

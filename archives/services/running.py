@@ -1,0 +1,120 @@
+"""Runs a worker's jobs by turns in one thread, so that a large job delays no small one."""
+
+import logging
+import time
+from contextlib import suppress
+from dataclasses import dataclass
+
+from django.utils import timezone
+
+from archives import reading, selectors
+from archives.models import Job, Kind, State
+from archives.services import leases
+from archives.services.exports import export_steps
+from archives.services.imports import import_steps
+from common.errors import OUTAGES, ServiceError, Unavailable
+from common.observability.metrics import JOB_WAIT_SECONDS, JOBS_ENDED
+from messaging.periodic import punctual
+
+log = logging.getLogger(__name__)
+
+MAX_OPEN = 32  # jobs of one worker; each holds some megabytes
+# The last resort against a job that kills its worker.
+MAX_ATTEMPTS = 8
+
+_TURN_SECONDS = 0.5
+_CALL_SECONDS = 3.0  # a stopping process waits this long, and for one step
+_OUTAGE_SECONDS = 5.0
+_MAX_OPEN_PAUSE_SECONDS = 60.0  # a job that waits longer makes room for another
+
+_FAULT = "something went wrong on our side: try again"
+
+
+@dataclass
+class _Open:
+    job: Job
+    steps: leases.Steps
+    next_turn: float = 0.0  # by the monotonic clock
+
+
+class Runner:
+    def __init__(self, turn_seconds: float = _TURN_SECONDS) -> None:
+        self._turn_seconds = turn_seconds
+        self._open: dict[int, _Open] = {}
+
+    def take_turn(self) -> bool:
+        """Works on a new job, or on the one that has waited longest. False if none is ready."""
+        if len(self._open) < MAX_OPEN and (job := leases.take_next(besides=list(self._open))):
+            steps = export_steps(job) if job.kind == Kind.EXPORT else import_steps(job)
+            self._open[job.id] = _Open(job, steps)
+        first = min(self._open.values(), key=lambda one: one.next_turn, default=None)
+        if first is None or first.next_turn > time.monotonic():
+            return False
+        stays_open = False
+        try:
+            with suppress(leases.Lost):
+                stays_open = leases.renew(first.job) and self._work_or_end(first)
+        finally:
+            if not stays_open:
+                self._open.pop(first.job.id).steps.close()
+        return True
+
+    def renew_leases(self) -> None:
+        for one in list(self._open.values()):
+            leases.renew(one.job)
+
+    def _work_or_end(self, one: _Open) -> bool:
+        job = one.job
+        try:
+            return self._work(one)
+        except leases.Lost:
+            raise
+        except (Unavailable, *OUTAGES) as error:
+            log.warning("%s was interrupted, and is retried: %s", job, error)
+            leases.release(job, _OUTAGE_SECONDS)
+        except reading.Unreadable as error:
+            _end(job, "refused", f"the file {error.message}")
+        except ServiceError as error:
+            _end(job, "refused", error.message)
+        except Exception:
+            log.exception("%s failed", job)
+            _end(job, "failed", _FAULT)
+        return False
+
+    def _work(self, one: _Open) -> bool:
+        """Whether the job stays open for another turn."""
+        if one.job.attempts > MAX_ATTEMPTS:
+            raise RuntimeError(f"{MAX_ATTEMPTS} workers ended while they had the job")
+        turn_ends = time.monotonic() + self._turn_seconds
+        for pause in one.steps:
+            if pause and pause > _MAX_OPEN_PAUSE_SECONDS:
+                leases.release(one.job, pause)
+                return False
+            if pause or time.monotonic() >= turn_ends:
+                one.next_turn = time.monotonic() + (pause or 0)
+                return True
+        _end(one.job, "done")
+        return False
+
+
+def _end(job: Job, outcome: str, error: str = "") -> None:
+    state = State.FAILED if error else State.DONE
+    leases.record(job, state=state, error=error, due_at=timezone.now())
+    JOBS_ENDED.labels(job.kind, outcome).inc()
+
+
+_runner = Runner()
+
+
+@punctual
+def run_jobs() -> None:
+    ends = time.monotonic() + _CALL_SECONDS
+    while time.monotonic() < ends and _runner.take_turn():
+        pass
+
+
+def watch_jobs() -> None:
+    """Runs in another thread than the jobs, because a step may outlast a lease."""
+    _runner.renew_leases()
+    first = selectors.due_jobs().first()
+    JOB_WAIT_SECONDS.set((timezone.now() - first.due_at).total_seconds() if first else 0)

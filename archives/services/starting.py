@@ -1,0 +1,124 @@
+"""Starts and removes jobs, for their owners."""
+
+from datetime import timedelta
+from hashlib import sha256
+from io import SEEK_END
+
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from archives import files, reading, selectors
+from archives.models import KEPT, UNFINISHED, Job, Kind, Problem, State
+from common import stored_files
+from common.db import atomic, lock
+from common.errors import Conflict, Invalid, TooMany, Unavailable
+from common.idempotency import check_key, reused_key
+from common.ids import created_at, first_id_at, new_id
+from common.media_limits import MEGABYTE
+from grpc_services.clients import own_data
+
+# The limits of one person.
+MAX_DAILY: dict[str, int] = {Kind.EXPORT: 5, Kind.IMPORT: 20}
+MAX_UNFINISHED: dict[str, int] = {Kind.EXPORT: 1, Kind.IMPORT: 4}
+
+_DAY = timedelta(days=1)
+
+
+def start_export(
+    *, user_id: int, username: str, password: str, address: str, key: str | None
+) -> Job:
+    """Removes the user's earlier export, so each user stores one at most."""
+    job = _new_job(user_id, Kind.EXPORT, key)
+    job.file_name = f"{username}-{timezone.now():%Y-%m-%d}.zip"
+    own_data.check_password(user_id=user_id, password=password, address=address)
+    with atomic("archives"):
+        saved = _save(job)
+        if saved is job:
+            remove(Job.objects.filter(user_id=user_id, kind=Kind.EXPORT).exclude(id=job.id))
+    return saved
+
+
+def start_import(
+    upload: str,
+    *,
+    user_id: int,
+    file_name: str,
+    kind: reading.Kind | None,
+    visibility: str | None,
+    key: str | None,
+) -> Job:
+    """Takes the file with the key `upload`. Reads only enough of it to recognise it."""
+    job = _new_job(user_id, Kind.IMPORT, key)
+    job.file_name = "".join(filter(str.isprintable, file_name))
+    job.visibility = visibility or ""
+    try:
+        with stored_files.open_seekable(upload) as file:
+            job.content = reading.recognise(file, name=file_name, kind=kind, visibility=visibility)
+            asked = f"{job.content} {job.visibility} {file.seek(0, SEEK_END)} "
+            file.seek(0)
+            job.request_hash = sha256(asked.encode() + file.read(MEGABYTE)).hexdigest()
+    except reading.Unreadable as error:
+        raise Invalid.of_field(error.field, error.message) from None
+    except FileNotFoundError:  # the processes don't share one storage
+        raise Unavailable("the upload was lost: try again later") from None
+
+    stored_files.move(upload, files.upload_key(job.id))
+    try:
+        saved = _save(job)
+    except (Conflict, Invalid, TooMany):  # after other errors the row may exist
+        files.delete_folder(job.id)
+        raise
+    if saved is not job:
+        files.delete_folder(job.id)
+    return saved
+
+
+def remove_own(job_id: int, *, user_id: int) -> None:
+    remove(Job.objects.filter(id=selectors.get_own(job_id, user_id=user_id).id))
+
+
+def remove(jobs: QuerySet[Job]) -> None:
+    """The worker stops them after their current step, and deletes their files."""
+    with atomic("archives"):
+        jobs.update(state=State.REMOVED, file_name="", idempotency_key="")
+        Problem.objects.filter(job__in=jobs).delete()
+
+
+def _new_job(user_id: int, kind: Kind, key: str | None) -> Job:
+    if key is not None:
+        check_key(key)
+    return Job(
+        id=new_id(),
+        user_id=user_id,
+        kind=kind,
+        idempotency_key=key or "",
+        expires_at=timezone.now() + KEPT,
+    )
+
+
+def _save(job: Job) -> Job:
+    """Returns the job, or the earlier one with its idempotency key."""
+    with atomic("archives"):
+        lock("archives", f"jobs of {job.user_id}")
+        same_key = selectors.current_jobs().filter(
+            user_id=job.user_id, idempotency_key=job.idempotency_key
+        )
+        if job.idempotency_key and (earlier := same_key.first()):
+            if earlier.request_hash != job.request_hash:
+                raise reused_key()
+            return earlier
+        _check_limits(job.user_id, job.kind)
+        job.save(force_insert=True)
+    return job
+
+
+def _check_limits(user_id: int, kind: str) -> None:
+    own, now = Job.objects.filter(user_id=user_id, kind=kind), timezone.now()
+    if own.filter(state__in=UNFINISHED, expires_at__gt=now).count() >= MAX_UNFINISHED[kind]:
+        raise Conflict(f"an earlier {kind} is still running: wait for it, or stop it")
+    recent = list(own.filter(id__gte=first_id_at(now - _DAY)).values_list("id", flat=True))
+    if len(recent) >= MAX_DAILY[kind]:
+        raise TooMany(
+            f"you can start {MAX_DAILY[kind]} {kind}s a day: try again tomorrow",
+            retry_after=int((created_at(min(recent)) + _DAY - now).total_seconds()) + 1,
+        )

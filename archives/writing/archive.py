@@ -1,0 +1,154 @@
+"""Writes the ZIP as a stream. Memory holds one page of rows, and the names of the entries."""
+
+import logging
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from io import SEEK_END
+from pathlib import Path
+from typing import IO, Any, NamedTuple
+from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
+
+import orjson
+from django.conf import settings
+from django.utils import timezone
+from jinja2 import ChainableUndefined, Environment, FileSystemLoader
+
+from archives import files
+from archives.writing import tables
+from archives.writing.parts import PARTS, Part
+from common.errors import no_such
+from common.media_limits import MEGABYTE
+from common.stored_files import open_seekable
+from common.times import format_time, parse_time
+from grpc_services.clients import own_data
+from grpc_services.clients.own_data import Row
+
+log = logging.getLogger(__name__)
+
+_TEMPLATES = Path(__file__).with_name("pages")
+_pages = Environment(
+    loader=FileSystemLoader(_TEMPLATES),
+    autoescape=True,
+    undefined=ChainableUndefined,
+    trim_blocks=True,
+    lstrip_blocks=True,
+)
+_pages.filters["day"] = lambda moment: f"{parse_time(moment):%-d %b %Y}"
+_pages.filters["time"] = lambda moment: f"{parse_time(moment):%-d %B %Y, %H:%M} UTC"
+
+
+class _Page(NamedTuple):
+    """A written page, for the index."""
+
+    size: int
+    begins_at: str | None
+
+
+class Archive:
+    def __init__(self, user_id: int, stream: files.ChunkWriter) -> None:
+        self._user_id, self._now = user_id, timezone.now()
+        self._zip = ZipFile(stream, "w")
+        self._written: dict[str, list[_Page]] = defaultdict(list)
+
+    def write(self) -> Iterator[int]:
+        """Yields after each short step, with the number of rows that it finished."""
+        with self._zip:
+            profile = self._write_profile()
+            for part in PARTS:
+                yield from self._write_part(part)
+            self._add("pages/style.css", (_TEMPLATES / "style.css").read_bytes())
+            self._add_page(
+                "index.html",
+                "index.html",
+                profile=profile,
+                parts=PARTS,
+                written=self._written,
+                tables=tables.TABLES,
+                now=format_time(self._now),
+            )
+
+    def _write_profile(self) -> Row:
+        found = own_data.get_page("accounts", "profile", user_id=self._user_id).items
+        if not found:
+            raise no_such("account")
+        manifest = {
+            "format": "microblog-archive",
+            "version": 1,
+            "host": tables.site_host(),
+            "user_id": str(self._user_id),
+            "username": found[0]["username"],
+            "created_at": format_time(self._now),
+        }
+        self._add("manifest.json", orjson.dumps(manifest, option=orjson.OPT_INDENT_2))
+        self._add("profile.json", orjson.dumps(found[0], option=orjson.OPT_INDENT_2))
+        return found[0]
+
+    def _write_part(self, part: Part) -> Iterator[int]:
+        """A ZIP takes one entry at a time, so the long entries wait in temporary files."""
+        table = tables.TABLES.get(part.name)
+        with files.temporary_file() as lines, files.temporary_file() as csv:
+            if table and table.titles:
+                csv.write(tables.format_lines([table.titles]))
+            for rows, has_more in self._iter_pages(part):
+                if part.name == "media":
+                    yield from self._copy_media(rows)
+                else:
+                    yield len(rows)
+                self._write_page(part, rows, has_more=has_more)
+                lines.writelines(orjson.dumps(row) + b"\n" for row in rows)
+                if table:
+                    csv.writelines(tables.format_lines(table.lines_of(row)) for row in rows)
+            yield from self._copy(f"{part.name}.jsonl", lines)
+            if table:
+                yield from self._copy(table.file_name, csv)
+
+    def _iter_pages(self, part: Part) -> Iterator[tuple[Sequence[Row], bool]]:
+        cursor: int | None = 0
+        while cursor is not None:
+            page = own_data.get_page(
+                part.service, part.name, user_id=self._user_id, after_id=cursor
+            )
+            cursor = page.next
+            if page.items:
+                yield page.items, cursor is not None
+
+    def _write_page(self, part: Part, rows: Sequence[Row], *, has_more: bool) -> None:
+        written = self._written[part.name]
+        written.append(_Page(len(rows), rows[0].get("created_at")))
+        name = f"pages/{part.name}-{len(written)}.html"
+        self._add_page(
+            name, "part.html", part=part, rows=rows, number=len(written), has_more=has_more
+        )
+
+    def _copy_media(self, rows: Sequence[Row]) -> Iterator[int]:
+        for row in rows:
+            try:
+                with open_seekable(row.pop("key")) as file:
+                    yield from self._copy(row["path"], file, level=0)  # it is compressed already
+            except FileNotFoundError:  # it was deleted meanwhile
+                log.warning("an export lacks the file of picture %s", row["id"])
+                row["missing"] = True
+            yield 1
+
+    def _add_page(self, name: str, template: str, **context: Any) -> None:
+        context |= {"site": settings.SITE_NAME, "url": tables.site_url()}
+        self._add(name, _pages.get_template(template).render(context).encode())
+
+    def _add(self, name: str, content: bytes) -> None:
+        self._zip.writestr(self._describe(name), content)
+
+    def _copy(self, name: str, file: IO[bytes], level: int | None = None) -> Iterator[int]:
+        described = self._describe(name)
+        described.file_size = file.seek(0, SEEK_END)  # decides whether it needs ZIP64
+        described._compresslevel = level  # type: ignore[attr-defined]  # public from Python 3.13
+        file.seek(0)
+        with self._zip.open(described, "w") as entry:
+            while block := file.read(MEGABYTE):
+                entry.write(block)
+                yield 0
+
+    def _describe(self, name: str) -> ZipInfo:
+        """Deflates all entries: some readers refuse a stored one whose size follows it."""
+        described = ZipInfo(name, self._now.timetuple()[:6])
+        described.compress_type = ZIP_DEFLATED
+        return described

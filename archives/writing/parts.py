@@ -1,0 +1,33 @@
+"""The parts of an archive. Each is a file `<name>.jsonl`, and pages that show it."""
+
+from typing import NamedTuple
+
+
+class Part(NamedTuple):
+    service: str
+    name: str  # in that service's `OWN_DATA`
+    title: str
+
+
+PARTS = (
+    Part("tweets", "tweets", "Tweets and replies"),
+    Part("tweets", "messages", "Messages that you sent"),
+    Part("tweets", "drafts", "Drafts"),
+    Part("tweets", "scheduled", "Scheduled tweets"),
+    Part("tweets", "reposts", "Reposts"),
+    Part("tweets", "likes", "Likes"),
+    Part("tweets", "bookmarks", "Bookmarks"),
+    Part("tweets", "votes", "Polls that you voted in"),
+    Part("tweets", "pins", "Pinned tweets"),
+    Part("accounts", "following", "Following"),
+    Part("accounts", "followers", "Followers"),
+    Part("accounts", "follow_requests", "Follow requests that you sent"),
+    Part("accounts", "hashtags", "Followed hashtags"),
+    Part("accounts", "lists", "Lists"),
+    Part("accounts", "notes", "Notes about people"),
+    Part("accounts", "blocks", "Blocked accounts"),
+    Part("accounts", "mutes", "Muted accounts"),
+    Part("accounts", "muted_words", "Muted words"),
+    Part("tweets", "muted_threads", "Muted threads"),
+    Part("media", "media", "Pictures and videos"),
+)

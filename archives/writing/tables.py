@@ -1,0 +1,63 @@
+"""The CSV files that Mastodon imports, under the names that it gives them."""
+
+import csv
+import io
+import re
+from collections.abc import Callable, Iterable, Sequence
+from typing import NamedTuple
+from urllib.parse import urlsplit
+
+from django.conf import settings
+
+from grpc_services.clients.own_data import Row
+
+# A spreadsheet computes a cell that begins with one of these signs. Depending on its language, it
+# also begins a cell after a semicolon or a tab.
+_BEFORE_FORMULA = re.compile(r"""(^|[;\t\r\n])(?=[\s"]*[-+=@\uff0d\uff0b\uff1d\uff20])""")
+
+
+class Table(NamedTuple):
+    file_name: str
+    lines_of: Callable[[Row], Iterable[Sequence[str]]]
+    titles: Sequence[str] = ()  # Mastodon expects none in some files
+
+
+def site_url() -> str:
+    """Only a developer's worker has none."""
+    return settings.SITE_URL or "http://localhost"
+
+
+def site_host() -> str:
+    return urlsplit(site_url()).netloc
+
+
+def _address(person: Row) -> str:
+    return f"{person['username']}@{site_host()}"
+
+
+# By the name of the part.
+TABLES = {
+    "following": Table(
+        "following_accounts.csv",
+        lambda row: [(_address(row), "true", "false", "")],
+        ("Account address", "Show boosts", "Notify on new posts", "Languages"),
+    ),
+    "blocks": Table("blocked_accounts.csv", lambda row: [(_address(row),)]),
+    "mutes": Table(
+        "muted_accounts.csv",
+        lambda row: [(_address(row), str(row["hides_notifications"]).lower())],
+        ("Account address", "Hide notifications"),
+    ),
+    "bookmarks": Table("bookmarks.csv", lambda row: [(f"{site_url()}/t/{row['tweet_id']}",)]),
+    "lists": Table(
+        "lists.csv", lambda row: [(row["name"], _address(one)) for one in row["members"]]
+    ),
+}
+
+
+def format_lines(lines: Iterable[Sequence[str]]) -> bytes:
+    """An apostrophe keeps a formula a text."""
+    text = io.StringIO()
+    cells = ([_BEFORE_FORMULA.sub(r"\1'", cell) for cell in line] for line in lines)
+    csv.writer(text, lineterminator="\n").writerows(cells)
+    return text.getvalue().encode()

@@ -1,0 +1,40 @@
+"""The servers' side of `GetOwnData`. Each service lists its parts of an export."""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+import orjson
+from django.db.models import QuerySet
+
+from common.http.pagination import cut, format_cursor
+from common.ids import parse_id
+from grpc_services.clients.own_data import Row
+from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
+from grpc_services.requests import read_cursor, read_option
+
+# The count only scales a progress bar, and must not miss the call's deadline.
+_MAX_COUNTED = 100_000
+
+
+@dataclass(frozen=True)
+class Source:
+    select: Callable[[int], QuerySet[Any]]  # the rows of a user, by the user's id
+    show: Callable[[Sequence[Any]], Iterable[Row]]  # a page of them
+    page_size: int = 500
+
+
+def each(show: Callable[[Any], Row]) -> Callable[[Sequence[Any]], Iterable[Row]]:
+    """For rows that need no further query."""
+    return lambda rows: map(show, rows)
+
+
+def answer_own_data(request: OwnDataReq, sources: Mapping[str, Source]) -> OwnDataRes:
+    source = sources[read_option("part", request.part, sources)]
+    rows = source.select(parse_id(request.user_id) or 0)
+    if request.count_only:
+        return OwnDataRes(count=rows.values("pk")[:_MAX_COUNTED].count())
+    rows = rows.filter(pk__gt=read_cursor("after_id", request.after_id) or 0).order_by("pk")
+    page = cut(list(rows[: source.page_size + 1]), source.page_size, lambda row: row.pk)
+    shown = orjson.dumps(list(source.show(page.items)), option=orjson.OPT_UTC_Z)
+    return OwnDataRes(rows=shown, next=format_cursor(page.next) or "")

@@ -1,0 +1,173 @@
+"""The content of an archive, and its download."""
+
+import csv
+import json
+import os
+import re
+import tracemalloc
+from datetime import timedelta
+from posixpath import dirname, join, normpath
+from typing import Any
+from zipfile import ZipFile
+
+import pytest
+from django.core.files.storage import default_storage
+from django.utils import timezone
+from rest_framework.test import APIClient
+
+from accounts.models import User
+from accounts.selectors import own_data as of_accounts
+from archives import files
+from archives.models import Job
+from archives.services import pruning
+from archives.writing.parts import PARTS
+from archives.writing.tables import format_lines
+from common.media_limits import MEGABYTE
+from media import selectors as of_media
+from tests.support.factories import FollowFactory, TweetFactory
+from tests.support.jobs import export, make_export, run_jobs, start_export
+from tests.support.uploads import make_picture, post_picture, tiny_image
+from tweets.models import Tweet
+from tweets.selectors import own_data as of_tweets
+
+MARKUP = '"><u>x'
+
+
+@pytest.fixture
+def owner(alice: User, sign_in: Any) -> APIClient:
+    return sign_in(alice)
+
+
+def lines(archive: ZipFile, part: str) -> list[Any]:
+    return [json.loads(line) for line in archive.read(f"{part}.jsonl").splitlines()]
+
+
+def use_everything(owner: APIClient, alice: User, bob: User, bobs: APIClient) -> None:
+    def post(path: str, **body: Any) -> Any:
+        answer = owner.post(path, body)
+        assert answer.status_code == 200, (path, answer.content)
+        return answer.json()
+
+    poll = {"options": [MARKUP, "no"], "hide_totals": True}
+    owner.patch("/users/me", {"display_name": MARKUP, "bio": MARKUP})
+    own = post_picture(owner, make_picture(alice.id, alt=MARKUP), content_warning=MARKUP)["id"]
+    owner.patch(f"/tweet/{own}", {"content": MARKUP})
+    post(f"/tweet/{own}/pin")
+    post("/tweet", content="well?", poll=poll)
+    post("/tweet", content="@bob psst", visibility="mentioned")
+    post("/users/me/drafts", parts=[{"content": MARKUP, "poll": poll}])
+    tomorrow = (timezone.now() + timedelta(days=1)).isoformat()
+    post("/users/me/scheduled", parts=[{"content": "later"}], scheduled_at=tomorrow)
+    other = bobs.post("/tweet", {"content": "words of bob", "poll": poll}).json()["tweet"]["id"]
+    for action in ("like", "repost", "bookmark", "mute"):
+        post(f"/tweet/{other}/{action}")
+    post(f"/tweet/{other}/vote", choices=[1])
+    FollowFactory.create(following=alice, follower__username="dave", follower__locked=True)
+    for path in ("bob/follow", "bob/mute", "carol/block", "dave/follow"):
+        post(f"/users/{path}")
+    post("/users/bob/note", note=MARKUP)
+    post("/tags/snow/follow")
+    post("/users/me/filters", phrase=MARKUP)
+    list_id = post("/users/me/lists", name="=1<u>")["list"]["id"]
+    post(f"/lists/{list_id}/members/bob")
+
+
+def test_it_has_everything_as_text_and_nothing_of_others(
+    owner: APIClient, alice: User, bob: User, carol: User, sign_in: Any, settings: Any
+) -> None:
+    settings.SITE_URL = "https://blog.example"
+    use_everything(owner, alice, bob, sign_in(bob))
+
+    archive = export(owner)
+
+    assert [part.name for part in PARTS if not lines(archive, part.name)] == []
+    edited, asking = lines(archive, "tweets")
+    assert (edited["content"], edited["versions"][0]["content"]) == (MARKUP, "look")
+    assert archive.read(edited["media"][0]["path"]) == tiny_image()
+    assert asking["poll"] == owner.get(f"/tweet/{asking['id']}").json()["tweet"]["poll"]
+    assert archive.read("blocked_accounts.csv") == b"carol@blog.example\n"
+    assert archive.read("following_accounts.csv").endswith(b"\nbob@blog.example,true,false,\n")
+    assert archive.read("lists.csv") == b"'=1<u>,bob@blog.example\n"
+    everything = b"".join(map(archive.read, archive.namelist())).decode(errors="replace")
+    for secret in (alice.password, bob.email, "words of bob", "files/"):
+        assert secret not in everything
+    for name in (name for name in archive.namelist() if name.endswith(".html")):
+        page = archive.read(name).decode()
+        assert "<u>" not in page
+        for link in re.findall(r'(?:href|src)="(?!https:)(.*?)"', page):
+            assert normpath(join(dirname(name), link)) in archive.namelist()
+    of_carol = export(sign_in(carol))
+    assert [part.name for part in PARTS if lines(of_carol, part.name)] == []
+
+
+def test_it_asks_for_every_part_that_a_service_has() -> None:
+    offered = {*of_accounts.OWN_DATA, *of_tweets.OWN_DATA, *of_media.OWN_DATA}
+    assert offered == {"profile", *(part.name for part in PARTS)}
+
+
+def test_many_tweets_are_in_order_on_several_pages(
+    owner: APIClient, alice: User, django_assert_max_num_queries: Any
+) -> None:
+    tweets = Tweet.objects.bulk_create(TweetFactory.build_batch(201, user_id=alice.id))
+    with django_assert_max_num_queries(120):
+        archive = export(owner)
+    assert [int(one["id"]) for one in lines(archive, "tweets")] == [one.id for one in tweets]
+    assert b'href="tweets-2.html"' in archive.read("pages/tweets-1.html")
+
+
+def test_a_lost_picture_does_not_fail_it(owner: APIClient, alice: User) -> None:
+    default_storage.delete(make_picture(alice.id).file_key)
+    assert lines(export(owner), "media")[0]["missing"]
+
+
+@pytest.mark.parametrize("text", ["=1+1", "+1", "-1", "@SUM(1)", " =1", "a;=1", 'a;"=1'])
+def test_a_spreadsheet_finds_no_formula(text: str) -> None:
+    written = format_lines([[text, "bob"]]).decode()
+    for delimiter in ",;":
+        [cells] = csv.reader([written], delimiter=delimiter)
+        assert not any(cell.strip(' "').startswith(tuple("=+-@")) for cell in cells)
+
+
+def test_wrong_passwords_are_refused_and_limited(owner: APIClient, rates: Any) -> None:
+    rates(guess="2/hour")
+    assert [start_export(owner, "wrong").status_code for _ in range(3)] == [403, 403, 429]
+    assert not Job.objects.exists()
+
+
+def test_the_link_expires_before_the_worker_prunes_it(owner: APIClient, alice: User) -> None:
+    make_export(alice.id)
+    Job.objects.update(expires_at=timezone.now())
+    assert owner.get("/users/me/export").status_code == 404
+    pruning.prune_jobs()
+    assert (Job.objects.count(), files.list_job_ids()) == (0, [])
+
+
+@pytest.mark.parametrize("storage", ["db", pytest.param("s3", marks=pytest.mark.long)])
+def test_a_download_resumes_across_chunks(
+    owner: APIClient, alice: User, storage: str, request: Any
+) -> None:
+    request.getfixturevalue(storage)
+    content, start = os.urandom(2 * files.CHUNK_BYTES), files.CHUNK_BYTES - 5
+    make_export(alice.id, content)
+    answer = owner.get("/users/me/export", headers={"Range": f"bytes={start}-"})
+    assert (answer.status_code, answer["Cache-Control"]) == (206, "no-store")
+    assert answer.getvalue() == content[start:]
+
+
+@pytest.mark.long
+def test_memory_stays_flat_with_200_megabytes(owner: APIClient, alice: User) -> None:
+    export(owner)  # loads the modules
+    with default_storage.open(make_picture(alice.id).file_key, "wb") as file:
+        file.writelines(os.urandom(MEGABYTE) for _ in range(200))
+    start_export(owner)
+
+    tracemalloc.start()
+    try:
+        run_jobs()
+        size = sum(map(len, owner.get("/users/me/export").streaming_content))
+        _, peak = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
+
+    assert size > 200 * MEGABYTE
+    assert peak < 12 * MEGABYTE

@@ -1,0 +1,51 @@
+"""The page "Your data", without scripts."""
+
+from io import BytesIO
+from zipfile import ZipFile
+
+from django.core.files.uploadedfile import SimpleUploadedFile
+
+from accounts.models import User
+from archives.models import Job
+from tests.support.factories import PASSWORD
+from tests.support.jobs import run_jobs
+from tests.support.uploads import tiny_image
+from tests.unit.web.conftest import Visit
+
+
+def test_an_export_needs_the_password_and_is_its_owners(
+    alice: User, bob: User, visit: Visit
+) -> None:
+    browser = visit(alice)
+    assert 'href="/settings/data"' in browser.get("/settings/delete").text
+    assert 'id="password-error"' in browser.post("/settings/data", {"password": "wrong"}).text
+    assert "Starting…" in browser.post("/settings/data", {"password": PASSWORD}, follow=True).text
+    run_jobs()
+
+    assert 'href="/settings/data/export"' in browser.get("/settings/data").text
+    answer = browser.get("/settings/data/export")
+    assert answer["Content-Disposition"].startswith('attachment; filename="alice-20')
+    assert "index.html" in ZipFile(BytesIO(answer.getvalue())).namelist()
+    assert visit(bob).get("/settings/data/export").status_code == 404
+
+
+def test_an_import_shows_its_file_name_and_lines_as_text(
+    alice: User, bob: User, visit: Visit
+) -> None:
+    browser = visit(alice)
+    file = SimpleUploadedFile("<u>.csv", b"Account address\nbob\n<u>zoe\n")
+    browser.post("/settings/data/import", {"file": file, "kind": "follows", "visibility": ""})
+    run_jobs()
+
+    address = f"/settings/data/{Job.objects.get().id}"
+    page = browser.get(address).text
+    for text in ("Imported 1 of 2.", "Line 3", "&lt;u&gt;zoe", "&lt;u&gt;.csv"):
+        assert text in page
+    assert "Imported 1" not in browser.post(address, follow=True).text
+
+
+def test_a_refused_file_keeps_the_choices(alice: User, visit: Visit) -> None:
+    form = {"file": SimpleUploadedFile("a.jpg", tiny_image()), "kind": "mutes"}
+    page = visit(alice).post("/settings/data/import", form).text
+    assert 'role="alert">The file ' in page
+    assert 'value="mutes" selected' in page

@@ -1,0 +1,65 @@
+"""Exports and imports: each job has its owner, each export its file, and each file its job."""
+
+from collections.abc import Collection, Iterator, Sequence
+
+from archives import files
+from archives.models import Job, Kind, State
+from archives.services import pruning
+from archives.services.pruning import BATCH
+from common.batches import batched
+from grpc_services.clients import accounts
+from upkeep.auditing.checks import Check, Checked, Finding, pages
+
+_LEFT = "belongs to a deleted account"
+
+
+def find() -> Iterator[Checked]:
+    for jobs in pages(Job.objects.all(), BATCH):
+        yield Checked(len(jobs), _compare_jobs(jobs))
+    for ids in batched(files.list_job_ids(), BATCH):
+        yield Checked(0, _compare_folders(ids))
+
+
+def recheck(findings: Sequence[Finding]) -> list[Finding]:
+    folders = set(files.list_job_ids())
+    again = []
+    for ids in batched({one.id for one in findings}, BATCH):
+        again += _compare_jobs(list(Job.objects.filter(id__in=ids)))
+        again += _compare_folders(folders.intersection(ids))
+    return again
+
+
+def repair(findings: Sequence[Finding]) -> None:
+    """The owner of a lost export can start another."""
+    for finding in findings:
+        if finding.subject.startswith(files.FOLDER):
+            files.delete_folder(finding.id)
+        else:
+            pruning.delete(list(Job.objects.filter(id=finding.id)))
+
+
+def _compare_jobs(jobs: Collection[Job]) -> list[Finding]:
+    deleted = accounts.find_deleted({job.user_id for job in jobs})
+    findings = []
+    for job in jobs:
+        is_ready = job.kind == Kind.EXPORT and job.state == State.DONE
+        if job.user_id in deleted:
+            findings.append(Finding(str(job), _LEFT, job.id))
+        elif is_ready and not files.is_complete(job.id, job.run, job.size):
+            findings.append(Finding(str(job), "has no file", job.id))
+    return findings
+
+
+def _compare_folders(ids: Collection[int]) -> list[Finding]:
+    return [Finding(f"{files.FOLDER}/{id}", "has no job", id) for id in pruning.find_abandoned(ids)]
+
+
+CHECK = Check(
+    name="archives",
+    unit="jobs",
+    count=Job.objects.count,
+    find=find,
+    recheck=recheck,
+    repair=repair,
+    waits_for=lambda found: ["archives"] if found.problem == _LEFT else [],
+)

@@ -1,0 +1,55 @@
+// Uploads the file to import with a progress bar. After a refusal, the form keeps the file.
+import { toast } from "./toast.js";
+
+const form = document.forms.import;
+const { file, send, cancel } = form.elements;
+const bar = form.querySelector("progress");
+const REASONS = { 0: "You seem to be offline", 401: "Your session has ended. Log in again" };
+
+// `textOf` gives the text for the id of each line.
+function showErrors(textOf) {
+  for (const line of form.querySelectorAll(".error")) line.textContent = textOf(line.id) || "";
+  form.querySelector(".error:not(:empty)")?.parentElement.querySelector("select, #file").focus();
+}
+
+function setBusy(isBusy) {
+  send.disabled = isBusy;
+  bar.hidden = cancel.hidden = !isBusy;
+  window.onbeforeunload = isBusy ? (event) => event.preventDefault() : null;
+}
+
+function showJob() {
+  scrollTo(0, 0); // a browser may keep the position
+  location.replace("/settings/data");
+}
+
+function finish({ target: xhr }) {
+  setBusy(false);
+  if (xhr.status === 204) return showJob();
+  if (xhr.status === 422 && xhr.response?.forms.import) return showErrors((id) => xhr.response.getElementById(id).textContent);
+  const reason = REASONS[xhr.status] || decodeURIComponent(xhr.getResponseHeader("X-Reason") || "The upload failed");
+  showErrors((id) => id === "import-error" && `${reason}.`);
+}
+
+form.addEventListener("submit", (event) => {
+  event.preventDefault();
+  const isTooLarge = file.files[0].size > form.dataset.most;
+  showErrors((id) => id === "file-error" && isTooLarge && "The file is too large.");
+  if (isTooLarge) return;
+
+  const xhr = new XMLHttpRequest(); // `fetch` reports no progress of a request's body
+  xhr.open("POST", form.action);
+  xhr.responseType = "document";
+  xhr.setRequestHeader("HX-Request", "true");
+  xhr.upload.onprogress = ({ loaded, total }) => (bar.value = loaded / total);
+  xhr.onload = xhr.onerror = finish;
+  xhr.onabort = () => setBusy(false);
+  cancel.onclick = () => xhr.abort();
+  xhr.send(new FormData(form));
+  setBusy(true);
+});
+
+// Screen readers announce the end of a job, too.
+document.addEventListener("htmx:load", ({ target }) => {
+  if (target.matches(".job:has([data-result])")) toast(target.querySelector("[data-result]").textContent);
+});

@@ -1,0 +1,79 @@
+"""The visitor's exports and imports."""
+
+from collections.abc import Callable
+from typing import Any, cast
+
+from django.http import HttpResponse
+from django.shortcuts import redirect
+
+from archives import operations as archives
+from common import uploads
+from common.errors import Forbidden, Invalid, ServiceError, Unauthenticated
+from common.http.multipart import takes_files
+from common.http.pagination import MAX_LIMIT
+from web.pages import is_part, problems, show, show_list, signed_in
+from web.visitors import Request
+
+_PAGE = "/settings/data"
+
+
+@signed_in
+def overview(request: Request) -> HttpResponse:
+    def start() -> None:
+        try:
+            archives.start_export(request.POST.get("password", ""))
+        except Forbidden as error:
+            raise Invalid.of_field("password", error.message) from None
+
+    return _submit(request, "export", start) if request.method == "POST" else _show(request)
+
+
+@signed_in
+def download(request: Request) -> HttpResponse:
+    return cast(HttpResponse, archives.send_export(request))
+
+
+@takes_files
+@signed_in
+def upload(request: Request) -> HttpResponse:
+    def start() -> None:
+        files = request.FILES.getlist("file")
+        if not files:
+            raise Invalid.of_field("file", "is missing: choose one")
+        names = ("kind", "visibility")
+        chosen: dict[str, Any] = {name: request.POST.get(name) or None for name in names}
+        with uploads.stored(files[0]) as key:
+            archives.start_import(key, files[0].name or "", **chosen)
+
+    return _submit(request, "import", start) if request.method == "POST" else redirect(_PAGE)
+
+
+@signed_in
+def job(request: Request, job_id: int) -> HttpResponse:
+    """Shows its problems, or for a script its progress. The form removes it."""
+    if request.method == "POST":
+        archives.remove_job(str(job_id))
+        return redirect(_PAGE)
+    found = archives.get_job(str(job_id))["job"]
+    if is_part(request):
+        return show(request, "job.html", job=found)
+    page = archives.list_problems(str(job_id), request.GET.get("cursor"), MAX_LIMIT)
+    template = "settings_job.html"
+    return show_list(
+        request, template, template, cursor=page["next"], job=found, problems=page["problems"]
+    )
+
+
+def _submit(request: Request, form: str, start: Callable[[], None]) -> HttpResponse:
+    try:
+        start()
+    except Unauthenticated:
+        raise
+    except ServiceError as error:
+        return _show(request, status=422, errors=problems(error, form), chosen=request.POST.dict())
+    return redirect(_PAGE)
+
+
+def _show(request: Request, **context: Any) -> HttpResponse:
+    jobs = archives.list_jobs(limit=MAX_LIMIT)["jobs"]
+    return show(request, "settings_data.html", jobs=jobs, **context)
