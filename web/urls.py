@@ -10,6 +10,8 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from web.views import (
     composing,
     design,
+    drafting,
+    drafts,
     emails,
     filters,
     lists,
@@ -39,6 +41,7 @@ class Id(StringConverter):
 
 register_converter(Username, "username")
 register_converter(Id, "tweet")
+register_converter(Id, "draft")
 
 _PERSON = "@<username:name>"
 _TWEET = f"{_PERSON}/<tweet:tweet_id>"
@@ -75,6 +78,8 @@ READ: Mapping[str, Callable[..., HttpResponseBase]] = {
     f"{_TWEET}/history": tweets.history,
 }
 LISTS = {
+    "drafts": (drafts.overview, "drafts"),
+    "drafts/scheduled": (drafts.overview, "scheduled"),
     "about/rules": (site_pages.site_page, "rules"),
     "about/privacy": (site_pages.site_page, "privacy"),
     "about/contact": (site_pages.site_page, "contact"),
@@ -95,6 +100,9 @@ FORMS = {
     "settings/email": emails.email,
     "settings/email/confirm": emails.confirm,
     "compose": composing.compose,
+    "drafts/<draft:draft_id>": drafting.edit,
+    "drafts/<draft:draft_id>/schedule": drafts.schedule,
+    "drafts/<draft:draft_id>/delete": drafts.delete,
     "t/<tweet:tweet_id>/folder": tweets.folder,
     "lists": lists.overview,
     "l/<int:list_id>/edit": lists.edit,
@@ -119,6 +127,7 @@ FORMS = {
 ACTIONS = {
     "compose/lengths": composing.lengths,
     "compose/media": uploads.upload,
+    "drafts/<draft:draft_id>/publish": drafts.post_now,
     "ticket": live.ticket,
     "logout": sessions.log_out,
     "settings/email/pending": emails.pending,

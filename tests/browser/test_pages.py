@@ -27,6 +27,7 @@ OPEN_TO_ALL = [
 ]  # fmt: skip
 SIGNED_IN = [
     "/home", "/explore", "/explore?q=bread", "/notifications", "/bookmarks", "/compose", "{thread}",
+    "/drafts", "/drafts/scheduled",
     "/@bob/replies", "/likes", "/tags", "/t/{id}/folder",
     "{thread}/likes", "{thread}/quotes", "{thread}/history", "{thread}/edit", "{thread}/delete",
     "/@bob", "/@bob/mute", "/@bob/note", "/@alice/followers", "/requests",

@@ -29,6 +29,7 @@ def fill(route: str, author: User) -> str:
         "<int:user_id>": str(author.id),
         "<username:name>": author.username,
         "<tweet:tweet_id>": str(tweet.id),
+        "<draft:draft_id>": "1",
         "<int:media_id>": "1",
         "<int:filter_id>": "1",
         "<int:list_id>": "1",

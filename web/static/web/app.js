@@ -68,7 +68,7 @@ function startMenus() {
   });
 }
 
-// Who uses this browser next finds no drafts, no lists and no pages: the first page after a log-out, which
+// Who uses this browser next finds no autosaves, no lists and no pages: the first page after a log-out, which
 // has the cookie, clears what earlier pages kept.
 function startAfresh() {
   if (/(^|; )left=/.test(document.cookie)) {

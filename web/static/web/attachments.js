@@ -1,5 +1,5 @@
 // The pictures of a composer. Each is a row with the form's fields `media_id` and `media_alt`.
-import { readOwnDraft, saveDraft } from "./autosave.js";
+import { readOwnAutosave, writeAutosave } from "./autosave.js";
 import { toast } from "./toast.js";
 import { decode, showProgress, tooLarge, Upload } from "./uploads.js";
 
@@ -11,7 +11,7 @@ const ROW = `<div class="thumb"><canvas aria-hidden="true"></canvas><img alt="" 
   <div class="handles"><p role="status"></p><button type="button" class="button quiet" data-do="retry">Try again</button>
   ${button("up", "back")}${button("down", "back")}${button("remove", "close")}</div>`;
 
-// By a key that drafts keep: an upload goes on when the dialog closes, and shows when it opens again.
+// By a key that autosaves keep: an upload goes on when the dialog closes, and shows when it opens again.
 const uploads = new Map();
 
 const listOf = (form) => form.querySelector(".attachments");
@@ -21,7 +21,7 @@ const isMoving = ({ media, fields }) => (media?.kind ? media.kind !== "image" : 
 
 export const uploadsOf = (form) => rowsOf(form).map((row) => uploads.get(row.dataset.key));
 
-// For a draft.
+// For an autosave.
 export function listPictures(form) {
   return rowsOf(form).map((row) => ({
     key: row.dataset.key,
@@ -31,6 +31,7 @@ export function listPictures(form) {
 }
 
 export function restorePictures(form, pictures = []) {
+  listOf(form).replaceChildren();
   for (const { id, alt, key = id } of pictures) {
     if (!uploads.has(key)) {
       uploads.set(key, new Upload());
@@ -58,19 +59,19 @@ function addFiles(form, files) {
     if (problem) upload.fail(problem);
     else upload.send({ file });
     upload.name = file.name;
-    upload.addEventListener("change", () => upload.media && keepId(form.dataset.draft, key, upload.media.id));
+    upload.addEventListener("change", () => upload.media && keepId(form.dataset.autosave, key, upload.media.id));
     addRow(form, key, "");
   }
   form.dispatchEvent(new Event("input"));
 }
 
-// Changes nothing else, because another form may have written the draft since the upload began.
+// Changes nothing else, because another form may have written the autosave since the upload began.
 function keepId(name, key, id) {
-  const draft = readOwnDraft(name);
-  const picture = draft?.pictures?.find((one) => one.key === key);
+  const autosave = readOwnAutosave(name);
+  const picture = autosave?.pictures?.find((one) => one.key === key);
   if (!picture || picture.id) return;
   picture.id = id;
-  saveDraft(name, draft);
+  writeAutosave(name, autosave);
 }
 
 function addRow(form, key, alt) {
@@ -145,9 +146,7 @@ export function startAttaching(form) {
   plain.replaceWith(chooser);
   form.removeAttribute("enctype");
   attach.hidden = false;
-  const kept = listPictures(form);
-  listOf(form).replaceChildren();
-  restorePictures(form, kept);
+  restorePictures(form, listPictures(form));
 
   attach.addEventListener("click", () => chooser.click());
   chooser.addEventListener("change", () => {

@@ -2,7 +2,7 @@
 import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf } from "./attachments.js";
 import { startCompleting } from "./complete.js";
 import { closeDialog } from "./dialog.js";
-import { dropDraft, readDraft, saveDraft, startDrafts } from "./autosave.js";
+import { dropAutosave, readAutosave, writeAutosave, startAutosaves } from "./autosave.js";
 import { askLengths, measure } from "./length.js";
 import { fillPoll, readPoll } from "./poll_fields.js";
 import { showOwnReply } from "./threads.js";
@@ -15,29 +15,31 @@ const CHANGED = "Not posted yet, because you changed it";
 const WITHOUT_DIRECTION = /[@＠][\w.-]+|https?:\/\/\S+/g;
 const RIGHT_TO_LEFT = /^\P{L}*(?=\p{L})[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/u;
 
-// A draft keeps its audience and its warning: a text for few must not become one for all.
+// An autosave keeps its audience and its warning: a text for few must not become one for all.
 function restore(form, key) {
   const text = form.elements.content;
-  if (text.value !== text.dataset.opening || uploadsOf(form).length) return; // the server brought back what was typed
-  const draft = readDraft(key);
+  const isFilled = text.value !== text.dataset.opening || uploadsOf(form).length;
+  if (isFilled && !form.matches("[data-stored]")) return; // the server brought back what was typed
+  const autosave = readAutosave(key);
+  if (!("content" in autosave)) return;
   for (const name of KEPT) {
     const field = form.elements[name];
-    const isOffered = !field.options || [...field.options].some(({ value }) => value === draft[name]);
-    if (name in draft && isOffered) field.value = draft[name];
+    const isOffered = !field.options || [...field.options].some(({ value }) => value === autosave[name]);
+    if (name in autosave && isOffered) field.value = autosave[name];
   }
-  if (draft.content_warning) form.querySelector("details.warning").open = true;
-  form.elements.sensitive.checked = Boolean(draft.sensitive);
-  if (draft.poll) fillPoll(form, draft.poll);
-  restorePictures(form, draft.pictures);
+  if (autosave.content_warning) form.querySelector("details.warning").open = true;
+  form.elements.sensitive.checked = Boolean(autosave.sensitive);
+  fillPoll(form, autosave.poll);
+  restorePictures(form, autosave.pictures);
 }
 
 function keep(form, key) {
   const text = form.elements.content;
   const pictures = listPictures(form);
   const poll = readPoll(form);
-  if (!pictures.length && !poll && (!text.value.trim() || text.value === text.dataset.opening)) return dropDraft(key);
-  const draft = Object.fromEntries(KEPT.map((name) => [name, form.elements[name].value]));
-  saveDraft(key, { ...draft, pictures, poll, sensitive: form.elements.sensitive.checked });
+  if (!pictures.length && !poll && (!text.value.trim() || text.value === text.dataset.opening)) return dropAutosave(key);
+  const autosave = Object.fromEntries(KEPT.map((name) => [name, form.elements[name].value]));
+  writeAutosave(key, { ...autosave, pictures, poll, sensitive: form.elements.sensitive.checked });
 }
 
 // The new tweet goes where the page would show it: into the home feed, or among the thread's replies.
@@ -52,6 +54,13 @@ function show(form, card) {
   toast("Posted", { link: address, label: "View" });
 }
 
+// A draft was saved or posted. Only "Save draft" lets people go on reading.
+function goOn(address) {
+  if (/^\/(compose|drafts)/.test(location.pathname)) location.replace(address);
+  else if (address === "/drafts") toast("Draft saved", { link: address, label: "View" });
+  else location.assign(address);
+}
+
 // The characters that are left, beside a button that works only for a text that can be posted.
 function showLeft(form) {
   const text = form.elements.content;
@@ -59,7 +68,7 @@ function showLeft(form) {
   const left = MOST - measure(text.value);
   counter.textContent = String(left);
   counter.classList.toggle("over", left < 0);
-  const needsText = form.matches(".composer") ? !uploadsOf(form).length : text.required;
+  const needsText = form.matches(".composer") ? !form.querySelector(".attachments li, .parts") : text.required;
   const isEmpty = needsText && ["", text.dataset.opening.trim()].includes(text.value.trim());
   form.querySelector("button:not([type])").disabled = left < 0 || isEmpty || text.readOnly;
 }
@@ -86,10 +95,11 @@ function showSending(form, isSending) {
   showLeft(form);
 }
 
-// A press on Post takes effect when all uploads are ready. Changing the tweet or closing its dialog cancels it.
+// A press takes effect when all uploads are ready. Changing the tweet or closing its dialog cancels it.
 function waitForUploads(form) {
   const has = (wanted) => uploadsOf(form).some(({ state }) => state === wanted);
   let awaited = [];
+  let pressed;
   function stop(message) {
     if (!awaited.length) return;
     awaited = [];
@@ -98,11 +108,12 @@ function waitForUploads(form) {
   }
   form.addEventListener("htmx:confirm", (event) => {
     if (event.target !== form || !(has("failed") || has("working"))) return;
+    pressed = event.detail.triggeringEvent.submitter;
     event.preventDefault();
     if (has("failed")) return toast("Not posted: an upload has failed. Remove it first.");
     awaited = uploadsOf(form);
-    showLabel(form, "Posts when ready…");
-    form.closest("dialog")?.addEventListener("close", () => stop("Not posted. Your draft is kept."), { once: true });
+    showLabel(form, pressed?.name ? "Saves when ready…" : "Posts when ready…");
+    form.closest("dialog")?.addEventListener("close", () => stop("Not posted. Your text is kept."), { once: true });
   });
   form.addEventListener("input", () => stop(CHANGED));
   form.addEventListener("uploads", () => {
@@ -110,7 +121,7 @@ function waitForUploads(form) {
     if (awaited.some(({ state }) => state === "removed")) stop(CHANGED);
     if (!awaited.length || has("working")) return;
     stop();
-    form.requestSubmit();
+    form.requestSubmit(pressed);
   });
 }
 
@@ -130,7 +141,7 @@ function assist(form) {
   update();
 }
 
-// The dialog and the page may show the same draft.
+// The dialog and the page may show the same autosave.
 function clear(form, language) {
   form.reset();
   fillPoll(form);
@@ -144,15 +155,22 @@ function clear(form, language) {
 
 function prepare(form) {
   const text = form.elements.content;
-  const key = form.dataset.draft;
+  const key = form.dataset.autosave;
   startAttaching(form);
   restore(form, key);
+  if (text.autofocus) text.selectionStart = text.value.length;
   assist(form);
   waitForUploads(form);
   form.addEventListener("input", () => keep(form, key));
   form.addEventListener("keydown", (event) => {
     const isTyping = event.target.matches("textarea, input");
     if (isTyping && event.key === "Enter" && (event.ctrlKey || event.metaKey)) form.requestSubmit();
+  });
+  // htmx names the button that has the focus, which may have moved while uploads finished.
+  form.addEventListener("htmx:configRequest", ({ detail }) => {
+    const action = detail.triggeringEvent?.submitter?.value;
+    if (action) detail.formData.set("do", action);
+    else detail.formData.delete("do");
   });
   form.addEventListener("htmx:beforeRequest", ({ target }) => {
     if (target === form) showSending(form, true);
@@ -162,14 +180,20 @@ function prepare(form) {
     showSending(form, false);
     if (!detail.successful) return;
     const posted = text.value; // another text may stand in the dialog, or in the page below it
-    dropDraft(key, posted);
+    dropAutosave(key, posted);
+    const next = detail.xhr.getResponseHeader("X-Location");
+    if (form.elements.opened) {
+      showSending(form, true); // until the next page is there
+      return goOn(next);
+    }
     for (const upload of uploadsOf(form)) upload.remove();
-    for (const other of document.querySelectorAll(`form.composer[data-draft="${form.dataset.draft}"]`)) {
+    for (const other of document.querySelectorAll(`form.composer[data-autosave="${form.dataset.autosave}"]`)) {
       if (posted.startsWith(other.elements.content.value) && !uploadsOf(other).length) clear(other, form.elements.language.value);
       else keep(other, key);
     }
     if (form.closest("dialog")) await closeDialog();
-    show(form, detail.xhr.responseText);
+    if (next) goOn(next);
+    else show(form, detail.xhr.responseText);
   });
 }
 
@@ -182,7 +206,7 @@ function prepareAll(root) {
 }
 
 export function startComposers() {
-  startDrafts();
+  startAutosaves();
   startDropping();
   prepareAll(document);
   document.addEventListener("htmx:load", (event) => prepareAll(event.target.parentElement || document));

@@ -1,0 +1,78 @@
+"""Drafts and their errors as the pages show them."""
+
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from zoneinfo import ZoneInfo
+
+from common.errors import ServiceError
+from common.times import parse_time
+from hydration.shapes import Json
+
+_FIELD = re.compile(r"(?:parts\[(?P<index>\d+)\]\.?)?(?P<name>\w*): ")
+# The subjects of the API's problems that have none, by field.
+_SUBJECTS = {
+    "content": "the text ",
+    "content_warning": "the warning ",
+    "poll": "the poll's ",
+    "parts": "the thread ",
+    "scheduled_at": "the time ",
+}
+
+
+def present(draft: Json, zone: ZoneInfo) -> Json:
+    """Adds its `page`, its `local_time`, and the `pictures` of each part."""
+    media = {one["id"]: one for one in draft["media"]}
+    parts = [
+        part | {"pictures": [media.get(id, {"id": id}) for id in part.get("media_ids", ())]}
+        for part in draft["parts"]
+    ]
+    time, failure = draft["scheduled_at"], draft["failure"]
+    return draft | {
+        "page": page_of(draft),
+        "parts": parts,
+        "local_time": time and parse_time(time).astimezone(zone),
+        "failure": failure and _explain(failure, is_thread=len(parts) > 1),
+    }
+
+
+def page_of(draft: Json) -> str:
+    return f"/drafts/{draft['id']}"
+
+
+def list_of(draft: Json) -> str:
+    return "/drafts/scheduled" if draft["scheduled_at"] else "/drafts"
+
+
+def explain(error: ServiceError, *, is_thread: bool) -> str:
+    return _explain(_first_problem(error), is_thread=is_thread)
+
+
+def find_place(error: ServiceError) -> int:
+    """The index of the part that the error names, else 0."""
+    field = _FIELD.match(_first_problem(error))
+    return int(field["index"] or 0) if field else 0
+
+
+@contextmanager
+def explaining(*, is_thread: bool) -> Iterator[None]:
+    """Raises errors of the API's fields again in a person's words."""
+    try:
+        yield
+    except ServiceError as error:
+        if not error.fields:
+            raise
+        raise type(error)(explain(error, is_thread=is_thread)) from error
+
+
+def _first_problem(error: ServiceError) -> str:
+    return next((f"{name}: {found[0]}" for name, found in error.fields.items()), error.message)
+
+
+def _explain(problem: str, *, is_thread: bool) -> str:
+    """`parts[1].content: must not be empty` as `in part 2, the text must not be empty`."""
+    field = _FIELD.match(problem)
+    if field is None:
+        return problem
+    place = f"in part {int(field['index']) + 1}, " if is_thread and field["index"] else ""
+    return place + _SUBJECTS.get(field["name"], "") + problem[field.end() :]

@@ -1,0 +1,220 @@
+"""The composer on a draft. A thread is a draft while it is written, with one part open at a time.
+
+Each button saves the open part, and then does what its field `do` says.
+"""
+
+import re
+from contextlib import suppress
+from hashlib import sha256
+
+import orjson
+from django.contrib import messages
+from django.http import HttpResponse, QueryDict
+from django.shortcuts import redirect
+
+from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
+from common.http.multipart import takes_files
+from common.text.length import MAX_PARTS
+from hydration.shapes import Json
+from media import operations as media
+from tweets import operations as tweets
+from web import uploading, zones
+from web.composer_form import ask_locked, fill, fill_again, find_key, read_part
+from web.drafts import explaining, list_of, page_of, present
+from web.pages import is_part, problems, show
+from web.unsent import form_page
+from web.views.drafts import post
+from web.visitors import Request
+
+_NEW = "new"  # the field `opened` of a part that is not stored yet; others have their digest
+_INHERITED = ("content_warning", "language")  # by a new part
+_NAME = re.compile(r"(?<!\S)@[\w.-]*\w")
+_EMPTY = "write something first"
+_GONE = "That draft has been posted or deleted meanwhile. Your text is kept in this new one."
+_CHANGED = (
+    "This draft was changed elsewhere. Both versions are kept: remove the one you don't want."
+)
+
+
+@takes_files
+@form_page
+def edit(request: Request, draft_id: str) -> HttpResponse:
+    said = request.POST or request.unsent
+    if not said:
+        return _open(request, tweets.get_draft(draft_id)["draft"])
+    draft, attached = _find(draft_id), uploading.list_attached(said)
+    if request.method != "POST":
+        return _show(request, draft, said, fill_again(request, said, attached))
+    try:
+        is_removed = said.get("do") == "remove"
+        part = {"content": ""} if is_removed else read_part(request, attached)
+        return _save(request, draft, part) if draft else _rescue(request, draft_id, part)
+    except Unauthenticated:
+        raise
+    except ServiceError as error:
+        if is_part(request):
+            raise
+        context = fill_again(request, said, attached) | {"errors": problems(error)}
+        return _show(request, draft, said, context, status=422)
+
+
+def begin(request: Request, part: Json) -> HttpResponse:
+    """Makes a draft of a new tweet's form."""
+    return _go_on(_create(request.POST, part), request.POST.get("do", ""), following=1)
+
+
+def _create(said: QueryDict, part: Json) -> Json:
+    if _is_blank(part):
+        raise Invalid(_EMPTY)
+    with explaining(is_thread=False):
+        draft: Json = tweets.save_draft(
+            parts=[part],
+            reply_to=said.get("reply") or None,
+            visibility=said.get("visibility") or None,
+            idempotency_key=find_key(said, part),
+        )["draft"]
+    return draft
+
+
+def _save(request: Request, draft: Json, part: Json) -> HttpResponse:
+    """Replaces only the part that was opened, so an outdated page overwrites no newer text."""
+    said, parts = request.POST, draft["parts"]
+    place, is_new = _read_place(said, len(parts)), said.get("opened") == _NEW
+    is_untouched = is_new and _is_blank(part | {"content": _NAME.sub("", part["content"]).strip()})
+    typed = [] if is_untouched or _is_blank(part) else [part]
+    stored = parts[place] if place < len(parts) else None
+    replaces = stored == part or _digest(stored) == said.get("opened")
+    before, after = parts[:place], parts[place + replaces :]
+    changed = [*before, *(_without_uploads_of(before + after, one) for one in typed), *after]
+    if not changed:
+        raise Invalid(_EMPTY)
+
+    with explaining(is_thread=len(changed) > 1):
+        tweets.change_draft(
+            draft["id"],
+            parts=changed,
+            reply_to=said.get("reply", ""),
+            visibility=said.get("visibility") or "usual",
+        )
+
+    if not (replaces or is_new):
+        if typed:
+            messages.error(request, _CHANGED)
+        return redirect(f"{page_of(draft)}?part={place}")
+    action = said.get("do") or said.get("usual", "")
+    if action == "post":
+        return post(request, draft["id"], key=find_key(said, part))
+    return _go_on(draft, action, following=place + len(typed))
+
+
+def _go_on(draft: Json, action: str, *, following: int) -> HttpResponse:
+    """`following` is the index behind the saved part."""
+    page = page_of(draft)
+    if other := re.fullmatch(r"(before|after)-([0-9]{1,2})", action):
+        return redirect(f"{page}?part={int(other[2]) + (following if other[1] == 'after' else 0)}")
+    targets = {
+        "add": f"{page}?part={following}&opened={_NEW}",
+        "remove": f"{page}?part={max(following - 1, 0)}",
+        "schedule": f"{page}/schedule",
+    }
+    return redirect(targets.get(action, list_of(draft)))
+
+
+def _rescue(request: Request, draft_id: str, part: Json) -> HttpResponse:
+    """The draft is gone: this form has posted it before, or its text needs a new draft."""
+    with suppress(NotFound, Invalid):
+        return post(request, draft_id, key=find_key(request.POST, part))
+    if _is_blank(part):
+        return redirect("/drafts")
+    draft = _create(request.POST, part)
+    messages.error(request, _GONE)
+    return redirect(page_of(draft))
+
+
+def _open(request: Request, draft: Json) -> HttpResponse:
+    parts, is_new = draft["parts"], request.GET.get("opened") == _NEW
+    place = _read_place(request.GET, len(parts) if is_new else len(parts) - 1)
+    previous = parts[max(place - 1, 0)]
+    part = {name: previous.get(name, "") for name in _INHERITED} if is_new else parts[place]
+    said = {"language": "", **part, "quote": part.get("quote_of")}
+    said |= {"reply": draft["reply_to"], "visibility": draft["visibility"]}
+    context = fill(request, said, is_locked=ask_locked(request))
+    has_readers = is_new and context["chosen_audience"].value == "mentioned"
+    context |= {
+        "attached": [_find_picture(draft, id) for id in part.get("media_ids", ())],
+        "poll": part.get("poll"),
+        "opening": _name_readers(request, previous, context["reply_to"]) if has_readers else "",
+        "lost_quote": said["quote"] and not context["quoted"],
+        "is_stored": True,
+    }
+    opened = {"part": str(place), "opened": _NEW if is_new else _digest(part)}
+    return _show(request, draft, opened, context)
+
+
+def _show(
+    request: Request, draft: Json | None, said: Json, context: Json, status: int = 200
+) -> HttpResponse:
+    if draft is None:
+        return show(request, "compose.html", status=status, **context)
+    shown = present(draft, zones.choose(request))
+    place, opened = _read_place(said, len(draft["parts"])), said.get("opened", "")
+    before, after = shown["parts"][:place], shown["parts"][place + (opened != _NEW) :]
+    context |= {
+        "draft": shown,
+        "back": list_of(draft),
+        "opened": opened,
+        "before": before,
+        "after": after,
+        "is_full": len(before + after) + 1 >= MAX_PARTS,
+        "autosave": f"{draft['id']}-{place}-{opened}",
+    }
+    if place:
+        context["label"] = "Continue your thread"
+    return show(request, "draft.html", status=status, **context)
+
+
+def _name_readers(request: Request, previous: Json, reply_to: Json | None) -> str:
+    """Only those whom a part names can read it, so it begins with the readers so far."""
+    names = _NAME.findall(previous["content"])
+    if reply_to and reply_to["author"] and reply_to["user_id"] != str(request.viewer_id):
+        names.append(f"@{reply_to['author']['username']}")
+    return "".join(f"{name} " for name in dict.fromkeys(names))
+
+
+def _find(draft_id: str) -> Json | None:
+    try:
+        draft: Json = tweets.get_draft(draft_id)["draft"]
+    except NotFound:
+        return None
+    return draft
+
+
+def _find_picture(draft: Json, media_id: str) -> Json:
+    """Raises `Unavailable` while media is down: saving the form would erase the description."""
+    known = {one["id"]: one for one in draft["media"]}
+    try:
+        picture: Json = known.get(media_id) or media.get_media(media_id)["media"]
+    except NotFound:
+        return {"id": media_id}
+    return picture
+
+
+def _without_uploads_of(others: list[Json], part: Json) -> Json:
+    """Two versions of a part can't both have a picture."""
+    if "media_ids" not in part:
+        return part
+    taken = {id for other in others for id in other.get("media_ids", ())}
+    return part | {"media_ids": [id for id in part["media_ids"] if id not in taken]}
+
+
+def _read_place(said: Json, most: int) -> int:
+    text = said.get("part", "")
+    return min(int(text), most) if re.fullmatch("[0-9]{1,2}", text) else 0
+
+
+def _is_blank(part: Json) -> bool:
+    return not any(part.get(name) for name in ("content", "media_ids", "poll", "quote_of"))
+
+
+def _digest(part: Json | None) -> str:
+    return sha256(orjson.dumps(part, option=orjson.OPT_SORT_KEYS)).hexdigest()[:12]

@@ -1,0 +1,94 @@
+"""The visitor's drafts and scheduled tweets: listing, scheduling, posting and deleting them."""
+
+from datetime import timedelta
+
+from django.contrib import messages
+from django.http import HttpResponse
+from django.shortcuts import redirect
+from django.utils import timezone
+
+from common.errors import NotFound, ServiceError, Unauthenticated
+from common.times import format_time
+from tweets import operations as tweets
+from web import zones
+from web.drafts import explain, explaining, find_place, list_of, present
+from web.pages import show_list, signed_in, submit
+from web.templating import address
+from web.visitors import Request
+
+
+@signed_in
+def overview(request: Request, kind: str) -> HttpResponse:
+    read = tweets.list_scheduled if kind == "scheduled" else tweets.list_drafts
+    found, zone = read(cursor=request.GET.get("cursor")), zones.choose(request)
+    drafts = [present(one, zone) for one in found[kind]]
+    return show_list(
+        request, "drafts.html", "drafts_part.html", cursor=found["next"], drafts=drafts, kind=kind
+    )
+
+
+@signed_in
+def schedule(request: Request, draft_id: str) -> HttpResponse:
+    said, zone = request.POST, zones.choose(request)
+    draft = present(tweets.get_draft(draft_id)["draft"], zone)
+
+    def save() -> HttpResponse:
+        if "cancel" in said:
+            tweets.change_draft(draft_id, scheduled_at="")
+            messages.success(request, "It is a draft again, and won't be posted.")
+            return redirect("/drafts")
+        moment = zones.read_time(said.get("time", ""), said.get("zone", ""))
+        with explaining(is_thread=len(draft["parts"]) > 1):
+            tweets.change_draft(draft_id, scheduled_at=format_time(moment))
+        messages.success(request, "It is scheduled.")
+        response = redirect("/drafts/scheduled")
+        zones.remember(response, said["zone"])
+        return response
+
+    soon = (timezone.now() + timedelta(hours=2)).replace(minute=0)
+    suggested = draft["local_time"] or soon.astimezone(zone)
+    return submit(
+        request,
+        "draft_schedule.html",
+        save,
+        draft=draft,
+        back=list_of(draft),
+        suggested=None if said else format_time(suggested),
+        time=said.get("time", f"{suggested:%Y-%m-%dT%H:%M}"),
+        zone=said.get("zone", zone.key),
+        zones=zones.list_names(),
+    )
+
+
+@signed_in
+def delete(request: Request, draft_id: str) -> HttpResponse:
+    draft = present(tweets.get_draft(draft_id)["draft"], zones.choose(request))
+
+    def save() -> HttpResponse:
+        tweets.delete_draft(draft_id)
+        messages.success(request, "It is deleted.")
+        return redirect(list_of(draft))
+
+    return submit(request, "draft_delete.html", save, draft=draft, back=list_of(draft))
+
+
+@signed_in
+def post_now(request: Request, draft_id: str) -> HttpResponse:
+    try:
+        return post(request, draft_id, key=f"post draft {draft_id}")
+    except NotFound:
+        messages.error(request, "This draft has already been posted or deleted.")
+        return redirect("/drafts")
+
+
+def post(request: Request, draft_id: str, *, key: str | None) -> HttpResponse:
+    """Goes to the new tweet, or opens the refused part. Raises `NotFound` if the draft is gone."""
+    try:
+        posted = tweets.post_draft(draft_id, idempotency_key=key)["tweets"]
+    except Unauthenticated:
+        raise
+    except ServiceError as error:
+        is_thread = len(tweets.get_draft(draft_id)["draft"]["parts"]) > 1
+        messages.error(request, f"Saved, but not posted: {explain(error, is_thread=is_thread)}.")
+        return redirect(f"/drafts/{draft_id}?part={find_place(error)}")
+    return redirect(address(posted[0]) if posted else "/home")  # a repeat may find them deleted

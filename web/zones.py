@@ -1,0 +1,42 @@
+"""The visitor's time zone. A script suggests the browser's, and a cookie keeps the last choice."""
+
+from datetime import UTC, datetime
+from functools import cache
+from zoneinfo import ZoneInfo, available_timezones
+
+from django.http import HttpRequest, HttpResponse
+
+from common.errors import Invalid
+from web.visitors import COOKIE_LIFETIME
+
+_COOKIE = "zone"
+
+
+@cache
+def list_names() -> tuple[str, ...]:
+    """With former names, because browsers still report some, such as Asia/Calcutta."""
+    return ("UTC", *sorted(name for name in available_timezones() if "/" in name))
+
+
+def choose(request: HttpRequest) -> ZoneInfo:
+    name = request.COOKIES.get(_COOKIE)
+    return ZoneInfo(name if name and name in list_names() else "UTC")
+
+
+def remember(response: HttpResponse, name: str) -> None:
+    response.set_cookie(_COOKIE, name, max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")
+
+
+def read_time(local: str, name: str) -> datetime:
+    """A time that occurs twice, when clocks are set back, means the first one."""
+    if name not in list_names():
+        raise Invalid("choose a time zone from the list")
+    zone = ZoneInfo(name)
+    try:
+        moment = datetime.fromisoformat(local).replace(tzinfo=zone)
+        on_clocks = moment.astimezone(UTC).astimezone(zone)
+    except (ValueError, OverflowError):
+        raise Invalid("enter a date and a time, such as 2027-03-01 09:00") from None
+    if on_clocks != moment:
+        raise Invalid("clocks skip this time when summer time begins; choose another one")
+    return moment
