@@ -23,4 +23,5 @@ NotificationKind = Literal[
     "follow_accepted",
     "edited",
     "poll",
+    "draft_failed",  # a scheduled tweet was not posted; the actor is the recipient
 ]

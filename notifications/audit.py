@@ -120,6 +120,7 @@ _CAUSING = [
     for event in (
         *(events.TweetCreated, events.TweetEdited, events.TweetLiked, events.TweetReposted),
         events.PollEnded,
+        events.DraftFailed,
         *(events.UserFollowed, events.FollowRequested, events.FollowAccepted),
     )
 ]
@@ -133,6 +134,8 @@ def _caused_by(event: events.Event) -> Iterator[Key]:
             yield from _caused_by_edit(event)
         case events.PollEnded():
             yield from _caused_by_poll(event)
+        case events.DraftFailed():
+            yield Key(event.user_id, "draft_failed", event.id, event.user_id)
         case events.TweetLiked():
             yield Key(event.author_id, "like", event.tweet_id, event.user_id)
         case events.TweetReposted():

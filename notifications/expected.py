@@ -5,7 +5,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from common.ids import first_id_at
-from grpc_services.clients import accounts, tweets
+from grpc_services.clients import accounts, drafts, tweets
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.notifications import Kind
 from grpc_services.clients.tweets import Marked, Reaction, ReactionKind, ThreadMute, Tweet
@@ -86,6 +86,7 @@ def expected_states(keys: Collection[Key]) -> dict[Key, State]:
             reasoned,
             _find_posts(keys, found),
             _find_polls(keys, found),
+            _find_failed_drafts(keys),
             _find_follows(keys, relations),
         )
     elif not relations:  # most often nothing hides anybody
@@ -93,7 +94,7 @@ def expected_states(keys: Collection[Key]) -> dict[Key, State]:
     states = {}
     for key in reasoned:
         relation = relations.get(key.people)
-        is_news = key.user_id != key.actor_id or key.kind == "poll"
+        is_news = key.user_id != key.actor_id or key.kind in ("poll", "draft_failed")
         if is_news and not (relation and relation.deleted):
             # A reaction to a tweet depends on no audience: its recipient wrote the tweet.
             tweet = found.get(key.subject_id) if key.kind in POSTS else None
@@ -166,6 +167,11 @@ def _find_polls(keys: Collection[Key], found: Mapping[int, Tweet]) -> Iterator[K
     }
     voted = {pair for pair, marks in tweets.find_marks(asked).items() if marks.choices}
     yield from (key for pair, key in asked.items() if pair in voted or key.user_id == key.actor_id)
+
+
+def _find_failed_drafts(keys: Collection[Key]) -> Iterator[Key]:
+    asked = {key.subject_id: key for key in keys if key.kind == "draft_failed"}
+    yield from (asked[id] for id in drafts.find_failed(asked))
 
 
 def _find_follows(keys: Collection[Key], relations: Mapping[Pair, Relation]) -> Iterator[Key]:

@@ -11,6 +11,8 @@ from collections.abc import Sequence
 from common.ids import first_id_at
 from common.observability.metrics import NOTIFICATION_LAG
 from messaging.events import (
+    DraftFailed,
+    DraftFailureCleared,
     EditSliced,
     FilteringSliced,
     FiltersChanged,
@@ -73,6 +75,10 @@ def notify_of_polls(events: Sequence[PollEnded] | Sequence[PollSliced]) -> None:
     for event in events:
         after_id = event.after_id if isinstance(event, PollSliced) else 0
         services.notify_of_poll(event.tweet_id, author_id=event.author_id, after_id=after_id)
+
+
+def refresh_drafts(events: Sequence[DraftFailed] | Sequence[DraftFailureCleared]) -> None:
+    services.refresh(Key(one.user_id, "draft_failed", one.id, one.user_id) for one in events)
 
 
 def forget_tweets(events: Sequence[TweetDeleted]) -> None:
@@ -195,6 +201,8 @@ HANDLERS: dict[str, Handler] = {
     "tweet.unliked": refresh_likes,
     "tweet.reposted": refresh_reposts,
     "tweet.unreposted": refresh_reposts,
+    "draft.failed": refresh_drafts,
+    "draft.failure_cleared": refresh_drafts,
     "user.followed": refresh_follows,
     "user.unfollowed": refresh_follows,
     "follow.requested": refresh_follows,

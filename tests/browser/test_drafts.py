@@ -1,0 +1,77 @@
+"""Threads, drafts and scheduled tweets in the composer."""
+
+import re
+from collections.abc import Callable
+from datetime import UTC, datetime
+
+import pytest
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import Page, Route, expect
+
+from tests.browser.test_uploading import AXE, UPLOADS, choose, press
+from tests.support.browsing import Visitor
+from tests.support.uploading import noise
+
+pytestmark = [pytest.mark.browser, pytest.mark.long]
+
+Open = Callable[..., Visitor]
+PHONE = {"width": 360, "height": 740}
+
+
+def check_page(page: Page) -> None:
+    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    assert Axe().run(page, options=AXE).response["violations"] == []
+
+
+@pytest.mark.parametrize("has_scripts", [True, False])
+def test_a_thread_is_written_and_posted(open_browser: Open, has_scripts: bool) -> None:
+    page = open_browser(viewport=PHONE, java_script_enabled=has_scripts).sign_up().page
+    page.goto("/home")
+    expect(page.get_by_role("button", name="Add to thread")).to_be_hidden()
+    page.get_by_label("What is happening?").fill("First")
+    press(page, "Add to thread")
+    expect(page.get_by_label("Continue your thread")).to_be_focused()
+    page.keyboard.type("Second")
+    press(page, "Edit part 1")
+    page.wait_for_url("**?part=0")
+    page.get_by_label("What is happening?").fill("First, mended")
+    if has_scripts:
+        page.reload()
+        check_page(page)
+    press(page, "Post all")
+
+    expect(page.locator("article.tweet .content")).to_have_text(["First, mended", "Second"])
+    page.goto("/home")
+    expect(page.get_by_label("What is happening?")).to_have_value("")
+
+
+def test_a_draft_waits_for_its_picture_and_is_scheduled_in_local_time(open_browser: Open) -> None:
+    page = open_browser(timezone_id="Asia/Kolkata", locale="en-GB").sign_up().page
+    held: list[Route] = []
+    page.route(UPLOADS, lambda route: held.append(route))
+    page.locator(".side .compose").click()
+    form = page.locator("dialog .composer")
+    form.get_by_label("What is happening?").fill("For later")
+    choose(form, noise(64))
+    press(form, "Save draft")
+    expect(form.get_by_role("button", name="Saves when ready")).to_be_visible()
+    form.get_by_label("What is happening?").focus()
+    held[0].continue_()
+
+    page.locator(".toast", has_text="Draft saved").get_by_role("link").click()
+    expect(page.locator(".saved img")).to_be_visible()
+    page.get_by_role("link", name="Schedule", exact=True).click()
+    expect(page.get_by_label("Time zone")).to_have_value(re.compile("Kolkata|Calcutta"))
+    check_page(page)
+    year = datetime.now(UTC).year + 1
+    page.get_by_label("Date and time").fill(f"{year}-07-01T09:00")
+    press(page, "Schedule")
+
+    expect(page.locator(".due time")).to_have_attribute("datetime", f"{year}-07-01T03:30:00.000Z")
+    check_page(page)
+    page.get_by_role("link", name="Edit").click()
+    page.wait_for_load_state()
+    page.get_by_label("What is happening?").fill("For now")
+    page.keyboard.press("Control+Enter")  # saves, and must not post early
+    press(page, "Post now")
+    expect(page.locator("article.tweet", has_text="For now").locator(".gallery")).to_be_visible()
