@@ -25,6 +25,7 @@ RESERVED = frozenset(
         "compose",
         "confirm",
         "contact",
+        "conversations",
         "data",
         "delete",
         "design",
@@ -61,9 +62,11 @@ RESERVED = frozenset(
         "me",
         "media",
         "members",
+        "messages",
         "mute",
         "mutes",
         "names",
+        "new",
         "note",
         "notifications",
         "password",
@@ -112,6 +115,7 @@ RESERVED = frozenset(
         "unfollow",
         "unread",
         "users",
+        "vote",
         "ws",
     }
 )

@@ -9,6 +9,7 @@ from collections.abc import Sequence
 
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import TweetIncrement
+from grpc_services.clients.tweets import MENTIONED
 from hydration.invalidate import Change, drop
 from messaging.events import (
     MarksChanged,
@@ -35,6 +36,7 @@ BATCHES = 25
 
 def count_created(events: Sequence[TweetCreated]) -> None:
     drop(Change(entries=_counting(events)))
+    services.file_in_chats([event.id for event in events if event.visibility == MENTIONED])
     without_account = _count(events, +1)
     services.remove_tweets([event.id for event in events if event.user_id in without_account])
 
@@ -54,6 +56,7 @@ def count_imported(events: Sequence[TweetImported]) -> None:
 
 def count_deleted(events: Sequence[TweetDeleted]) -> None:
     drop(Change(entries=[*(event.id for event in events), *_counting(events)]))
+    services.file_in_chats([event.id for event in events if event.visibility == MENTIONED])
     _count(events, -1)
     services.clear_remains({event.id: event.user_id for event in events}, BATCHES)
 

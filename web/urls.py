@@ -8,6 +8,7 @@ from django.urls.converters import StringConverter
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from web.views import (
+    chats,
     composing,
     design,
     drafting,
@@ -60,6 +61,9 @@ READ: Mapping[str, Callable[..., HttpResponseBase]] = {
     "l/<int:list_id>/members": lists.members,
     "tags": timelines.tags,
     "notifications": notifications.notifications,
+    "messages": chats.chats,
+    "messages/new": chats.choose,
+    "messages/unread": chats.unread,
     "notifications/unread": notifications.unread,
     "settings": settings.overview,
     "settings/data/export": own_data.download,
@@ -103,6 +107,8 @@ FORMS = {
     "drafts/<draft:draft_id>": drafting.edit,
     "drafts/<draft:draft_id>/schedule": drafts.schedule,
     "drafts/<draft:draft_id>/delete": drafts.delete,
+    "messages/<tweet:chat_id>": chats.chat,
+    "messages/@<str:names>": chats.begin,
     "t/<tweet:tweet_id>/folder": tweets.folder,
     "lists": lists.overview,
     "l/<int:list_id>/edit": lists.edit,

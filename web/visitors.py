@@ -95,6 +95,19 @@ def sign_in(request: HttpRequest, response: HttpResponse, answer: Json) -> None:
     remember_locked(response, answer["user"]["locked"])
 
 
+def remember_unread_chats(request: Request, response: HttpResponse, exist: bool) -> HttpResponse:
+    """The cookie lets every page show the mark of Messages without a query. Scripts renew it."""
+    if exist:
+        response.set_cookie("chats", str(request.viewer_id), httponly=True, samesite="Lax")
+    else:
+        response.delete_cookie("chats")
+    return response
+
+
+def had_unread_chats(request: Request) -> bool:
+    return request.COOKIES.get("chats") == str(request.viewer_id)
+
+
 def remember_locked(response: HttpResponse, is_locked: bool) -> None:
     """The cookie lets a page's composer name the audience without a query."""
     if is_locked:

@@ -1,3 +1,4 @@
+from tweets.models.chats import ChatMember, ChatTweet
 from tweets.models.drafts import Draft, DraftMedia
 from tweets.models.moderation import SensitiveMark
 from tweets.models.origins import Origin

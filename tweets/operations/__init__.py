@@ -1,6 +1,12 @@
 """What people can do with tweets: see `operations.declaring`."""
 
 from tweets.operations.about import get_history, list_likes, list_quotes, list_reposts
+from tweets.operations.chats import (
+    count_unread_conversations,
+    get_conversation,
+    list_conversations,
+    mark_conversation_read,
+)
 from tweets.operations.drafts import (
     change_draft,
     delete_draft,

@@ -1,4 +1,4 @@
-"""Completes tweets of earlier versions, which stored no hashtags, mentions and threads.
+"""Completes tweets of earlier versions, which stored no hashtags, mentions, threads and chats.
 
 The relay calls `complete_old_tweets`, which goes through all tweets once, and `manage.py audit
 --repair` calls `complete` for those that differ. No event is published: nobody is notified of an
@@ -15,15 +15,16 @@ from django.utils import timezone
 from common.batches import batched
 from common.db import atomic, execute_with_values
 from common.ids import first_id_at
-from grpc_services.clients.tweets import PUBLIC, Mention
+from grpc_services.clients.tweets import MENTIONED, PUBLIC, Mention
 from hydration.invalidate import Change, drop_after_commit
 from tweets import selectors
 from tweets.entities import dump_mentions, find_tags, resolve_late
 from tweets.models import Completion, ThreadMute, Tweet
+from tweets.services.chats import file_in_chats
 from tweets.services.hashtags import replace_tags
 
 # Increase it when tweets store one more thing that old rows lack. All tweets are then read again.
-VERSION = 1
+VERSION = 2
 
 PAGE = 500
 # Tweets that one transaction locks.
@@ -128,6 +129,8 @@ def _complete(tweets: Sequence[Tweet]) -> None:
     for batch in batched(sorted(changed), BATCH):
         with atomic("tweets"):
             _write(Tweet.objects.lock(batch), facts)
+    for batch in batched((t.id for t in tweets if t.visibility == MENTIONED), BATCH):
+        file_in_chats(batch)
 
 
 def _write(tweets: Mapping[int, Tweet], facts: _Facts) -> None:

@@ -17,6 +17,7 @@ from common.batches import batched
 from common.db import atomic
 from common.errors import no_such
 from common.ids import MAX_ID
+from grpc_services.clients.tweets import MENTIONED
 from hydration.invalidate import Change, drop, drop_after_commit
 from messaging.events import RemainsSliced, RemovalSliced, TweetDeleted
 from messaging.outbox import publish
@@ -24,6 +25,7 @@ from tweets import permissions, selectors
 from tweets.entities import find_tags, load_mentions
 from tweets.models import (
     Bookmark,
+    ChatMember,
     Gap,
     Like,
     OpenPoll,
@@ -37,6 +39,7 @@ from tweets.models import (
     TweetVersion,
     Vote,
 )
+from tweets.services.chats import file_in_chats
 from tweets.services.counters import uncount
 from tweets.services.drafts import remove_drafts_of
 from tweets.services.likes import unlike_locked
@@ -131,7 +134,7 @@ def remove_user_batch(user_id: int) -> bool:
         return True
     if remove_drafts_of(user_id):
         return True
-    for model in (*MARKS, Origin):
+    for model in (*MARKS, Origin, ChatMember):
         if ids := list(model.objects.filter(user_id=user_id).values_list("id", flat=True)[:BATCH]):
             model.objects.filter(id__in=ids).delete()
             return True
@@ -181,6 +184,7 @@ def _remove(tweet_ids: Collection[int], by_moderator: bool) -> int:
         removed_ids = [tweet.id for tweet in removed]
         Tweet.objects.filter(id__in=removed_ids).delete()
         _leave_gaps(removed)
+        file_in_chats([one.id for one in removed if one.visibility == MENTIONED])
         drop_after_commit("tweets", Change(entries=removed_ids))
         # `parent_deleted` changes in the replies. The worker drops those beyond the first batch.
         drop_after_commit(

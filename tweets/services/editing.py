@@ -8,6 +8,7 @@ from common.db import atomic
 from common.errors import no_such
 from common.text.lines import have_same_lines
 from grpc_services.clients import polls
+from grpc_services.clients.tweets import MENTIONED
 from grpc_services.clients.tweets import Tweet as ShownTweet
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import TweetEdited
@@ -17,6 +18,7 @@ from tweets.entities import dump_mentions, find_tags, load_mentions, resolve_men
 from tweets.length import check_content
 from tweets.models import SensitiveMark, Tweet, TweetVersion
 from tweets.polls import AskedPoll, change_poll
+from tweets.services.chats import file_in_chats
 from tweets.services.hashtags import replace_tags
 from tweets.services.polls import schedule_ends
 
@@ -88,6 +90,8 @@ def _write(tweet: Tweet, values: dict[str, object]) -> None:
     changed_tags = replace_tags({tweet.id: find_tags(content, tweet.visibility)})
     earlier = _mentioned(tweet.mentions)
     mentioned = _mentioned(str(values.get("mentions", tweet.mentions)))
+    if tweet.visibility == MENTIONED:
+        file_in_chats([tweet.id])
     drop_after_commit("tweets", Change(entries=[tweet.id]))
     publish(
         TweetEdited(

@@ -2,6 +2,7 @@
 
 import hashlib
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 from typing import Any, NamedTuple, Unpack
@@ -11,12 +12,12 @@ from django.db import IntegrityError
 from django.utils import timezone
 
 from common.db import atomic, prune, violated, with_new_id
-from common.errors import Invalid, ServiceError, no_such
+from common.errors import OUTAGES, Invalid, ServiceError, no_such
 from common.idempotency import check_key, reused_key
 from common.ids import new_id
 from common.postgresql.statements import Row
 from grpc_services.clients import media, polls
-from grpc_services.clients.tweets import PUBLIC
+from grpc_services.clients.tweets import MENTIONED, PUBLIC
 from grpc_services.clients.tweets import Tweet as ShownTweet
 from hydration.visibility import People
 from messaging.outbox import write_and_publish
@@ -24,6 +25,7 @@ from tweets.entities import dump_mentions, entities_of, find_tags, load_mentions
 from tweets.events import tweet_created
 from tweets.length import check_content
 from tweets.models import IdempotencyKey, OpenPoll, Tweet, TweetMedia, TweetTag
+from tweets.services.chats import file_in_chats
 from tweets.services.counters import count_quote, write_and_count, write_reply
 from tweets.services.unwritten import Options, complete, unwritten_of, with_id
 
@@ -108,7 +110,7 @@ def _post(
     used = None if key is None else _use(key, unwritten, options)
     try:
         completed = complete(unwritten, options, author)
-        return with_new_id(lambda id: write_tweet(with_id(completed, id), used), model=Tweet)
+        posted = with_new_id(lambda id: write_tweet(with_id(completed, id), used), model=Tweet)
     except (ServiceError, IntegrityError) as error:
         if isinstance(error, IntegrityError) and not violated(error, *_ONE_KEY, *ONE_USE):
             raise
@@ -118,6 +120,10 @@ def _post(
         if isinstance(error, IntegrityError) and violated(error, *ONE_USE):
             raise used_upload() from error
         raise
+    if posted.visibility == MENTIONED:
+        with suppress(*OUTAGES):  # the worker files it, too
+            file_in_chats([posted.id])
+    return posted
 
 
 def write_tweet(tweet: ShownTweet, used: _UsedKey | None = None) -> ShownTweet:

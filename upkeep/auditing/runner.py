@@ -9,6 +9,7 @@ from messaging.worker import workers
 from upkeep.auditing import (
     archives,
     cache,
+    chats,
     counters,
     dead_letters,
     deletions,
@@ -17,6 +18,7 @@ from upkeep.auditing import (
     media,
     notifications,
     outbox,
+    polls,
     revocations,
     timelines,
 )
@@ -30,6 +32,8 @@ CHECKS: tuple[Check, ...] = (
     counters.CHECK,
     derived.HASHTAGS,
     derived.THREADS,
+    polls.CHECK,
+    chats.CHECK,
     notifications.CHECK,
     media.CHECK,
     archives.CHECK,

@@ -24,6 +24,7 @@ from notifications.expected import NO_SUBJECT, Key, keys_of
 from tweets.entities import dump_mentions
 from tweets.models import Bookmark, Like, Tweet
 from upkeep.program import PROGRAM
+from upkeep.seeding import demo_polls
 from upkeep.seeding.demo_lists import add_list
 from upkeep.seeding.demo_pages import add_site_pages
 from upkeep.seeding.rows import (
@@ -126,6 +127,10 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
     tweets = _tweets(threads, users, now, draw)
     likes, reposts = _reactions(tweets, list(users.values()), follows, now, draw)
     bookmarks = _bookmarks(likes, draw)
+    special = demo_polls.make_tweets(
+        lambda author, content, age: _tweet(users, author, content, id_at(now - age, draw))
+    )
+    tweets += special
 
     task = progress.add_task("demo data", total=6)
     with demo_pictures.attached(users, tweets) as pictures, atomic("accounts"):
@@ -139,6 +144,7 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
             posts = add_tweets(tweets)
             progress.advance(task)
             add_likes(likes)
+            demo_polls.add_votes_and_chat(special, users)
             Bookmark.objects.bulk_create(bookmarks)
             progress.advance(task)
             add_reposts(reposts)

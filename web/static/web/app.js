@@ -83,7 +83,7 @@ function startAfresh() {
 }
 
 const DOUBLE_CLICK = 300; // milliseconds that a click on text waits for a second one, which selects a word
-const INTERACTIVE = "a, button, summary, input, textarea, select, label, .gallery, .menu, .warning:not([open])";
+const INTERACTIVE = "a, button, summary, input, textarea, select, label, .gallery, .bubble, .menu, .warning:not([open])";
 
 // A tweet opens its thread, a thread opens at its tweet, and the arrow returns to the previous page.
 function startPlaces() {

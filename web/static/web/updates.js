@@ -31,6 +31,20 @@ function showUnread(number) {
 export async function countUnread() {
   const answer = await fetch("/notifications/unread", { headers: { "HX-Request": "true" } }).catch(() => {});
   if (answer?.ok) showUnread((await answer.json()).unread); // offline: the next time
+  announceChats(); // events may have been missed
+}
+
+// Pages show the mark of Messages from a cookie, which this renews.
+export async function askUnreadChats() {
+  const answer = await fetch("/messages/unread", { headers: { "HX-Request": "true" } }).catch(() => {});
+  if (!answer?.ok) return;
+  document.getElementById("unread-messages").hidden = !(await answer.json()).unread;
+  document.cookie = `chats_asked=${document.body.dataset.visitor}; path=/; max-age=60; samesite=lax`;
+}
+
+function announceChats() {
+  askUnreadChats();
+  document.dispatchEvent(new Event("chatted"));
 }
 
 // The button that loads what arrived. Each page has one at most, for tweets, notifications or requests.
@@ -137,7 +151,8 @@ export const handlers = {
   muted(person) {
     if (/^(home|public|tag:.*)$/.test(topic())) handlers.hidden(person); // elsewhere they are still shown
   },
-  notification({ id }) {
+  notification({ id, tweet }) {
+    if (tweet?.visibility === "mentioned") announceChats();
     if (waiting.isFor("notification") && !document.getElementById(`n${id}`)) waiting.setOthers(true);
   },
   follow_request({ user }) {
@@ -164,6 +179,7 @@ function placeReplies(event) {
 
 // The button still offers tweets that arrive while the page loads earlier ones.
 export function startUpdates() {
+  if (!document.cookie.split("; ").includes(`chats_asked=${document.body.dataset.visitor}`)) askUnreadChats();
   document.addEventListener("htmx:confirm", placeReplies);
   let loaded = [];
   document.addEventListener("htmx:beforeRequest", ({ target }) => {

@@ -1,0 +1,59 @@
+"""Chats: the tweets for the mentioned only, grouped by the people who may read them.
+
+The API calls a chat a conversation. All but `read_up_to` follows from the tweets.
+"""
+
+from typing import ClassVar
+
+from django.db import models
+from django.db.models import F, Q
+
+
+class ChatTweet(models.Model):
+    """A tweet belongs to a chat. An edit of its mentions moves it to another one."""
+
+    # the tweet's id and author
+    id = models.BigIntegerField(primary_key=True)
+    user_id = models.BigIntegerField()
+    # see `common.chat_ids`
+    chat_id = models.BigIntegerField()
+
+    class Meta:
+        indexes: ClassVar = [
+            models.Index(fields=["chat_id", "-id"], name="tweets_chattweet_newest"),
+            models.Index(fields=["chat_id", "user_id", "-id"], name="tweets_chattweet_by_author"),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.id} in {self.chat_id}"
+
+
+class ChatMember(models.Model):
+    """A user takes part in a chat that has tweets."""
+
+    id = models.BigAutoField(primary_key=True)
+    chat_id = models.BigIntegerField()
+    # accounts' id
+    user_id = models.BigIntegerField()
+    # the chat's newest tweet
+    newest_id = models.BigIntegerField(default=0)
+    # the member's own newest tweet, or 0; by these, readers skip members whom they block or mute
+    written_id = models.BigIntegerField(default=0)
+    # the member has read or answered the tweets up to this id
+    read_up_to = models.BigIntegerField(default=0)
+
+    class Meta:
+        constraints: ClassVar = [
+            models.UniqueConstraint(fields=["chat_id", "user_id"], name="tweets_chatmember_once"),
+        ]
+        indexes: ClassVar = [
+            models.Index(fields=["user_id", "-newest_id"], name="tweets_chatmember_newest"),
+            models.Index(
+                fields=["user_id", "-newest_id"],
+                condition=Q(newest_id__gt=F("read_up_to")),
+                name="tweets_chatmember_unread",
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.user_id} in {self.chat_id}"

@@ -1,0 +1,44 @@
+"""The rows of chats, compared with the tweets that they follow from."""
+
+from collections.abc import Iterator, Sequence
+
+from django.db.models import Exists, OuterRef
+
+from common.batches import batched
+from grpc_services.clients.tweets import MENTIONED
+from tweets.models import ChatTweet, Tweet
+from tweets.selectors.chats import find_misfiled
+from tweets.services import file_in_chats
+from upkeep.auditing.checks import Check, Checked, Finding, pages
+
+PAGE = 200
+
+
+def find() -> Iterator[Checked]:
+    private = Tweet.objects.filter(visibility=MENTIONED).only("id")
+    surplus = ChatTweet.objects.exclude(Exists(private.filter(id=OuterRef("id"))))
+    for rows in (private, surplus):
+        for page in pages(rows, PAGE):
+            yield Checked(len(page), _compare([row.id for row in page]))
+
+
+def repair(findings: Sequence[Finding]) -> None:
+    for batch in batched(findings, PAGE):
+        file_in_chats([finding.id for finding in batch])
+
+
+def _compare(ids: Sequence[int]) -> list[Finding]:
+    wrong = find_misfiled(ids, Tweet.objects.filter(id__in=ids))
+    return [
+        Finding(f"tweet {id}", "is filed in the wrong chat or in none", id) for id in sorted(wrong)
+    ]
+
+
+CHECK = Check(
+    name="chats",
+    unit="tweets",
+    find=find,
+    recheck=lambda findings: _compare([finding.id for finding in findings]),
+    repair=repair,
+    waits_for=lambda _: ["tweets"],
+)
