@@ -28,7 +28,7 @@ from tweets.models import Tweet
 
 LIMIT = 20
 # During its first thousands of searches, Java's compiler competes with the web process for a core.
-_WARMING_ROUNDS = 300
+_WARMING_SECONDS = 30
 # Frequent words, rare words and phrases.
 QUERIES = [
     "the", "love", "happy", "great day", "new", "\"thank you\"", "coffee", "music", "sleep",
@@ -58,8 +58,11 @@ def prepare(testbed: Testbed) -> Comparison:
         if not found or found != [hit["_id"] for hit in hits[:LIMIT]]:
             raise CheckFailed(f"the results for {text!r} differ from Elasticsearch's")
 
-    for raw_request in raw * _WARMING_ROUNDS:
-        elasticsearch.ask(raw_request)
+    warm_at = time.monotonic() + _WARMING_SECONDS
+    while time.monotonic() < warm_at:  # both connections, since a server closes an idle one
+        web.ask(ours[0])
+        for raw_request in raw:
+            elasticsearch.ask(raw_request)
     return Comparison(
         ours=lambda: testbed.time_requests(web, ours, expect_ok, ELASTICSEARCH, REDIS),
         limit=lambda: testbed.time_requests(elasticsearch, raw, expect_ok, ELASTICSEARCH, REDIS),
