@@ -13,7 +13,8 @@ from hydration.shapes import Json
 from tweets import operations as tweets
 from web import uploading
 from web.composer import TYPED, composer
-from web.polls import read_poll
+from web.polls import check_poll, read_poll
+from web.readers import check_readers, find_addressed, readers_of
 from web.visitors import Request, was_locked
 
 
@@ -22,15 +23,20 @@ def read_part(request: Request, attached: list[Json]) -> Json:
     said = request.POST
     uploading.attach_files(request, attached)
     uploading.describe(attached)
+    poll = read_poll(said)
+    check_poll(poll)
     options = {
         "quote_of": said.get("quote"),
         "content_warning": said.get("content_warning", "").strip(),
         "language": said.get("language"),
         "media_ids": [one["id"] for one in attached],
-        "poll": read_poll(said),
+        "poll": poll,
         "sensitive": bool(attached and said.get("sensitive")),
     }
     content = said.get("content", "").replace("\r\n", "\n").strip()
+    if said.get("visibility") == "mentioned":
+        parent = _find_tweet(said.get("reply"), may_be_gone=True)
+        check_readers(request, content, readers_of(parent) if parent else find_addressed(content))
     return {"content": content} | {name: value for name, value in options.items() if value}
 
 

@@ -3,7 +3,8 @@
 from collections.abc import Mapping
 from typing import Any
 
-from grpc_services.clients.polls import MAX_OPTIONS
+from common.errors import Invalid
+from grpc_services.clients.polls import MAX_OPTIONS, MIN_OPTIONS
 from hydration.shapes import Json
 
 _OPTIONS = tuple(f"poll_{place}" for place in range(1, MAX_OPTIONS + 1))
@@ -19,6 +20,14 @@ def read_poll(form: Mapping[str, Any]) -> Json | None:
     if seconds := form.get("poll_expires_in"):
         poll["expires_in"] = int(seconds) if seconds.isdecimal() and len(seconds) < 10 else seconds
     return poll
+
+
+def check_poll(poll: Json | None) -> None:
+    """Names the two usual mistakes in the form's words."""
+    if poll and len(poll["options"]) < MIN_OPTIONS:
+        raise Invalid.of_field("poll", f"a poll needs at least {MIN_OPTIONS} options")
+    if poll and len(set(poll["options"])) < len(poll["options"]):
+        raise Invalid.of_field("poll", "the options of a poll must differ")
 
 
 def editable_poll(tweet: Json) -> Json | None:

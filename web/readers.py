@@ -5,7 +5,7 @@ in that field, so the answer does not cover a name that is typed afterwards.
 """
 
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 
 from common.errors import Invalid
 from common.text.mentions import find_mentions
@@ -32,23 +32,21 @@ def find_addressed(content: str) -> set[str]:
         if content[end:start].strip(", \r\n"):
             break
         end = stop
-    return set(_find_named([content[:end]]))
+    return set(_find_named(content[:end]))
 
 
-def check_readers(request: Request, contents: Iterable[str], known_ids: Collection[str]) -> None:
-    """Raises the question as `Invalid`, unless the texts name nobody new or it is answered."""
+def check_readers(request: Request, content: str, known_ids: Collection[str]) -> None:
+    """Raises the question as `Invalid`, unless the text names nobody new or it is answered."""
     known = {*known_ids, str(request.viewer_id)}
-    added = [f"@{name}" for id, name in _find_named(contents).items() if id not in known]
+    added = [f"@{name}" for id, name in _find_named(content).items() if id not in known]
     question = f"{', '.join(added)} will be able to read this, too"
     if added and question not in request.POST.getlist(FIELD):
         raise Invalid.of_field(FIELD, question)
 
 
-def _find_named(contents: Iterable[str]) -> dict[str, str]:
+def _find_named(text: str) -> dict[str, str]:
     """Usernames by id. As in a tweet, `@dr.no` names `dr` if only that account exists."""
-    runs = [
-        text[start + 1 : end].lower() for text in contents for start, end in find_mentions(text)
-    ]
+    runs = [text[start + 1 : end].lower() for start, end in find_mentions(text)]
     meanings = [[run[: end.start()] for end in _NAME_END.finditer(run)] for run in runs]
     users = get_users_named({name for names in meanings for name in names})
     existing = ([users[name] for name in names if name in users] for names in meanings)

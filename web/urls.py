@@ -107,7 +107,7 @@ FORMS = {
     "drafts/<draft:draft_id>": drafting.edit,
     "drafts/<draft:draft_id>/schedule": drafts.schedule,
     "drafts/<draft:draft_id>/delete": drafts.delete,
-    "messages/<tweet:chat_id>": chats.chat,
+    "messages/<int:chat_id>": chats.chat,
     "messages/@<str:names>": chats.begin,
     "t/<tweet:tweet_id>/folder": tweets.folder,
     "lists": lists.overview,

@@ -28,6 +28,7 @@ OPEN_TO_ALL = [
 SIGNED_IN = [
     "/home", "/explore", "/explore?q=bread", "/notifications", "/bookmarks", "/compose", "{thread}",
     "/drafts", "/drafts/scheduled",
+    "/messages", "/messages/new", "/messages/@bob",
     "/@bob/replies", "/likes", "/tags", "/t/{id}/folder",
     "{thread}/likes", "{thread}/quotes", "{thread}/history", "{thread}/edit", "{thread}/delete",
     "/@bob", "/@bob/mute", "/@bob/note", "/@alice/followers", "/requests",

@@ -99,12 +99,12 @@ def begin(request: Request, names: str) -> HttpResponse:
 
 
 @form_page
-def chat(request: Request, chat_id: str) -> HttpResponse:
+def chat(request: Request, chat_id: int) -> HttpResponse:
     """Its first page marks the chat as read."""
     cursor = request.GET.get("cursor")
-    found = tweets.get_conversation(chat_id, cursor=cursor)
+    found = tweets.get_conversation(str(chat_id), cursor=cursor)
     if found["conversation"]["unread"] and found["tweets"] and not cursor:
-        tweets.mark_conversation_read(chat_id, found["tweets"][0]["id"])
+        tweets.mark_conversation_read(str(chat_id), found["tweets"][0]["id"])
         _mark_notifications({tweet["id"] for tweet in found["tweets"]})
     return _show_or_send(request, found["conversation"]["users"], found["tweets"], found["next"])
 
@@ -143,7 +143,7 @@ def _send(request: Request, users: Sequence[Json]) -> HttpResponse:
     text, key = request.POST.get("content", "").strip(), request.POST.get("key")
     if not text:
         raise Invalid.of_field("content", "must not be empty")
-    check_readers(request, [text], [user["id"] for user in users])
+    check_readers(request, text, [user["id"] for user in users])
     content = _names(users) + text
     tweet = tweets.post(
         content,

@@ -13,8 +13,10 @@ from notifications.services import refresh
 from tests.support.deliveries import handle, pending
 from tests.support.factories import UserFactory
 from tests.support.live import Client, LiveProcess
+from tests.support.polls import ask, let_expire, totals, vote
 from tests.support.timelines import Person
 from tweets.models import Like
+from tweets.services import end_polls
 
 Drain = Callable[[], None]
 
@@ -235,6 +237,26 @@ def test_nobody_learns_of_the_deletion_of_a_tweet_that_was_hidden(
 
     deleted = [event for event in (client.next() for _ in shown) if event["event"] != "counts"]
     assert [event["data"]["id"] for event in deleted] == list(map(str, shown))
+
+
+@pytest.mark.long
+def test_counts_bring_a_poll_without_its_results_until_the_end(
+    connect: Callable[..., Client], writer: Person, carol: User, drain: Drain
+) -> None:
+    tweet_id = ask(Person(carol))
+    drain()
+    client = connect("notifications", watch=[tweet_id])
+    client.next()
+
+    vote(writer, tweet_id, 0)
+    drain()
+    poll = client.next()["data"]["poll"]
+    assert (poll["num_voters"], totals(poll)) == (1, None)
+
+    let_expire(tweet_id)
+    end_polls()
+    drain()
+    assert totals(client.next()["data"]["poll"]) == [1, 0, 0]
 
 
 def test_notifications_bring_requests_to_follow(

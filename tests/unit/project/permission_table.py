@@ -86,6 +86,7 @@ GET     /tweet/<tweet_id>                                   200     200    200  
 PATCH   /tweet/<tweet_id>                                   401     200    403    401        403
 DELETE  /tweet/<tweet_id>                                   401     200    403    401        403
 POST    /tweet/<tweet_id>/reply                             401     200    200    401        200
+POST    /tweet/<tweet_id>/vote                              401     403    200    401        200
 POST    /tweet/<tweet_id>/like                              401     200    200    401        200
 DELETE  /tweet/<tweet_id>/like                              401     200    200    401        200
 POST    /tweet/<tweet_id>/repost                            401     200    200    401        200
@@ -110,6 +111,11 @@ GET     /users/me/drafts/<draft_id>                         401     200    404  
 PATCH   /users/me/drafts/<draft_id>                         401     200    404    401        404
 DELETE  /users/me/drafts/<draft_id>                         401     200    404    401        404
 POST    /users/me/drafts/<draft_id>/publish                 401     200    404    401        404
+
+GET     /users/me/conversations                             401     200    200    401        200
+GET     /users/me/conversations/unread                      401     200    200    401        200
+GET     /users/me/conversations/<conversation_id>           401     200    404    401        404
+POST    /users/me/conversations/<conversation_id>/read      401     200    404    401        404
 
 GET     /users/me/bookmarks                                 401     200    200    401        200
 GET     /users/me/likes                                     401     200    200    401        200
@@ -167,6 +173,7 @@ POST    /follow                                             401     401    404  
 GET     /tweet/<tweet_id>                                   404     401    404    401        404
 DELETE  /tweet/<tweet_id>                                   401     401    404    401        404
 POST    /tweet/<tweet_id>/reply                             401     401    404    401        404
+POST    /tweet/<tweet_id>/vote                              401     401    404    401        404
 POST    /tweet/<tweet_id>/like                              401     401    404    401        404
 DELETE  /tweet/<tweet_id>/like                              401     401    200    401        200
 POST    /tweet/<tweet_id>/repost                            401     401    404    401        404
@@ -368,6 +375,7 @@ tweet_service.Tweet/FindUndone         UNAUTHENTICATED  none   found  found     
 tweet_service.Tweet/FindFailedDrafts   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindDraftedMedia   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetTweetsByMedia   UNAUTHENTICATED  none   none   none       none
+tweet_service.Tweet/GetVoterIds        UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetInvolvedIds     UNAUTHENTICATED  none   none   none       none
 user_service.User/CheckPassword        UNAUTHENTICATED  none   none   UNAUTHENTICATED none
 user_service.User/GetOwnData           UNAUTHENTICATED  found  none   none       none
@@ -445,6 +453,8 @@ tweets.use_draft             user_id=1 author_id=1                    allowed
 tweets.use_draft             user_id=2 author_id=1                    not_found
 tweets.pin_tweet             user_id=1 author_id=1                    allowed
 tweets.pin_tweet             user_id=2 author_id=1                    forbidden
+tweets.vote                  user_id=2 author_id=1                    allowed
+tweets.vote                  user_id=1 author_id=1                    forbidden
 tweets.pin_one_more          num_pinned=4 limit=5                     allowed
 tweets.pin_one_more          num_pinned=5 limit=5                     invalid
 tweets.share_tweet           user_id=2 author_id=1 visibility=public allowed

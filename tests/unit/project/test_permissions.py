@@ -23,8 +23,10 @@ from rest_framework.test import APIClient
 from accounts import mails, services, tokens
 from accounts.models import Application, SitePage, User
 from accounts.services.recovery import make_link
+from common.chat_ids import chat_id_of
 from common.http.revocation import revocations
 from grpc_services import credentials
+from grpc_services.clients import polls
 from grpc_services.generated import (
     media_service_pb2,
     notification_service_pb2,
@@ -49,6 +51,8 @@ from tests.unit.project import permission_table
 from tests.unit.project.permission_table import ROLES
 from tests.unit.project.rollback import rolled_back
 from tweets.models import Like, Tweet
+from tweets.polls import start_poll
+from tweets.services import post_tweet
 from tweets.services.drafts import save_draft
 
 METHODS = ("GET", "POST", "PUT", "PATCH", "DELETE")
@@ -140,7 +144,9 @@ class Scenario:
         self.application = Application.objects.create(username="applicant")
         self.page = SitePage.objects.create(name="rules")
         self.friend = FollowFactory.create(follower=self.owner, following__username="friend")
-        self.tweet: Tweet = TweetFactory.create(user_id=self.owner.id)
+        post_tweet(user_id=self.friend.following_id, content="@owner hi", visibility="mentioned")
+        poll = polls.dump(start_poll({"options": ["a", "b"]}))
+        self.tweet: Tweet = TweetFactory.create(user_id=self.owner.id, poll=poll)
         self.draft = save_draft(user_id=self.owner.id, **body_of("hello"))
         self.like = Like.objects.create(
             tweet=self.tweet, user_id=self.owner.id, created_at=timezone.now()
@@ -216,6 +222,7 @@ class Scenario:
             "<filter_id>": str(self.filter.id),
             "<list_id>": str(self.list.id),
             "<following_id>": str(self.friend.following_id),
+            "<conversation_id>": str(chat_id_of([self.owner.id, self.friend.following_id])),
             "<notification_id>": str(self.notification.id),
             "<media_id>": str(self.picture.id),
             "<job_id>": str(self.export.id),
@@ -264,6 +271,7 @@ class Scenario:
             "PATCH /users/me/drafts/<draft_id>": body_of("hello"),
             "POST /users/me/scheduled": body_of("hello", scheduled_at=later(days=1)),
             "POST /tweet": content,
+            "POST /tweet/<tweet_id>/vote": {"choices": [0]},
             "POST /tweet/<tweet_id>/reply": content,
             "PATCH /tweet/<tweet_id>": content,
         }

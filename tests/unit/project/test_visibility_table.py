@@ -12,6 +12,7 @@ from django.utils import timezone
 from rest_framework.test import APIClient
 
 from accounts.models import Block, FollowRequest, ListMember, Mute, PeopleList, User
+from common.chat_ids import chat_id_of
 from common.ids import MAX_ID, new_id
 from grpc_services.clients import tweets as rpcs
 from grpc_services.clients.tweets import Marked, Visibility
@@ -77,8 +78,8 @@ class Scenario:
         content = "hello #snow" if relation in STRANGERS else "@viewer hello #snow"
         user_id = self.authors[relation].id
         for name in VISIBILITIES:
-            ids = [make_picture(user_id).id]
-            services.post_tweet(user_id=user_id, content=content, visibility=name, media_ids=ids)
+            added: Any = {"media_ids": [make_picture(user_id).id], "poll": {"options": ["a", "b"]}}
+            services.post_tweet(user_id=user_id, content=content, visibility=name, **added)
         return list(Tweet.objects.filter(user_id=user_id).order_by("id"))
 
 
@@ -155,6 +156,10 @@ def list_authors(scenario: Scenario, tweets: Sequence[Tweet]) -> Made:
     return {tweet.id: own.id for tweet in tweets}
 
 
+def name_chats(scenario: Scenario, tweets: Sequence[Tweet]) -> Made:
+    return {tweet.id: chat_id_of([scenario.viewer.id, tweet.user_id]) for tweet in tweets}
+
+
 def notify(scenario: Scenario, tweets: Sequence[Tweet]) -> Made:
     """The viewer was notified of each tweet when it was visible."""
     for tweet in tweets:
@@ -209,6 +214,8 @@ SHOWN: dict[str, tuple[Callable[..., Made], str]] = {
         "/users/viewer/tweets?limit=100",
     ),
     "GET /users/me/bookmarks": (mark(Bookmark), "/users/me/bookmarks?limit=100"),
+    "GET /users/me/conversations": (nothing, "/users/me/conversations"),
+    "GET /users/me/conversations/<conversation_id>": (name_chats, "/users/me/conversations/{made}"),
     "GET /users/me/likes": (mark(Like), "/users/me/likes?limit=100"),
     "GET /users/me/notifications": (notify, "/users/me/notifications?limit=100"),
     "GET /feed: by offset": (deliver(), "/feed?limit=100"),
@@ -311,9 +318,11 @@ def ids(value: Any) -> Iterator[str]:
 def act(row: str, api: APIClient, tweet: Tweet) -> str:
     """Whether the route takes the tweet."""
     method, path = row.removesuffix(": quote_of").split()
-    body = {"content": "hi"} if method == "PATCH" or path in WITH_CONTENT else {}
+    body: Any = {"content": "hi"} if method == "PATCH" or path in WITH_CONTENT else {}
     if row.endswith(": quote_of"):
         body["quote_of"] = str(tweet.id)
+    if path.endswith("/vote"):
+        body["choices"] = [0]
     send = getattr(api, method.lower())
     answer = send(path.replace("<tweet_id>", str(tweet.id)), body or None)
     return sign(answer, tweet)

@@ -47,6 +47,15 @@ pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----   
     POST   /tweet/<tweet_id>/bookmark
     POST   /tweet/<tweet_id>/mute
 
+!!!! puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----      401
+    POST   /tweet/<tweet_id>/vote
+
+# Chats have the tweets that are for the viewer and somebody else.
+---- ----     ----      ----     ---m      ---m  ----   ----    ----     ----      401
+    GET    /users/me/conversations
+---- ----     ----      ----     ---m      ---m  ---m   ----    ----     ----      401
+    GET    /users/me/conversations/<conversation_id>
+
 # People find and take back all their own marks.
 pufm puf.     pu..      pu..     pufm      pufm  pufm   ....    ....     ....      pu--
     GET    /users/<name>/tweets: the viewer's own reposts

@@ -33,6 +33,8 @@ def fill(route: str, author: User) -> str:
         "<int:media_id>": "1",
         "<int:filter_id>": "1",
         "<int:list_id>": "1",
+        "<int:chat_id>": "1",
+        "<str:names>": author.username,
         "<str:tag>": "bread",
         "<str:action>": "like" if route.startswith("t/") else "follow",
     }

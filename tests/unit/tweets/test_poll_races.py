@@ -1,0 +1,87 @@
+"""Polls among concurrent writers and killed processes, on PostgreSQL."""
+
+from collections import Counter
+from datetime import timedelta
+from functools import partial
+from pathlib import Path
+
+import pytest
+from django.utils import timezone
+
+from accounts.models import User
+from deploy.local.conditions import wait_until
+from deploy.local.processes import Processes
+from deploy.local.readiness import wait_for_relay
+from messaging.models import OutboxEvent
+from notifications.models import Notification
+from tests.support.factories import UserFactory
+from tests.support.polls import ask, let_expire, read_poll, totals, vote
+from tests.support.races import at_once
+from tests.support.responses import published
+from tests.support.system import ENVIRONMENT
+from tests.support.timelines import Person
+from tweets import services
+from tweets.models import OpenPoll, Vote
+
+pytestmark = [pytest.mark.real, pytest.mark.long, pytest.mark.django_db(transaction=True)]
+
+CONNECTIONS = 40
+
+
+def test_500_parallel_votes_are_exact(alice: User) -> None:
+    """Each voter sends two different votes at once."""
+    author = Person(alice)
+    id, voters = ask(author), UserFactory.create_batch(500)
+    votes = [(Person(user), (n + second) % 3) for n, user in enumerate(voters) for second in (0, 1)]
+
+    def send(first: int) -> list[tuple[int, int]]:
+        own = votes[first::CONNECTIONS]
+        return [(vote(voter, id, choice).status_code, choice) for voter, choice in own]
+
+    sent = at_once([partial(send, first) for first in range(CONNECTIONS)])
+
+    answers = Counter(answer for own in sent for answer in own)
+    poll = read_poll(author, id)
+    assert {status for status, _ in answers} == {200, 409}
+    assert totals(poll) == [answers[200, choice] for choice in range(3)]
+    assert poll["num_voters"] == Vote.objects.count() == 500
+
+
+def test_concurrent_relays_end_each_poll_once(alice: User) -> None:
+    for _ in range(5):
+        let_expire(ask(Person(alice)))
+
+    at_once([services.end_polls] * 8)
+
+    assert published().count("poll.ended") == 5
+
+
+@pytest.mark.usefixtures("empty_queues")
+def test_a_poll_ends_on_time_although_every_process_was_killed(
+    alice: User, bob: User, tmp_path: Path
+) -> None:
+    """A second before its time. They are started again at once, as a supervisor does."""
+    commands = ("run_outbox_relay", "run_notifications_worker", "run_tweets_worker")
+    processes = Processes(tmp_path, **ENVIRONMENT)
+    try:
+        running = [processes.start(command) for command in commands]
+        wait_for_relay(running[0])
+        id = ask(Person(alice), expires_in=6)
+        assert vote(Person(bob), id, 0).status_code == 200
+        due = OpenPoll.objects.get().expires_at
+
+        wait_until(lambda: timezone.now() >= due - timedelta(seconds=1))
+        for process in running:
+            process.kill_all()
+        relay, *_ = [processes.start(command) for command in commands]
+        wait_for_relay(relay)
+        back = timezone.now()
+        relay.wait_until(lambda: Notification.objects.filter(kind="poll").count() == 2)
+    finally:
+        processes.stop_all()
+
+    ended = OutboxEvent.objects.get(routing_key="poll.ended").created_at
+    print(f"the poll ended {(ended - due).total_seconds():.2f} s after its time")  # noqa: T201
+    # On a busy machine, starting a process alone may take longer.
+    assert due <= ended < max(due + timedelta(seconds=2), back + timedelta(seconds=1))
+    assert totals(read_poll(Person(bob), id)) == [1, 0, 0]
