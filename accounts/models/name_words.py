@@ -1,5 +1,6 @@
-"""The words of users' names. PostgreSQL finds them by an index; SQLite reads all users."""
+"""The words of users' names. For `Words`, PostgreSQL has an index; SQLite reads all users."""
 
+import json
 from typing import Any
 
 from django.db import models
@@ -13,6 +14,40 @@ class Names(models.Func):
     template = "(%(expressions)s)"
     arg_joiner = " || ' ' || "
     output_field = models.TextField()
+
+
+class FirstWord(models.Func):
+    """A text up to its first space. SQLite uses no index for an expression with parameters."""
+
+    template = "substr(%(expressions)s, 1, %(function)s(%(expressions)s || ' ', ' ') - 1)"
+    function = "strpos"
+
+    def as_sqlite(self, compiler: Any, connection: Any, **context: Any) -> Any:
+        return self.as_sql(compiler, connection, function="instr")
+
+
+class LastWord(models.Func):
+    """A text after its last space: `rtrim` removes all other characters from the end."""
+
+    template = (
+        "substr(%(expressions)s,"
+        " length(rtrim(%(expressions)s, replace(%(expressions)s, ' ', ''))) + 1)"
+    )
+
+
+class IsAmong(models.Func):
+    """As IN, for thousands of texts. Their number is hidden, so the planner keeps to the index."""
+
+    template = "%(expressions)s::json)))"
+    arg_joiner = " = ANY(ARRAY(SELECT json_array_elements_text("
+    output_field = models.BooleanField()
+
+    def __init__(self, expression: models.Func, texts: list[str]) -> None:
+        super().__init__(expression, models.Value(json.dumps(texts)))
+
+    def as_sqlite(self, compiler: Any, connection: Any, **context: Any) -> Any:
+        joiner = " IN (SELECT value FROM json_each("
+        return self.as_sql(compiler, connection, template="%(expressions)s))", arg_joiner=joiner)
 
 
 class Words(models.Func):

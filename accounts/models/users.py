@@ -13,7 +13,15 @@ from django.utils import timezone
 from django.utils.crypto import salted_hmac
 
 from accounts.models.former_usernames import FormerUsername
-from accounts.models.name_words import SEPARATORS, HasPrefixes, Names, WordIndex, Words
+from accounts.models.name_words import (
+    SEPARATORS,
+    FirstWord,
+    HasPrefixes,
+    LastWord,
+    Names,
+    WordIndex,
+    Words,
+)
 from accounts.passwords import compose
 from accounts.usernames import MAX_LENGTH, is_reserved, is_username
 from common.ids import new_id
@@ -198,6 +206,9 @@ class User(AbstractBaseUser, PermissionsMixin):
         indexes: ClassVar = [
             # for `shown_as`
             models.Index(Bytewise(Lower("display_name")), name="accounts_user_display_name"),
+            # for `accounts.selectors.misspelt`
+            models.Index(Lower(FirstWord("display_name")), name="accounts_user_first_word"),
+            models.Index(Lower(LastWord("display_name")), name="accounts_user_last_word"),
             # for `with_words`
             WordIndex(Words(_NAMES), name="accounts_user_name_words"),
             # for the admin's filters, which match few rows

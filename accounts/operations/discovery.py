@@ -43,7 +43,8 @@ def suggest(person: Person, limit: int = DEFAULT_LIMIT) -> Json:
 def search_people(person: Person, q: str, limit: int = DEFAULT_LIMIT) -> Json:
     """Find users by their names.
 
-    For suggestions while one types. Users whom you follow come first.
+    For suggestions while one types. Users whom you follow come first. Names with one letter wrong
+    come after those that fit.
     """
     found = selectors.find_people(q, viewer_id=person.viewer_id, limit=limit)
     return {"users": list(map(show_person, found))}

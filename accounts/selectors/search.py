@@ -1,6 +1,7 @@
 """Finds users by a part of their names, while a name is being typed."""
 
 from accounts.models import Follow, User
+from accounts.selectors.misspelt import find_misspelt
 from accounts.selectors.people import Person, get_people
 
 # Short beginnings fit many users: so many of each kind are compared, in the order of an index.
@@ -13,8 +14,8 @@ def find_people(text: str, *, viewer_id: int, limit: int) -> list[Person]:
     """Users whose names, or words of them, begin with the text, in any case, in nine queries.
 
     Whom the viewer follows comes first, then a username that is the text, then who has the most
-    followers. Followed users who have the text inside a word come last. Leaves out who
-    blocks the viewer or is blocked.
+    followers. Followed users who have the text inside a word follow. Names with one letter wrong
+    fill the page, in five more queries. Leaves out who blocks the viewer or is blocked.
     """
     text = text.removeprefix("@")
     active = User.objects.active()
@@ -31,6 +32,9 @@ def find_people(text: str, *, viewer_id: int, limit: int) -> list[Person]:
     best = sorted(ranks, key=lambda id: (ranks[id], id))[: limit + _SPARE]
     inside = active.filter(id__in=followed).containing(text).exclude(id__in=best)
     best += sorted(inside.values_list("id", flat=True)[:limit])
+    if len(best) < limit:
+        near = [id for id in find_misspelt(text, viewer_id=viewer_id) if id not in best]
+        best += near[: limit + _SPARE]
     people = get_people(best, viewer_id=viewer_id)
     met = [people[id] for id in best if id in people and not _is_blocked(people[id])]
     return met[:limit]

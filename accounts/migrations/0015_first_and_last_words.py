@@ -1,0 +1,25 @@
+from django.db import migrations, models
+from django.db.models.functions import Lower
+
+from accounts.models.name_words import FirstWord, LastWord
+from common.indexes import AddIndexOnline
+
+
+class Migration(migrations.Migration):
+
+    atomic = False
+
+    dependencies = [
+        ('accounts', '0014_pictures'),
+    ]
+
+    operations = [
+        AddIndexOnline(
+            model_name='user',
+            index=models.Index(Lower(FirstWord('display_name')), name='accounts_user_first_word'),
+        ),
+        AddIndexOnline(
+            model_name='user',
+            index=models.Index(Lower(LastWord('display_name')), name='accounts_user_last_word'),
+        ),
+    ]

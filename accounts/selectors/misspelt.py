@@ -1,0 +1,92 @@
+"""Finds users whose names differ from a text by one letter: wrong, missing, extra or swapped.
+
+All such spellings of the text are looked up in indexes, some 1,000 for seven letters. So the cost
+does not grow with the number of users, and no table must be kept in step with the names.
+"""
+
+import re
+import string
+from collections.abc import Iterator
+
+from django.conf import settings
+from django.db.models.functions import Lower
+
+from accounts.models import Follow, User
+from accounts.models.name_words import SEPARATORS, FirstWord, IsAmong, LastWord
+from accounts.models.users import Bytewise, UserQuerySet
+from accounts.usernames import MAX_LENGTH
+
+# One edit turns a shorter text into too many names.
+_SHORTEST = 3
+# Users that are read from each index.
+_CANDIDATES = 50
+
+# A wrong or missing letter is one of an alphabet that the text uses.
+_ALPHABETS = (
+    f"{string.ascii_lowercase}{string.digits}_.-'áàâãäåæçćčéèêëęěğíîïıłñńóôõöøřśšşßúüýżž",
+    "абвгдеёжзийклмнопрстуфхцчшщъыьэюяєіїґ",
+    "αβγδεζηθικλμνξοπρστυφχψωςάέήίόύώ",
+    "ابتثجحخدذرزسشصضطظعغفقكلمنهويءآأإةىپچژکگی",
+    "אבגדהוזחטיכךלמםנןסעפףצץקרשת",
+)
+# Each has an index.
+_NAMES = (
+    Lower("username"),
+    Bytewise(Lower("display_name")),
+    Lower(FirstWord("display_name")),
+    Lower(LastWord("display_name")),
+)
+_SEPARATOR = re.compile(f"[{re.escape(SEPARATORS)})]")
+
+
+def find_misspelt(text: str, *, viewer_id: int) -> list[int]:
+    """The ids of followed users, then of others; each kind by its number of followers.
+
+    Compares the username, the display name, and its first and last word; for followed users, every
+    word.
+    """
+    if not _SHORTEST <= len(text) <= MAX_LENGTH + 1:
+        return []
+    spellings = set(_respell(text.lower()))
+    followed = _find_followed(spellings, viewer_id)
+    found = dict(followed)
+    for users in look_up(spellings):
+        found.update(users.values_list("id", "num_followers"))
+    return sorted(found, key=lambda id: (id not in followed, -found[id], id))
+
+
+def look_up(spellings: set[str]) -> Iterator[UserQuerySet]:
+    """A query for each index. Its order keeps the database from reading the table instead."""
+    texts = [*spellings, *(_capitalise(one) for one in spellings if not one.isascii())]
+    for name in _NAMES:
+        yield User.objects.active().filter(IsAmong(name, texts)).order_by(name)[:_CANDIDATES]
+
+
+def _find_followed(spellings: set[str], viewer_id: int) -> dict[int, int]:
+    """The number of followers by user."""
+    followed = Follow.objects.filter(follower_id=viewer_id).values("following_id")
+    users = User.objects.active().filter(id__in=followed)[: settings.MAX_FOLLOWING]
+    rows = users.values_list("id", "num_followers", "username", "display_name")
+    return {
+        id: num_followers
+        for id, num_followers, *names in rows
+        for name in map(str.lower, names)
+        if name in spellings or not spellings.isdisjoint(_SEPARATOR.split(name))
+    }
+
+
+def _respell(text: str) -> Iterator[str]:
+    """The texts that one edit makes of it. The shortest texts keep all their letters."""
+    letters = " " + "".join(one for one in _ALPHABETS if not set(one).isdisjoint(text))
+    for at in range(len(text) + 1):
+        before, after = text[:at], text[at:]
+        yield from (before + letter + after for letter in letters)
+        yield before + after[1:2] + after[:1] + after[2:]
+        if len(text) > _SHORTEST:
+            yield before + after[1:]
+            yield from (before + letter + after[1:] for letter in letters)
+
+
+def _capitalise(text: str) -> str:
+    """A name after SQLite's `lower`, which leaves capitals outside ASCII as they are."""
+    return text.title().encode().lower().decode()
