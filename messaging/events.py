@@ -9,6 +9,9 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import ClassVar
 
+# ISO 639's code for an undetermined language.
+NO_LANGUAGE = "und"
+
 
 @dataclass(frozen=True, kw_only=True)
 class Event:
@@ -28,6 +31,8 @@ class TweetCreated(Event):
     quote_user_id: int | None = None  # the quoted tweet's author
     visibility: str = "public"
     mentioned_ids: tuple[int, ...] = ()
+    language: str = ""  # or NO_LANGUAGE; empty from earlier versions, which omit `has`, too
+    has: tuple[str, ...] = ()  # link, media, poll
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -48,6 +53,15 @@ class TweetEdited(Event):
     changed_tags: tuple[str, ...] = ()  # folded hashtags that came or went
     mentioned_ids: tuple[int, ...] = ()  # whom only the new version mentions
     unmentioned_ids: tuple[int, ...] = ()  # whom only the version before mentions
+
+
+@dataclass(frozen=True, kw_only=True)
+class TweetsAmended(Event):
+    """These tweets changed without an edit: they lost their pictures, or were completed."""
+
+    routing_key = "tweet.amended"
+    ids: tuple[int, ...]
+    at: datetime
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -9,15 +9,15 @@ from search.index import Position
 MAX_LENGTH = 3_900
 
 
-def encode(position: Position, text: str) -> str:
+def encode(position: Position, text: str, *, newest: bool = False) -> str:
     parts = (position.hour, position.offset, position.seen, position.snapshot, position.after)
-    return signing.dumps(parts, salt=_salt(text), compress=True)
+    return signing.dumps(parts, salt=_salt(text, newest), compress=True)
 
 
-def decode(cursor: str, text: str) -> Position:
+def decode(cursor: str, text: str, *, newest: bool = False) -> Position:
     """Raises `Malformed` unless it is a cursor of ours for this query."""
     try:
-        hour, offset, seen, snapshot, after = signing.loads(cursor, salt=_salt(text))
+        hour, offset, seen, snapshot, after = signing.loads(cursor, salt=_salt(text, newest))
     except signing.BadSignature:
         raise Malformed(
             "cursor: is not a cursor of this query",
@@ -28,5 +28,5 @@ def decode(cursor: str, text: str) -> Position:
     )
 
 
-def _salt(text: str) -> str:
-    return f"search.cursor:{text}"
+def _salt(text: str, newest: bool) -> str:
+    return f"search.newest:{text}" if newest else f"search.cursor:{text}"

@@ -48,6 +48,8 @@ class TweetDocument(DslDocument):  # type: ignore[misc]  # the package has no ty
     words = fields.TextField(analyzer="whitespace")
     created_at = fields.DateField()
     hashtags = fields.KeywordField(ignore_above=_MAX_HASHTAG)
+    # made by search/traits.py; nothing sorts by them
+    traits = fields.KeywordField(ignore_above=_MAX_KEYWORD, doc_values=False)
     # searches leave it out: a tombstone, or the author is suspended
     hidden = fields.BooleanField()
     # in tombstones only
@@ -84,6 +86,7 @@ class TweetDocument(DslDocument):  # type: ignore[misc]  # the package has no ty
             "words": " ".join(analysis.tokens(content)),
             "created_at": format_time(instance.created_at),
             "hashtags": hashtags(content),
+            "traits": list(instance.traits),
             "hidden": instance.hidden,
         }
 
@@ -109,11 +112,13 @@ def read(source: dict[str, Any]) -> Entry | None:
         return None
     if id is None or user_id is None:
         return None
+    traits = source.get("traits")
     return Document(
         id=id,
         user_id=user_id,
         content=str(source.get("content")),
         created_at=created_at,
+        traits=tuple(map(str, traits)) if isinstance(traits, list) else (),
         hidden=source.get("hidden") is True,
     )
 

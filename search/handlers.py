@@ -6,7 +6,7 @@ the highest.
 
 import logging
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from django.utils import timezone
@@ -22,6 +22,7 @@ from messaging.events import (
     TweetDeleted,
     TweetEdited,
     TweetImported,
+    TweetsAmended,
     UserDeleted,
     UserLimited,
     UserRestored,
@@ -29,6 +30,7 @@ from messaging.events import (
 )
 from messaging.outbox import publish
 from messaging.worker import Handler, Worker
+from search import traits
 from search.index import Document, Tombstone, index
 from search.rebuild import read_documents
 
@@ -48,6 +50,7 @@ def add(events: Sequence[TweetCreated]) -> None:
             user_id=event.user_id,
             content=event.content,
             created_at=event.created_at,
+            traits=traits.of_event(event),
         )
         for event in events
         if event.visibility == PUBLIC
@@ -60,13 +63,22 @@ def add(events: Sequence[TweetCreated]) -> None:
 
 
 def write_edited(events: Sequence[TweetEdited]) -> None:
+    _write_current({event.id for event in events})
+
+
+def write_amended(events: Sequence[TweetsAmended]) -> None:
+    for event in events:
+        _write_current(event.ids)
+
+
+def _write_current(tweet_ids: Collection[int]) -> None:
     """Writes the tweets as they are now, so a late event changes nothing.
 
     Writes them twice: `show_or_hide` may write an author's tweets at the same time, with a later
     version, as it read them in the index. It either read the first write, or loses to the second.
     """
     for _ in range(2):
-        index().write(read_documents({event.id for event in events}))
+        index().write(read_documents(tweet_ids))
 
 
 def add_imported(events: Sequence[TweetImported]) -> None:
@@ -140,6 +152,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.created": add,
     "tweet.edited": write_edited,
     "tweet.imported": add_imported,
+    "tweet.amended": write_amended,
     "tweet.deleted": write_tombstones,
     "user.suspended": show_or_hide,
     "user.restored": show_or_hide,

@@ -49,6 +49,7 @@ class Document:
     user_id: int
     content: str
     created_at: datetime
+    traits: tuple[str, ...] = ()  # sorted; see `search.traits`
     version: int = CREATED
     hidden: bool = False  # its author is suspended or deleted
 
@@ -79,6 +80,8 @@ class Position:
     The first page is found by `offset`. The second page opens a snapshot, leaves out the hits in
     `seen` and skips `offset` hits, so that it repeats nothing although scores may have changed.
     All later pages continue in that snapshot.
+
+    The order by time needs no snapshot: `after` has the time and the id of the last hit.
     """
 
     hour: int  # since 1970; freshness is measured at its end
@@ -110,6 +113,7 @@ class Index(Protocol):
     def search(self, query: Query, *, position: Position, limit: int) -> Found:
         """The hits by score, equal scores by time of creation and id, newest first.
 
+        With `query.newest` all scores are 0.
         Raises `Malformed` if the position's snapshot has expired.
         """
 

@@ -31,19 +31,26 @@ from search.serializers import SearchQuery, SearchSerializer
     },
 )
 def search(
-    person: Person, q: str, limit: int = DEFAULT_LIMIT, offset: int = 0, cursor: str | None = None
+    person: Person,
+    q: str,
+    limit: int = DEFAULT_LIMIT,
+    offset: int = 0,
+    cursor: str | None = None,
+    sort: str = "top",
 ) -> bytes:
     """Tweets that contain all the words, best first.
 
-    Ordered by relevance and freshness. Pages by `cursor` repeat no tweet while new ones arrive; a
-    cursor expires two minutes after its page. While tweets is down, counters are null; while
-    accounts is down, authors are null.
+    Ordered by relevance and freshness; by time with `sort=newest`, or without words. Pages by
+    `cursor` repeat no tweet while new ones arrive; by relevance, a cursor expires two minutes after
+    its page. While tweets is down, counters are null; while accounts is down, authors are null.
     """
     if offset + limit > WINDOW:
         message = f"offset + limit must be {WINDOW} at most; use cursor instead"
         raise Invalid.of_field("offset", message)
     viewer_id = person.viewer_id
-    page = selectors.search(q, limit=limit, offset=offset, cursor=cursor, viewer_id=viewer_id)
+    page = selectors.search(
+        q, limit=limit, offset=offset, cursor=cursor, viewer_id=viewer_id, newest=sort == "newest"
+    )
     rest = {
         "count": len(page.results),
         "total": page.total,

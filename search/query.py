@@ -1,7 +1,8 @@
-"""Parses queries for both back ends.
+"""Queries for both back ends, and the parser of their words.
 
-The language: a tweet must contain every word, "words in quotes" next to each other, and #a_tag as
-a hashtag. There are no operators: AND is a word, and brackets, stars and open quotes are ignored.
+A tweet must contain every word, "words in quotes" next to each other, and #a_tag as
+a hashtag. AND is a word, and brackets, stars and open quotes are ignored. `search.resolving` adds
+the operators.
 
 The functions that split tweets split queries, too. A tweet is therefore found by its own text.
 """
@@ -16,8 +17,8 @@ from common.text.tags import Hashtag, find_hashtags
 from search import analysis
 
 # A quote inside a word marks a Hebrew abbreviation.
-_QUOTED = re.compile(r'(?<!\w)"([^"]*)"(?!\w)')
-_QUOTES = str.maketrans("“”„«»", '"""""')
+QUOTED = re.compile(r'(?<!\w)"([^"]*)"(?!\w)')
+QUOTES = str.maketrans(dict.fromkeys("“”„‟«»\uff02", '"'))
 _SPACES = re.compile(r"\s+")
 _SCHEME = re.compile(r"https?://", re.IGNORECASE)
 _WWW = re.compile(r"www\.", re.IGNORECASE)
@@ -31,20 +32,41 @@ class Phrase:
     text: str  # as typed, without a URL's scheme
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Filter:
+    """A tweet passes if it has any of these values; if the filter is negated, none of them."""
+
+    author_ids: tuple[int, ...] = ()
+    tweet_ids: tuple[int, ...] = ()
+    traits: tuple[str, ...] = ()
+    hashtags: tuple[str, ...] = ()
+    foreign_text: str = ""  # foreign documents have no traits, and pass by these words
+    is_negated: bool = False
+
+
 @dataclass(frozen=True, slots=True)
 class Query:
     # Quoted text, or the words between two spaces: "state-of-the-art" is one phrase of four words.
     phrases: tuple[Phrase, ...]
     hashtags: tuple[str, ...]  # folded, without #
+    without: tuple["Query", ...] = ()  # a tweet that has the words of one of them is no hit
+    filters: tuple[Filter, ...] = ()
+    since_ms: int | None = None  # included
+    until_ms: int | None = None  # excluded
+    newest: bool = False  # ordered by time alone; a query without words must be
+
+    @property
+    def has_operators(self) -> bool:
+        return bool(self.without or self.filters) or (self.since_ms, self.until_ms) != (None, None)
 
     def __bool__(self) -> bool:
-        return bool(self.phrases or self.hashtags)
+        return bool(self.phrases or self.hashtags or self.has_operators)
 
 
 def parse(text: str) -> Query:
     """Accepts any text. A text without words gives an empty query."""
     text = analysis.normalise(text)
-    quoted = [match.span(1) for match in _QUOTED.finditer(text.translate(_QUOTES))]
+    quoted = [match.span(1) for match in QUOTED.finditer(text.translate(QUOTES))]
     hashtags = [tag for tag in find_hashtags(text) if not _is_within(tag.start, tag.end, quoted)]
     phrases = {phrase.tokens: phrase for phrase in _find_phrases(text, quoted, hashtags)}
     return Query(tuple(phrases.values()), tuple(dict.fromkeys(tag.name for tag in hashtags)))

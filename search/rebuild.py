@@ -8,6 +8,7 @@ from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import Hidden
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.tweets import PUBLIC, Tweet
+from search import traits
 from search.index import CREATED, Document, Rebuild, index
 
 # Tweets, and therefore authors, in one call.
@@ -71,6 +72,7 @@ def _documents(page: Sequence[Tweet], hidden: Hidden, version: int) -> list[Docu
             user_id=tweet.user_id,
             content=tweet.content,
             created_at=tweet.created_at,
+            traits=traits.of_tweet(tweet),
             version=version,
             hidden=tweet.user_id in hidden.user_ids,
         )

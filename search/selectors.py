@@ -16,7 +16,8 @@ from hydration.read import load, load_people
 from hydration.shapes import FACTS, Json
 from search import cursor as cursors
 from search.index import Found, Hit, Position, index, this_hour
-from search.query import parse
+from search.query import Query
+from search.resolving import resolve
 
 _INDEXED = ("id", "user_id", "content", "created_at")
 # The fields of a tweet that the index lacks.
@@ -40,12 +41,18 @@ class Result:
     json: bytes  # empty for a tweet that is deleted or hidden
 
 
-def search(text: str, *, limit: int, offset: int, cursor: str | None, viewer_id: int) -> ResultPage:
+def search(
+    text: str, *, limit: int, offset: int, cursor: str | None, viewer_id: int, newest: bool = False
+) -> ResultPage:
     """Other hits replace those that the viewer may not see, except on later pages by `offset`."""
-    position = cursors.decode(cursor, text) if cursor else Position(hour=this_hour(), offset=offset)
+    query = resolve(text, viewer_id=viewer_id, newest=newest)
+    if cursor:
+        position = cursors.decode(cursor, text, newest=query.newest)
+    else:
+        position = Position(hour=this_hour(), offset=offset)
     results: list[bytes] = []
     for _ in range(1 if offset and not cursor else _ROUNDS):
-        found = skeleton(text, position, limit - len(results))
+        found = skeleton(query, position, limit - len(results))
         results += present(rules(hydrate(found.hits, viewer_id)))
         if found.next is None or len(results) == limit:
             break
@@ -53,12 +60,12 @@ def search(text: str, *, limit: int, offset: int, cursor: str | None, viewer_id:
     return ResultPage(
         results=results,
         total=found.total,
-        next=cursors.encode(found.next, text) if found.next else None,
+        next=cursors.encode(found.next, text, newest=query.newest) if found.next else None,
     )
 
 
-def skeleton(text: str, position: Position, limit: int) -> Found:
-    return index().search(parse(text), position=position, limit=limit)
+def skeleton(query: Query, position: Position, limit: int) -> Found:
+    return index().search(query, position=position, limit=limit)
 
 
 def hydrate(hits: Sequence[Hit], viewer_id: int) -> list[Result]:

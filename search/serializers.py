@@ -15,8 +15,13 @@ LONGEST_QUERY = 500
 class SearchQuery(serializers.Serializer[Any]):
     q = TextField(
         max_length=LONGEST_QUERY,
-        help_text='words, "words next to each other", #hashtags; all of them must occur',
+        help_text=(
+            'words, "words next to each other", #hashtag, @name, from:name, to:name, '
+            "since:2026-01-31, until:2026-03-01, has:media|link|poll, lang:de, in:bookmarks|home; "
+            "all must apply, and a minus before one excludes it"
+        ),
     )
+    sort = serializers.ChoiceField(["top", "newest"], default="top")
     limit = LimitField()
     offset = NumberField(
         default=0,
@@ -27,7 +32,7 @@ class SearchQuery(serializers.Serializer[Any]):
         default=None,
         allow_blank=True,
         max_length=MAX_LENGTH,
-        help_text="`next` of the previous page, for the same q; empty for the first page",
+        help_text="`next` of the previous page, for the same q and sort; empty for the first page",
     )
 
 
@@ -38,7 +43,7 @@ class ResultSerializer(TweetSerializer):
         replace(field, is_nullable=True) if field in FACTS and field.name != "id" else field
         for field in TWEET
     )
-    score = serializers.FloatField(help_text="relevance and freshness; higher is better")
+    score = serializers.FloatField(help_text="relevance and freshness; higher is better; 0 by time")
 
 
 class SearchSerializer(serializers.Serializer[Any]):

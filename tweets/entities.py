@@ -24,6 +24,7 @@ MAX_MENTIONS = 50
 
 # Most contents have no sign of a hashtag, and no dot within a word as links have.
 _SIGN = re.compile(r"[#＃]|\.\w")  # noqa: RUF001 a sign of East Asian keyboards
+_DOT = re.compile(r"\.\w")
 _NAME_END = re.compile(r"[.-]+")
 
 
@@ -40,6 +41,10 @@ def entities_of(content: str, mentions: tuple[Mention, ...]) -> Entities:
             Url(url=content[start:end], start=start, end=end) for start, end in find_links(content)
         ),
     )
+
+
+def has_link(content: str) -> bool:
+    return bool(_DOT.search(content) and find_links(content))
 
 
 def find_tags(content: str, visibility: str) -> list[str]:

@@ -10,7 +10,8 @@ from typing import Protocol
 
 from common.ids import created_at
 from grpc_services.clients.tweets import Mention
-from messaging.events import TweetCreated, TweetReposted
+from messaging.events import NO_LANGUAGE, TweetCreated, TweetReposted
+from tweets.entities import has_link
 
 
 class Written(Protocol):
@@ -34,9 +35,16 @@ class Written(Protocol):
     def quote_user_id(self) -> int | None: ...
     @property
     def visibility(self) -> str: ...
+    @property
+    def language(self) -> str: ...
+    @property
+    def media(self) -> object: ...
+    @property
+    def poll(self) -> object: ...
 
 
 def tweet_created(tweet: Written, mentions: Iterable[Mention]) -> TweetCreated:
+    parts = {"link": has_link(tweet.content), "media": tweet.media, "poll": tweet.poll}
     return TweetCreated(
         id=tweet.id,
         user_id=tweet.user_id,
@@ -48,6 +56,8 @@ def tweet_created(tweet: Written, mentions: Iterable[Mention]) -> TweetCreated:
         quote_user_id=tweet.quote_user_id,
         visibility=tweet.visibility,
         mentioned_ids=tuple(sorted({mention.user_id for mention in mentions})),
+        language=tweet.language or NO_LANGUAGE,
+        has=tuple(name for name, part in parts.items() if part),
     )
 
 

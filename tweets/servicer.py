@@ -11,6 +11,7 @@ from common.times import to_ms
 from grpc_services.clients import media, polls
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.tweets import (
+    MAX_BOOKMARKED,
     MAX_ENTRIES,
     MAX_INVOLVED,
     MAX_LISTED,
@@ -128,6 +129,12 @@ class TweetServicer(ImportServicer, Base):
                 for pair, marks in selectors.find_marks(pairs).items()
             )
         )
+
+    def GetBookmarkedIds(
+        self, request: pb.GetBookmarkedIdsReq, context: grpc.ServicerContext
+    ) -> pb.GetBookmarkedIdsRes:
+        ids = selectors.list_bookmarked_ids(parse_id(request.user_id) or 0, limit=MAX_BOOKMARKED)
+        return pb.GetBookmarkedIdsRes(tweet_ids=map(str, ids))
 
     def FindUndone(
         self, request: pb.FindUndoneReq, context: grpc.ServicerContext

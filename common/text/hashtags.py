@@ -47,6 +47,8 @@ def _is_allowed(character: str) -> bool:
 
 def _find_addresses(text: str) -> list[Span]:
     """The URLs with a path, with their fragments, in order."""
+    if "/" not in text and "?" not in text:  # saves the search for links
+        return []
     spans = [match.span() for match in _ADDRESS.finditer(text)]
     spans += [
         (start, end) for start, end in find_links(text) if _HAS_PATH.match(text, start, end + 1)

@@ -23,6 +23,7 @@ SERVICE = "tweets"
 MAX_ENTRIES = 1000
 MAX_LISTED = 5000
 MAX_TAGS = 100
+MAX_BOOKMARKED = 10_000
 MAX_INVOLVED = 1000
 
 # The audiences of a tweet: everyone; everyone, but no list of strangers' tweets shows it; the
@@ -251,6 +252,12 @@ def find_marks(pairs: Collection[Marked]) -> dict[Marked, Marks]:
         for answer in answers
         for one in answer.marks
     }
+
+
+def get_bookmarked_ids(user_id: int) -> list[int]:
+    """The tweets of the user's newest `MAX_BOOKMARKED` bookmarks."""
+    request = pb.GetBookmarkedIdsReq(user_id=str(user_id))
+    return list(map(int, call(stub().GetBookmarkedIds, request, SERVICE).tweet_ids))
 
 
 def find_undone(kind: ReactionKind, reactions: Collection[Reaction]) -> set[Reaction]:

@@ -12,6 +12,7 @@ from tweets.selectors.drift import (
 from tweets.selectors.lists import (
     find_ids_by_media,
     get_author_id,
+    list_bookmarked_ids,
     list_entries,
     list_reply_ids,
     pinned_by,

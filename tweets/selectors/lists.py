@@ -113,6 +113,11 @@ def of_author(
     return _newest(entries.filter(~Q(visibility__in=hidden) | _concerns(viewer_id)), key, limit)
 
 
+def list_bookmarked_ids(user_id: int, *, limit: int) -> list[int]:
+    bookmarks = Bookmark.objects.filter(user_id=user_id).order_by("-id")
+    return list(bookmarks.values_list("tweet_id", flat=True)[:limit])
+
+
 def pinned_by(author_id: int) -> list[int]:
     """The last pinned first."""
     pins = Pin.objects.filter(user_id=author_id).order_by("-id")

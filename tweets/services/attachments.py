@@ -2,10 +2,14 @@
 
 from collections.abc import Collection
 
+from django.utils import timezone
+
 from common.batches import batched
 from common.db import atomic
 from grpc_services.clients import media
 from hydration.invalidate import Change, drop
+from messaging.events import TweetsAmended
+from messaging.outbox import publish
 from tweets import selectors
 from tweets.models import Tweet, TweetMedia
 
@@ -27,6 +31,8 @@ def _refresh(tweet_ids: Collection[int], media_ids: Collection[int]) -> None:
         for tweet in tweets:
             tweet.media = media.dump(media.refreshed(media.load(tweet.media), current))
         Tweet.objects.bulk_update(tweets, ["media"])
+        if emptied := tuple(tweet.id for tweet in tweets if not tweet.media):
+            publish(TweetsAmended(ids=emptied, at=timezone.now()), service="tweets")
     drop(Change(entries=tweet_ids))
     # Last, because a retry after an outage of the cache finds the tweets by these rows.
     TweetMedia.objects.filter(media_id__in=[id for id in current if not current[id]]).delete()

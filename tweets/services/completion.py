@@ -1,8 +1,8 @@
 """Completes tweets of earlier versions, which stored no hashtags, mentions, threads and chats.
 
 The relay calls `complete_old_tweets`, which goes through all tweets once, and `manage.py audit
---repair` calls `complete` for those that differ. No event is published: nobody is notified of an
-old tweet.
+--repair` calls `complete` for those that differ. Only search gets an event: nobody is notified of
+an old tweet.
 """
 
 import time
@@ -17,6 +17,8 @@ from common.db import atomic, execute_with_values
 from common.ids import first_id_at
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Mention
 from hydration.invalidate import Change, drop_after_commit
+from messaging.events import TweetsAmended
+from messaging.outbox import publish
 from tweets import selectors
 from tweets.entities import dump_mentions, find_tags, resolve_late
 from tweets.models import Completion, ThreadMute, Tweet
@@ -149,8 +151,10 @@ def _write(tweets: Mapping[int, Tweet], facts: _Facts) -> None:
             rows.append((id, root_id or 0, parent_user_id or 0, mentions))
     if rows:
         execute_with_values("tweets", _UPDATE, rows)
+        ids = tuple(id for id, *_ in rows)
+        publish(TweetsAmended(ids=ids, at=timezone.now()), service="tweets")
         # If this fails, the old fragments expire within an hour.
-        drop_after_commit("tweets", Change(entries=[id for id, *_ in rows]))
+        drop_after_commit("tweets", Change(entries=ids))
     moved = facts.root_ids.keys() & tweets.keys()
     for mute in ThreadMute.objects.filter(tweet_id__in=moved):
         _move(mute, facts.root_ids[mute.tweet_id])

@@ -17,6 +17,12 @@ from search.query import Query
 # Other programs' documents may have any other fields, of any size.
 SHOWN = ["id", "user_id", "content", "created_at"]
 
+_BY_TIME: list[dict[str, Any]] = [
+    {"created_at": {"order": "desc", "unmapped_type": "date"}},
+    {"id": {"order": "desc", "unmapped_type": "keyword"}},
+]
+_BY_SCORE = [{"_score": "desc"}, *_BY_TIME]
+
 # A new index has no shard for some 100 ms.
 _PAUSES_SECONDS = (0.05, 0.1, 0.2, 0.4)
 _NO_SHARD = "search_phase_execution_exception"
@@ -33,11 +39,7 @@ def find_hits(client: Elasticsearch, query: Query, position: Position, limit: in
         answer = client.search(
             **source,
             query=render(query, position),
-            sort=[
-                {"_score": "desc"},
-                {"created_at": {"order": "desc", "unmapped_type": "date"}},
-                {"id": {"order": "desc", "unmapped_type": "keyword"}},
-            ],
+            sort=_BY_TIME if query.newest else _BY_SCORE,
             search_after=position.after or None,
             from_=None if position.after else position.offset,
             size=min(limit + 1, WINDOW - position.offset),
@@ -50,7 +52,7 @@ def find_hits(client: Elasticsearch, query: Query, position: Position, limit: in
         if not position.snapshot or error.status_code == TOO_MANY_REQUESTS:
             raise
         raise expired() from None
-    return _read_page(answer.body, position, limit)
+    return _read_page(answer.body, query, position, limit)
 
 
 def retry_until_started(search: Callable[[], Found]) -> Found:
@@ -77,15 +79,20 @@ def _preference(query: Query) -> str:
     return f"{crc32(repr(query).encode()):08x}"
 
 
-def _read_page(answer: dict[str, Any], position: Position, limit: int) -> Found:
+def _read_page(answer: dict[str, Any], query: Query, position: Position, limit: int) -> Found:
     rows = answer["hits"]["hits"]
     total = min(answer["hits"]["total"]["value"] + len(position.seen), WINDOW)
-    hits = [Hit(key=row["_id"], source=row["_source"], score=row["_score"]) for row in rows[:limit]]
+    hits = [
+        Hit(key=row["_id"], source=row["_source"], score=row["_score"] or 0.0)
+        for row in rows[:limit]
+    ]
     # The window's last page can't ask for one hit more than its limit.
     fills_window = position.offset + limit == WINDOW == total and len(rows) == limit
     if len(rows) <= limit and not fills_window:
         return Found(hits=hits, total=total)
-    if position.seen:
+    if query.newest:
+        next = replace(position, offset=0, after=tuple(rows[limit - 1]["sort"]))
+    elif position.seen:
         after = tuple(rows[limit - 1]["sort"])
         next = replace(position, snapshot=answer["pit_id"], after=after)
     else:

@@ -104,9 +104,10 @@ class ElasticsearchIndex:
             indices = self.background_client.indices
             if not indices.exists(index=NAME):
                 return iter(())
-            words = documents.template()["template"]["mappings"]["properties"]["words"]
-            indices.put_mapping(index=NAME, properties={"words": words})
-        return self._iter_ids(without=["deleted_at", "words"])
+            fields = documents.template()["template"]["mappings"]["properties"]
+            added = {name: fields[name] for name in ("words", "traits")}
+            indices.put_mapping(index=NAME, properties=added)
+        return self._iter_ids(without=["deleted_at", "traits"])
 
     def _iter_ids(self, *, without: Sequence[str]) -> Iterator[int]:
         """The ids of our documents without these fields."""

@@ -2,10 +2,12 @@
 
 import sqlite3
 from collections.abc import Sequence
+from dataclasses import replace
 
 from common.ids import parse_id
 from common.times import format_time, from_ms
-from search.index import WINDOW, Hit, Position, end_of_hour_ms, freshness
+from search.backends.sqlite.query import render, render_operators, render_words
+from search.index import WINDOW, Found, Hit, Position, end_of_hour_ms, freshness
 from search.query import Query
 
 # Score, time of creation in ms, id.
@@ -19,10 +21,13 @@ def rank(connection: sqlite3.Connection, query: Query, position: Position) -> Ra
     """
     now_ms = end_of_hour_ms(position.hour)
     seen = {parse_id(key) for key in position.seen}
+    operators, values = render_operators(query) if query.has_operators else ("", ())
+    # The plus keeps SQLite from running the MATCH once for each id that an operator names.
+    join = f"CROSS JOIN entries ON id = +words.rowid AND {operators}" if operators else ""
     rows = connection.execute(
-        "SELECT -bm25(words, 1.0, 0.0), created_ms, rowid FROM words"
-        " WHERE words MATCH ? ORDER BY rowid DESC LIMIT ?",
-        (render(query), WINDOW),
+        f"SELECT -bm25(words, 1.0, 0.0), words.created_ms, words.rowid FROM words {join}"  # noqa: S608
+        " WHERE words MATCH ? ORDER BY words.rowid DESC LIMIT ?",
+        (*values, render_words(query), WINDOW),
     )
     return sorted(
         (
@@ -32,6 +37,25 @@ def rank(connection: sqlite3.Connection, query: Query, position: Position) -> Ra
         ),
         reverse=True,
     )
+
+
+def find_newest(
+    connection: sqlite3.Connection, query: Query, position: Position, limit: int
+) -> Found:
+    condition, values = render(query)
+    matching = f"SELECT 0.0, created_ms, id FROM entries WHERE {condition}"  # noqa: S608
+    counting = f"SELECT count(*) FROM ({matching} LIMIT ?)"  # noqa: S608
+    (total,) = connection.execute(counting, (*values, WINDOW)).fetchone()
+    older = "AND (created_ms, id) < (?, ?)" if position.after else ""
+    ranked = connection.execute(
+        f"{matching} {older} ORDER BY created_ms DESC, id DESC LIMIT ? OFFSET ?",
+        (*values, *position.after, limit + 1, position.offset),
+    ).fetchall()
+    hits = read_hits(connection, ranked[:limit])
+    if len(ranked) <= limit:
+        return Found(hits=hits, total=total)
+    _, created_ms, id = ranked[limit - 1]
+    return Found(hits=hits, total=total, next=replace(position, offset=0, after=(created_ms, id)))
 
 
 def read_hits(connection: sqlite3.Connection, ranked: Ranked) -> list[Hit]:
@@ -57,13 +81,3 @@ def read_hits(connection: sqlite3.Connection, ranked: Ranked) -> list[Hit]:
         for score, _, id in ranked
         if id in sources
     ]
-
-
-def render(query: Query) -> str:
-    """The query for FTS5's MATCH. Its tokens are analysed already."""
-    words = [_column("content", " ".join(phrase.tokens)) for phrase in query.phrases]
-    return " AND ".join([*words, *(_column("hashtags", name) for name in query.hashtags)])
-
-
-def _column(name: str, phrase: str) -> str:
-    return '{} : "{}"'.format(name, phrase.replace('"', '""'))

@@ -8,7 +8,7 @@ from common.batches import batched
 from common.http.pagination import Page, cut
 from common.times import from_ms
 from search.backends.sqlite.database import Database
-from search.backends.sqlite.hits import rank, read_hits
+from search.backends.sqlite.hits import find_newest, rank, read_hits
 from search.backends.sqlite.rebuild import SqliteRebuild
 from search.backends.sqlite.snapshots import Snapshots
 from search.backends.sqlite.tables import (
@@ -21,6 +21,7 @@ from search.backends.sqlite.tables import (
     is_indexed,
     make_row,
     put,
+    read_traits,
 )
 from search.index import WINDOW, Document, Entry, Found, Position
 from search.query import Query
@@ -41,11 +42,15 @@ class SqliteIndex:
             with self._database.write() as connection:
                 put(connection, CURRENT, rows)
                 if exists(connection, NEW):
+                    execute(connection, NEW.create)  # an earlier version's rebuild has fewer
                     put(connection, NEW, rows)
 
     def search(self, query: Query, *, position: Position, limit: int) -> Found:
         if not query:
             return Found()
+        if query.newest:
+            with self._database.read() as connection:
+                return find_newest(connection, query, position, limit)
         if position.seen:
             return self._search_snapshot(query, position, limit)
         with self._database.read() as connection:
@@ -66,10 +71,16 @@ class SqliteIndex:
                 " WHERE user_id = ? AND id > ? ORDER BY id LIMIT ?",
                 (user_id, after_id or 0, limit + 1),
             ).fetchall()
-        found = [
-            Document(id=id, user_id=user_id, content=content, created_at=from_ms(created_ms))
-            for id, content, created_ms in rows
-        ]
+            found = [
+                Document(
+                    id=id,
+                    user_id=user_id,
+                    content=content,
+                    created_at=from_ms(created_ms),
+                    traits=read_traits(connection, id),
+                )
+                for id, content, created_ms in rows
+            ]
         return cut(found, limit, lambda document: document.id)
 
     def refresh(self) -> None:
@@ -79,8 +90,8 @@ class SqliteIndex:
         found: dict[int, str] = {}
         for rows in batched(map(make_row, expected), BULK):
             with self._database.read() as connection:
-                for row, words in rows:
-                    if problem := compare(connection, row, words):
+                for row, words, traits in rows:
+                    if problem := compare(connection, row, words, traits):
                         found[row.id] = problem
         return found
 
@@ -89,22 +100,27 @@ class SqliteIndex:
             return {id for id in ids if is_indexed(connection, CURRENT, id)}
 
     def iter_ids(self) -> Iterator[int]:
+        return self._iter_ids("deleted_ms IS NULL")
+
+    def iter_outdated_ids(self) -> Iterator[int]:
+        """Those without traits. `reanalyse` writes outdated words when the file is opened."""
+        return self._iter_ids(
+            "deleted_ms IS NULL AND NOT EXISTS"
+            " (SELECT 1 FROM traits WHERE id = entries.id AND version = entries.version)"
+        )
+
+    def _iter_ids(self, condition: str) -> Iterator[int]:
         after = 0
         while True:
             with self._database.read() as connection:
                 rows = connection.execute(
-                    "SELECT id FROM entries WHERE deleted_ms IS NULL AND id > ?"
-                    " ORDER BY id LIMIT ?",
+                    f"SELECT id FROM entries WHERE {condition} AND id > ? ORDER BY id LIMIT ?",  # noqa: S608
                     (after, BULK),
                 ).fetchall()
             yield from (id for (id,) in rows)
             if len(rows) < BULK:
                 return
             after = rows[-1][0]
-
-    def iter_outdated_ids(self) -> Iterator[int]:
-        """None: `reanalyse` writes them when the file is opened."""
-        return iter(())
 
     def rebuild(self) -> SqliteRebuild:
         return SqliteRebuild(self._database)

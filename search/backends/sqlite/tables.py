@@ -30,15 +30,19 @@ _TOKENIZER = "ascii tokenchars '{}'".format(
     string.punctuation.replace("'", "''").replace('"', '""')
 )
 
+# Only the entries in use have it, because an index can't be renamed.
+_CREATE_BY_TIME = "CREATE INDEX IF NOT EXISTS entries_by_time ON entries (created_ms)"
+
 
 class Tables:
     """The statements for the index in use, or for the new one of a rebuild.
 
-    `entries` has a row for each entry, `words` a row for each tweet that is not hidden.
+    `entries` has a row for each entry, `words` a row for each tweet that is not hidden. `traits`
+    repeats the entry's version, which reveals that an earlier version has written the entry since.
     """
 
     def __init__(self, prefix: str) -> None:
-        entries, words = f"{prefix}entries", f"{prefix}words"
+        entries, words, traits = f"{prefix}entries", f"{prefix}words", f"{prefix}traits"
         self.create = [
             f"""
             CREATE TABLE IF NOT EXISTS {entries} (
@@ -57,18 +61,33 @@ class Tables:
                 content, hashtags, created_ms UNINDEXED, tokenize = "{_TOKENIZER}"
             )
             """,
+            f"""
+            CREATE TABLE IF NOT EXISTS {traits} (
+                id INTEGER,
+                trait TEXT,
+                version INTEGER NOT NULL,
+                PRIMARY KEY (id, trait),
+                UNIQUE (trait, id)
+            ) WITHOUT ROWID
+            """,
+            _CREATE_BY_TIME,
         ]
-        self.drop = [f"DROP TABLE IF EXISTS {entries}", f"DROP TABLE IF EXISTS {words}"]
+        self.drop = [f"DROP TABLE IF EXISTS {table}" for table in (entries, words, traits)]
         self.replace_current = [
             "DROP TABLE entries",
             "DROP TABLE words",
+            "DROP TABLE traits",
             f"ALTER TABLE {entries} RENAME TO entries",
             f"ALTER TABLE {words} RENAME TO words",
+            f"ALTER TABLE {traits} RENAME TO traits",
+            _CREATE_BY_TIME,
         ]
         self.exists = f"SELECT 1 FROM sqlite_master WHERE name = '{entries}'"  # noqa: S608
         self.is_indexed = f"SELECT 1 FROM {entries} WHERE id = ? AND deleted_ms IS NULL"  # noqa: S608
         self.version = f"SELECT version FROM {entries} WHERE id = ?"  # noqa: S608 a constant
         self.write_entry = f"REPLACE INTO {entries} VALUES (?, ?, ?, ?, ?, ?, ?)"  # noqa: S608
+        self.delete_traits = f"DELETE FROM {traits} WHERE id = ?"  # noqa: S608
+        self.insert_trait = f"INSERT INTO {traits} VALUES (?, ?, ?)"  # noqa: S608
         self.delete_words = f"DELETE FROM {words} WHERE rowid = ?"  # noqa: S608
         self.insert_words = (
             f"INSERT INTO {words} (rowid, content, hashtags, created_ms) VALUES (?, ?, ?, ?)"  # noqa: S608
@@ -91,7 +110,8 @@ class Row(NamedTuple):
 
 # The tokens of a tweet's content and its hashtags, each joined by spaces.
 Words = tuple[str, str]
-Rows = tuple[Row, Words | None]
+Traits = tuple[str, ...]
+Rows = tuple[Row, Words | None, Traits]
 
 
 def exists(connection: sqlite3.Connection, tables: Tables) -> bool:
@@ -103,8 +123,19 @@ def is_indexed(connection: sqlite3.Connection, tables: Tables, id: int) -> bool:
     return connection.execute(tables.is_indexed, (id,)).fetchone() is not None
 
 
-def compare(connection: sqlite3.Connection, row: Row, words: Words | None) -> str | None:
-    """The problem of the index, compared with the row and the words that should be there."""
+def read_traits(connection: sqlite3.Connection, id: int) -> Traits:
+    """Empty if an earlier version wrote the entry."""
+    rows = connection.execute(
+        "SELECT trait FROM traits JOIN entries USING (id, version) WHERE id = ? ORDER BY trait",
+        (id,),
+    )
+    return tuple(trait for (trait,) in rows)
+
+
+def compare(
+    connection: sqlite3.Connection, row: Row, words: Words | None, traits: Traits
+) -> str | None:
+    """The problem of the index, compared with the rows that should be there."""
     found = connection.execute("SELECT * FROM entries WHERE id = ?", (row.id,)).fetchone()
     if found is None:
         return MISSING
@@ -113,6 +144,8 @@ def compare(connection: sqlite3.Connection, row: Row, words: Words | None) -> st
         return TOMBSTONED
     if bool(known.hidden) != row.hidden:
         return HIDDEN if known.hidden else UNHIDDEN
+    if read_traits(connection, row.id) != traits:
+        return STALE
     indexed_words = connection.execute(
         "SELECT content, hashtags FROM words WHERE rowid = ?", (row.id,)
     ).fetchone()
@@ -122,11 +155,13 @@ def compare(connection: sqlite3.Connection, row: Row, words: Words | None) -> st
 
 def put(connection: sqlite3.Connection, tables: Tables, rows: Iterable[Rows]) -> None:
     """Writes each row unless the table has the same version or a higher one."""
-    for row, words in rows:
+    for row, words, traits in rows:
         known = connection.execute(tables.version, (row.id,)).fetchone()
         if known is not None and known[0] >= row.version:
             continue
         connection.execute(tables.write_entry, row)
+        connection.execute(tables.delete_traits, (row.id,))
+        connection.executemany(tables.insert_trait, ((row.id, one, row.version) for one in traits))
         connection.execute(tables.delete_words, (row.id,))
         if words is not None:
             connection.execute(tables.insert_words, (row.id, *words, row.created_ms))
@@ -134,14 +169,14 @@ def put(connection: sqlite3.Connection, tables: Tables, rows: Iterable[Rows]) ->
 
 def make_row(entry: Entry) -> Rows:
     if isinstance(entry, Tombstone):
-        return Row(entry.id, DELETED, True, deleted_ms=to_ms(entry.deleted_at)), None
+        return Row(entry.id, DELETED, True, deleted_ms=to_ms(entry.deleted_at)), None, ()
     content = analysis.normalise(entry.content)
     row = Row(
         entry.id, entry.version, entry.hidden, entry.user_id, content, to_ms(entry.created_at)
     )
     if entry.hidden:
-        return row, None
-    return row, _words(content)
+        return row, None, entry.traits
+    return row, _words(content), entry.traits
 
 
 def _words(content: str) -> Words:

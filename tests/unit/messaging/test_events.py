@@ -54,7 +54,7 @@ def test_decoding_an_encoded_event_returns_it():
 
 
 def test_an_unknown_field_is_ignored():
-    body = encode(CREATED).replace("{", '{"language":"en",', 1)
+    body = encode(CREATED).replace("{", '{"weather":"fine",', 1)
     assert decode("tweet.created", body.encode()) == CREATED
 
 

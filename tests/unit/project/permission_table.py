@@ -367,6 +367,7 @@ tweet_service.Tweet/GetTweets          UNAUTHENTICATED  found  found  found     
 tweet_service.Tweet/GetAuthorTweets    UNAUTHENTICATED  found  none   none       none
 tweet_service.Tweet/ListTweets         UNAUTHENTICATED  found  found  found      found
 tweet_service.Tweet/FindThreadMutes    UNAUTHENTICATED  none   none   none       none
+tweet_service.Tweet/GetBookmarkedIds   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindMarks          UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/ImportTweets       UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindImported       UNAUTHENTICATED  none   none   none       none

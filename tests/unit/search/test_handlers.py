@@ -77,6 +77,7 @@ def created(
         content=content,
         parent_id=None,
         created_at=now(),
+        language="und",
     )
 
 
