@@ -14,6 +14,7 @@ from web.views import (
     drafting,
     drafts,
     emails,
+    explore,
     filters,
     lists,
     live,
@@ -51,7 +52,6 @@ _TWEET = f"{_PERSON}/<tweet:tweet_id>"
 READ: Mapping[str, Callable[..., HttpResponseBase]] = {
     "": timelines.index,
     "home": timelines.home,
-    "explore": timelines.explore,
     "sidebar": timelines.sidebar,
     "complete": composing.complete,
     "compose/media/<int:media_id>": uploads.state,
@@ -96,6 +96,7 @@ LISTS = {
     f"{_TWEET}/reposts": (people.reactors, "reposts"),
 }
 FORMS = {
+    "explore": explore.explore,
     "tags/<str:tag>": timelines.hashtag,
     "signup": sessions.sign_up,
     "login": sessions.log_in,

@@ -37,6 +37,8 @@ LIFETIME: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
 COOKIE_LIFETIME = timedelta(days=400)
 # How long a browser remembers where `own_face` leads.
 FACE_SECONDS = 300
+# See `web.recent_searches`.
+SEARCHES_COOKIE, SEARCHES_PATH = "searches", "/explore"
 _EARLY = timedelta(seconds=60)
 _REMEMBERED = timedelta(seconds=30)
 
@@ -137,6 +139,7 @@ def sign_out(request: HttpRequest, response: HttpResponse) -> None:
     """The next page's scripts find the cookie `left`, and clear what earlier pages kept."""
     end_session(request)
     response.delete_cookie(cookie_name(request))
+    response.delete_cookie(SEARCHES_COOKIE, path=SEARCHES_PATH)
     response.set_cookie("left", "1", max_age=60, samesite="Lax")
 
 

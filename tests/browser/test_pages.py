@@ -26,6 +26,7 @@ OPEN_TO_ALL = [
     "/about/rules", "/release?link=x",
 ]  # fmt: skip
 SIGNED_IN = [
+    "/explore?q=bob&tab=people",
     "/home", "/explore", "/explore?q=bread", "/notifications", "/bookmarks", "/compose", "{thread}",
     "/drafts", "/drafts/scheduled",
     "/messages", "/messages/new", "/messages/@bob",

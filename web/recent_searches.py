@@ -1,0 +1,60 @@
+"""A visitor's recent searches. Only the browser keeps them, in a cookie that log-out deletes."""
+
+from collections.abc import Sequence
+from datetime import timedelta
+
+from django.core import signing
+from django.http import HttpResponse
+
+from web.visitors import SEARCHES_COOKIE, SEARCHES_PATH, Request, cookie_name
+
+MAX_SEARCHES = 6
+_KEPT = timedelta(days=30)
+_MAX_COOKIE = 2000  # bytes
+
+
+def read(request: Request) -> list[str]:
+    """The last one first. Those of another session have another signature."""
+    if request.visitor is None:
+        return []
+    try:
+        return list(signing.loads(request.COOKIES.get(SEARCHES_COOKIE, ""), salt=_salt(request)))
+    except signing.BadSignature:
+        return []
+
+
+def add(request: Request, response: HttpResponse, text: str) -> None:
+    others = (one for one in read(request) if one.casefold() != text.casefold())
+    _write(request, response, [text, *others][:MAX_SEARCHES])
+
+
+def remove(request: Request, response: HttpResponse, text: str) -> None:
+    if others := [one for one in read(request) if one != text]:
+        _write(request, response, others)
+    else:
+        clear(response)
+
+
+def clear(response: HttpResponse) -> None:
+    response.delete_cookie(SEARCHES_COOKIE, path=SEARCHES_PATH)
+
+
+def _write(request: Request, response: HttpResponse, texts: Sequence[str]) -> None:
+    """Leaves out the oldest ones that don't fit."""
+    for number in range(len(texts), 0, -1):
+        value = signing.dumps(texts[:number], salt=_salt(request), compress=True)
+        if len(value) <= _MAX_COOKIE:
+            response.set_cookie(
+                SEARCHES_COOKIE,
+                value,
+                max_age=_KEPT,
+                path=SEARCHES_PATH,
+                httponly=True,
+                samesite="Lax",
+                secure=request.is_secure(),
+            )
+            return
+
+
+def _salt(request: Request) -> str:
+    return f"web.searches:{request.COOKIES.get(cookie_name(request))}"

@@ -1,0 +1,87 @@
+"""The page Explore: trends and new tweets, or the results of a search."""
+
+from typing import Any
+
+from django.http import HttpResponse
+from django.shortcuts import redirect
+
+from accounts import operations as accounts
+from hydration.shapes import Json
+from search import operations as search
+from tweets import operations as tweets
+from web import recent_searches
+from web.pages import is_part, page, show
+from web.views.timelines import show_tweets
+from web.visitors import Request
+
+_TABS = ("top", "newest", "people")
+_LONGEST_NAME = 50
+# Numbers of people.
+_SUGGESTED = 5
+_ABOVE_TWEETS = 3
+_IN_THEIR_TAB = 50
+
+
+@page
+def explore(request: Request) -> HttpResponse:
+    """POST removes a recent search, or all of them."""
+    if request.method == "POST":
+        return _forget(request)
+    words = " ".join(request.GET.get("q", "").split())
+    if not words:
+        return _show_news(request)
+    if request.visitor is None:
+        return show(request, "search.html", words=words)
+    response = _show_results(request, words)
+    if not is_part(request):
+        recent_searches.add(request, response, words)
+    return response
+
+
+def _show_news(request: Request) -> HttpResponse:
+    found = tweets.list_public(cursor=request.GET.get("cursor"))
+    if is_part(request):
+        return show_tweets(request, "explore.html", found)
+    others: dict[str, Any] = {
+        "trends": tweets.list_trends()["trends"][:8],
+        "welcome": "welcome" in request.GET,
+        "recent": recent_searches.read(request),
+    }
+    if request.visitor:
+        others["suggestions"] = accounts.suggest(limit=_SUGGESTED)["suggestions"]
+    return show_tweets(request, "explore.html", found, **others)
+
+
+def _show_results(request: Request, words: str) -> HttpResponse:
+    tab, cursor = request.GET.get("tab", ""), request.GET.get("cursor")
+    if tab not in _TABS:
+        tab = "top"
+    context: dict[str, Any] = {
+        "words": words,
+        "tab": tab,
+        "tabs": _TABS,
+        "recent": recent_searches.read(request),
+    }
+    if tab == "people":
+        return show(request, "search.html", people=_find_people(words, _IN_THEIR_TAB), **context)
+    results = search.search(words, cursor=cursor, sort=tab)
+    if tab == "top" and not cursor:
+        context["people"] = _find_people(words, _ABOVE_TWEETS)
+    found = {"tweets": results["results"], "next": results["next"]}
+    return show_tweets(request, "search.html", found, total=results["total"], **context)
+
+
+def _find_people(words: str, limit: int) -> list[Json]:
+    """A hashtag or an excluded word is no name with a letter wrong."""
+    if len(words) > _LONGEST_NAME or words.startswith(("#", "-")):
+        return []
+    return list(accounts.search_people(words, limit=limit)["users"])
+
+
+def _forget(request: Request) -> HttpResponse:
+    response = redirect("/explore")
+    if text := request.POST.get("forget"):
+        recent_searches.remove(request, response, text)
+    else:
+        recent_searches.clear(response)
+    return response
