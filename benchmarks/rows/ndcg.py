@@ -1,0 +1,93 @@
+"""The quality of the ranking: nDCG of the first ten hits, over the queries in `benchmarks/judged`.
+
+A model wrote the texts and graded them by each query's meaning, before any search ran: 3 answers
+it, 2 helps, 1 touches it. All other texts, and those in other languages, have 0. Some good texts
+lack the query's words, and some useless ones have them all. Never change a grade to suit a ranking.
+"""
+
+import math
+import tomllib
+from collections.abc import Iterable, Mapping
+from datetime import timedelta
+from pathlib import Path
+from statistics import mean
+from typing import NamedTuple
+from zlib import crc32
+
+from django.utils import timezone
+
+from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.samples import Sample
+from benchmarks.testbed import Testbed
+from search.index import Document, Position, index, this_hour
+from search.resolving import resolve
+
+DEPTH = 10
+_FOLDER = Path(__file__).parents[1] / "judged"
+_OLDEST_MINUTES = 3 * 24 * 60
+
+
+class Judged(NamedTuple):
+    query: str
+    grades: Mapping[int, int]  # by the id of a document
+
+
+def prepare(testbed: Testbed) -> Comparison:
+    index().clear()
+    testbed.defer(index().clear)
+    languages = index_texts()
+
+    def ours() -> Sample:
+        return Sample(mean(ndcg(one) for judged in languages.values() for one in judged))
+
+    def describe() -> str:
+        return ", ".join(f"{name} {mean(map(ndcg, one)):.2f}" for name, one in languages.items())
+
+    return Comparison(ours=ours, limit=lambda: Sample(1.0), describe=describe)
+
+
+def index_texts() -> dict[str, list[Judged]]:
+    """Writes the texts of all languages to one index. Returns the queries by language."""
+    languages = {}
+    for path in sorted(_FOLDER.glob("*.toml")):
+        data = tomllib.loads(path.read_text("utf-8"))
+        documents = {number: _document(text) for number, text in data["texts"].items()}
+        index().write(documents.values())
+        languages[path.stem] = [
+            Judged(query, {documents[number].id: grade for number, grade in one["grades"].items()})
+            for query, one in data["queries"].items()
+        ]
+    index().refresh()
+    return languages
+
+
+def ndcg(judged: Judged) -> float:
+    query = resolve(judged.query, viewer_id=1)
+    hits = index().search(query, position=Position(hour=this_hour()), limit=DEPTH).hits
+    best = sorted(judged.grades.values(), reverse=True)[:DEPTH]
+    return _dcg(judged.grades.get(int(hit.key), 0) for hit in hits) / _dcg(best)
+
+
+def _dcg(grades: Iterable[int]) -> float:
+    return float(sum((2**grade - 1) / math.log2(rank + 1) for rank, grade in enumerate(grades, 1)))
+
+
+def _document(text: str) -> Document:
+    """Id and age follow from a hash, so the order in the file breaks no tie."""
+    id = crc32(text.encode())
+    age = timedelta(minutes=id % _OLDEST_MINUTES)
+    return Document(id=id, user_id=1, content=text, created_at=timezone.now() - age)
+
+
+ROW = Row(
+    name="ndcg",
+    quantity="ranking of model-labelled queries in six languages",
+    limit="the best order",
+    unit="nDCG@10",
+    sense=Sense.SHARE,
+    gate=0.80,
+    goal=0.92,
+    prepare=prepare,
+    rounds=1,
+    warm_up=False,
+)
