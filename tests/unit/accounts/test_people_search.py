@@ -4,10 +4,12 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
+from django.db import connection
 from rest_framework.test import APIClient
 
 from accounts import serializers, services
 from accounts.models import User
+from accounts.selectors.misspelt import look_up
 from tests.support.factories import FollowFactory, UserFactory
 from tests.support.responses import assert_refused, assert_shaped
 
@@ -66,6 +68,40 @@ def test_a_followed_user_is_found_among_many(sign_in: SignIn, alice: User) -> No
     assert find(sign_in(alice), "user-")[0] == "user-z"
 
 
+def test_a_name_is_found_with_a_letter_wrong(sign_in: SignIn, alice: User, bob: User) -> None:
+    UserFactory.create(username="photo_eva", display_name="Evelyn M. Müller")
+    UserFactory.create(username="x1", display_name="Ольга Петрова")
+    typed = {
+        "photo_eva": ["fhoto_eva", "photoeva", "@photo_evaa", "Hpoto_eva", "evelin", "muller"],
+        "x1": ["олга", "Питрова", "ольга птерова"],
+        "bob": ["bbo", "bobb"],
+    }
+    client = sign_in(alice)
+
+    for username, texts in typed.items():
+        assert [text for text in texts if find(client, text) != [username]] == []
+    assert find(client, "fhotoeva") == find(client, "job") == []
+
+
+def test_near_names_follow_those_that_fit_the_followed_first(sign_in: SignIn, alice: User) -> None:
+    UserFactory.create_batch(55, display_name="Marc", num_followers=7)
+    UserFactory.create(username="markus")
+    UserFactory.create(username="park", num_followers=9)
+    friend = UserFactory.create(username="friend", display_name="Ann Mary Lee")
+    FollowFactory.create(follower=alice, following=friend)
+
+    assert find(sign_in(alice), "mark", limit=3) == ["markus", "friend", "park"]
+
+
+def test_indexes_find_the_near_names(db: None) -> None:
+    if connection.vendor == "postgresql":
+        connection.cursor().execute("SET LOCAL enable_seqscan = off")  # the table is empty
+
+    for users in look_up({"mark", "marc"}):
+        plan = users.explain()
+        assert "Index Cond" in plan or "SEARCH accounts_user USING INDEX" in plan
+
+
 def test_hidden_users_are_not_found(sign_in: SignIn, alice: User, bob: User, carol: User) -> None:
     for name in ("blocking", "blocked", "suspended"):
         UserFactory.create(username=name, display_name="Same")
@@ -75,6 +111,7 @@ def test_hidden_users_are_not_found(sign_in: SignIn, alice: User, bob: User, car
     services.suspend(user_id=suspended.id)
 
     assert find(sign_in(alice), "same") == []
+    assert find(sign_in(alice), "smae") == []
     assert find(sign_in(bob), "same") == ["blocking", "blocked"]
 
 
@@ -91,6 +128,8 @@ def test_the_number_of_queries_is_fixed(
     find(client, "x")
 
     with django_assert_num_queries(9):
+        assert len(find(client, "user", limit=9)) == 9
+    with django_assert_num_queries(14):
         assert len(find(client, "user")) == 9
 
 

@@ -4,7 +4,9 @@ from typing import Any
 import pytest
 from django.conf import settings
 from elasticsearch.dsl import connections
+from rest_framework.test import APIClient
 
+from accounts.models import User
 from search.index import Entry, index
 from tests.conftest import is_real
 from tests.support.channels import CLOSED_PORT, network, reset_channels
@@ -62,3 +64,13 @@ def closed_index(settings: Any) -> Iterator[None]:
     index.cache_clear()
     yield
     index.cache_clear()
+
+
+@pytest.fixture
+def as_alice(sign_in: Callable[[User], APIClient], alice: User) -> APIClient:
+    return sign_in(alice)
+
+
+@pytest.fixture
+def as_bob(sign_in: Callable[[User], APIClient], bob: User) -> APIClient:
+    return sign_in(bob)

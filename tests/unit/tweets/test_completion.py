@@ -47,7 +47,7 @@ def test_an_old_tweet_gets_what_new_ones_have(
     assert as_bob.get(f"/tweet/{answer.id}").json()["tweet"]["muted"]
     found = as_bob.get("/tags/snow/tweets").json()["tweets"]
     assert [one["id"] for one in found] == [str(reply.id)]
-    assert published() == []  # so nobody is notified
+    assert set(published()) == {"tweet.amended"}  # so nobody is notified
 
 
 def test_names_of_blocked_people_stay_text(alice: User, bob: User, as_bob: APIClient) -> None:

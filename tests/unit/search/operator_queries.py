@@ -1,0 +1,76 @@
+"""Tweets, and queries with operators whose answers every back end must give. Bob asks.
+
+He follows alice and #alps. Mallory blocks him.
+"""
+
+from typing import NamedTuple
+
+
+class Written(NamedTuple):
+    author: str
+    at: str  # UTC
+    content: str
+    language: str = ""
+    to: str = ""
+    has: str = ""
+
+
+# The oldest first. Their ids are in another order, as those of imported tweets may be.
+TWEETS = {
+    1: Written("alice", "2012-05-01T12:00", "My first snow", "en"),
+    2: Written("alice", "2025-12-31T23:59:59.999", "Rye bread for @bob", "en", has="media"),
+    3: Written("bob", "2026-01-01T00:00", "Bread with rye? Thanks", "en", to="alice"),
+    4: Written("carol", "2026-01-01T18:00", "Schnee #Alps example.com/cam", "de", has="media"),
+    5: Written("carol", "2026-01-02T09:00", "Snow or rain, @Alice and @bob?", has="poll"),
+    6: Written("dr.no", "2026-02-10T09:00", "Alice in the snow https://example.org", to="carol"),
+    7: Written("bob", "2026-02-11T09:00", "東京の雪 😀 @dr.no @ghost", "ja"),
+    8: Written("carol", "2026-03-01T09:00", "It has wings since yesterday, from Bob", to="bob"),
+    9: Written("mallory", "2026-03-02T09:00", "Snow"),
+}
+BOOKMARKED = (2, 6)
+
+# Each digit is a tweet.
+QUERIES = {
+    "from:alice": "12", "from:@alice": "12", "FROM:Alice": "12", "from:me": "37",
+    "from:dr.no": "6", "from:ghost": "", "from:mallory": "", "from:alice snow": "1",
+    "snow from:alice": "1", "from:alice from:bob": "1237", "from:alice from:ghost": "12",
+    "-from:alice": "345678", "-from:me -from:carol": "126", "snow -from:ghost": "156",
+    "from:alice -from:alice": "", "from:carol #alps": "4", "雪\u3000from:bob": "7",
+
+    "to:alice": "3", "to:me": "8", "to:@carol": "6", "to:alice to:carol": "36", "to:ghost": "",
+    "bread -to:alice": "2", "from:bob to:alice": "3", "from:alice to:bob": "",
+
+    "@alice": "5", "alice": "56", "@BOB": "25", "@me": "25", "\uff20bob": "25", "@dr.no": "7",
+    "@alice @bob": "5", "@bob -@alice": "2", "@ghost": "7", "from:me -@ghost": "3",
+    "-@bob": "134678", "@bob bread": "2",
+
+    "since:2026-01-01": "345678", "until:2026-01-01": "12", "until:2013-01-01": "1",
+    "since:2026-01-01 until:2026-01-02": "34", "since:2026-2-11": "78", "since:2030-01-01": "",
+    "snow since:2020-01-01": "56", "snow until:2020-01-01": "1", "-since:2026-01-01": "12",
+    "-until:2026-02-11": "78", "since:2026-03-01 until:2026-01-01": "", "until:1970-01-01": "",
+    "since:2012-01-01 since:2026-03-01": "8", "since:0001-01-01 until:9999-12-31": "12345678",
+
+    "has:media": "24", "has:link": "46", "has:poll": "5", "Has:Poll": "5",
+    "has:media has:link": "4", "has:media -has:link": "2", "-has:media": "135678",
+    "snow has:link": "6", "snow -has:poll -has:link": "1",
+
+    "lang:en": "123", "lang:DE": "4", "lang:de lang:ja": "47", "lang:fr": "", "lang:und": "568",
+    "-lang:en": "45678", "snow lang:en": "1",
+
+    "in:bookmarks": "26", "snow in:bookmarks": "6", "snow -in:bookmarks": "15",
+    "in:home": "12347", "-in:home": "568", "snow in:home": "1", "in:home in:bookmarks": "2",
+    "in:home -from:me has:media lang:de since:2026-01-01 schnee": "4",
+
+    "snow -rain": "16", "snow -raining": "16", "-snow": "23478", "-snow -bread": "478",
+    "snow -snow": "", 'bread -"rye bread"': "3", "bread -“rye bread”": "3", "bread -rye-bread": "3",
+    "from:carol -#alps": "58", "snow -#snow": "156", "has:link -example.com": "6",
+    "from:me -東京": "3", "from:me -😀": "3",
+
+    "“rye bread” lang:en": "2", "„rye bread“": "2", "« rye bread » -snow": "2",
+    '"rye bread from:bob': "3",
+
+    # words, not operators
+    "has:wings": "8", "since:yesterday": "8", "from: bob": "8", '"from:bob"': "8", "in:the": "6",
+    "since:2026-02-30": "", "lang:english": "", "snow - rain": "5", "snow --rain": "5",
+    '"or -rain"': "5", "-": "", '-""': "", "media": "", "en": "",
+}  # fmt: skip

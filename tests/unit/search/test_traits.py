@@ -1,0 +1,91 @@
+"""The facts that operators look for reach the index, and stay current."""
+
+import sqlite3
+from collections.abc import Callable
+from contextlib import closing
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from rest_framework.test import APIClient
+
+from accounts import services as accounts
+from accounts.models import User
+from common.errors import Unavailable
+from media.models import Media
+from media.services import changes
+from search import audit, handlers
+from search.backends.sqlite import SqliteIndex
+from search.outdated import rewrite_outdated
+from tests.support.factories import TweetFactory
+from tests.support.search import document
+from tests.support.uploads import make_picture
+from tweets.events import tweet_created
+from tweets.services.completion import complete
+
+pytestmark = pytest.mark.embedded
+
+Count = Callable[[str], int]
+
+
+@pytest.fixture
+def count(as_bob: APIClient, drain: Callable[[], None], refresh: Callable[[], None]) -> Count:
+    def count(q: str) -> int:
+        drain()
+        refresh()
+        return int(as_bob.get("/search", {"q": q}).json()["total"])
+
+    return count
+
+
+def test_traits_follow_every_change(count: Count, as_alice: APIClient, alice: User) -> None:
+    poll = {"options": ["yes", "no"], "expires_in": 3600}
+    asked = as_alice.post("/tweet", {"content": "Tea?", "poll": poll}).json()["tweet"]["id"]
+    body = {"content": "@bob example.com", "media_ids": [str(make_picture(alice.id).id)]}
+    reply = as_alice.post(f"/tweet/{asked}/reply", body | {"language": "de"}).json()["tweet"]["id"]
+    assert count("has:poll") == count("to:alice @bob has:link has:media lang:de") == 1
+    assert audit.recheck([int(asked), int(reply)]) == {}
+
+    as_alice.patch(f"/tweet/{reply}", {"content": "Oui", "language": "fr"})
+    assert count("lang:fr has:media -has:link -@bob") == 1
+
+    changes.remove(Media.objects.all())
+    assert count("has:media") == 0
+
+    accounts.suspend(user_id=alice.id)
+    assert count("lang:fr") == 0
+    accounts.restore(user_id=alice.id)
+    assert count("lang:fr") == 1
+
+
+def test_a_tweet_of_an_earlier_version_gets_its_traits(count: Count, alice: User) -> None:
+    tweet = TweetFactory.create(user_id=alice.id, content="Hallo @bob", language="de")
+    handlers.add([replace(tweet_created(tweet, ()), language="")])
+    assert (count("hallo from:alice"), count("lang:de")) == (1, 0)
+
+    rewrite_outdated()
+    assert (count("lang:de"), count("@bob")) == (1, 0)
+
+    complete(tweet_ids=[tweet.id])
+    assert count("@bob") == 1
+
+
+@pytest.mark.usefixtures("closed_index", "empty_redis")
+def test_rewriting_is_retried_at_once_after_an_outage() -> None:
+    for _ in range(2):
+        with pytest.raises(Unavailable):
+            rewrite_outdated()
+
+
+@pytest.mark.parametrize(
+    "statement", ["DROP TABLE traits", "REPLACE INTO entries VALUES ({}, 2, 0, 1, 'new', 0, NULL)"]
+)
+def test_sqlite_finds_the_writes_of_earlier_versions(tmp_path: Path, statement: str) -> None:
+    path, tweet = str(tmp_path / "search.sqlite3"), document(1, traits=("lang:de",))
+    SqliteIndex(path).write([tweet])
+    assert list(SqliteIndex(path).iter_outdated_ids()) == []
+
+    with closing(sqlite3.connect(path)) as database, database:
+        database.execute(statement.format(tweet.id))
+
+    assert list(SqliteIndex(path).iter_outdated_ids()) == [tweet.id]
