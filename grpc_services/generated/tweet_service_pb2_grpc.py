@@ -66,6 +66,11 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindMarksReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindMarksRes.FromString,
                 _registered_method=True)
+        self.GetBookmarkedIds = channel.unary_unary(
+                '/tweet_service.Tweet/GetBookmarkedIds',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetBookmarkedIdsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetBookmarkedIdsRes.FromString,
+                _registered_method=True)
         self.FindUndone = channel.unary_unary(
                 '/tweet_service.Tweet/FindUndone',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindUndoneReq.SerializeToString,
@@ -166,6 +171,13 @@ class TweetServicer:
 
     def FindMarks(self, request, context):
         """How these users marked these tweets, for the pairs with any mark; 1,000 pairs at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def GetBookmarkedIds(self, request, context):
+        """The tweets of the user's newest 10,000 bookmarks.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -282,6 +294,11 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.FindMarks,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindMarksReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindMarksRes.SerializeToString,
+            ),
+            'GetBookmarkedIds': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetBookmarkedIds,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetBookmarkedIdsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetBookmarkedIdsRes.SerializeToString,
             ),
             'FindUndone': grpc.unary_unary_rpc_method_handler(
                     servicer.FindUndone,
@@ -502,6 +519,33 @@ class Tweet:
             '/tweet_service.Tweet/FindMarks',
             grpc__services_dot_generated_dot_tweet__service__pb2.FindMarksReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.FindMarksRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetBookmarkedIds(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/GetBookmarkedIds',
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetBookmarkedIdsReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetBookmarkedIdsRes.FromString,
             options,
             channel_credentials,
             insecure,

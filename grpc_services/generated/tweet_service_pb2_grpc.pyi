@@ -50,6 +50,8 @@ class TweetStub:
     """Which of the pairs are users who muted the tweet's thread; 1,000 pairs at most."""
     FindMarks: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindMarksReq, _tweet_service_pb2.FindMarksRes]
     """How these users marked these tweets, for the pairs with any mark; 1,000 pairs at most."""
+    GetBookmarkedIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetBookmarkedIdsReq, _tweet_service_pb2.GetBookmarkedIdsRes]
+    """The tweets of the user's newest 10,000 bookmarks."""
     FindUndone: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindUndoneReq, _tweet_service_pb2.FindUndoneRes]
     """Those among some likes or reposts that do not exist, also because the tweet is deleted; 1,000 at
     most.
@@ -98,6 +100,8 @@ class TweetAsyncStub(TweetStub):
     """Which of the pairs are users who muted the tweet's thread; 1,000 pairs at most."""
     FindMarks: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindMarksReq, _tweet_service_pb2.FindMarksRes]  # type: ignore[assignment]
     """How these users marked these tweets, for the pairs with any mark; 1,000 pairs at most."""
+    GetBookmarkedIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetBookmarkedIdsReq, _tweet_service_pb2.GetBookmarkedIdsRes]  # type: ignore[assignment]
+    """The tweets of the user's newest 10,000 bookmarks."""
     FindUndone: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindUndoneReq, _tweet_service_pb2.FindUndoneRes]  # type: ignore[assignment]
     """Those among some likes or reposts that do not exist, also because the tweet is deleted; 1,000 at
     most.
@@ -179,6 +183,14 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.FindMarksRes, _abc.Awaitable[_tweet_service_pb2.FindMarksRes]]:
         """How these users marked these tweets, for the pairs with any mark; 1,000 pairs at most."""
+
+    @_abc_1.abstractmethod
+    def GetBookmarkedIds(
+        self,
+        request: _tweet_service_pb2.GetBookmarkedIdsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.GetBookmarkedIdsRes, _abc.Awaitable[_tweet_service_pb2.GetBookmarkedIdsRes]]:
+        """The tweets of the user's newest 10,000 bookmarks."""
 
     @_abc_1.abstractmethod
     def FindUndone(

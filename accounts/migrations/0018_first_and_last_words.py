@@ -10,7 +10,7 @@ class Migration(migrations.Migration):
     atomic = False
 
     dependencies = [
-        ('accounts', '0014_pictures'),
+        ('accounts', '0017_filters_and_lists'),
     ]
 
     operations = [
