@@ -5,6 +5,7 @@ from typing import Protocol
 
 from common.errors import Forbidden, Invalid, Malformed, Unauthenticated, no_such
 from common.permissions import Decision, Rule
+from common.suspension import SUSPENDED
 
 # Actions that the admin offers to staff, by model. Staff need Django's permission for it, too.
 STAFF_MAY: Mapping[str, Container[str]] = {
@@ -41,7 +42,13 @@ def confirm_email(*, user_id: int, owner_id: int) -> Decision:
 @Rule
 def log_in(account: Account) -> Decision:
     """Log in with the right password."""
-    return account.is_active or Unauthenticated("this account is suspended")
+    return account.is_active or Unauthenticated(SUSPENDED)
+
+
+@Rule
+def log_in_suspended(account: Account) -> Decision:
+    """Read and answer moderators' decisions without a session."""
+    return not account.is_active or Unauthenticated("this account is not suspended; log in")
 
 
 @Rule

@@ -1,4 +1,4 @@
-"""The JSON of accounts, follows and tokens, as pure functions."""
+"""The JSON of accounts, follows and tokens."""
 
 from accounts.models import EmailState, User
 from accounts.selectors import ListedFollow, Person, Suggestion, as_shown
@@ -13,7 +13,8 @@ _FRIENDS = 3  # named in a suggestion
 
 def show_account(row: User) -> Json:
     """The account as its owner sees it."""
-    return show_user(as_shown(row)) | {"email": row.email}
+    shown = show_user(as_shown(row)) | {"email": row.email}
+    return shown | {"moderator": True} if row.is_moderator else shown
 
 
 def show_email(row: User) -> Json:

@@ -208,6 +208,10 @@ class UserAnswer(serializers.Serializer[Any]):
     user = UserSerializer()
 
 
+class SuspensionAnswer(serializers.Serializer[Any]):
+    token = serializers.CharField(help_text="for `/suspension/actions`; valid for an hour")
+
+
 class TokensAnswer(serializers.Serializer[Any]):
     token = serializers.CharField(help_text="a bearer token, valid for 15 minutes")
     refresh = serializers.CharField(help_text="gets a new pair of tokens; valid for 14 days")

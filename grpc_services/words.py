@@ -22,6 +22,7 @@ NotificationKind = Literal[
     "follow_request",
     "follow_accepted",
     "edited",
+    "moderation",  # moderators decided on the recipient, who is the actor, too
     "poll",
     "draft_failed",  # a scheduled tweet was not posted; the actor is the recipient
 ]

@@ -144,6 +144,7 @@ class UserSerializer(ShapeSerializer):
     shape = (*USER, *FOLLOWS)
     relation = RelationSerializer(required=False, help_text=_SIGNED_IN)
     email = serializers.EmailField(required=False, help_text="only for the user itself")
+    moderator = serializers.BooleanField(required=False, help_text="only for a moderator itself")
 
 
 def show_author(user: User) -> Json:

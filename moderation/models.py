@@ -83,7 +83,7 @@ class Action(Dated):
     explanation = models.TextField(default="")
     tweet_ids = models.JSONField(default=list)
     undone_at = models.DateTimeField(null=True)
-    # Accounts or tweets may not have this state yet. The relay calls them after this time.
+    # set until accounts or tweets has this state: see `services.enforcing`
     due_at = models.DateTimeField(null=True, db_index=True)
 
     # the one answer of the person concerned

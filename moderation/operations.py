@@ -1,1 +1,127 @@
-"""Reports, and moderators' actions as people see them."""
+"""Reports, and moderators' actions as people see them: see `operations.declaring`."""
+
+from collections.abc import Sequence
+
+from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
+from common.idempotency import key_header
+from common.ids import require_id
+from common.suspension import read_token
+from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE, Json, example, show
+from moderation import selectors
+from moderation import serializers as shapes
+from moderation.models import Reason
+from moderation.services import deciding, reporting
+from operations.declaring import Person, Stranger, operation
+
+# The words for each reason, for gateways.
+REASONS = dict(Reason.choices)
+
+_ACTIONS = {"actions": [example(shapes.ACTION)], "next": None}
+_ANSWER = {"text": "My client sent it twice."}
+_ANSWERED = {"action": example(shapes.ACTION) | {"answer": _ANSWER["text"]}}
+_TOKEN = {"token": "OTEy…"}
+
+
+@operation(
+    "POST /reports",
+    scope="write",
+    id="send_report",
+    body=shapes.ReportBody,
+    headers=[key_header("sends no second report")],
+    answer=shapes.ReportAnswer,
+    errors=[404],
+    asks={"user_id": AUTHOR_EXAMPLE["id"], "reason": "spam", "tweet_ids": [TWEET_EXAMPLE["id"]]},
+    shows={"report": example(shapes.REPORT)},
+)
+def report(
+    person: Person,
+    user_id: str,
+    reason: str,
+    tweet_ids: Sequence[str] = (),
+    text: str = "",
+    idempotency_key: str | None = None,
+) -> Json:
+    """Report a user to the moderators.
+
+    They get a copy of the profile and the tweets. The user never learns who reported.
+    """
+    sent = reporting.report(
+        reporter_id=person.viewer_id,
+        user_id=int(user_id),
+        reason=reason,
+        tweet_ids=list(map(int, tweet_ids)),
+        text=text,
+        idempotency_key=idempotency_key,
+    )
+    return {"report": show(shapes.REPORT, sent)}
+
+
+@operation(
+    "GET /users/me/moderation",
+    scope="read",
+    query=PageQuery,
+    answer=shapes.ActionsAnswer,
+    shows=_ACTIONS,
+)
+def list_actions(person: Person, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
+    """Moderators' actions that concern me.
+
+    Newest first.
+    """
+    return _list(person.viewer_id, cursor, limit)
+
+
+@operation(
+    "POST /users/me/moderation/{action_id}/answer",
+    scope="write",
+    body=shapes.AnswerBody,
+    answer=shapes.ActionAnswer,
+    errors=[409],
+    asks=_ANSWER,
+    shows=_ANSWERED,
+)
+def answer_action(person: Person, action_id: str, text: str) -> Json:
+    """Answer a moderator's action.
+
+    Each action takes one answer. Repeating the same text is no error.
+    """
+    return _answer(person.viewer_id, action_id, text)
+
+
+@operation(
+    "POST /suspension/actions",
+    body=shapes.SuspendedPageBody,
+    answer=shapes.ActionsAnswer,
+    errors=[401],
+    asks=_TOKEN,
+    shows=_ACTIONS,
+)
+def list_actions_suspended(stranger: Stranger, token: str, cursor: str | None = None) -> Json:
+    """Moderators' actions that concern me, while I am suspended."""
+    return _list(read_token(token), cursor, DEFAULT_LIMIT)
+
+
+@operation(
+    "POST /suspension/actions/{action_id}/answer",
+    body=shapes.SuspendedAnswerBody,
+    answer=shapes.ActionAnswer,
+    errors=[401, 409],
+    asks=_TOKEN | _ANSWER,
+    shows=_ANSWERED,
+)
+def answer_action_suspended(stranger: Stranger, action_id: str, token: str, text: str) -> Json:
+    """Answer a moderator's action, while I am suspended."""
+    return _answer(read_token(token), action_id, text)
+
+
+def _list(user_id: int, cursor: str | None, limit: int) -> Json:
+    page = selectors.list_actions(user_id, cursor=read_cursor(cursor), limit=limit)
+    return {
+        "actions": [show(shapes.ACTION, action) for action in page.items],
+        "next": format_cursor(page.next),
+    }
+
+
+def _answer(user_id: int, action_id: str, text: str) -> Json:
+    action = deciding.answer(user_id=user_id, action_id=require_id(action_id, "action"), text=text)
+    return {"action": show(shapes.ACTION, action)}

@@ -121,6 +121,7 @@ _CAUSING = [
         *(events.TweetCreated, events.TweetEdited, events.TweetLiked, events.TweetReposted),
         events.PollEnded,
         events.DraftFailed,
+        events.ModerationDecided,
         *(events.UserFollowed, events.FollowRequested, events.FollowAccepted),
     )
 ]
@@ -140,6 +141,8 @@ def _caused_by(event: events.Event) -> Iterator[Key]:
             yield Key(event.author_id, "like", event.tweet_id, event.user_id)
         case events.TweetReposted():
             yield Key(event.author_id, "repost", event.tweet_id, event.user_id)
+        case events.ModerationDecided():
+            yield Key(event.user_id, "moderation", event.id, event.user_id)
         case events.UserFollowed():
             yield Key(event.following_id, "follow", NO_SUBJECT, event.follower_id)
         case events.FollowRequested():

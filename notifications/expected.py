@@ -91,7 +91,8 @@ def expected_states(keys: Collection[Key]) -> dict[Key, State]:
         )
     elif not relations:  # most often nothing hides anybody
         return {key: State.SHOWN for key in reasoned if key.user_id != key.actor_id}
-    states = {}
+    # Moderation's log is append-only, so its notifications never lose their reason.
+    states = {key: State.SHOWN for key in keys if key.kind == "moderation"}
     for key in reasoned:
         relation = relations.get(key.people)
         is_news = key.user_id != key.actor_id or key.kind in ("poll", "draft_failed")

@@ -19,6 +19,7 @@ from messaging.events import (
     FollowAccepted,
     FollowRefused,
     FollowRequested,
+    ModerationDecided,
     NotificationsSliced,
     PollEnded,
     PollSliced,
@@ -139,6 +140,11 @@ def notify_of_acceptances(events: Sequence[FollowAccepted]) -> None:
     refresh_follows(events)
 
 
+def notify_of_decisions(events: Sequence[ModerationDecided]) -> None:
+    """The recipient stands in for the actor, because moderators stay unnamed."""
+    services.refresh(Key(one.user_id, "moderation", one.id, one.user_id) for one in events)
+
+
 def refresh_between(events: Sequence[UserBlocked] | Sequence[UserUnblocked]) -> None:
     for event in events:
         services.refresh_caused(event.user_id, user_id=event.blocked_id)
@@ -215,6 +221,7 @@ HANDLERS: dict[str, Handler] = {
     "user.filters_changed": refresh_filtered,
     "user.suspended": refresh_caused,
     "user.restored": refresh_caused,
+    "moderation.decided": notify_of_decisions,
     "user.deleted": forget_users,
     "notifications.sliced": go_on,
     "notifications.poll_sliced": notify_of_polls,

@@ -66,6 +66,7 @@ def environment(**options: Any) -> Environment:
         "static": static,
         "time": time,
         "truncatechars": truncatechars,
+        "warning": warning_of,
         "unlinked": show_unlinked,
     }
     # Importing a macro in each template would take a fiftieth of a page's time.
@@ -109,9 +110,15 @@ def byline(user: Json | None) -> str:
     return f"{user['display_name']} (@{user['username']})" if user else "Author unavailable"
 
 
+def warning_of(tweet: Json) -> str:
+    """The words that hide the text, if any. A sensitive tweet with pictures hides those instead."""
+    hides_text = tweet.get("sensitive") and not tweet.get("media")
+    return tweet.get("content_warning") or ("Sensitive" if hides_text else "")
+
+
 def preview(tweet: Json) -> str:
     """The content for a short look, or the warning that hides it."""
-    warning, text = tweet["content_warning"], tweet["content"] or pictures.name_pictures(tweet)
+    warning, text = warning_of(tweet), tweet["content"] or pictures.name_pictures(tweet)
     return f"Content warning: {warning}" if warning else text
 
 

@@ -95,6 +95,7 @@ def sign_in(request: HttpRequest, response: HttpResponse, answer: Json) -> None:
         secure=request.is_secure(),
     )
     remember_locked(response, answer["user"]["locked"])
+    remember_moderator(response, answer["user"])
 
 
 def remember_unread_chats(request: Request, response: HttpResponse, exist: bool) -> HttpResponse:
@@ -121,6 +122,18 @@ def remember_locked(response: HttpResponse, is_locked: bool) -> None:
 def was_locked(request: HttpRequest) -> bool:
     """Out of date after a change on another device."""
     return bool(request.COOKIES.get("locked"))
+
+
+def remember_moderator(response: HttpResponse, account: Json) -> None:
+    """The cookie shows the link to the queue without a query. It permits nothing."""
+    if account.get("moderator"):
+        response.set_cookie(
+            "moderator", account["id"], max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax"
+        )
+
+
+def was_moderator(request: Request) -> bool:
+    return request.COOKIES.get("moderator") == str(request.viewer_id)
 
 
 def own_face(request: Request) -> str:

@@ -272,5 +272,10 @@ class User(AbstractBaseUser, PermissionsMixin):
         return self.is_staff or self.is_superuser
 
     @property
+    def is_moderator(self) -> bool:
+        """Whether the queue of reports is open to this account. Only staff cost queries."""
+        return self.is_staff and self.has_perm("moderation.view_case")
+
+    @property
     def is_active(self) -> bool:  # type: ignore[override]
         return self.suspended_at is None

@@ -61,6 +61,7 @@ from accounts.operations.sessions import (
     forgot_password,
     hello,
     log_in,
+    log_in_suspended,
     log_out,
     refresh_session,
     register,

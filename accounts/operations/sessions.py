@@ -60,6 +60,25 @@ def log_in(stranger: Stranger, email: str, password: str) -> Json:
 
 
 @operation(
+    "POST /users/login/suspended",
+    tag="moderation",
+    rate="login",
+    body=shapes.LoginBody,
+    answer=shapes.SuspensionAnswer,
+    errors=[401],
+    asks=_CREDENTIALS,
+    shows={"token": "OTEy…"},
+)
+def log_in_suspended(stranger: Stranger, email: str, password: str) -> Json:
+    """Log in while suspended.
+
+    The token only reads and answers moderators' actions.
+    """
+    token = services.log_in_suspended(email=email, password=password, address=stranger.address)
+    return {"token": token}
+
+
+@operation(
     "POST /users/refresh",
     tag="sessions",
     counts_for=_find_session,

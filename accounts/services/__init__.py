@@ -42,6 +42,7 @@ from accounts.services.sessions import (
     check_own_password,
     end_sessions,
     log_in,
+    log_in_suspended,
     log_out,
     prune_admin_sessions,
     prune_spent_refreshes,

@@ -16,9 +16,11 @@ from accounts.models import Application, SpentRefresh, User
 from accounts.services.revocations import end_all, revoke
 from accounts.tokens import RefreshClaims, TokenPair
 from accounts.usernames import placeholder_email
+from common import suspension
 from common.db import atomic, prune, violated
 from common.errors import NotFound, Unauthenticated
 from common.http.revocation import of_family
+from common.permissions import Rule
 
 log = logging.getLogger(__name__)
 
@@ -33,6 +35,17 @@ class Session:
 
 
 def log_in(*, email: str, password: str, address: str) -> Session:
+    user = _authenticate(email, password, address, permissions.log_in)
+    return Session(user=user, tokens=tokens.issue(user))
+
+
+def log_in_suspended(*, email: str, password: str, address: str) -> str:
+    """Returns a token of `common.suspension`."""
+    user = _authenticate(email, password, address, permissions.log_in_suspended)
+    return suspension.issue_token(user.id)
+
+
+def _authenticate(email: str, password: str, address: str, rule: Rule[[User]]) -> User:
     """Gives one answer, in equal time, for an unknown e-mail address and for a wrong password.
 
     `address` is the client's IP address, for `accounts.attempts`. An account without an e-mail
@@ -49,8 +62,8 @@ def log_in(*, email: str, password: str, address: str) -> Session:
             raise Unauthenticated("there is no account with this e-mail address and password")
         if user is None:
             raise Unauthenticated("this account is still waiting for approval")
-        permissions.log_in.check(user)
-    return Session(user=user, tokens=tokens.issue(user))
+        rule.check(user)
+    return user
 
 
 def refresh_session(*, refresh: str) -> TokenPair:

@@ -142,6 +142,12 @@ HANDLER_SECONDS = Histogram(
     ["queue", "type"],
     buckets=_QUICK,
 )
+MODERATION_WAIT = Gauge(
+    "microblog_moderation_wait_seconds",
+    "Age of the oldest open report or answer (queue), and of an action not yet in force (effects)",
+    ["part"],
+    multiprocess_mode="mostrecent",
+)
 LOOP_UP = Gauge(
     "microblog_loop_up",
     "Whether the relay, a function that it repeats or a queue's worker is up: 0 if it waits",

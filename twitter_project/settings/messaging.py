@@ -44,10 +44,12 @@ PRUNES: dict[str, list[str]] = {
     ],
     "tweets": ["tweets.services.prune_idempotency_keys"],
     "notifications": ["notifications.services.prune_notifications"],
+    "moderation": ["moderation.services.pruning.prune_reports"],
     "web": ["web.visitors.prune_sessions"],
 }
 # The relay calls these every few seconds, each in a thread of its own.
 PERIODIC: dict[str, list[str]] = {
+    "moderation": ["moderation.services.enforcing.enforce_due_actions"],
     "accounts": [
         "accounts.services.restore_revocations",
         "accounts.services.accept_open_requests",

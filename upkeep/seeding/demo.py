@@ -27,6 +27,7 @@ from upkeep.program import PROGRAM
 from upkeep.seeding import demo_polls
 from upkeep.seeding.demo_lists import add_list
 from upkeep.seeding.demo_pages import add_site_pages
+from upkeep.seeding.demo_reports import add_reports
 from upkeep.seeding.rows import (
     PASSWORD,
     add_follows,
@@ -149,10 +150,11 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
             progress.advance(task)
             add_reposts(reposts)
             progress.advance(task)
-            with atomic("media"), atomic("notifications"):
+            with atomic("media"), atomic("notifications"), atomic("moderation"):
                 Media.objects.bulk_create(pictures)
                 times = _notifications(follows, posts, likes, reposts)
                 add_notifications(times, draw, unread=_UNREAD)
+                add_reports(users, tweets, now, draw)
                 progress.advance(task)
 
 

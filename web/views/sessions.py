@@ -11,9 +11,11 @@ from django.shortcuts import redirect
 from accounts import operations as accounts
 from common.errors import ServiceError, Unavailable
 from common.http.throttling import client_address
+from common.suspension import SUSPENDED
 from grpc_services.people import acting
 from hydration.shapes import Json
 from web.pages import back, page, problems, show
+from web.views.moderation import enter_suspended
 from web.visitors import Request, sign_in, sign_out
 
 _USERNAME = re.compile(r"[A-Za-z0-9_.-]{1,30}")
@@ -93,6 +95,8 @@ def _enter(
     try:
         session = enter(**typed)
     except ServiceError as error:
+        if error.message == SUSPENDED:
+            return enter_suspended(request, email=typed["email"], password=typed["password"])
         typed["password"] = ""
         return show(request, template, status=422, errors=problems(error), **context, **typed)
     if "awaits_approval" in session:

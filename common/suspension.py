@@ -1,0 +1,27 @@
+"""The token with which a suspended person reads and answers moderators' decisions.
+
+Accounts issues it for the password, and moderation reads it. It allows nothing else.
+"""
+
+from datetime import timedelta
+
+from django.core import signing
+
+from common.errors import Unauthenticated
+
+# The error of a suspended account's log-in.
+SUSPENDED = "this account is suspended"
+VALID = timedelta(hours=1)
+_SALT = "suspension"
+
+
+def issue_token(user_id: int) -> str:
+    return signing.dumps(user_id, salt=_SALT)
+
+
+def read_token(token: str) -> int:
+    """The user's id. Raises `Unauthenticated`."""
+    try:
+        return int(signing.loads(token, salt=_SALT, max_age=VALID))
+    except signing.BadSignature:
+        raise Unauthenticated("the token is invalid or has expired; log in again") from None

@@ -1,0 +1,1 @@
+from moderation.admin import log, queue

@@ -1,0 +1,54 @@
+"""The admin's list of the log."""
+
+from django.contrib import admin
+from django.db.models import OuterRef, Q, QuerySet, Subquery
+from django.http import HttpRequest
+from django.urls import reverse
+from django.utils.html import format_html
+from django.utils.text import Truncator
+
+from common.admin import LargeTableAdmin
+from common.ids import find_named_id
+from moderation import permissions
+from moderation.admin.forms import moderator_of
+from moderation.models import Case, LogEntry
+
+
+@admin.register(LogEntry)
+class LogAdmin(LargeTableAdmin):
+    staff_may = permissions.STAFF_MAY["logentry"]
+    actions = None
+    list_display = ("created_at", "moderator", "step", "account", "content")
+    fields = readonly_fields = ("created_at", "moderator", "step", "account", "detail")
+    search_fields = ("moderator",)
+    search_help_text = "the id or username of an account, or the username of a moderator"
+
+    @admin.display
+    def account(self, entry: LogEntry) -> str:
+        name = getattr(entry, "username", None)
+        if name is None:
+            return f"{entry.user_id} (deleted)"
+        address = reverse("admin:moderation_case_change", args=[entry.user_id])
+        return format_html('<a href="{}">@{}</a>', address, name)
+
+    @admin.display(description="detail")
+    def content(self, entry: LogEntry) -> str:
+        return Truncator(entry.detail).chars(160)
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[LogEntry]:
+        names = Case.objects.filter(id=OuterRef("user_id")).values("username")
+        entries = LogEntry.objects.annotate(username=Subquery(names))
+        moderator = moderator_of(request)
+        if permissions.read_case.allows(moderator, user_id=moderator.id):
+            return entries
+        return entries.exclude(user_id=moderator.id)
+
+    def get_search_results(
+        self, request: HttpRequest, queryset: QuerySet[LogEntry], search_term: str
+    ) -> tuple[QuerySet[LogEntry], bool]:
+        term = search_term.strip().removeprefix("@")
+        if not term:
+            return queryset, False
+        named = Case.objects.filter(username__iexact=term).values_list("id", flat=True)
+        user_id = find_named_id(term) or named.first() or 0
+        return queryset.filter(Q(user_id=user_id) | Q(moderator=term)), False

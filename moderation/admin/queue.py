@@ -1,0 +1,117 @@
+"""The queue: one row for each reported person, the longest waiting first."""
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from django.contrib import admin, messages
+from django.contrib.admin.views.main import ChangeList
+from django.core.exceptions import PermissionDenied
+from django.db.models import QuerySet
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+
+from common.admin import LargeTableAdmin
+from common.errors import ServiceError, Unavailable
+from common.ids import find_named_id, new_id
+from moderation import permissions
+from moderation.admin import case_page
+from moderation.admin.forms import DecisionForm, moderator_of
+from moderation.models import Case
+from moderation.services import deciding
+
+
+class StateFilter(admin.SimpleListFilter):
+    """Shows the waiting cases by default. A search finds the others, too."""
+
+    title = "state"
+    parameter_name = "state"
+
+    def lookups(
+        self, request: HttpRequest, model_admin: "admin.ModelAdmin[Case]"
+    ) -> Sequence[tuple[str, str]]:
+        return [("answered", "With an answer"), ("closed", "Closed")]
+
+    def choices(self, changelist: ChangeList) -> Iterator[Any]:
+        default, *others = super().choices(changelist)
+        yield {**default, "display": "Waiting"}
+        yield from others
+
+    def queryset(self, request: HttpRequest, queryset: QuerySet[Case]) -> QuerySet[Case]:
+        if self.value() == "closed":
+            return queryset.filter(waiting_since=None)
+        waiting = queryset.exclude(waiting_since=None)
+        if self.value() == "answered":
+            return waiting.filter(num_answers__gt=0)
+        return queryset if request.GET.get("q") else waiting
+
+
+@admin.register(Case)
+class QueueAdmin(LargeTableAdmin):
+    staff_may = permissions.STAFF_MAY["case"]
+    list_display = ("account", "num_reports", "reasons", "num_answers", "waiting_since")
+    list_filter = (StateFilter,)
+    show_facets = admin.ShowFacets.NEVER
+    search_fields = ("username",)
+    search_help_text = "an id, or the start of a username; finds closed cases, too"
+    actions = ("decide",)
+
+    @admin.display
+    def account(self, case: Case) -> str:
+        return f"{case} (deleted)" if case.is_deleted else str(case)
+
+    def get_ordering(self, request: HttpRequest) -> tuple[str, ...]:
+        return ("waiting_since",)
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Case]:
+        moderator = moderator_of(request)
+        if permissions.read_case.allows(moderator, user_id=moderator.id):
+            return Case.objects.all()
+        return Case.objects.exclude(id=moderator.id)
+
+    def get_search_results(
+        self, request: HttpRequest, queryset: QuerySet[Case], search_term: str
+    ) -> tuple[QuerySet[Case], bool]:
+        term = search_term.strip().removeprefix("@")
+        if id := find_named_id(term):
+            return queryset.filter(id=id), False
+        return (queryset.filter(username__istartswith=term) if term else queryset), False
+
+    def changelist_view(
+        self, request: HttpRequest, extra_context: dict[str, Any] | None = None
+    ) -> HttpResponse:
+        return super().changelist_view(request, {"title": "Reported accounts"})
+
+    def change_view(
+        self, request: HttpRequest, object_id: str, *args: Any, **kwargs: Any
+    ) -> HttpResponse:
+        """Django's own runs in a transaction, in which no other service may be called."""
+        may_change = self.has_change_permission(request)
+        if not (may_change if request.method == "POST" else self.has_view_permission(request)):
+            raise PermissionDenied
+        context = self.admin_site.each_context(request) | {"may_change": may_change}
+        try:
+            return case_page.respond(request, object_id, context)
+        except Unavailable:
+            context["title"] = "Accounts is down. Try again in a moment."
+            return render(request, "admin/base_site.html", context, status=503)
+
+    @admin.action(description="Decide on the selected accounts…", permissions=["change"])
+    def decide(self, request: HttpRequest, queryset: QuerySet[Case]) -> HttpResponse | None:
+        """Asks for the action, and then takes it for each account."""
+        cases = list(queryset)
+        sent = request.POST if "seen" in request.POST else None
+        form = DecisionForm(sent, initial={"seen": new_id()})
+        if not form.is_valid():
+            context = {"title": "Decide on several accounts", "cases": cases, "form": form}
+            return render(
+                request, "moderation/bulk.html", self.admin_site.each_context(request) | context
+            )
+        moderator = moderator_of(request)
+        for case in cases:
+            try:
+                action = deciding.act(moderator, user_id=case.id, **form.cleaned_data)
+            except ServiceError as error:
+                messages.error(request, f"{case}: {error.message}.")
+            else:
+                case_page.confirm(request, case, action)
+        return None

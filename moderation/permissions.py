@@ -1,0 +1,60 @@
+"""The rules for reporting and for moderating."""
+
+from collections.abc import Collection, Container, Mapping
+from dataclasses import dataclass
+
+from common.errors import Forbidden, Invalid
+from common.permissions import Decision, Rule
+from moderation.models import Kind
+
+# Actions that the admin offers to staff, by model. Staff need Django's permission for it, too.
+STAFF_MAY: Mapping[str, Container[str]] = {
+    "case": {"view", "change"},
+    "logentry": {"view"},
+}
+# The admin's other pages ask for the same permissions.
+_NEEDS: Mapping[str, str] = {
+    Kind.SUSPEND: "accounts.change_user",
+    Kind.REMOVE: "tweets.delete_tweet",
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Moderator:
+    id: int
+    username: str
+    is_superuser: bool = False
+    permissions: Collection[str] = ()  # Django's
+
+
+@Rule
+def report(*, reporter_id: int, user_id: int) -> Decision:
+    return reporter_id != user_id or Invalid.of_field(
+        "user_id", "is your own id; name another user"
+    )
+
+
+@Rule
+def read_case(moderator: Moderator, *, user_id: int) -> Decision:
+    """A superuser's own case is open to them, because a small site has nobody else."""
+    return moderator.id != user_id or moderator.is_superuser
+
+
+@Rule
+def know_reporters(moderator: Moderator, *, user_id: int) -> Decision:
+    """Read the reporters' names and texts, and the notes. Nobody learns who reported them."""
+    return moderator.id != user_id
+
+
+@Rule
+def decide(moderator: Moderator, kind: str, *, user_id: int, of_staff: bool) -> Decision:
+    """Take, undo or uphold an action."""
+    if kind == Kind.SUSPEND and moderator.id == user_id:
+        return Forbidden("you cannot suspend yourself")
+    if moderator.is_superuser:
+        return True
+    if of_staff:
+        return Forbidden("this account is staff; ask a superuser")
+    if kind in _NEEDS and _NEEDS[kind] not in moderator.permissions:
+        return Forbidden(f"you lack the permission {_NEEDS[kind]}; ask a superuser")
+    return "moderation.change_case" in moderator.permissions

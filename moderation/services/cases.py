@@ -1,0 +1,54 @@
+"""The steps that all writers share. Each runs in the writer's transaction."""
+
+from django.db.models import Count, Min
+from django.utils import timezone
+
+from common.db import lock
+from common.ids import created_at, new_id
+from messaging.events import ModerationDecided
+from messaging.outbox import publish
+from moderation.models import Case, LogEntry
+
+
+def lock_case(user_id: int) -> None:
+    """Also works before the case has a row."""
+    lock("moderation", f"case {user_id}")
+
+
+def open_case(user_id: int, username: str) -> Case:
+    """Locks the case, and creates it if there is none."""
+    lock_case(user_id)
+    return Case.objects.get_or_create(id=user_id, defaults={"username": username})[0]
+
+
+def summarize(case: Case) -> None:
+    """Counts the open reports and answers again. A case without any leaves the queue."""
+    reports = list(
+        case.reports.filter(closed_at=None)
+        .values("reason")
+        .annotate(number=Count("id"), first_id=Min("id"))
+        .order_by("-number", "reason")
+    )
+    answers = case.actions.filter(upheld_at=None, undone_at=None).aggregate(
+        number=Count("answered_at"), first=Min("answered_at")
+    )
+    times = [answers["first"], *(created_at(row["first_id"]) for row in reports)]
+    Case.objects.filter(id=case.id).update(
+        waiting_since=min(filter(None, times), default=None),
+        num_reports=sum(row["number"] for row in reports),
+        num_answers=answers["number"],
+        reasons=", ".join(row["reason"] for row in reports),
+    )
+
+
+def log(
+    step: str, detail: str, *, moderator: str, user_id: int, notifies: bool, id: int | None = None
+) -> None:
+    """Appends to the log. With `notifies`, the person concerned gets a notification."""
+    entry = LogEntry.objects.create(
+        id=id or new_id(), moderator=moderator, user_id=user_id, step=step, detail=detail
+    )
+    if notifies:
+        publish(
+            ModerationDecided(id=entry.id, user_id=user_id, at=timezone.now()), service="moderation"
+        )

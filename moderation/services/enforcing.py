@@ -1,0 +1,54 @@
+"""Makes actions take effect in accounts and tweets.
+
+An action commits with `due_at` set. The request calls the other service and then clears it. After a
+crash or an outage, the relay repeats the call.
+"""
+
+import logging
+from datetime import datetime
+
+from django.db.models import Min
+from django.utils import timezone
+
+from common.errors import OUTAGES, Unavailable
+from common.observability.metrics import MODERATION_WAIT
+from grpc_services.clients import enforcement
+from moderation.models import Action, Case, Kind
+
+_BATCH = 100
+
+log = logging.getLogger(__name__)
+
+
+def enforce(action: Action) -> None:
+    """Idempotent. During an outage `due_at` stays set."""
+    is_lifted = action.undone_at is not None
+    try:
+        if action.kind in (Kind.LIMIT, Kind.SUSPEND):
+            enforcement.restrict(
+                action_id=action.id, user_id=action.case_id, kind=action.kind, is_lifted=is_lifted
+            )
+        elif action.kind == Kind.SENSITIVE:
+            enforcement.mark_sensitive(action.tweet_ids, action_id=action.id, is_lifted=is_lifted)
+        elif action.kind == Kind.REMOVE:
+            enforcement.remove_tweets(action.tweet_ids)
+    except (Unavailable, *OUTAGES) as error:
+        log.warning("action %s waits for a service: %s", action.id, error)
+        return
+    # An action that was undone during the call stays due.
+    Action.objects.filter(id=action.id, undone_at__isnull=not is_lifted).update(due_at=None)
+    action.due_at = None
+
+
+def enforce_due_actions() -> None:
+    """The relay calls it. It also measures how long effects and the queue have waited."""
+    due = Action.objects.exclude(due_at=None)
+    _measure("effects", due.aggregate(oldest=Min("due_at"))["oldest"])
+    _measure("queue", Case.objects.aggregate(oldest=Min("waiting_since"))["oldest"])
+    # In random order, so that actions that keep failing do not starve the others.
+    for action in due.order_by("?")[:_BATCH]:
+        enforce(action)
+
+
+def _measure(part: str, since: datetime | None) -> None:
+    MODERATION_WAIT.labels(part).set((timezone.now() - since).total_seconds() if since else 0)

@@ -1,0 +1,42 @@
+"""Records the actions that staff took on the admin's pages of users, tweets and pictures."""
+
+from collections.abc import Sequence
+
+from common.db import atomic
+from grpc_services.clients import enforcement
+from messaging.events import StaffActed
+from moderation.models import Case, Kind, LogEntry
+from moderation.services.cases import lock_case, log, open_case, summarize
+
+
+def record(events: Sequence[StaffActed]) -> None:
+    """The log's entry has the event's id, so a repeated event changes nothing."""
+    standings = enforcement.get_standings({event.user_id for event in events})
+    for event in events:
+        with atomic("moderation"):
+            lock_case(event.user_id)
+            if LogEntry.objects.filter(id=event.id).exists():
+                continue
+            standing = standings.get(event.user_id)
+            if standing:
+                _write_actions(open_case(event.user_id, standing.username), event)
+            log(
+                event.kind,
+                ", ".join(map(str, event.subject_ids)),
+                id=event.id,
+                moderator=event.moderator,
+                user_id=event.user_id,
+                notifies=standing is not None,
+            )
+
+
+def _write_actions(case: Case, event: StaffActed) -> None:
+    if event.kind != "restore":
+        tweet_ids = list(event.subject_ids) if event.kind == Kind.REMOVE else []
+        values = {"moderator": event.moderator, "kind": event.kind, "tweet_ids": tweet_ids}
+        case.actions.update_or_create(id=event.id, defaults=values)
+        return
+    for id in event.subject_ids:  # the event of the suspension may come later
+        case.actions.get_or_create(id=id, defaults={"kind": Kind.SUSPEND})
+    case.actions.filter(id__in=event.subject_ids, undone_at=None).update(undone_at=event.at)
+    summarize(case)

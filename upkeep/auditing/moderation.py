@@ -1,0 +1,87 @@
+"""Moderation: each action has its effect, and deleted accounts are forgotten."""
+
+from collections.abc import Collection, Iterator, Sequence
+
+from accounts.models import Restriction, User
+from accounts.selectors import find_deleted
+from moderation.models import ON_TWEETS, Action, Case, Kind, Report
+from moderation.services.enforcing import enforce
+from moderation.services.pruning import forget_user
+from tweets.models import SensitiveMark, Tweet
+from upkeep.auditing.checks import Check, Checked, Finding, pages
+
+PAGE = 1000
+# Each may name a thousand tweets.
+_ACTIONS = 25
+_NO_EFFECT = "differs from its effect"
+_LEFT = "is deleted but has a case or is a reporter"
+
+
+def find() -> Iterator[Checked]:
+    for actions in pages(Action.objects.exclude(kind__in=(Kind.DISMISS, Kind.WARN)), _ACTIONS):
+        yield Checked(len(actions), _compare(actions))
+    for cases in pages(Case.objects.all(), PAGE):
+        yield Checked(0, _find_left({case.id for case in cases}))
+    for reports in pages(Report.objects.only("reporter_id"), PAGE):
+        yield Checked(0, _find_left({one.reporter_id for one in reports if one.reporter_id}))
+
+
+def recheck(findings: Sequence[Finding]) -> list[Finding]:
+    again = _find_left({one.id for one in findings if one.problem == _LEFT})
+    for actions in pages(Action.objects.filter(id__in=[one.id for one in findings]), _ACTIONS):
+        again += _compare(actions)
+    return again
+
+
+def repair(findings: Sequence[Finding]) -> None:
+    for finding in findings:
+        if finding.problem == _LEFT:
+            forget_user(finding.id)
+        elif action := Action.objects.filter(id=finding.id).first():
+            enforce(action)
+
+
+def _compare(actions: Collection[Action]) -> list[Finding]:
+    users = User.objects.in_bulk({action.case_id for action in actions})
+    tweet_ids = {id for action in actions if action.kind in ON_TWEETS for id in action.tweet_ids}
+    sensitive = dict(Tweet.objects.filter(id__in=tweet_ids).values_list("id", "sensitive"))
+    marks = SensitiveMark.objects.filter(tweet_id__in=sensitive, is_lifted=False)
+    restrictions = Restriction.objects.filter(user_id__in=users, is_lifted=False)
+    imposed = {
+        *marks.values_list("action_id", flat=True),
+        *restrictions.values_list("id", flat=True),
+    }
+
+    def is_right(action: Action, user: User) -> bool:
+        if action.undone_at:
+            return action.id not in imposed
+        has_effect: dict[str, bool] = {
+            Kind.SUSPEND: not user.is_active,
+            Kind.LIMIT: user.limited,
+            Kind.SENSITIVE: all(sensitive.get(id, True) for id in action.tweet_ids),
+            Kind.REMOVE: sensitive.keys().isdisjoint(action.tweet_ids),
+        }
+        return has_effect.get(action.kind, True)
+
+    return [
+        Finding(f"action {action.id}", _NO_EFFECT, action.id)
+        for action in actions
+        if action.case_id in users and not is_right(action, users[action.case_id])
+    ]
+
+
+def _find_left(user_ids: Collection[int]) -> list[Finding]:
+    deleted = find_deleted(user_ids)
+    cases = Case.objects.filter(id__in=deleted, is_deleted=False).values_list("id", flat=True)
+    sent = Report.objects.filter(reporter_id__in=deleted).values_list("reporter_id", flat=True)
+    return [Finding(f"user {id}", _LEFT, id) for id in deleted & {*cases, *sent}]
+
+
+CHECK = Check(
+    name="moderation",
+    unit="actions",
+    find=find,
+    recheck=recheck,
+    repair=repair,
+    waits_for=lambda _: ["moderation"],
+)

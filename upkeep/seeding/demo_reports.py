@@ -1,0 +1,34 @@
+"""The demo's reports, which wait for a moderator."""
+
+import random
+from collections.abc import Iterable, Mapping
+from datetime import datetime, timedelta
+
+from accounts.models import User
+from moderation.models import Reason, Report, Snapshot
+from moderation.services.reporting import store
+from tweets.models import Tweet
+from upkeep.seeding.rows import id_at
+
+_REPORTED = "New personal best"  # the start of a tweet by dave
+_TEXTS = {
+    "frank": "He has now told me this time on three sites and at my front door.",
+    "judy": "I am happy for him, but is this advertising?",
+}
+
+
+def add_reports(
+    users: Mapping[str, User], tweets: Iterable[Tweet], now: datetime, draw: random.Random
+) -> None:
+    tweet = next(one for one in tweets if one.content.startswith(_REPORTED))
+    dave = users["dave"]
+    for name, text in _TEXTS.items():
+        id = id_at(now - timedelta(minutes=draw.uniform(5, 60)), draw)
+        report = Report(
+            id=id, case_id=dave.id, reporter_id=users[name].id, reason=Reason.SPAM, text=text
+        )
+        snapshots = [
+            Snapshot(text=f"{dave.display_name}\n{dave.bio}"),
+            Snapshot(tweet_id=tweet.id, text=tweet.content),
+        ]
+        store(report, snapshots, username=dave.username)

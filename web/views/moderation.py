@@ -1,0 +1,160 @@
+"""Reports, and moderators' decisions as the person concerned reads them."""
+
+import secrets
+from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
+
+from django.http import HttpResponse, QueryDict
+from django.shortcuts import redirect
+
+from accounts import operations as accounts
+from common import suspension
+from common.errors import NotFound, Unauthenticated
+from common.ids import created_at
+from common.times import format_time
+from hydration.shapes import Json
+from moderation import operations as moderation
+from tweets import operations as tweets
+from web.pages import find_origin, is_part, page, show, signed_in, submit
+from web.unsent import form_page
+from web.visitors import Request, remember_moderator
+
+_SUSPENDED = "/suspended"
+_COOKIE = "suspension"
+_OFFERED = 19  # with the tweet from whose menu the form was opened, as many as a report takes
+# The heading of each kind of action, and its consequence.
+_KINDS = {
+    "warn": ("You were warned", "Your account works as before."),
+    "sensitive": ("Tweets were marked as sensitive", "Readers see them only after a press."),
+    "limit": (
+        "Your account was hidden from search, trends and public lists",
+        "Your followers and visitors of your profile still see your tweets.",
+    ),
+    "suspend": ("Your account was suspended", "Nobody sees your profile and tweets."),
+    "remove": ("Tweets were removed", "They cannot be restored."),
+    "remove_media": ("Pictures were removed", "They cannot be restored."),
+}
+
+
+@form_page
+def report(request: Request, name: str) -> HttpResponse:
+    """Sends a report, and then offers to mute and to block."""
+    user = accounts.get_user(name)["user"]
+    typed = request.POST or request.unsent or request.GET
+    context: Json = {"user": user, "back": f"/@{name}"}
+    if "sent" in request.GET:
+        return show(request, "reported.html", **context)
+    context["next"] = find_origin(request)
+    first = typed.get("tweet", "")
+    chosen = typed.getlist("tweet_ids") if "key" in typed else [first]
+
+    def save() -> HttpResponse:
+        moderation.report(
+            user_id=user["id"],
+            reason=typed.get("reason", ""),
+            tweet_ids=typed.getlist("tweet_ids"),
+            text=typed.get("text", ""),
+            idempotency_key=typed.get("key"),
+        )
+        if is_part(request):
+            return show(request, "reported.html", **context)
+        return redirect(f"{request.path}?sent=1")
+
+    return submit(
+        request,
+        "report.html",
+        save,
+        reasons=moderation.REASONS.items(),
+        offered=_offer_tweets(user, first),
+        first=first,
+        chosen=chosen,
+        reason=typed.get("reason"),
+        text=typed.get("text", ""),
+        key=typed.get("key") or secrets.token_urlsafe(),
+        **context,
+    )
+
+
+def _offer_tweets(user: Json, first: str) -> list[Json]:
+    found = tweets.list_of_user(user["id"], limit=_OFFERED)["tweets"]
+    if first:
+        with suppress(NotFound):
+            found.insert(0, tweets.get_thread(first, limit=1)["tweet"])
+    return list({one["id"]: one for one in found if one["user_id"] == user["id"]}.values())
+
+
+@form_page
+def decisions(request: Request) -> HttpResponse:
+    account = accounts.get_account()["user"]
+    response = _show_decisions(
+        request,
+        moderation.list_actions,
+        moderation.answer_action,
+        moderates=account.get("moderator", False),
+    )
+    remember_moderator(response, account)
+    return response
+
+
+@signed_in
+def queue(request: Request) -> HttpResponse:
+    """Leads moderators to the admin, which has its own sign-in. Others do not learn its path."""
+    if not accounts.get_account()["user"].get("moderator"):
+        raise NotFound("there is no such page")
+    return redirect("admin:moderation_case_changelist")
+
+
+def enter_suspended(request: Request, *, email: str, password: str) -> HttpResponse:
+    """Follows a log-in that was refused because the account is suspended."""
+    token = accounts.log_in_suspended(email=email, password=password)["token"]
+    response = redirect(_SUSPENDED)
+    response.set_cookie(
+        _COOKIE,
+        token,
+        max_age=suspension.VALID,
+        path=_SUSPENDED,
+        httponly=True,
+        samesite="Lax",
+        secure=request.is_secure(),
+    )
+    return response
+
+
+@page
+def suspended(request: Request) -> HttpResponse:
+    token = request.COOKIES.get(_COOKIE)
+    if token and not request.visitor and "leave" not in request.POST:
+        with suppress(Unauthenticated):
+            read = partial(moderation.list_actions_suspended, token=token)
+            answer = partial(moderation.answer_action_suspended, token=token)
+            return _show_decisions(request, read, answer)
+    response = redirect("/login?next=/settings/moderation")
+    response.delete_cookie(_COOKIE, path=_SUSPENDED)
+    return response
+
+
+def _show_decisions(
+    request: Request, read: Callable[..., Json], answer: Callable[..., Json], **context: object
+) -> HttpResponse:
+    found = read(cursor=request.GET.get("cursor") or None)
+    typed = request.POST or (request.unsent if request.visitor else QueryDict())
+    action_id, text = typed.get("action_id", ""), typed.get("text", "")
+
+    def save() -> HttpResponse:
+        answer(action_id, text=text)
+        return redirect(request.get_full_path())
+
+    return submit(
+        request,
+        "decisions.html",
+        save,
+        actions=found["actions"],
+        cursor=found["next"],
+        kinds=_KINDS,
+        posted_at=lambda id: format_time(created_at(int(id))),
+        reasons=moderation.REASONS,
+        action_id=action_id,
+        text=text,
+        **context,
+    )
