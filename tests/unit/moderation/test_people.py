@@ -1,0 +1,90 @@
+"""Reporters and the people concerned, in the API and on pages without scripts."""
+
+from functools import partial
+
+from django.test import Client
+
+from moderation.models import Snapshot
+from tests.support.factories import PASSWORD
+from tests.support.moderation import QUEUE, report, told
+
+
+def browse(user):
+    client = Client()
+    client.post("/login", {"email": user.email, "password": PASSWORD})
+    return client
+
+
+def test_the_person_reads_the_decision_and_nothing_of_reporters(
+    alice, author, reporter, desk, drain
+):
+    report(reporter, author)
+    desk.act("dismiss")
+    report(reporter, author, text="secret")
+    desk.press(note="1", text="secret")
+    desk.act("warn", explanation="<i>Stop</i>")
+    drain()
+
+    assert [one["kind"] for one in told(author)] == ["warn"]
+    assert author.client.get("/users/me/notifications/unread").json()["unread"] == 1
+    browser = browse(alice)
+    notices, page = browser.get("/notifications").text, browser.get("/settings/moderation").text
+    assert 'href="/settings/moderation">Moderators' in notices
+    assert "&lt;i&gt;Stop" in page
+    shown = notices + page + str(told(author))
+    assert not [word for word in ("secret", "bob", "mona", str(reporter.id)) if word in shown]
+
+
+def test_one_answer_returns_to_the_queue(author, desk):
+    action = desk.act("warn")
+    answer = partial(author.client.post, f"/users/me/moderation/{action}/answer")
+
+    assert [answer({"text": text}).status_code for text in ("No", "No", "Yes")] == [200, 200, 409]
+    assert desk.queue() == desk.queue(state="answered") == [("alice", 0, 1)]
+
+    desk.press(uphold=action)
+    assert desk.queue() == []
+    assert told(author)[0]["upheld_at"]
+
+
+def test_a_suspended_person_reads_and_answers_and_nothing_else(alice, desk, api):
+    action = desk.act("suspend", explanation="Too many pills")
+    wrong = {"email": alice.email, "password": "wrong"}
+    assert api.post("/users/login/suspended", wrong).status_code == 401
+    browser = browse(alice)
+
+    assert "Too many pills" in browser.get("/suspended").text
+    browser.post("/suspended", {"action_id": action, "text": "I was hacked"})
+    assert "I was hacked" in desk.read()
+    assert browser.get("/home").status_code == 302
+    api.credentials(HTTP_AUTHORIZATION=f"Bearer {browser.cookies['suspension'].value}")
+    assert api.get("/users/me").status_code == 401
+    browser.post("/suspended", {"leave": ""})
+    assert browser.get("/suspended").status_code == 302
+
+
+def test_the_form_keeps_a_refused_report_and_offers_mute_and_block(author, bob):
+    tweet, browser = author.post(), browse(bob)
+    address = f"/@alice/report?tweet={tweet}"
+    assert address in browser.get("/@alice").text
+    assert f'value="{tweet}" checked' in browser.get(address).text
+    form = {"key": "k", "tweet_ids": tweet, "text": "all day"}
+
+    refused = browser.post("/@alice/report", form).text
+    assert "Choose a reason" in refused
+    assert "all day" in refused
+    sent = browser.post("/@alice/report", form | {"reason": "spam"}, follow=True).text
+
+    assert "/@alice/mute" in sent
+    assert "/@alice/block" in sent
+    assert Snapshot.objects.filter(tweet_id=tweet).count() == 1
+
+
+def test_only_moderators_are_led_to_the_queue_which_asks_again(mona, bob):
+    moderator, other = browse(mona), browse(bob)
+
+    assert '"/moderate"' in moderator.get("/settings").text
+    assert moderator.get("/moderate")["Location"] == QUEUE
+    assert "/admin/login/" in moderator.get(QUEUE)["Location"]
+    assert '"/moderate"' not in other.get("/settings/moderation").text
+    assert other.get("/moderate").status_code == 404

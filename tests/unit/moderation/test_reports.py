@@ -1,0 +1,124 @@
+"""Reports, and how long their copies stay."""
+
+from datetime import timedelta
+from functools import partial
+
+import pytest
+from django.utils import timezone
+
+from accounts import services as accounts
+from accounts.models import Restriction
+from common.ids import new_id
+from media.models import Media
+from media.services.pruning import prune_media
+from moderation.models import Action, Case, Note, Report, Snapshot
+from moderation.permissions import Moderator
+from moderation.services import deciding, reporting
+from moderation.services.pruning import prune_reports
+from tests.support.factories import UserFactory
+from tests.support.moderation import Desk, report
+from tests.support.races import at_once, kinds
+from tests.support.uploads import loads, make_picture, post_picture, stored_keys
+from tweets.models import SensitiveMark
+
+
+def prune_after(days):
+    Report.objects.exclude(closed_at=None).update(closed_at=timezone.now() - timedelta(days=days))
+    Media.objects.update(kept_until=None)
+    prune_reports()
+    prune_media()
+
+
+def test_a_refused_report_names_the_field(author, reporter, reader):
+    refused = [
+        ("user_id", report(reporter, reporter)),
+        ("reason", report(reporter, author, reason="boring")),
+        ("text", report(reporter, author, text="x" * 1001)),
+        ("tweet_ids", report(reporter, author, *range(1, 22))),
+        ("tweet_ids", report(reporter, author, reader.post())),
+    ]
+
+    for field, answer in refused:
+        assert list(answer.json()["error"]["fields"]) == [field]
+    assert not Report.objects.exists()
+
+
+def test_a_repeated_key_sends_one_report(author, reporter):
+    tweet = author.post()
+    first = report(reporter, author, tweet, key="k").json()
+    author.client.delete(f"/tweet/{tweet}")
+
+    assert report(reporter, author, tweet, key="k").json() == first
+    assert report(reporter, author, key="k").status_code == 422
+    assert Report.objects.count() == 1
+
+
+def test_a_person_sends_fifty_reports_a_day(author, reporter, reader):
+    report(reporter, author)
+    Report.objects.bulk_create(
+        Report(id=new_id(), case_id=author.id, reporter_id=reporter.id) for _ in range(49)
+    )
+
+    assert report(reporter, author).status_code == 429
+    assert report(reader, author).status_code == 200
+
+
+def test_copies_outlive_edits_and_removal_by_thirty_days(author, reporter, desk, drain):
+    picture = make_picture(author.id)
+    tweet = post_picture(author.client, picture, content="<b>pills</b>")
+    address = f"/admin/media/media/{picture.id}/reported/"
+    assert desk.client.get(address).status_code == 404
+    report(reporter, author, tweet["id"])
+    author.client.patch(f"/tweet/{tweet['id']}", {"content": "kittens"})
+    desk.act("remove", tweet["id"])
+    desk.select("media/media", "delete_selected", picture.id)
+    drain()
+
+    prune_after(29)
+    assert "&lt;b&gt;pills" in desk.read()
+    assert b"".join(desk.client.get(address).streaming_content)
+    assert not loads(tweet["media"][0]["url"])
+    assert Desk(UserFactory.create(is_staff=True), 0).client.get(address).status_code == 403
+
+    prune_after(31)
+    assert "pills" not in desk.read()
+    assert desk.client.get(address).status_code == 404
+    assert stored_keys() == set()
+
+
+def test_deleted_accounts_leave_reports_for_their_time_and_then_the_log(
+    author, reporter, desk, drain
+):
+    tweet = author.post("pills")
+    report(reporter, author, tweet)
+    desk.act("sensitive", tweet)
+    desk.undo(desk.act("limit"))
+    desk.press(note="1", text="again")
+    report(reporter, author, tweet)
+    for person in (author, reporter):
+        accounts.delete_user(user_id=person.id)
+    drain()
+
+    prune_after(31)
+    assert Report.objects.get().reporter_id is None
+    assert "pills" in desk.read()
+    desk.act("dismiss")
+    prune_after(31)
+
+    for model in (Case, Action, Note, Snapshot, Restriction, SensitiveMark):
+        assert not model.objects.exists(), model
+    assert "(deleted)" in desk.client.get("/admin/moderation/logentry/").text
+
+
+@pytest.mark.long
+def test_racing_reports_are_counted_and_one_of_racing_moderators_decides(
+    transactional_db, alice, bob, carol
+):
+    send = partial(reporting.report, user_id=alice.id, reason="spam")
+    same = partial(send, reporter_id=bob.id, idempotency_key="k")
+    assert kinds(at_once([same, partial(send, reporter_id=carol.id)] * 4)) == ["Report"] * 8
+    assert Case.objects.get().num_reports == 5
+
+    root = Moderator(id=1, username="root", is_superuser=True)
+    act = partial(deciding.act, root, "suspend", user_id=alice.id, seen=new_id())
+    assert kinds(at_once([act] * 3)) == ["Action", "Conflict", "Conflict"]
