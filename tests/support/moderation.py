@@ -4,6 +4,7 @@ from typing import Any
 
 from django.contrib.auth.models import Group
 from django.test import Client
+from rest_framework.test import APIClient
 
 from accounts.models import User
 from common.db import alias
@@ -12,6 +13,7 @@ from moderation import roles
 from moderation.models import Action
 from tests.support.factories import UserFactory
 from tests.support.timelines import Person
+from tweets.models import Tweet
 
 QUEUE = "/admin/moderation/case/"
 
@@ -29,6 +31,11 @@ def report(
     body = {"user_id": str(user.id), "reason": "spam", "tweet_ids": list(map(str, tweet_ids))}
     headers = {"Idempotency-Key": key} if key else {}
     return reporter.client.post("/reports", body | fields, headers=headers)
+
+
+def report_tweet(tweet: Tweet, api: APIClient) -> Any:
+    body = {"user_id": str(tweet.user_id), "reason": "spam", "tweet_ids": [str(tweet.id)]}
+    return api.post("/reports", body)
 
 
 def told(person: Person) -> list[dict[str, Any]]:

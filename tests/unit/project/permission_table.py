@@ -132,6 +132,13 @@ POST    /users/me/notifications/read                        401     200    200  
 POST    /users/me/notifications/read-each                   401     200    200    401        200
 DELETE  /users/me/notifications/<notification_id>           401     204    404    401        404
 
+POST    /reports                                            401     422    200    401        200
+GET     /users/me/moderation                                401     200    200    401        200
+POST    /users/me/moderation/<action_id>/answer             401     200    404    401        404
+POST    /users/login/suspended                              401     401    401    200        401
+POST    /suspension/actions                                 401     401    401    200        401
+POST    /suspension/actions/<action_id>/answer              401     401    401    404        401
+
 POST    /media                                              401     200    200    401        200
 GET     /media/<media_id>                                   401     200    404    401        404
 PATCH   /media/<media_id>                                   401     200    404    401        404
@@ -295,6 +302,32 @@ GET     /admin/tweets/like/<object_id>/change/              302     302    302  
 POST    /admin/tweets/like/<object_id>/change/              302     302    302    302        403
 GET     /admin/tweets/like/<object_id>/                     302     302    302    302        302
 POST    /admin/tweets/like/<object_id>/                     302     302    302    302        302
+GET     /admin/moderation/case/                             302     302    302    302        200
+POST    /admin/moderation/case/                             302     302    302    302        200
+GET     /admin/moderation/case/add/                         302     302    302    302        403
+POST    /admin/moderation/case/add/                         302     302    302    302        403
+GET     /admin/moderation/case/<object_id>/history/         302     302    302    302        200
+POST    /admin/moderation/case/<object_id>/history/         302     302    302    302        200
+GET     /admin/moderation/case/<object_id>/delete/          302     302    302    302        403
+POST    /admin/moderation/case/<object_id>/delete/          302     302    302    302        403
+GET     /admin/moderation/case/<object_id>/change/          302     302    302    302        200
+POST    /admin/moderation/case/<object_id>/change/          302     302    302    302        200
+GET     /admin/moderation/case/<object_id>/                 302     302    302    302        302
+POST    /admin/moderation/case/<object_id>/                 302     302    302    302        302
+
+GET     /admin/moderation/logentry/                         302     302    302    302        200
+POST    /admin/moderation/logentry/                         302     302    302    302        200
+GET     /admin/moderation/logentry/add/                     302     302    302    302        403
+POST    /admin/moderation/logentry/add/                     302     302    302    302        403
+GET     /admin/moderation/logentry/<object_id>/history/     302     302    302    302        200
+POST    /admin/moderation/logentry/<object_id>/history/     302     302    302    302        200
+GET     /admin/moderation/logentry/<object_id>/delete/      302     302    302    302        403
+POST    /admin/moderation/logentry/<object_id>/delete/      302     302    302    302        403
+GET     /admin/moderation/logentry/<object_id>/change/      302     302    302    302        200
+POST    /admin/moderation/logentry/<object_id>/change/      302     302    302    302        403
+GET     /admin/moderation/logentry/<object_id>/             302     302    302    302        302
+POST    /admin/moderation/logentry/<object_id>/             302     302    302    302        302
+
 GET     /admin/media/media/                                 302     302    302    302        200
 POST    /admin/media/media/                                 302     302    302    302        200
 GET     /admin/media/media/add/                             302     302    302    302        403
@@ -307,6 +340,8 @@ GET     /admin/media/media/<object_id>/change/              302     302    302  
 POST    /admin/media/media/<object_id>/change/              302     302    302    302        403
 GET     /admin/media/media/<object_id>/                     302     302    302    302        302
 POST    /admin/media/media/<object_id>/                     302     302    302    302        302
+GET     /admin/media/media/<object_id>/reported/            302     302    302    302        404
+POST    /admin/media/media/<object_id>/reported/            302     302    302    302        404
 GET     /admin/media/media/<object_id>/file/                302     302    302    302        200
 POST    /admin/media/media/<object_id>/file/                302     302    302    302        200
 GET     /admin/notifications/notification/                  302     302    302    302        200
@@ -354,6 +389,8 @@ user_service.User/GetFilters           UNAUTHENTICATED  found  none   none      
 user_service.User/GetListMemberIds     UNAUTHENTICATED  none   NOT_FOUND NOT_FOUND NOT_FOUND
 user_service.User/ImportRelations      UNAUTHENTICATED  none   none   none       none
 user_service.User/FindDeleted          UNAUTHENTICATED  none   none   none       none
+user_service.User/GetStandings         UNAUTHENTICATED  found  found  found      found
+user_service.User/Restrict             UNAUTHENTICATED  none   none   none       none
 user_service.User/FindHidden           UNAUTHENTICATED  found  found  found      found
 user_service.User/RefreshPictures      UNAUTHENTICATED  none   none   none       none
 user_service.User/RemoveFollows        UNAUTHENTICATED  none   none   none       none
@@ -372,6 +409,8 @@ tweet_service.Tweet/FindMarks          UNAUTHENTICATED  none   none   none      
 tweet_service.Tweet/ImportTweets       UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindImported       UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/ImportBookmarks    UNAUTHENTICATED  found  found  found      found
+tweet_service.Tweet/MarkSensitive      UNAUTHENTICATED  none   none   none       none
+tweet_service.Tweet/RemoveTweets       UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindUndone         UNAUTHENTICATED  none   found  found      found
 tweet_service.Tweet/FindFailedDrafts   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindDraftedMedia   UNAUTHENTICATED  none   none   none       none
@@ -382,6 +421,7 @@ user_service.User/CheckPassword        UNAUTHENTICATED  none   none   UNAUTHENTI
 user_service.User/GetOwnData           UNAUTHENTICATED  found  none   none       none
 tweet_service.Tweet/GetOwnData         UNAUTHENTICATED  found  none   none       none
 media_service.Media/GetOwnData         UNAUTHENTICATED  found  none   none       none
+moderation_service.Moderation/FindReportedMedia UNAUTHENTICATED  none   none   none       none
 media_service.Media/Claim              UNAUTHENTICATED  found  invalid invalid   invalid
 media_service.Media/ImportUpload       UNAUTHENTICATED  invalid invalid invalid  invalid
 media_service.Media/GetAttachments                 UNAUTHENTICATED found found found found
@@ -399,6 +439,8 @@ accounts.confirm_email       user_id=1 owner_id=1                     allowed
 accounts.confirm_email       user_id=2 owner_id=1                     forbidden
 accounts.log_in              account=active                           allowed
 accounts.log_in              account=suspended                        not_authenticated
+accounts.log_in_suspended    account=suspended                        allowed
+accounts.log_in_suspended    account=active                           not_authenticated
 accounts.use_account         account=active                           allowed
 accounts.use_account         account=suspended                        not_authenticated
 accounts.use_account         account=none                             not_authenticated
@@ -448,6 +490,8 @@ accounts.manage              by_superuser=no of_staff=yes             forbidden
 
 tweets.delete_tweet          user_id=1 author_id=1                    allowed
 tweets.delete_tweet          user_id=2 author_id=1                    forbidden
+tweets.unmark_sensitive      by_moderator=no                          allowed
+tweets.unmark_sensitive      by_moderator=yes                         forbidden
 tweets.edit_tweet            user_id=1 author_id=1                    allowed
 tweets.edit_tweet            user_id=2 author_id=1                    forbidden
 tweets.use_draft             user_id=1 author_id=1                    allowed
@@ -466,6 +510,18 @@ tweets.share_tweet           user_id=1 author_id=1 visibility=followers allowed
 tweets.share_tweet           user_id=1 author_id=1 visibility=mentioned forbidden
 archives.use_job             user_id=1 owner_id=1                     allowed
 archives.use_job             user_id=2 owner_id=1                     not_found
+moderation.report            reporter_id=1 user_id=2                  allowed
+moderation.report            reporter_id=1 user_id=1                  invalid
+moderation.read_case         moderator=junior user_id=2               allowed
+moderation.read_case         moderator=junior user_id=1               forbidden
+moderation.know_reporters    moderator=junior user_id=2               allowed
+moderation.know_reporters    moderator=root user_id=1                 forbidden
+moderation.decide            moderator=junior kind=warn user_id=2 of_staff=no allowed
+moderation.decide            moderator=junior kind=warn user_id=2 of_staff=yes forbidden
+moderation.decide            moderator=junior kind=suspend user_id=2 of_staff=no forbidden
+moderation.decide            moderator=junior kind=remove user_id=2 of_staff=no forbidden
+moderation.decide            moderator=root kind=suspend user_id=2 of_staff=yes allowed
+moderation.decide            moderator=root kind=suspend user_id=1 of_staff=yes forbidden
 media.use_upload             user_id=1 owner_id=1 state=ready         allowed
 media.use_upload             user_id=2 owner_id=1 state=ready         not_found
 media.use_upload             user_id=1 owner_id=1 state=removed       not_found

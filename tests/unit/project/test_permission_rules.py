@@ -11,6 +11,7 @@ from django.conf import settings
 
 from common.errors import ServiceError
 from common.permissions import Rule
+from moderation.permissions import Moderator
 from tests.unit.project import permission_table
 
 
@@ -22,6 +23,8 @@ class Account:
 _FACTS: dict[str, Any] = {
     "active": Account(is_active=True),
     "suspended": Account(is_active=False),
+    "junior": Moderator(id=1, username="junior", permissions={"moderation.change_case"}),
+    "root": Moderator(id=1, username="root", is_superuser=True),
     "none": None,
     "yes": True,
     "no": False,

@@ -25,21 +25,25 @@ from accounts.models import Application, SitePage, User
 from accounts.services.recovery import make_link
 from common.chat_ids import chat_id_of
 from common.http.revocation import revocations
+from common.suspension import issue_token
 from grpc_services import credentials
 from grpc_services.clients import polls
 from grpc_services.generated import (
     media_service_pb2,
+    moderation_service_pb2,
     notification_service_pb2,
     tweet_service_pb2,
     user_service_pb2,
 )
 from grpc_services.generated.media_service_pb2_grpc import MediaStub
+from grpc_services.generated.moderation_service_pb2_grpc import ModerationStub
 from grpc_services.generated.notification_service_pb2_grpc import NotificationStub
 from grpc_services.generated.tweet_service_pb2_grpc import TweetStub
 from grpc_services.generated.user_service_pb2_grpc import UserStub
 from grpc_services.servers import Server
 from media.names import name_of
 from messaging.models import OutboxEvent
+from moderation.models import Case, LogEntry
 from notifications.expected import Key
 from notifications.models import Notification
 from notifications.services import refresh
@@ -159,6 +163,9 @@ class Scenario:
         self.list = services.create_list(user_id=self.owner.id, name="Friends")
         self.export = make_export(self.owner.id)
         self.picture = make_picture(self.owner.id)
+        case = Case.objects.create(id=self.owner.id, username="owner")
+        self.action = case.actions.create(id=1, kind="warn")
+        self.entry = LogEntry.objects.create(id=1, user_id=self.owner.id)
         self.group = Group.objects.create(name="moderators")
         self.tokens = {role: tokens.issue(user) for role, user in self.users.items()}
         self.cookies = {role: _log_in(user) for role, user in self.users.items()}
@@ -196,6 +203,8 @@ class Scenario:
             "/admin/tweets/tweet/": self.tweet.id,
             "/admin/tweets/like/": self.like.id,
             "/admin/notifications/notification/": self.notification.id,
+            "/admin/moderation/case/": self.owner.id,
+            "/admin/moderation/logentry/": self.entry.id,
             "/admin/media/media/": self.picture.id,
             "/admin/messaging/outboxevent/": OutboxEvent.objects.latest("id").id,
             "/admin/auth/group/": self.group.id,
@@ -227,6 +236,7 @@ class Scenario:
             "<media_id>": str(self.picture.id),
             "<job_id>": str(self.export.id),
             "<file_name>": name_of(self.picture, self.picture.file_key),
+            "<action_id>": str(self.action.id),
             "<tag>": "snow",
         }
         for name, value in values.items():
@@ -236,6 +246,7 @@ class Scenario:
     def body(self, call: str, role: str, refresh: str) -> str:
         content = {"content": "hello"}
         link = {"link": mails.make_link(self.owner.id, self.owner.email)}
+        token = issue_token(self.users[role].id) if role == "suspended" else refresh
         bodies: dict[str, Any] = {
             "POST /users/register": {
                 "email": "new@example.com",
@@ -264,6 +275,11 @@ class Scenario:
             "PATCH /lists/<list_id>": {"name": "Family"},
             "POST /users/me/notifications/read-each": {"ids": [str(self.notification.id)]},
             "POST /users/me/notifications/read": {"up_to": str(self.notification.id)},
+            "POST /reports": {"user_id": str(self.owner.id), "reason": "spam"},
+            "POST /users/me/moderation/<action_id>/answer": {"text": "hello"},
+            "POST /users/login/suspended": {"email": f"{role}@example.com", "password": PASSWORD},
+            "POST /suspension/actions": {"token": token},
+            "POST /suspension/actions/<action_id>/answer": {"token": token, "text": "hello"},
             "POST /follow": {"following_id": str(self.owner.id)},
             "PATCH /media/<media_id>": {"alt": "hello"},
             "POST /threads": body_of("hello"),
@@ -343,12 +359,14 @@ _FILES = {
     "tweets": tweet_service_pb2,
     "notifications": notification_service_pb2,
     "media": media_service_pb2,
+    "moderation": moderation_service_pb2,
 }
 _STUBS = {
     "accounts": UserStub,
     "tweets": TweetStub,
     "notifications": NotificationStub,
     "media": MediaStub,
+    "moderation": ModerationStub,
 }
 RPC = {
     name: dict(zip(ROLES, answers, strict=True))
@@ -412,6 +430,8 @@ def _ask(
     ids["increments"] = [{"user_id": ids["user_id"], "idempotency_key": role}]
     ids |= {"viewer_ids": ids["user_ids"], "kind": "like"}
     ids |= {"ids": [str(scenario.picture.id)], "owner_id": ids["user_id"], "purpose": "tweet"}
+    if method.name == "RemoveTweets":  # later rows need the tweet
+        ids["tweet_ids"] = ["1"]
     asked = method.input_type
     for field in asked.fields:
         if field.type == FieldDescriptor.TYPE_FIXED64 and field.is_repeated:

@@ -22,6 +22,7 @@ from search.rebuild import rebuild
 from tests.support.drafts import refer_to
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
 from tests.support.lists import put
+from tests.support.moderation import report_tweet
 from tests.support.uploads import make_picture
 from tests.unit.project.rollback import rolled_back
 from tests.unit.project.visibility_table import TABLE
@@ -254,7 +255,7 @@ RPCS: dict[str, Callable[[Collection[int], Collection[int], int | None], set[int
 # The signs of the cells
 
 WITH_CONTENT = ("/tweet", "/tweet/<tweet_id>/reply")
-REFUSED = {401: "401", 403: "!", 404: "-"}
+REFUSED = {422: "422", 401: "401", 403: "!", 404: "-"}
 
 
 def ask(scenario: Scenario, row: str, api: APIClient, tweets: Sequence[Tweet]) -> list[str]:
@@ -265,6 +266,8 @@ def ask(scenario: Scenario, row: str, api: APIClient, tweets: Sequence[Tweet]) -
         return [tweet.visibility[0] if tweet.id in found else "-" for tweet in tweets]
     if ": a thread's" in row:
         return [sign(refer_to(tweet, row, api), tweet) for tweet in tweets]
+    if row == "POST /reports":
+        return [sign(report_tweet(tweet, api), tweet) for tweet in tweets]
     if row in TAKING_BACK:
         return take_back(scenario, row, api, tweets)
     if ": quote_of" in row or ("<tweet_id>" in row and row not in SHOWN):

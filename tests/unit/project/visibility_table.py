@@ -56,6 +56,10 @@ pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----   
 ---- ----     ----      ----     ---m      ---m  ---m   ----    ----     ----      401
     GET    /users/me/conversations/<conversation_id>
 
+# Nobody reports themselves.
+422  puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----      401
+    POST   /reports
+
 # People find and take back all their own marks.
 pufm puf.     pu..      pu..     pufm      pufm  pufm   ....    ....     ....      pu--
     GET    /users/<name>/tweets: the viewer's own reposts
