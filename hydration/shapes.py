@@ -64,7 +64,7 @@ def example(shape: Iterable[Field]) -> Json:
 ID = Kind(str, serializers.CharField)
 TEXT = Kind(None, serializers.CharField)
 TEXT_OR_EMPTY = Kind(None, partial(serializers.CharField, allow_blank=True))
-TEXTS = Kind(list, partial(serializers.ListField, child=serializers.CharField()))
+TEXTS = Kind(list, lambda **given: serializers.ListField(child=serializers.CharField(), **given))
 COUNT = Kind(None, serializers.IntegerField)
 NUMBER = Kind(None, serializers.FloatField)
 FLAG = Kind(None, serializers.BooleanField)

@@ -109,6 +109,10 @@ def chat(request: Request, chat_id: int) -> HttpResponse:
     return _show_or_send(request, found["conversation"]["users"], found["tweets"], found["next"])
 
 
+def chat_address(tweet: Json) -> str:
+    return f"/messages/{chat_id_of(map(int, readers_of(tweet)))}"
+
+
 def _show_or_send(
     request: Request, users: Sequence[Json], found: Sequence[Json] = (), cursor: str | None = None
 ) -> HttpResponse:
@@ -150,7 +154,7 @@ def _send(request: Request, users: Sequence[Json]) -> HttpResponse:
         visibility="mentioned",
         idempotency_key=sha256(f"{key} {content}".encode()).hexdigest() if key else None,
     )["tweet"]
-    return redirect(f"/messages/{chat_id_of(map(int, readers_of(tweet)))}")
+    return redirect(chat_address(tweet))
 
 
 def _names(users: Sequence[Json]) -> str:

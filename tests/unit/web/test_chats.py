@@ -32,6 +32,7 @@ def test_a_message_is_sent_found_read_and_answered(
     assert "not end-to-end encrypted" in page
     assert MARKED not in page + reader.get("/home").text
     assert reader.get("/notifications/unread").json() == {"unread": 0}
+    assert f'href="{chat}"' in reader.get("/notifications").text
 
     assert "x" * 280 in reader.post(chat, {"content": "x" * 280}).text  # refused, and kept
     assert reader.post(chat, {"content": "Hello"})["Location"] == chat
