@@ -18,6 +18,7 @@ from hydration.visibility import People
 # The facts that the rule needs.
 _FACTS = ("following", "blocking", "blocked_by", "muting", "filtering")
 _NO_MARKS = Marks()
+_UNMARKED = mark_of(_NO_MARKS)
 _BATCH = 300  # entries that are read at once
 
 
@@ -63,8 +64,8 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
             if parts is None:
                 people = People(viewer_id, shared.people.users, relations.get(viewer_id, {}))
                 parts = own[viewer_id] = Parts(people, shared.entries)
-            found = marks.get(Marked(tweet.tweet_id, viewer_id), _NO_MARKS)
-            parts.marks[tweet.tweet_id] = mark_of(found)
+            found = marks.get(Marked(tweet.tweet_id, viewer_id))
+            parts.marks[tweet.tweet_id] = mark_of(found) if found else _UNMARKED
             for one in polls:
                 assert one.poll
                 choices = marks.get(Marked(one.tweet_id, viewer_id), _NO_MARKS).choices

@@ -34,5 +34,8 @@ _ = get_resolver().url_patterns  # imports the views, which the first request wo
 # Objects loaded here live as long as the process: exempt them from garbage collection.
 gc.collect()
 gc.freeze()
+# An event for hundreds of sockets makes thousands of short-lived objects. At Python's threshold of
+# 700 they count as old, and cause full collections, which stop the process.
+gc.set_threshold(10_000)
 
 startup.start()
