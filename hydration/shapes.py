@@ -294,7 +294,7 @@ TWEET = (
     ),
     Field(
         "filtered",
-        Kind(None, partial(serializers.ListField, child=serializers.CharField())),
+        TEXTS,
         help_text="your muted words that the tweet has, if any: fold it behind them",
         is_optional=True,
     ),
