@@ -147,3 +147,5 @@ spec:
   triggers:
     - type: rabbitmq
       metadata: {hostFromEnv: RABBITMQ_URL, protocol: amqp, queueName: media, mode: QueueLength, value: "1000"}
+    - type: rabbitmq
+      metadata: {hostFromEnv: RABBITMQ_URL, protocol: amqp, queueName: archives, mode: QueueLength, value: "1000"}

@@ -344,6 +344,8 @@ spec:
   triggers:
     - type: rabbitmq
       metadata: {hostFromEnv: RABBITMQ_URL, protocol: amqp, queueName: notifications, mode: QueueLength, value: "1000"}
+    - type: rabbitmq
+      metadata: {hostFromEnv: RABBITMQ_URL, protocol: amqp, queueName: moderation, mode: QueueLength, value: "1000"}
 ---
 apiVersion: apps/v1
 kind: Deployment

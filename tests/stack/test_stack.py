@@ -26,7 +26,16 @@ pytestmark = [pytest.mark.e2e, pytest.mark.slow]
 RUNNING = lifecycle.Stack(NAME, REDIS_DB)
 PGBOUNCER_PORT = PORT + 99
 POOL_SIZE = 5
-SERVICES = ("accounts", "tweets", "feed", "search", "notifications", "media")
+SERVICES = (
+    "accounts",
+    "tweets",
+    "feed",
+    "search",
+    "notifications",
+    "media",
+    "moderation",
+    "archives",
+)
 CLIENTS = 2
 # Programs of each kind that a request needs. Those of other services run the same commands.
 RESTARTED = ("web_1", "web_2", "web_tweets", "accounts_grpc", "live", "relay", "feed_worker")

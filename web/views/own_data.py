@@ -8,7 +8,7 @@ from django.shortcuts import redirect
 
 from archives import operations as archives
 from common import uploads
-from common.errors import Forbidden, Invalid, ServiceError, Unauthenticated
+from common.errors import Forbidden, Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
 from common.http.pagination import MAX_LIMIT
 from web.pages import is_part, problems, show, show_list, signed_in
@@ -54,14 +54,21 @@ def job(request: Request, job_id: int) -> HttpResponse:
     if request.method == "POST":
         archives.remove_job(str(job_id))
         return redirect(_PAGE)
-    found = archives.get_job(str(job_id))["job"]
     if is_part(request):
-        return show(request, "job.html", job=found)
+        return _show_progress(request, str(job_id))
+    found = archives.get_job(str(job_id))["job"]
     page = archives.list_problems(str(job_id), request.GET.get("cursor"), MAX_LIMIT)
     template = "settings_job.html"
     return show_list(
         request, template, template, cursor=page["next"], job=found, problems=page["problems"]
     )
+
+
+def _show_progress(request: Request, job_id: str) -> HttpResponse:
+    try:
+        return show(request, "job.html", job=archives.get_job(job_id)["job"])
+    except NotFound:  # another tab removed it; after an error this one would go on asking
+        return HttpResponse()
 
 
 def _submit(request: Request, form: str, start: Callable[[], None]) -> HttpResponse:

@@ -115,6 +115,8 @@ def test_every_bound_queue_gets_the_event(db, empty_queues):
         "notifications": 2,
         "live": 2,
         "media": 2,
+        "moderation": 0,
+        "archives": 0,
         "search_slices": 0,
         "search_tweets": 2,
         "tweet_counters": 2,

@@ -42,6 +42,7 @@ def test_an_import_shows_its_file_name_and_lines_as_text(
     for text in ("Imported 1 of 2.", "Line 3", "&lt;u&gt;zoe", "&lt;u&gt;.csv"):
         assert text in page
     assert "Imported 1" not in browser.post(address, follow=True).text
+    assert browser.get(address, headers={"HX-Request": "true"}).status_code == 200
 
 
 def test_a_refused_file_keeps_the_choices(alice: User, visit: Visit) -> None:
