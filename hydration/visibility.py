@@ -34,6 +34,15 @@ def audience_of(tweet: Tweet) -> Audience | None:
     return Audience(tweet.visibility == FOLLOWERS, tuple(sorted(tweet.mentioned_ids)))
 
 
+def is_listed(is_limited: bool, relation: Relation) -> bool:
+    """Whether search, public lists and hashtags may bring an account to a viewer.
+
+    An account that moderators limit reaches its followers only. Its profile, threads, and others'
+    reposts show it as before. Trends and the search index have no viewer, and leave it out for all.
+    """
+    return not is_limited or relation.following
+
+
 @dataclass(slots=True)
 class People:
     """Facts about the people behind some tweets, and how one viewer stands to them."""
@@ -64,13 +73,9 @@ class People:
         return max(map(self._hidden_until, user_ids))
 
     def is_listed(self, author_id: int) -> bool:
-        """Whether search, public lists and hashtags may bring the author's tweets to the viewer.
-
-        A limited author reaches followers only. Profiles, threads and reposts are as before.
-        """
-        if not self.is_limited(author_id):
-            return True
-        return self.viewer_id == author_id or self.follows(author_id)
+        """The function `is_listed`, for this viewer."""
+        is_own = self.viewer_id == author_id
+        return is_own or is_listed(self.is_limited(author_id), self._relation(author_id))
 
     def is_limited(self, user_id: int) -> bool:
         return self.show(user_id).endswith(_LIMITED)

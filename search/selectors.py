@@ -74,7 +74,9 @@ def hydrate(hits: Sequence[Hit], viewer_id: int) -> list[Result]:
     ours = [id for id in ids if id is not None]
     try:
         loaded = load(ours, viewer_id=viewer_id)
-        shown = {tweet.entry_id: tweet.json for tweet in loaded if tweet.is_visible}
+        shown = {
+            tweet.entry_id: tweet.json for tweet in loaded if tweet.is_visible and tweet.is_listed
+        }
     except Unavailable:
         shown = _show_indexed(
             [hit for hit, id in zip(hits, ids, strict=True) if id is not None], viewer_id
@@ -123,7 +125,7 @@ def _show_indexed(hits: Sequence[Hit], viewer_id: int) -> dict[int, bytes]:
     shown = {}
     for hit in hits:
         source, user_id = hit.source, int(hit.source["user_id"])
-        if people.may_see(None, author_id=user_id):
+        if people.may_see(None, author_id=user_id) and people.is_listed(user_id):
             created_at = format_time(parse_time(source["created_at"]))
             json = orjson.dumps(
                 {name: source[name] for name in _INDEXED} | UNKNOWN | {"created_at": created_at}

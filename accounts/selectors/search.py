@@ -3,6 +3,7 @@
 from accounts.models import Follow, User
 from accounts.selectors.misspelt import find_misspelt
 from accounts.selectors.people import Person, get_people
+from hydration.visibility import NO_RELATION, is_listed
 
 # Short beginnings fit many users: so many of each kind are compared, in the order of an index.
 _CANDIDATES = 50
@@ -36,9 +37,12 @@ def find_people(text: str, *, viewer_id: int, limit: int) -> list[Person]:
         near = [id for id in find_misspelt(text, viewer_id=viewer_id) if id not in best]
         best += near[: limit + _SPARE]
     people = get_people(best, viewer_id=viewer_id)
-    met = [people[id] for id in best if id in people and not _is_blocked(people[id])]
+    met = [people[id] for id in best if id in people and _is_found(people[id], text)]
     return met[:limit]
 
 
-def _is_blocked(person: Person) -> bool:
-    return person.relation is not None and person.relation.is_blocked
+def _is_found(person: Person, text: str) -> bool:
+    """Strangers find a limited account by its whole username only."""
+    user, relation = person.user, person.relation or NO_RELATION
+    is_named = user.username.lower() == text.lower()
+    return not relation.is_blocked and (is_named or is_listed(user.limited, relation))

@@ -98,10 +98,13 @@ def test_a_limited_account_reaches_followers_and_visitors_only(
     def showing(person):
         return {path for path in everything if str(author.id) in person.client.get(path).text}
 
-    action = desk.act("limit")
     drain()
     index().refresh()
-    assert showing(reader) == showing(reader) == direct  # the second time from the cache
+    action = desk.act("limit")
+    assert showing(reader) == direct  # before any worker has run
+    drain()
+    index().refresh()
+    assert showing(reader) == direct
     assert showing(reporter) >= timelines
     assert tweet in set(author.feed_ids()) & set(author.feed_ids())
     assert trends.calculate() == []
