@@ -133,6 +133,8 @@ class Snapshot(models.Model):
     # null for the profile
     tweet_id = models.BigIntegerField(null=True)
     text = models.TextField()
+    # The tweet is for the mentioned only, so naming it to its author reveals the reporter.
+    is_message = models.BooleanField(default=False, db_default=False)
     # the id, kind and alt text of each picture
     pictures = models.JSONField(default=list)
 

@@ -20,6 +20,7 @@ class Evidence:
 
     tweet_id: int | None
     text: str
+    is_message: bool
     pictures: list[dict[str, Any]]
     num_reports: int
     num_open: int
@@ -39,7 +40,7 @@ def list_evidence(user_id: int, *, limit: int) -> list[Evidence]:
     """The reported versions of the profile and of tweets, those with most open reports first."""
     rows = (
         Snapshot.objects.filter(report__case=user_id)
-        .values("tweet_id", "text", "pictures")
+        .values("tweet_id", "text", "is_message", "pictures")
         .annotate(num_reports=Count("id"), num_open=Count("id", filter=Q(report__closed_at=None)))
         .order_by("-num_open", F("tweet_id").desc(nulls_first=True))
     )

@@ -29,6 +29,11 @@ View = TypeVar("View", bound=Callable[..., Any])
 class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]
     """Asks for a code where ADMIN_TWO_FACTOR is set, or where the user has a device."""
 
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if not settings.ADMIN_TWO_FACTOR:
+            self.fields["otp_token"].widget.attrs["placeholder"] = "only if you have set up codes"
+
     def clean(self) -> dict[str, Any]:
         account = f"admin {self.cleaned_data.get('username', '')}"
         try:

@@ -134,6 +134,8 @@ def _choose_tweets(case: Case, kind: str, chosen: Collection[int] | None, seen: 
         reported = reported.filter(report__closed_at=None)
     else:
         reported = reported.filter(tweet_id__in=chosen)
+    if kind not in ON_TWEETS:
+        reported = reported.filter(is_message=False)
     newest = reported.exclude(tweet_id=None).order_by("-tweet_id").values_list("tweet_id")
     ids = [id for (id,) in newest.distinct()[: selectors.MAX_TWEETS + 1] if id]
     if kind in ON_TWEETS and not 0 < len(ids) <= selectors.MAX_TWEETS:

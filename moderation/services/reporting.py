@@ -47,7 +47,7 @@ def report(
     if user is None or relations[user_id].blocked_by:
         raise no_such("user")
     shown = _get_visible(tweet_ids, user_id, People(reporter_id, relations=relations))
-    snapshots = [_copy_profile(user), *map(_copy_tweet, shown)]
+    snapshots = [copy_profile(user), *map(_copy_tweet, shown)]
 
     def write(id: int) -> Report:
         with atomic("moderation"):
@@ -113,7 +113,7 @@ def _get_visible(ids: Collection[int], author_id: int, people: People) -> list[t
     return visible
 
 
-def _copy_profile(user: accounts.User) -> Snapshot:
+def copy_profile(user: accounts.User) -> Snapshot:
     fields = [f"{name}: {value}" for name, value in user.fields]
     lines = [user.display_name, user.bio, user.website, user.location, *fields]
     return _copy(None, lines, filter(None, (user.avatar, user.header)))
@@ -123,7 +123,9 @@ def _copy_tweet(tweet: tweets.Tweet) -> Snapshot:
     lines = [tweet.content_warning and f"Warning: {tweet.content_warning}", tweet.content]
     if tweet.poll:
         lines += [f"Poll: {option}" for option in tweet.poll.options]
-    return _copy(tweet.id, lines, tweet.media)
+    snapshot = _copy(tweet.id, lines, tweet.media)
+    snapshot.is_message = tweet.visibility == tweets.MENTIONED
+    return snapshot
 
 
 def _copy(tweet_id: int | None, lines: Iterable[str], media: Iterable[Attachment]) -> Snapshot:

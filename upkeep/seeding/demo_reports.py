@@ -5,8 +5,9 @@ from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
 
 from accounts.models import User
+from accounts.selectors import as_shown
 from moderation.models import Reason, Report, Snapshot
-from moderation.services.reporting import store
+from moderation.services.reporting import copy_profile, store
 from tweets.models import Tweet
 from upkeep.seeding.rows import id_at
 
@@ -28,7 +29,7 @@ def add_reports(
             id=id, case_id=dave.id, reporter_id=users[name].id, reason=Reason.SPAM, text=text
         )
         snapshots = [
-            Snapshot(text=f"{dave.display_name}\n{dave.bio}"),
+            copy_profile(as_shown(dave)),
             Snapshot(tweet_id=tweet.id, text=tweet.content),
         ]
         store(report, snapshots, username=dave.username)

@@ -84,7 +84,7 @@ def test_the_author_cannot_edit_a_mark_away_and_keeps_their_own(author, reporter
 
 @pytest.mark.embedded
 def test_a_limited_account_reaches_followers_and_visitors_only(
-    author, reporter, reader, tweet, desk, drain
+    author, reporter, reader, tweet, desk, drain, django_capture_on_commit_callbacks
 ):
     index().prepare()
     reporter.follow(author)
@@ -100,7 +100,8 @@ def test_a_limited_account_reaches_followers_and_visitors_only(
 
     drain()
     index().refresh()
-    action = desk.act("limit")
+    with django_capture_on_commit_callbacks(execute=True):
+        action = desk.act("limit")
     assert showing(reader) == direct  # before any worker has run
     drain()
     index().refresh()

@@ -35,6 +35,15 @@ def test_the_person_reads_the_decision_and_nothing_of_reporters(
     assert not [word for word in ("secret", "bob", "mona", str(reporter.id)) if word in shown]
 
 
+def test_a_warning_names_no_message_because_its_reader_reported_it(author, reporter, desk):
+    public, message = author.post(), author.post("@bob boo", visibility="mentioned")
+    report(reporter, author, public, message)
+
+    desk.act("warn", public, message)
+
+    assert told(author)[0]["tweet_ids"] == [str(public)]
+
+
 def test_one_answer_returns_to_the_queue(author, desk):
     action = desk.act("warn")
     answer = partial(author.client.post, f"/users/me/moderation/{action}/answer")
