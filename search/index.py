@@ -37,6 +37,8 @@ SURPLUS = "has no tweet"
 OLD = 0.5
 FRESHNESS_SCALE = timedelta(days=7)
 FRESHNESS_DECAY = 0.5
+# Relevance rises by this share if the words stand together as in the query: "new york".
+IN_A_ROW = 0.5
 
 _MS_PER_HOUR = 3_600_000
 

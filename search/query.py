@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from itertools import groupby
 
 from common.text.tags import Hashtag, find_hashtags
-from search import analysis
+from search import analysis, word_forms
 
 # A quote inside a word marks a Hebrew abbreviation.
 QUOTED = re.compile(r'(?<!\w)"([^"]*)"(?!\w)')
@@ -30,6 +30,7 @@ class Phrase:
 
     tokens: tuple[str, ...]
     text: str  # as typed, without a URL's scheme
+    forms: tuple[str, ...] = ()  # tokens that may replace a single word outside quotes
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -54,6 +55,13 @@ class Query:
     since_ms: int | None = None  # included
     until_ms: int | None = None  # excluded
     newest: bool = False  # ordered by time alone; a query without words must be
+
+    @property
+    def in_a_row(self) -> str:
+        """The tokens of all phrases, in their order. Empty unless there are several phrases."""
+        if len(self.phrases) < 2:
+            return ""
+        return " ".join(token for phrase in self.phrases for token in phrase.tokens)
 
     @property
     def has_operators(self) -> bool:
@@ -88,7 +96,9 @@ def _find_phrases(
         if key is not None:
             words = _without_scheme(list(group), text)
             tokens = tuple(token for word in _without_www(words, text) for token in word.tokens)
-            yield Phrase(tokens, text[words[0].start : words[-1].end])
+            typed = text[words[0].start : words[-1].end]
+            is_bare_word = len(tokens) == 1 and isinstance(key, int)
+            yield Phrase(tokens, typed, word_forms.other_tokens(typed) if is_bare_word else ())
 
 
 def _without_scheme(words: list[analysis.Word], text: str) -> list[analysis.Word]:

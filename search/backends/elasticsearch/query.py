@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from search.index import FRESHNESS_DECAY, FRESHNESS_SCALE, OLD, Position, end_of_hour_ms
+from search.index import FRESHNESS_DECAY, FRESHNESS_SCALE, IN_A_ROW, OLD, Position, end_of_hour_ms
 from search.query import Filter, Phrase, Query
 
 
@@ -34,6 +34,8 @@ def _matches(query: Query, position: Position) -> dict[str, Any]:
     if position.seen:
         excluded.append({"ids": {"values": list(position.seen)}})
     clauses = {"must": _has_words(query), "must_not": excluded}
+    if words := query.in_a_row:
+        clauses["should"] = [{"match_phrase": {"words": {"query": words, "boost": IN_A_ROW}}}]
     if query.has_operators:
         excluded += ({"bool": {"must": _has_words(one)}} for one in query.without)
         excluded += (_has_any(one) for one in query.filters if one.is_negated)
@@ -76,7 +78,8 @@ def _has_phrase(phrase: Phrase) -> dict[str, Any]:
             "must_not": {"exists": {"field": "words"}},
         }
     }
-    return {"bool": {"should": [ours, others]}}
+    forms = [{"terms": {"words": phrase.forms}}] if phrase.forms else []
+    return {"bool": {"should": [ours, others, *forms]}}
 
 
 def _has_hashtag(name: str) -> dict[str, Any]:

@@ -7,11 +7,14 @@ from dataclasses import replace
 from common.ids import parse_id
 from common.times import format_time, from_ms
 from search.backends.sqlite.query import render, render_operators, render_words
-from search.index import WINDOW, Found, Hit, Position, end_of_hour_ms, freshness
+from search.index import IN_A_ROW, WINDOW, Found, Hit, Position, end_of_hour_ms, freshness
 from search.query import Query
 
 # Score, time of creation in ms, id.
 Ranked = Sequence[tuple[float, int, int]]
+
+_BM25 = "-bm25(words, 1.0, 0.0)"
+_RAISED = f"{_BM25} * (1 + {IN_A_ROW} * (instr(' ' || words.content || ' ', ?) > 0))"
 
 
 def rank(connection: sqlite3.Connection, query: Query, position: Position) -> Ranked:
@@ -24,10 +27,11 @@ def rank(connection: sqlite3.Connection, query: Query, position: Position) -> Ra
     operators, values = render_operators(query) if query.has_operators else ("", ())
     # The plus keeps SQLite from running the MATCH once for each id that an operator names.
     join = f"CROSS JOIN entries ON id = +words.rowid AND {operators}" if operators else ""
+    relevance, row = (_RAISED, [f" {query.in_a_row} "]) if query.in_a_row else (_BM25, [])
     rows = connection.execute(
-        f"SELECT -bm25(words, 1.0, 0.0), words.created_ms, words.rowid FROM words {join}"  # noqa: S608
+        f"SELECT {relevance}, words.created_ms, words.rowid FROM words {join}"  # noqa: S608
         " WHERE words MATCH ? ORDER BY words.rowid DESC LIMIT ?",
-        (*values, render_words(query), WINDOW),
+        (*row, *values, render_words(query), WINDOW),
     )
     return sorted(
         (

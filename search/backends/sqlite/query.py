@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 import orjson
 
-from search.query import Filter, Query
+from search.query import Filter, Phrase, Query
 
 _MATCHES = "id IN (SELECT rowid FROM words WHERE words MATCH ?)"
 
@@ -19,7 +19,7 @@ class Condition(NamedTuple):
 
 def render_words(query: Query) -> str:
     """The words and hashtags, for MATCH. Empty if the query has none."""
-    words = [_column("content", " ".join(phrase.tokens)) for phrase in query.phrases]
+    words = map(_any_form, query.phrases)
     return " AND ".join([*words, *(_column("hashtags", name) for name in query.hashtags)])
 
 
@@ -30,6 +30,11 @@ def render_operators(query: Query) -> Condition:
 def render(query: Query) -> Condition:
     operators, words = render_operators(query), render_words(query)
     return _join("AND", [Condition(_MATCHES, [words]), operators]) if words else operators
+
+
+def _any_form(phrase: Phrase) -> str:
+    forms = (_column("content", form) for form in (" ".join(phrase.tokens), *phrase.forms))
+    return f"({' OR '.join(forms)})"
 
 
 def _conditions(query: Query) -> Iterator[Condition]:

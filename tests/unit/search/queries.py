@@ -62,6 +62,9 @@ CORPUS = {
     58: "私はアイスコーヒーが好き。人々",
     59: "EU:s border, 10\u202f000 km l'eau\u202f!",
     60: "日本#tag",
+    61: "Снег в Москве",
+    62: "Wohnungen, München, Koeln, alquileres, hôpitaux, gâteau",
+    63: "pot, gust, list",
 }
 
 QUERIES = {
@@ -227,6 +230,13 @@ QUERIES = {
     "#tag": set(),
     "日本#tag": {60},
     "日本": {60},
+    "москва снега": {61},
+    '"москва"': set(),
+    "wohnung muenchen köln": {62},
+    "alquiler hopital gateaux": {62},
+    "poet": set(),
+    "guest": set(),
+    "listen": set(),
     "xxx": set(),
     "x" * 300: {32},
     "fine flour": {33},

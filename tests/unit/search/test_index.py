@@ -29,6 +29,7 @@ ODD_QUERIES = [
     " ".join("abcdefghij" for _ in range(45)), " ".join(f"w{n}" for n in range(120)),
     " ".join("a" for _ in range(250)), " ".join(chr(0x4E00 + n) for n in range(250)),
     "".join(chr(0x4E00 + n) for n in range(500)), " ".join(f"#t{n}" for n in range(120)),
+    " ".join(f"{chr(0x430 + n % 32)}{chr(0x430 + n // 32)}ж" for n in range(125)),
 ]  # fmt: skip
 
 
@@ -88,6 +89,13 @@ def test_a_hit_has_the_fields_of_the_tweet(write: Write) -> None:
     assert hit.source["user_id"] == "7"
     assert hit.source["content"] == "Snow on #Alps"
     assert (found.total, found.next) == (1, None)
+
+
+def test_words_that_stand_together_come_first(write: Write) -> None:
+    together, apart = document(1, "Rents in New York rise"), document(2, "New bakery in York")
+    write(together, apart)
+
+    assert found_ids("new york") == [together.id, apart.id]
 
 
 def test_an_index_that_does_not_exist_is_empty(empty_index: None) -> None:

@@ -1,0 +1,54 @@
+# ruff: noqa: RUF001
+"""Other forms of a query's word, in languages that the English stemmer doesn't serve.
+
+A query has no known language. So the rules for Latin letters take only endings and lengths that
+hardly turn one English word into another. A form that no language has finds nothing.
+"""
+
+import re
+from collections.abc import Iterator
+from functools import lru_cache
+
+from search import analysis
+
+# Of Russian nouns and adjectives.
+_ENDINGS = (
+    "|а|я|ы|и|у|ю|е|о|ь|й|ой|ей|ом|ем|ью|ов|ев|ам|ям|ами|ями|ах|ях"
+    "|ый|ий|ая|яя|ое|ее|ые|ие|ого|его|ому|ему|ым|им|ую|юю|ых|их|ыми|ими|ия|ии|ию|ией|ием"
+)
+_RUSSIAN = re.compile(f"([а-яё]{{3,}}?)(?:{_ENDINGS})")
+
+# Patterns and their replacements.
+_RULES = (
+    # German plurals
+    (r"(?<=\w{6})e$", "en"),
+    (r"(?<=\w{3})(ung|heit|keit|schaft|tät)$", r"\1en"),
+    (r"(?<=\w{3})(ung|heit|keit|schaft|tät)en$", r"\1"),
+    # German typed without umlauts
+    (r"(?<=\w)(?<![aeq])([aou])e(?=\w{4})", r"\1"),
+    # Spanish plurals
+    (r"(?<=\w{4})([aeo]r|al|ón)$", r"\1es"),
+    (r"(?<=\w{4})([aeo]r|al|on)es$", r"\1"),
+    # French plurals
+    (r"(?<=\w{3})al$", "aux"),
+    (r"(?<=\w{3})aux$", "al"),
+    (r"eau$", "eaux"),
+    (r"eaux$", "eau"),
+)
+_UMLAUTS = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue"})
+
+
+@lru_cache(maxsize=2_000)
+def other_tokens(word: str) -> tuple[str, ...]:
+    """The tokens of the other forms. Most English words have none."""
+    forms = (analysis.tokens(form) for form in set(_forms(word.lower())))
+    found = {tokens[0] for tokens in forms if len(tokens) == 1}
+    return tuple(sorted(found.difference(analysis.tokens(word))))
+
+
+def _forms(word: str) -> Iterator[str]:
+    if russian := _RUSSIAN.fullmatch(word):
+        yield from (russian[1] + ending for ending in _ENDINGS.split("|"))
+    else:
+        yield word.translate(_UMLAUTS)
+        yield from (re.sub(pattern, replacement, word) for pattern, replacement in _RULES)
