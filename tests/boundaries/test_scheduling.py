@@ -32,7 +32,8 @@ def test_the_whole_site_is_killed_a_second_before(tmp_path: Path) -> None:
             server.wait_until_it_answers()
             is_up_at = time.time()
 
-            [tweet] = wait_until(lambda: http.get(f"{server.address}/tweet").json()["tweets"])
+            wait_until(lambda: http.get(f"{server.address}/tweet").json()["tweets"])
+            [tweet] = http.get(f"{server.address}/tweet").json()["tweets"]
             assert http.get(server.address + SCHEDULED).json()["scheduled"] == []
     finally:
         server.process.terminate()

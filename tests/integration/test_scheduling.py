@@ -60,7 +60,7 @@ class Scheduled:
 
     def find_posted(self) -> list[tuple[str, datetime]]:
         rows = "SELECT content, created_at FROM tweets_tweet WHERE content ~ %s"
-        return [(row["content"], row["created_at"]) for row in self._query(rows, self._word)]
+        return self._query(rows, self._word)
 
     def measure_delay(self) -> float:
         """Of the last tweet. Expects that each is posted once, and none early."""
