@@ -34,6 +34,7 @@ spec:
             - {name: SECRET_KEY, valueFrom: {secretKeyRef: {name: microblog, key: SECRET_KEY}}}
             - {name: JWT_VERIFYING_KEY, valueFrom: {secretKeyRef: {name: microblog, key: JWT_VERIFYING_KEY}}}
             - {name: REDIS_URL, valueFrom: {secretKeyRef: {name: microblog, key: REDIS_URL}}}
+            - {name: GRPC_TOKEN_KEYS, valueFrom: {secretKeyRef: {name: microblog, key: GRPC_TOKEN_KEYS}}}
             - {name: EMAIL_URL, valueFrom: {secretKeyRef: {name: microblog, key: EMAIL_URL, optional: true}}}
             # required by the settings and not used
             - {name: ELASTICSEARCH_URL, value: "http://none.invalid:9200"}
