@@ -13,6 +13,7 @@ from archives.reading.zips import Zip, folder_of
 
 _HEAD_LENGTH = 4096
 _HEAD_OBJECTS = 5
+_BINARY = re.compile("[\x01-\x08]")
 # X's files of deleted and of private tweets have the same shape under other names.
 _OTHER_FILE_OF_X = re.compile(r"YTD\.(?!tweets?\.)")
 _SPREADSHEET = "is a spreadsheet; save it as CSV"
@@ -69,7 +70,10 @@ def _find_archive(file: IO[bytes]) -> _Archive | None:
     if signature == b"\xd0\xcf\x11\xe0":
         raise Unreadable(_SPREADSHEET)
     with as_text(file) as text:
-        start = START.match(text.read(_HEAD_LENGTH))
+        beginning = text.read(_HEAD_LENGTH)
+    if _BINARY.search(beginning):
+        raise Unreadable(f"{lists.UNKNOWN}; it is no text")
+    start = START.match(beginning)
     if start is None:
         return None
     if _OTHER_FILE_OF_X.search(start["variable"] or ""):

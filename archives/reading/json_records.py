@@ -5,6 +5,7 @@ The parser sees a window of the text, which bounds a record's size and the memor
 
 import json
 import re
+import unicodedata
 from collections.abc import Iterator
 from typing import IO, Any, TypeAlias
 
@@ -16,12 +17,13 @@ Json: TypeAlias = dict[str, Any]
 # The errors of reading an object whose values are missing or have other types.
 MISSHAPEN = (LookupError, TypeError, AttributeError, ValueError, OverflowError)
 
-# White space, marks that editors leave, comments and separators.
-_GAP = r"(?:[\s\ufeff\x1a,;]++|//[^\n]*+|/\*(?s:.*?)\*/)*+"
+# White space, marks that editors leave, Markdown's fences, comments and separators.
+_GAP = r"(?:[\s\ufeff\x1a,;]++|```[a-z]*+|//[^\n]*+|/\*(?s:.*?)\*/)*+"
 _BETWEEN = re.compile(_GAP)
 START = re.compile(
     rf"{_GAP}(?:(?P<variable>[\w. ]{{1,80}}+)\s*+=)?\s*+(?:(?P<array>\[)(?={_GAP}[{{\]])|(?={{))"
 )
+_STRING_OR_LAST_COMMA = re.compile(r'("(?:[^"\\]++|\\.)*+"?)|,(?=\s*+[}\]])')
 _DECODER = json.JSONDecoder(strict=False)
 
 
@@ -45,6 +47,15 @@ class _Window:
         if found:
             self.move_to(found.end())
         return found
+
+    def decode(self) -> tuple[Any, int]:
+        """A value and its end. Removing a line by hand may leave a comma before a bracket."""
+        try:
+            return _DECODER.raw_decode(self.text, self.position)
+        except ValueError:
+            rest = _STRING_OR_LAST_COMMA.sub(r"\1", self.text[self.position :])
+            self.text = self.text[: self.position] + rest
+            return _DECODER.raw_decode(self.text, self.position)
 
     def peek(self) -> str:
         """The first character after a gap; empty at the end."""
@@ -75,7 +86,7 @@ def read_objects(file: IO[bytes], name: str = "") -> Iterator[tuple[str, Json]]:
 def _decode(window: _Window, prefix: str) -> Json:
     start = window.position
     try:
-        value, end = _DECODER.raw_decode(window.text, start)
+        value, end = window.decode()
     except (ValueError, RecursionError) as error:
         line = window.line + window.text.count("\n", start, getattr(error, "pos", start))
         raise Unreadable(
@@ -105,6 +116,11 @@ def id_of(value: object) -> int:
     if not 0 <= id < 2**63:
         raise ValueError("not an id")
     return id
+
+
+def word_of(value: object) -> str:
+    """A keyword, in lower case and without what typing leaves around it."""
+    return unicodedata.normalize("NFKC", text_of(value)).strip(" \t\n.").lower()
 
 
 def is_true(value: object) -> bool:

@@ -1,6 +1,6 @@
 """Reads Mastodon's CSV files of follows, blocks, mutes and bookmarks, and lists typed by hand.
 
-Each line is parsed by itself, so a stray quote costs one line at most.
+Each row is parsed by itself, so a stray quote costs one row at most.
 """
 
 import csv
@@ -28,8 +28,10 @@ UNKNOWN = "must be an archive of X or of this site (a ZIP), X's tweets.js, or a 
 _HEAD = 30  # lines in which the header may stand
 _DELIMITERS = "\t;,|"
 _AROUND = " \t\"'<>\u2018\u2019\u201c\u201d\u201e"
-_INVISIBLE = re.compile("[\x1a\xad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]")
-_NO_DATA = re.compile(r"[\W_]*|\"?sep=.\W*", re.IGNORECASE)
+_INVISIBLE = re.compile("[\0\x1a\xad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]")
+_NO_DATA = re.compile(r"[\W_]*|\"?sep=.\W*|```\w*\s*", re.IGNORECASE)
+_CELL_LINES = 10  # that a quoted cell may span
+_CELL_END = re.compile(rf'(?:[^"]|"")*+"(?:[{_DELIMITERS}]|$)')
 _BULLET = re.compile(r"^(?:[-*•]|\d+[.)]) +")
 
 _NAME = r"(?P<name>[a-z0-9_][a-z0-9_.-]{0,63})"
@@ -80,7 +82,7 @@ class _Header:
 
 def recognise(file: IO[bytes], *, name: str, kind: Kind | None) -> Kind:
     """A bare list of accounts may be anything, so its kind is never guessed."""
-    head = list(islice(_read_lines(file), _HEAD))
+    head = list(islice(_read_rows(file), _HEAD))
     if not head:
         raise Unreadable("is empty")
     header = _find_header(head)
@@ -123,16 +125,20 @@ def _choose(said: Kind | None, told: set[Kind]) -> Kind:
 
 def read(file: IO[bytes], kind: Kind, name: str = "") -> Iterator[Listed | Problem]:
     """`name` is the file's in a ZIP."""
-    lines = _read_lines(file)
+    lines = _read_rows(file)
     head = list(islice(lines, _HEAD))
     header = _find_header(head)
     first = header.number or _find_first(head)
+    doubtful = None if header.titles else _find_doubtful(head)
     for number, text in chain(head, lines):
         cells = _split(text)
         is_title = number < first and not _find_addresses(cells, kind)
         if not (is_title or text.startswith("#") or _titles(cells) == header.titles):
             where = f"{name}, line {number}" if name else f"line {number}"
-            yield from _read_row(where, text, cells, header, kind)
+            if number == doubtful:
+                yield problem(where, text, "this may be a title: write an account as @name")
+            else:
+                yield from _read_row(where, text, cells, header, kind)
 
 
 def _read_row(
@@ -205,6 +211,13 @@ def _find_first(head: Sequence[_Line]) -> int:
     return 0
 
 
+def _find_doubtful(head: Sequence[_Line]) -> int | None:
+    """The number of a first line that has a bare word above nothing but `name@host`."""
+    have_hosts = [re.search(r"\w@\w", line.text) for line in head[1:]]
+    is_bare = have_hosts and all(have_hosts) and not _find_addresses(_split(head[0].text))
+    return head[0].number if is_bare else None
+
+
 def _titles(cells: Sequence[str]) -> list[str]:
     return [re.sub(r"[\s_:*.-]", "", cell) for cell in cells]
 
@@ -222,6 +235,25 @@ def _split_once(text: str) -> list[str]:
     return next(csv.reader([text], delimiter=delimiter, skipinitialspace=True)) or [""]
 
 
+def _read_rows(file: IO[bytes]) -> Iterator[_Line]:
+    """Joins the lines of a quoted cell, so that no word of a note counts as a username."""
+    held: list[_Line] = []
+    for line in _read_lines(file):
+        has_odd_quote = line.text.count('"') % 2
+        if held and has_odd_quote and _CELL_END.match(line.text):
+            yield _Line(held[0].number, " ".join(one.text for one in (*held, line)))
+            held = []
+            continue
+        if has_odd_quote or len(held) == _CELL_LINES:
+            yield from held
+            held = []
+        if held or has_odd_quote:
+            held.append(line)
+        else:
+            yield line
+    yield from held
+
+
 def _read_lines(file: IO[bytes]) -> Iterator[_Line]:
     """Without the empty ones. Addresses are ASCII, so the exact code page does not matter."""
     with as_text(file) as source:
@@ -230,8 +262,8 @@ def _read_lines(file: IO[bytes]) -> Iterator[_Line]:
             text = source.readline(MAX_LINE_LENGTH + 1)
             if not text:
                 return
-            if len(text) > MAX_LINE_LENGTH or "\0" in text:
-                raise Unreadable(f"{UNKNOWN}; line {number} is too long or no text")
+            if len(text) > MAX_LINE_LENGTH:
+                raise Unreadable(f"{UNKNOWN}; line {number} is too long")
             text = _INVISIBLE.sub("", unicodedata.normalize("NFKC", as_western(text)))
             if not _NO_DATA.fullmatch(text):
                 yield _Line(number, text.strip(" \n"))

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 
 from archives.reading import lists
 from archives.reading.decoding import has_code_page
-from archives.reading.json_records import MISSHAPEN, Json, id_of, is_true, text_of
+from archives.reading.json_records import MISSHAPEN, Json, id_of, is_true, text_of, word_of
 from archives.reading.records import Kind, Problem, Record, Tweet, Unreadable, problem
 from archives.reading.zips import Zip, folder_of
 from common.times import parse_time
@@ -75,12 +75,12 @@ def _read_tweet(entry: Json, zip: Zip | None, folder: str) -> Tweet:
         text=text_of(entry["content"]),
         key=str(id),
         created_at=parse_time(entry["created_at"].strip()),
-        visibility=text_of(entry.get("visibility")).strip().lower() or "mentioned",
+        visibility=word_of(entry.get("visibility")) or "mentioned",
         parent_key=str(id_of(entry.get("parent_id")) or ""),
         quote_key=str(id_of(entry.get("quote_of")) or ""),
         content_warning=text_of(entry.get("content_warning")),
         sensitive=is_true(entry.get("sensitive")),
-        language=text_of(entry.get("language")),
+        language=word_of(entry.get("language")),
         pictures=tuple(filter(None, pictures)),
         losses=tuple(cause for cause, applies in losses.items() if applies),
     )

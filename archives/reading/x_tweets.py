@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 from email.utils import parsedate_to_datetime
 from typing import NamedTuple
 
-from archives.reading.json_records import Json, id_of, is_true, text_of
+from archives.reading.json_records import Json, id_of, is_true, text_of, word_of
 from archives.reading.records import MAX_RECORD_LENGTH
 from common.times import parse_time, to_ms
 
@@ -62,7 +62,7 @@ def read_tweet(entry: Json) -> XTweet:
     edits = tweet.get("edit_info") or {}
     first = edits.get("initial") or (edits.get("edit") or {}).get("editControlInitial") or {}
     versions = [id, *map(id_of, first.get("editTweetIds") or [])]
-    language = text_of(tweet.get("lang")).lower().partition("-")[0]
+    language = word_of(tweet.get("lang")).partition("-")[0]
     return XTweet(
         id=id,
         at_ms=_read_time(tweet["created_at"], id),

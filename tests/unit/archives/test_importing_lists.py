@@ -1,6 +1,7 @@
 """Imported follows, blocks, mutes and bookmarks keep the rules of a person's own requests."""
 
 import pytest
+from django.utils import timezone
 
 from accounts import services as accounts
 from accounts.models import Block, Follow, FollowRequest, Mute, User
@@ -63,6 +64,6 @@ def test_only_visible_tweets_are_bookmarked(alice, bob):
 
 
 def test_a_suspended_account_imports_nothing(alice, bob):
-    User.objects.filter(id=alice.id).update(is_active=False)
+    User.objects.filter(id=alice.id).update(suspended_at=timezone.now())
     with pytest.raises(NotFound):
         import_file(alice, FOLLOWS)

@@ -103,7 +103,7 @@ def test_they_are_found_and_counted_and_reach_nobody(
     reader.follow_tag("snow")
     reader.follow_tag("rain")
     drain()
-    assert reader.feed() == []
+    assert reader.feed()["tweets"] == []
     import_file(alice, THREAD)
     import_file(alice, recent("@bob #snow"))
     author.edit(stored("id")[-1], "@bob #snow #rain")
@@ -114,9 +114,9 @@ def test_they_are_found_and_counted_and_reach_nobody(
     handlers.count_imported([decode(one.routing_key, one.body.encode()) for one in events])
 
     index().refresh()
-    assert len(reader.client.get("/search?q=three until:2020-01-05").json()["results"]) == 1
+    assert len(reader.client.get("/search?q=three since:2019-12-30").json()["results"]) == 1
     assert User.objects.get(id=alice.id).num_tweets == 4
-    assert author.feed() == follower.feed() == reader.feed() == []
+    assert author.feed()["tweets"] == follower.feed()["tweets"] == reader.feed()["tweets"] == []
     assert reader.client.get("/public").json()["tweets"] == []
     assert not any(stored("mentions"))
     assert not Notification.objects.filter(user_id=bob.id).exists()
@@ -148,7 +148,7 @@ def test_nothing_becomes_more_public(alice, bob, carol):
 
 def test_ones_own_tweets_are_not_doubled_and_those_of_others_not_touched(alice, bob):
     own, other = (TweetFactory(user_id=user.id) for user in (alice, bob))
-    now = (timezone.now()).isoformat()
+    now = timezone.now().isoformat()
     lines = own_tweet(own.id) + own_tweet(1, parent_id=other.id, quote_of=other.id, created_at=now)
     used, causes = import_file(alice, own_zip({"tweets.jsonl": lines}))
     assert (used, causes) == (2, ["the quoted tweet is left out: it is not among yours"])
@@ -208,7 +208,7 @@ def test_a_batch_waits_for_its_video(alice):
     archive = own_zip({"tweets.jsonl": tweet, "media/1.mp4": media_samples.video()})
     with pytest.raises(TooMany):
         import_file(alice, archive)
-    encoding.encode_videos()
+    encoding.encode(encoding.take_next())
     assert import_file(alice, archive) == (1, [])
     [video] = media.load(stored("media")[0])
     assert (video.id, video.kind, video.alt) == (Media.objects.get().id, "video", "Waves")

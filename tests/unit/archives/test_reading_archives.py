@@ -39,11 +39,14 @@ SAVED = {
     "byte-order mark": ALONE.encode("utf-8-sig"),
     "UTF-16": ALONE.encode("utf-16"),
     "code page": ALONE.encode("cp1252"),
+    "a fence of Markdown": f"```js\n{ALONE}\n```\n",
+    "last commas": ALONE.replace('"urls": []', '"urls": [],'),
+    "a typed language": ALONE.replace('"en"', '" EN. "'),
     "a tweet twice": x_file(SECOND, FIRST, SECOND),
 }
 REFUSED = {
     "is empty": b"",
-    "no text": b"\x89PNG\r\n\x1a\n\0\0",
+    "no text": b"\x89PNG\r\n\x1a\n\0\0\1",
     "must be an archive": "Dear Bob,\nhow are you?\n",
     "another file of X": x_file(FIRST, name="deleted_tweets"),
     "has no tweets": zipped({"holiday.jpg": "…"}),
@@ -63,6 +66,7 @@ REFUSED = {
 @pytest.mark.parametrize("way", SAVED)
 def test_an_archive_gives_its_oldest_tweet_first_however_it_was_saved(way):
     records = records_of(SAVED[way])
+    assert {one.language for one in records} == {"en"}
     assert [(one.key, one.parent_key, one.text, str(one.created_at)) for one in records] == [
         ("x:1", "", "Café “one”", "2012-01-02 03:04:05+00:00"),
         ("x:2", "x:1", "two", "2022-03-04 10:00:00+00:00"),

@@ -35,6 +35,9 @@ SAVED = {
     "signs before names": lambda text: text.replace("bob@", "'@bob@"),
     "links to profiles": lambda text: text.replace("bob@localhost", "http://localhost:80/@bob"),
     "German truth": lambda text: text.replace("true", "WAHR").replace("false", "FALSCH"),
+    "a fence of Markdown": lambda text: f"```csv\n{text}```\n",
+    "NUL after a cell": each_line(lambda line: f"{line}\0"),
+    "line breaks in a cell": lambda text: text.replace("en, de", "en\nfr\nde"),
     "comments": lambda text: f"# mine\n{text}# the end\n",
 }
 
@@ -63,6 +66,12 @@ def test_a_list_saved_another_way_gives_the_same(way):
 def test_a_typed_list_is_read():
     names = [name for name, *_ in read("bob\n- @Carol\n@dan, @eve\n", "follows")]
     assert names == ["bob", "carol", "dan", "eve"]
+
+
+def test_a_word_above_addresses_is_not_taken_for_an_account():
+    title, *rest = read(f"Friends\n{BLOCKS}", "follows")
+    assert "title" in title.cause
+    assert rest == read(BLOCKS, "follows")
 
 
 def test_a_wrong_line_is_named_and_costs_no_other():
