@@ -129,7 +129,7 @@ def test_suspending_and_restoring_publish_their_events(
 ) -> None:
     run_action(staff, "suspend", alice, bob)
     run_action(staff, "restore", alice)
-    assert published() == ["user.suspended", "user.suspended", "user.restored"]
+    assert published() == [*["staff.acted", "user.suspended"] * 2, "staff.acted", "user.restored"]
     alice.refresh_from_db()
     bob.refresh_from_db()
     assert (alice.suspended_at, bob.suspended_at is None) == (None, False)

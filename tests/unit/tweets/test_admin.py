@@ -172,7 +172,7 @@ def test_a_tweet_is_deleted_from_its_page(staff: Client, alice: User) -> None:
     answer = staff.post(f"{TWEETS}{tweet.id}/delete/", {"post": "yes"})
     assert answer.status_code == 302
     assert not Tweet.objects.exists()
-    assert published() == ["tweet.deleted"]
+    assert published() == ["staff.acted", "tweet.deleted"]
 
 
 def test_an_action_deletes_a_limited_number_of_tweets(
