@@ -1,6 +1,5 @@
 """Requests and answers about muted words and lists."""
 
-from functools import partial
 from typing import Any, get_args
 
 from rest_framework import serializers
@@ -20,7 +19,9 @@ from common.ids import PATTERN
 from grpc_services.clients.filters import CONTEXTS, Action
 from hydration.shapes import COUNT, FLAG, ID, TEXT, TIME, Field, Kind, ShapeSerializer
 
-_CONTEXTS = Kind(list, partial(serializers.ListField, child=serializers.ChoiceField(CONTEXTS)))
+_CONTEXTS = Kind(
+    list, lambda **given: serializers.ListField(child=serializers.ChoiceField(CONTEXTS), **given)
+)
 FILTER = (
     Field("id", ID, "934567890123456789"),
     Field("phrase", TEXT, "world cup"),

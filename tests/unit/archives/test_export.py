@@ -24,6 +24,7 @@ from archives.writing.parts import PARTS
 from archives.writing.tables import format_lines
 from common.media_limits import MEGABYTE
 from media import selectors as of_media
+from operations.declaring import operations_of
 from tests.support.factories import FollowFactory, TweetFactory
 from tests.support.jobs import export, make_export, run_jobs, start_export
 from tests.support.uploads import make_picture, post_picture, tiny_image
@@ -126,6 +127,10 @@ def test_a_spreadsheet_finds_no_formula(text: str) -> None:
     for delimiter in ",;":
         [cells] = csv.reader([written], delimiter=delimiter)
         assert not any(cell.strip(' "').startswith(tuple("=+-@")) for cell in cells)
+
+
+def test_apps_of_others_get_no_scope_for_it() -> None:
+    assert {one.options.get("scope") for one in operations_of("archives")} == {None}
 
 
 def test_wrong_passwords_are_refused_and_limited(owner: APIClient, rates: Any) -> None:
