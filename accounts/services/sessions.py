@@ -54,7 +54,7 @@ def _authenticate(email: str, password: str, address: str, rule: Rule[[User]]) -
     if "@" not in email[1:]:
         email = placeholder_email(email.removeprefix("@"))
     with attempts.counted(account=email, address=address):
-        user = User.objects.with_email(email).first()
+        user: User | None = User.objects.with_email(email).first()
         application = Application.objects.filter(email=email.lower()).last()
         # An unusable password costs as many hashes, and fails.
         dummy = User(password=application.password if application else UNUSABLE_PASSWORD_PREFIX)
