@@ -52,7 +52,7 @@ class Group(models.Model):
     id = models.BigAutoField(primary_key=True)
     # the recipient
     user_id = models.BigIntegerField()
-    kind = models.CharField(max_length=15, choices=[(kind, kind) for kind in KINDS])
+    kind = models.CharField(max_length=15)  # one of KINDS
     # The tweet. For a request to follow and its acceptance, the other user. Follows have 0: they
     # are one group.
     subject_id = models.BigIntegerField()
@@ -100,7 +100,7 @@ class Notification(models.Model):
     actor_id = models.BigIntegerField()
     # those of the group, for the indexes
     user_id = models.BigIntegerField()
-    kind = models.CharField(max_length=15, choices=[(kind, kind) for kind in KINDS])
+    kind = models.CharField(max_length=15)  # one of KINDS
     state = models.SmallIntegerField(choices=State.choices, default=State.SHOWN)
     # marked as read by its own id; those up to `Inbox.read_up_to` are read without this mark
     marked_read = models.BooleanField(default=False, db_default=False)

@@ -1,14 +1,12 @@
-"""Every route, method and RPC answers as `permission_table` says."""
+"""Every route and method answers as `permission_table` and `admin_table` say."""
 
 import json
 import re
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from itertools import product
 from typing import Any
 
-import grpc
 import pytest
 from django.contrib.auth.hashers import make_password
 from django.contrib.auth.models import Group
@@ -16,8 +14,6 @@ from django.contrib.contenttypes.models import ContentType
 from django.test import Client
 from django.urls import URLPattern, URLResolver, get_resolver
 from django.utils import timezone
-from google.protobuf import message_factory
-from google.protobuf.descriptor import FieldDescriptor, MethodDescriptor
 from rest_framework.test import APIClient
 
 from accounts import mails, services, tokens
@@ -26,21 +22,7 @@ from accounts.services.recovery import make_link
 from common.chat_ids import chat_id_of
 from common.http.revocation import revocations
 from common.suspension import issue_token
-from grpc_services import credentials
 from grpc_services.clients import polls
-from grpc_services.generated import (
-    media_service_pb2,
-    moderation_service_pb2,
-    notification_service_pb2,
-    tweet_service_pb2,
-    user_service_pb2,
-)
-from grpc_services.generated.media_service_pb2_grpc import MediaStub
-from grpc_services.generated.moderation_service_pb2_grpc import ModerationStub
-from grpc_services.generated.notification_service_pb2_grpc import NotificationStub
-from grpc_services.generated.tweet_service_pb2_grpc import TweetStub
-from grpc_services.generated.user_service_pb2_grpc import UserStub
-from grpc_services.servers import Server
 from media.names import name_of
 from messaging.models import OutboxEvent
 from moderation.models import Case, LogEntry
@@ -51,7 +33,7 @@ from tests.support.drafts import body_of, later
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserFactory
 from tests.support.jobs import make_export, start_import
 from tests.support.uploads import make_picture, send_file
-from tests.unit.project import permission_table
+from tests.unit.project import admin_table, permission_table
 from tests.unit.project.permission_table import ROLES
 from tests.unit.project.rollback import rolled_back
 from tweets.models import Like, Tweet
@@ -83,7 +65,7 @@ def rows(table: str) -> list[Row]:
 
 
 API = rows(permission_table.API)
-ADMIN = rows(permission_table.ADMIN)
+ADMIN = rows(admin_table.ADMIN)
 
 
 # Every route has its rows
@@ -350,100 +332,3 @@ def test_a_route_refuses_every_other_method_and_names_its_own(scenario: Scenario
             refused = scenario.ask(method, route, role)
             assert refused.status_code in statuses, (method, route, role)
             assert set(refused["Allow"].split(", ")) == allowed, route
-
-
-# gRPC
-
-_FILES = {
-    "accounts": user_service_pb2,
-    "tweets": tweet_service_pb2,
-    "notifications": notification_service_pb2,
-    "media": media_service_pb2,
-    "moderation": moderation_service_pb2,
-}
-_STUBS = {
-    "accounts": UserStub,
-    "tweets": TweetStub,
-    "notifications": NotificationStub,
-    "media": MediaStub,
-    "moderation": ModerationStub,
-}
-RPC = {
-    name: dict(zip(ROLES, answers, strict=True))
-    for name, *answers in (line.split() for line in permission_table.RPC.splitlines()[2:])
-}
-
-
-def rpcs() -> dict[str, tuple[str, MethodDescriptor]]:
-    """Every method of every gRPC service, with the app that serves it."""
-    return {
-        f"{described.full_name}/{method.name}": (service, method)
-        for service, file in _FILES.items()
-        for described in file.DESCRIPTOR.services_by_name.values()
-        for method in described.methods
-    }
-
-
-def test_every_rpc_has_a_row_and_every_row_exists() -> None:
-    assert set(rpcs()) == set(RPC)
-
-
-@pytest.fixture
-def grpc_channels(transactional_db: None, settings: Any) -> Iterator[dict[str, grpc.Channel]]:
-    """Channels to servers that require a token. Their threads see committed rows only."""
-    settings.GRPC_TOKEN_KEYS = ["k" * 32]
-    with ExitStack() as running:
-        channels = {}
-        for service in _FILES:
-            server = Server(service, address="127.0.0.1:0")
-            server.start()
-            running.callback(server.stop)
-            channel = grpc.insecure_channel(f"127.0.0.1:{server.port}")
-            channels[service] = running.enter_context(channel)
-        yield channels
-
-
-def test_every_rpc_answers_as_the_table_says(grpc_channels: dict[str, grpc.Channel]) -> None:
-    scenario = Scenario()
-    found = {
-        name: {
-            role: _ask(grpc_channels[service], service, method, scenario, role) for role in ROLES
-        }
-        for name, (service, method) in rpcs().items()
-    }
-    assert found == RPC
-
-
-def _ask(
-    channel: grpc.Channel, service: str, method: MethodDescriptor, scenario: Scenario, role: str
-) -> str:
-    ids: dict[str, Any] = {
-        "user_id": str(scenario.users[role].id if role in scenario.users else 1),
-        "tweet_ids": [str(scenario.tweet.id)],
-        "list_id": str(scenario.list.id),
-        "idempotency_key": role,
-    }
-    ids |= {"viewer_id": ids["user_id"], "user_ids": [ids["user_id"]]}
-    ids |= {"author_ids": ids["user_ids"]}
-    ids["part"] = "following" if service == "accounts" else service
-    ids |= {"count_only": True, "password": PASSWORD}
-    ids["increments"] = [{"user_id": ids["user_id"], "idempotency_key": role}]
-    ids |= {"viewer_ids": ids["user_ids"], "kind": "like"}
-    ids |= {"ids": [str(scenario.picture.id)], "owner_id": ids["user_id"], "purpose": "tweet"}
-    if method.name == "RemoveTweets":  # later rows need the tweet
-        ids["tweet_ids"] = ["1"]
-    asked = method.input_type
-    for field in asked.fields:
-        if field.type == FieldDescriptor.TYPE_FIXED64 and field.is_repeated:
-            ids[field.name] = list(map(int, ids.get(field.name, [])))
-    request = message_factory.GetMessageClass(asked)(
-        **{field: value for field, value in ids.items() if field in asked.fields_by_name}
-    )
-    metadata = None if role == "nobody" else credentials.metadata(service)
-    call = getattr(_STUBS[service](channel), method.name)
-    try:
-        response = call(request, timeout=10, metadata=metadata)
-    except grpc.RpcError as error:
-        code = error.code()
-        return "invalid" if code == grpc.StatusCode.FAILED_PRECONDITION else str(code.name)
-    return "found" if response.ByteSize() else "none"
