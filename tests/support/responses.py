@@ -5,7 +5,7 @@ from typing import Any
 from rest_framework import serializers
 
 from common.db import aliases
-from hydration.shapes import AttachmentSerializer, ProfileFieldSerializer
+from hydration.shapes import AttachmentSerializer, PollSerializer, ProfileFieldSerializer
 from messaging.models import OutboxEvent
 
 
@@ -25,6 +25,8 @@ def assert_shaped(value: Any, shape: Any) -> None:
         assert value or may_be_empty, "an empty list proves nothing"
         for item in value:
             assert_shaped(item, shape.child)
+        return
+    if value is None and isinstance(shape, PollSerializer):
         return
     assert isinstance(shape, serializers.Serializer)
     assert set(value) <= set(shape.fields)

@@ -73,6 +73,7 @@ def test_posting_responds_with_the_tweet(as_alice: APIClient, alice: User) -> No
             "content_warning": "",
             "sensitive": False,
             "media": [],
+            "poll": None,
             "language": "",
             "liked": False,
             "reposted": False,

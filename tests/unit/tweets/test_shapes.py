@@ -20,7 +20,9 @@ CONTENT = "The first #snow, @bob: example.com/snow"
 def tweet(alice: User, bob: User) -> Tweet:
     """A reply with a reply, a quote and a repost. All contents have all kinds of entities."""
     first = services.post_tweet(user_id=alice.id, content=CONTENT)
-    made = services.reply(user_id=alice.id, parent_id=first.id, content=CONTENT)
+    made = services.reply(
+        user_id=alice.id, parent_id=first.id, content=CONTENT, poll={"options": ["a", "b"]}
+    )
     services.repost(tweet_id=made.id, user_id=bob.id)
     services.like(tweet_id=made.id, user_id=bob.id)
     services.reply(parent_id=made.id, user_id=bob.id, content=CONTENT)
