@@ -30,7 +30,7 @@ def test_the_whole_site_is_killed_a_second_before(tmp_path: Path) -> None:
             server.process.kill_all()
             server = start("serve", tmp_path)
             server.wait_until_it_answers()
-            is_up_at = time.time()
+            up_at = time.time()
 
             wait_until(lambda: http.get(f"{server.address}/tweet").json()["tweets"])
             [tweet] = http.get(f"{server.address}/tweet").json()["tweets"]
@@ -39,5 +39,5 @@ def test_the_whole_site_is_killed_a_second_before(tmp_path: Path) -> None:
         server.process.terminate()
         server.process.wait()
     posted_at = parse_time(tweet["created_at"]).timestamp()
-    print(f"{posted_at - due:.2f} s late; up after {is_up_at - due + 1:.2f} s")  # noqa: T201
-    assert due <= posted_at <= max(due + 2, is_up_at + 1)  # a slow start is an outage
+    print(f"{posted_at - due:.2f} s late; up after {up_at - due + 1:.2f} s")  # noqa: T201
+    assert due <= posted_at <= max(due + 2, up_at + 1)  # a slow start is an outage

@@ -63,15 +63,16 @@ class Scheduled:
         return self._query(rows, self._word)
 
     def measure_delay(self) -> float:
-        """Of the last tweet. Expects that each is posted once, and none early."""
+        """Until the last tweet is committed. Expects that each is posted once, and none early."""
         left = "SELECT id FROM tweets_draft WHERE parts::text ~ %s LIMIT 1"
         wait_until(lambda: not self._query(left, self._word))
+        last = (now() - self.time).total_seconds()
         posted = self.find_posted()
         assert sorted(text for text, _ in posted) == sorted(self._texts)
         delays = [(moment - self.time).total_seconds() for _, moment in posted]
-        print(f"{len(delays)} tweets, {min(delays):.2f} to {max(delays):.2f} s late")  # noqa: T201
+        print(f"{len(delays)} tweets, {min(delays):.2f} to {last:.2f} s late")  # noqa: T201
         assert min(delays) > -0.001  # ids have milliseconds
-        return max(delays)
+        return last
 
 
 def now() -> datetime:
@@ -99,8 +100,9 @@ async def test_a_relay_is_killed_a_second_before(
     await scheduled.save(http, authors=1, each=5, parts=2)
     scheduled.make_due_in(1)
     relay.kill_all()
-    start_relay()
-    assert scheduled.measure_delay() < PROMISED_SECONDS
+    wait_for_relay(start_relay())
+    late_start = (now() - scheduled.time).total_seconds()  # a slow start is an outage
+    assert scheduled.measure_delay() < max(late_start, 0) + PROMISED_SECONDS
 
 
 async def test_a_relay_is_killed_while_it_posts(

@@ -7,6 +7,7 @@ leaves nothing to wait for, and of several relays only one deletes the row.
 import logging
 from collections.abc import Sequence
 from datetime import timedelta
+from itertools import groupby
 
 from django.db.models import Min
 from django.utils import timezone
@@ -22,7 +23,7 @@ from messaging.events import DraftFailed
 from messaging.outbox import publish
 from messaging.periodic import punctual
 from tweets.models import Draft
-from tweets.services import drafts
+from tweets.services import drafts, threads
 
 BATCH = 100
 # One call ends after this many batches, so that a relay can stop.
@@ -60,8 +61,35 @@ def _post_batch(due: Sequence[Draft]) -> None:
             drafts.remove_drafts_of(draft.user_id)
         elif draft.user_id in hidden:
             _fail(draft, "your account was suspended at that time")
-        else:
-            _post(draft, authors)
+    allowed = (draft for draft in due if draft.user_id not in hidden)
+    for are_plain, group in groupby(allowed, _is_plain):
+        neighbours = list(group)
+        if not (are_plain and _post_together(neighbours, authors)):
+            for draft in neighbours:
+                _post(draft, authors)
+
+
+def _is_plain(draft: Draft) -> bool:
+    """One tweet that locks no other tweet and needs no upload."""
+    is_single = len(draft.parts) == 1
+    return is_single and not (draft.reply_to or draft.media_ids or "quote_of" in draft.parts[0])
+
+
+def _post_together(plain: Sequence[Draft], authors: People) -> bool:
+    """Uses one transaction, because many people choose the full hour. Returns False if it fails."""
+    try:
+        unwritten = {draft.id: drafts.prepare(draft, authors) for draft in plain}
+        with atomic("tweets"):
+            rows = Draft.objects.filter(id__in=unwritten).order_by("id").select_for_update()
+            current = set(rows.values_list("id", "updated_at"))
+            ids = [draft.id for draft in plain if (draft.id, draft.updated_at) in current]
+            Draft.objects.filter(id__in=ids).delete()
+            for id in ids:
+                threads.write(unwritten[id])
+    except Exception as error:  # `_post` finds the draft that caused it
+        log.info("posting %d drafts one by one: %r", len(plain), error)
+        return False
+    return True
 
 
 def _post(draft: Draft, authors: People) -> None:

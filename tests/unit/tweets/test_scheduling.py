@@ -111,6 +111,7 @@ def test_parallel_relays_and_requests_post_once(as_alice: APIClient, alice: User
     texts = [str(number) for number in range(30)]
     for text in texts:
         schedule(as_alice, text)
+    texts += [part["content"] for part in schedule(as_alice, "a thread", "of two")["parts"]]
     make_due()
     assert at_once([post_due_drafts] * 3) == [None] * 3
     assert posted() == texts
