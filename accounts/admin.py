@@ -258,5 +258,5 @@ class ApplicationAdmin(LargeTableAdmin):
 class SitePageAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["sitepage"]
 
-    def view_on_site(self, page: SitePage) -> str:  # type: ignore[override]
+    def view_on_site(self, page: SitePage) -> str:
         return f"/about/{page.name}"
