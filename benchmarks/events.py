@@ -6,18 +6,13 @@ from benchmarks import amqp
 from benchmarks.samples import CheckFailed
 from common.ids import created_at
 from messaging.codec import encode
-from messaging.events import NO_LANGUAGE, Event, TweetCreated
+from messaging.events import Event, TweetCreated
 from messaging.worker import Delivery, Worker
 
 
 def created(id: int, user_id: int, content: str = "The first snow.") -> TweetCreated:
     return TweetCreated(
-        id=id,
-        user_id=user_id,
-        content=content,
-        parent_id=None,
-        created_at=created_at(id),
-        language=NO_LANGUAGE,
+        id=id, user_id=user_id, content=content, parent_id=None, created_at=created_at(id)
     )
 
 

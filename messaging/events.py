@@ -9,9 +9,6 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import ClassVar
 
-# ISO 639's code for an undetermined language.
-NO_LANGUAGE = "und"
-
 
 @dataclass(frozen=True, kw_only=True)
 class Event:
@@ -31,7 +28,7 @@ class TweetCreated(Event):
     quote_user_id: int | None = None  # the quoted tweet's author
     visibility: str = "public"
     mentioned_ids: tuple[int, ...] = ()
-    language: str = ""  # or NO_LANGUAGE; empty from earlier versions, which omit `has`, too
+    language: str = ""
     has: tuple[str, ...] = ()  # link, media, poll
 
 

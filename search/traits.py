@@ -7,20 +7,20 @@ version, and `search.outdated` writes it again.
 from collections.abc import Collection
 
 from grpc_services.clients.tweets import Tweet
-from messaging.events import NO_LANGUAGE, TweetCreated
+from messaging.events import TweetCreated
+
+# ISO 639's code for an undetermined language.
+_NO_LANGUAGE = "und"
 
 
 def of_event(event: TweetCreated) -> tuple[str, ...]:
-    """None of them if an earlier version published the event: it lacks some facts."""
-    if not event.language:
-        return ()
     return _traits(event.language, event.has, event.parent_user_id, event.mentioned_ids)
 
 
 def of_tweet(tweet: Tweet) -> tuple[str, ...]:
     parts = {"link": tweet.entities.urls, "media": tweet.media, "poll": tweet.poll}
     return _traits(
-        tweet.language or NO_LANGUAGE,
+        tweet.language,
         [name for name, part in parts.items() if part],
         tweet.parent_user_id,
         {mention.user_id for mention in tweet.entities.mentions},
@@ -34,7 +34,7 @@ def trait(operator: str, value: str | int) -> str:
 def _traits(
     language: str, has: Collection[str], parent_user_id: int | None, mentioned_ids: Collection[int]
 ) -> tuple[str, ...]:
-    found = [trait("lang", language)]
+    found = [trait("lang", language or _NO_LANGUAGE)]
     if has:
         found += (trait("has", part) for part in has)
     if parent_user_id:

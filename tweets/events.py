@@ -10,7 +10,7 @@ from typing import Protocol
 
 from common.ids import created_at
 from grpc_services.clients.tweets import Mention
-from messaging.events import NO_LANGUAGE, TweetCreated, TweetReposted
+from messaging.events import TweetCreated, TweetReposted
 from tweets.entities import has_link
 
 
@@ -56,7 +56,7 @@ def tweet_created(tweet: Written, mentions: Iterable[Mention]) -> TweetCreated:
         quote_user_id=tweet.quote_user_id,
         visibility=tweet.visibility,
         mentioned_ids=tuple(sorted({mention.user_id for mention in mentions})),
-        language=tweet.language or NO_LANGUAGE,
+        language=tweet.language,
         has=tuple(name for name, part in parts.items() if part),
     )
 

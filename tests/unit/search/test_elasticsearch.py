@@ -61,6 +61,7 @@ def test_an_index_that_another_program_creates_has_our_mappings(
         "words": "text",
         "created_at": "date",
         "hashtags": "keyword",
+        "traits": "keyword",
         "hidden": "boolean",
         "deleted_at": "date",
     }

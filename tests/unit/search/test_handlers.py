@@ -77,7 +77,6 @@ def created(
         content=content,
         parent_id=None,
         created_at=now(),
-        language="und",
     )
 
 

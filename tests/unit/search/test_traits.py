@@ -16,6 +16,7 @@ from media.models import Media
 from media.services import changes
 from search import audit, handlers
 from search.backends.sqlite import SqliteIndex
+from search.index import index
 from search.outdated import rewrite_outdated
 from tests.support.factories import TweetFactory
 from tests.support.search import document
@@ -58,13 +59,15 @@ def test_traits_follow_every_change(count: Count, as_alice: APIClient, alice: Us
     assert count("lang:fr") == 1
 
 
-def test_a_tweet_of_an_earlier_version_gets_its_traits(count: Count, alice: User) -> None:
+def test_documents_and_events_of_earlier_versions_get_traits(count: Count, alice: User) -> None:
     tweet = TweetFactory.create(user_id=alice.id, content="Hallo @bob", language="de")
-    handlers.add([replace(tweet_created(tweet, ()), language="")])
+    index().write([replace(document(1, tweet.content, user_id=alice.id), id=tweet.id)])
+    queued = TweetFactory.create(user_id=alice.id, language="de")
+    handlers.add([replace(tweet_created(queued, ()), language="")])
     assert (count("hallo from:alice"), count("lang:de")) == (1, 0)
 
     rewrite_outdated()
-    assert (count("lang:de"), count("@bob")) == (1, 0)
+    assert (count("lang:de"), count("@bob")) == (2, 0)
 
     complete(tweet_ids=[tweet.id])
     assert count("@bob") == 1
