@@ -139,17 +139,19 @@ def _check_time(moment: datetime | None) -> None:
 def _check_parts(draft: Draft) -> None:
     """A draft may be unfinished, but a scheduled one must be fit to post now.
 
-    Both claim their uploads, so that media prunes none before the draft is written.
+    Both claim new uploads, so that media prunes none before the draft is written.
     """
     if draft.scheduled_at:
         visibility = prepare(draft)[0].visibility
         if visibility != PUBLIC:  # unlocking the account meanwhile must not widen it
             draft.visibility = visibility
         return
+    held = set(DraftMedia.objects.filter(draft_id=draft.id or 0).values_list("pk", flat=True))
     for index, part in enumerate(draft.parts):
-        if ids := part.get("media_ids"):
+        ids = list(map(int, part.get("media_ids", ())))
+        if not held.issuperset(ids):  # a lost picture must not keep another part from being saved
             with threads.naming_part(index):
-                media.claim(list(map(int, ids)), owner_id=draft.user_id, purpose="tweet")
+                media.claim(ids, owner_id=draft.user_id, purpose="tweet")
 
 
 def _lock_drafts_of(user_id: int) -> None:

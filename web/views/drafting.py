@@ -80,8 +80,8 @@ def _save(request: Request, draft: Json, part: Json) -> HttpResponse:
     """Replaces only the part that was opened, so an outdated page overwrites no newer text."""
     said, parts = request.POST, draft["parts"]
     place, is_new = _read_place(said, len(parts)), said.get("opened") == _NEW
-    is_untouched = is_new and _is_blank(part | {"content": _NAME.sub("", part["content"]).strip()})
-    typed = [] if is_untouched or _is_blank(part) else [part]
+    own_text = part["content"].removeprefix(said.get("opening", "").strip())
+    typed = [] if _is_blank(part | {"content": own_text}) else [part]
     stored = parts[place] if place < len(parts) else None
     replaces = stored == part or _digest(stored) == said.get("opened")
     before, after = parts[:place], parts[place + replaces :]

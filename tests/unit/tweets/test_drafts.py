@@ -104,6 +104,14 @@ def test_an_upload_lasts_as_long_as_its_draft(as_alice: APIClient, alice: User) 
     assert state_after_two_days() == State.REMOVED
 
 
+def test_a_draft_with_a_lost_picture_can_be_saved(as_alice: APIClient, alice: User) -> None:
+    part = {"media_ids": [str(make_picture(alice.id).id)]}
+    path = f"{DRAFTS}/{save(as_alice, part)['id']}"
+    Media.objects.update(state=State.REMOVED)
+    assert as_alice.patch(path, body_of(part, "more")).status_code == 200
+    assert_refused(as_alice.post(f"{path}/publish"), 422, "parts[0].media_ids")
+
+
 def test_an_upload_is_in_one_draft_of_its_owner(
     as_alice: APIClient, as_bob: APIClient, alice: User
 ) -> None:

@@ -103,6 +103,11 @@ def test_a_private_thread_keeps_its_readers(composer: Any) -> None:
     assert posted() == ["@bob hello"]
 
 
+def test_a_part_of_typed_names_is_kept(composer: Any) -> None:
+    press(press(composer, "add", content="Thanks to"), content="@bob @carol")
+    assert posted() == ["Thanks to", "@bob @carol"]
+
+
 def test_a_tweet_is_scheduled_in_a_zone_edited_and_posted_early(composer: Any) -> None:
     form = press(composer, "schedule", content="soon")
     assert "The time must be in the future" in press(form, time="2020-01-01T09:00", zone="UTC").text
