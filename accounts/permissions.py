@@ -156,8 +156,8 @@ def make_one_more_list(*, num_lists: int, limit: int) -> Decision:
 
 @Rule
 def add_one_more_member(*, num_members: int, limit: int) -> Decision:
-    message = f"exceeds the limit of {limit} people on a list; remove one first"
-    return num_members < limit or Invalid.of_field("name", message)
+    message = f"a list holds {limit} people at most; remove one first"
+    return num_members < limit or Invalid(message)
 
 
 # Staff

@@ -63,6 +63,17 @@ class Person:
     def mute(self, other: "Person") -> None:
         self._ok(self.client.post(f"/users/{other.id}/mute"))
 
+    def mute_word(self, phrase: str, **fields: Any) -> str:
+        """Returns the filter's path."""
+        answer = self.client.post("/users/me/filters", {"phrase": phrase, **fields})
+        return f"/users/me/filters/{self._ok(answer)['filter']['id']}"
+
+    def make_list(self, *members: User, name: str = "Friends") -> int:
+        list_id = self._ok(self.client.post("/users/me/lists", {"name": name}))["list"]["id"]
+        for member in members:
+            self._ok(self.client.post(f"/lists/{list_id}/members/{member.id}"))
+        return int(list_id)
+
     def block(self, other: "Person") -> None:
         self._ok(self.client.post(f"/users/{other.id}/block"))
 

@@ -53,6 +53,7 @@ bob POST /tweet/{0}/reply {"content": "hi"}
 bob POST /tweet {"content": "hi", "quote_of": "{0}"}
 bob POST /users/alice/mute
 bob DELETE /users/alice/mute
+bob POST /users/me/filters {"phrase": "snow"}
 bob DELETE /follow/{alice}
 bob POST /follow {"following_id": "{alice}"}
 alice POST /users/bob/block

@@ -1,0 +1,39 @@
+"""The feed of a list. `visibility_table` says whose tweets it shows."""
+
+from typing import Any
+
+from accounts.models import User
+from tests.support.factories import FollowFactory
+from tests.support.timelines import Person
+from tests.support.tweets import write
+
+
+def read(reader: Person, list_id: int, **query: Any) -> tuple[list[int], str | None]:
+    page = reader.client.get(f"/lists/{list_id}/feed", query).json()
+    return [int(tweet["id"]) for tweet in page["tweets"]], page["next"]
+
+
+def test_pages_are_full_of_the_members_earlier_tweets(alice: User, bob: User, carol: User) -> None:
+    shown = []
+    for _ in range(3):
+        shown.insert(0, write(alice).id)
+        write(alice, visibility="followers")
+        write(carol)
+    reader = Person(bob)
+    list_id = reader.make_list(alice)
+
+    first, cursor = read(reader, list_id, limit=2)
+
+    assert first == shown[:2]
+    assert read(reader, list_id, limit=2, cursor=cursor) == (shown[2:], None)
+
+
+def test_reposts_of_a_locked_member_are_for_followers(alice: User, bob: User, carol: User) -> None:
+    User.objects.filter(id=alice.id).update(locked=True)
+    FollowFactory.create(follower=bob, following=alice)
+    tweet_id = write(carol).id
+    Person(alice).repost(tweet_id)
+    follower, stranger = Person(bob), Person(carol)
+
+    assert read(follower, follower.make_list(alice)) == ([tweet_id], None)
+    assert read(stranger, stranger.make_list(alice)) == ([], None)
