@@ -12,6 +12,7 @@ import orjson
 from common.errors import Unavailable
 from common.ids import parse_id
 from common.times import format_time, parse_time
+from hydration.filters import apply_filters
 from hydration.read import load, load_people
 from hydration.shapes import FACTS, Json
 from search import cursor as cursors
@@ -22,8 +23,9 @@ from search.resolving import resolve
 _INDEXED = ("id", "user_id", "content", "created_at")
 # The fields of a tweet that the index lacks.
 UNKNOWN: Json = {field.name: None for field in FACTS if field.name not in _INDEXED}
-# Requests to the index for one page at most.
+# A page is filled up in this many rounds at most, each of this many hits.
 _ROUNDS = 5
+_MOST_HITS = 100
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -51,12 +53,19 @@ def search(
     else:
         position = Position(hour=this_hour(), offset=offset)
     results: list[bytes] = []
+    asked = limit
     for _ in range(1 if offset and not cursor else _ROUNDS):
-        found = skeleton(query, position, limit - len(results))
-        results += present(rules(hydrate(found.hits, viewer_id)))
+        found = skeleton(query, position, asked)
+        kept, missing = rules(hydrate(found.hits, viewer_id)), limit - len(results)
+        if len(kept) > missing:  # only the index knows the position after the page's last hit
+            found = skeleton(query, position, found.hits.index(kept[missing].hit))
+        results += present(kept[:missing])
         if found.next is None or len(results) == limit:
             break
         position = found.next
+        # enough if the rules remove as many as in this round
+        asked = (limit - len(results)) * asked // len(kept) if kept else _MOST_HITS
+        asked = min(asked, _MOST_HITS)
     return ResultPage(
         results=results,
         total=found.total,
@@ -73,7 +82,7 @@ def hydrate(hits: Sequence[Hit], viewer_id: int) -> list[Result]:
     ids = [find_tweet_id(hit) for hit in hits]
     ours = [id for id in ids if id is not None]
     try:
-        loaded = load(ours, viewer_id=viewer_id)
+        loaded = apply_filters(load(ours, viewer_id=viewer_id), "public", viewer_id=viewer_id)
         shown = {
             tweet.entry_id: tweet.json for tweet in loaded if tweet.is_visible and tweet.is_listed
         }
