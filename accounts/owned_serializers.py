@@ -82,6 +82,10 @@ class ListBody(StrictSerializer):
     name = LineField(max_length=MAX_LIST_NAME_LENGTH)
 
 
+class ListChangesBody(StrictSerializer):
+    name = LineField(max_length=MAX_LIST_NAME_LENGTH, required=False)
+
+
 class ListsQuery(PageQuery):
     member_id = serializers.RegexField(
         f"^{PATTERN}$",

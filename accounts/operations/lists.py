@@ -79,15 +79,17 @@ def get_list(person: Person, list_id: str) -> Json:
     "PATCH /lists/{list_id}",
     tag="people",
     scope="write",
-    body=shapes.ListBody,
+    body=shapes.ListChangesBody,
     answer=shapes.ListAnswer,
     errors=[409],
     asks={"name": _LIST["name"]},
     shows={"list": _LIST},
 )
-def rename_list(person: Person, list_id: str, name: str) -> Json:
+def rename_list(person: Person, list_id: str, name: str | None = None) -> Json:
     """Rename a list."""
     id = require_id(list_id, "list")
+    if name is None:
+        return _show(selectors.get_list(id, user_id=person.viewer_id))
     return _show(services.rename_list(user_id=person.viewer_id, list_id=id, name=name))
 
 
