@@ -215,7 +215,8 @@ def _filter(
         for topic, context in contexts.items()
         if not (is_new and context and filters.hides(tweet, context))
     }
-    return filters.fold(tweet, *filter(None, kept.values())), tuple(kept)
+    shown_in: list[Context] = [context for context in kept.values() if context]
+    return filters.fold(tweet, *shown_in), tuple(kept)
 
 
 def _show_tweet(tweet: HydratedTweet | None, topics: Topics) -> tuple[bytes | None, Topics]:
