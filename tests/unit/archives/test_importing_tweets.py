@@ -73,7 +73,7 @@ def test_a_thread_keeps_its_dates_and_its_order(alice, api):
 def test_the_card_has_the_mark_and_the_text_stays_text(alice, client):
     import_file(alice, x_file(x_tweet(1, "&lt;b&gt;bold\0", "2007-01-01T00:00:00")))
     page = client.get(f"/@alice/{stored('id')[0]}", headers={"Accept": "text/html"}).text
-    assert ">imported</span>" in page
+    assert "Imported from an archive" in page
     assert "&lt;b&gt;bold</div>" in page
 
 
