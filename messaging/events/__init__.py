@@ -1,0 +1,61 @@
+"""The events that services publish.
+
+Events are facts in the past tense. A field is never removed or renamed. A new field needs a default
+for messages of older processes. Events may arrive late, twice and in any order, so a handler that
+needs the current state queries it. `messaging.codec` writes and reads them.
+"""
+
+from messaging.events.base import Event
+from messaging.events.slices import (
+    AuthorSliced,
+    EditSliced,
+    FanOutSliced,
+    FilteringSliced,
+    MergeSliced,
+    NotificationsSliced,
+    PollSliced,
+    PullEnded,
+    RemainsSliced,
+    RemovalSliced,
+)
+from messaging.events.tweets import (
+    DraftFailed,
+    DraftFailureCleared,
+    MarksChanged,
+    MediaChanged,
+    PollEnded,
+    PollVoted,
+    TweetCreated,
+    TweetDeleted,
+    TweetEdited,
+    TweetImported,
+    TweetLiked,
+    TweetReposted,
+    TweetsAmended,
+    TweetUnliked,
+    TweetUnreposted,
+)
+from messaging.events.users import (
+    FiltersChanged,
+    FollowAccepted,
+    FollowersRemoved,
+    FollowRefused,
+    FollowRequested,
+    ModerationDecided,
+    StaffActed,
+    TagFollowed,
+    UserBlocked,
+    UserDeleted,
+    UserFollowed,
+    UserLimited,
+    UserMuted,
+    UserRegistered,
+    UserRestored,
+    UserSuspended,
+    UserUnblocked,
+    UserUnfollowed,
+    UserUnmuted,
+    UserUpdated,
+)
+
+EVENTS: dict[str, type[Event]] = {event.routing_key: event for event in Event.__subclasses__()}

@@ -1,0 +1,117 @@
+"""Events that a service sends to itself, to go on with work that is too much for one message."""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from messaging.events.base import Event
+
+
+@dataclass(frozen=True, kw_only=True)
+class RemovalSliced(Event):
+    """For tweets only: a deleted account may have more tweets, likes and reposts to delete."""
+
+    routing_key = "tweets.removal_sliced"
+    user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class RemainsSliced(Event):
+    """For tweets only: a deleted tweet has more likes, reposts or replies to process."""
+
+    routing_key = "tweets.remains_sliced"
+    tweet_id: int
+    user_id: int  # the deleted tweet's author
+    replies_before: int  # replies with this id or a greater one are done
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class FanOutSliced(Event):
+    """For feed only: the next slice of a large author's followers must get an entry."""
+
+    routing_key = "feed.sliced"
+    action: str  # push or remove
+    entry_id: int
+    author_id: int
+    after_id: int  # followers up to this id are done
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class PullEnded(Event):
+    """Only earlier versions publish it. Queues may still hold some, which feed ignores."""
+
+    routing_key = "feed.pull_ended"
+    author_id: int
+    number: int
+    after_id: int | None
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class MergeSliced(Event):
+    """For feed only: more timelines need the entries of a restored author."""
+
+    routing_key = "feed.merge_sliced"
+    author_id: int
+    after_id: int  # followers up to this id are done
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class AuthorSliced(Event):
+    """For search only: more of an author's tweets must be hidden or shown again."""
+
+    routing_key = "search.sliced"
+    user_id: int
+    after_id: int  # tweets up to this one, in the index's order, are done
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class NotificationsSliced(Event):
+    """For notifications only: a change concerns more notifications than one message handles.
+
+    They are those that match all ids that are set.
+    """
+
+    routing_key = "notifications.sliced"
+    user_id: int | None = None  # the recipient
+    actor_id: int | None = None
+    tweet_id: int | None = None
+    group_id: int | None = None
+    after: tuple[int, ...] = ()  # the last one that is done: its recipient and its id
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class PollSliced(Event):
+    """For notifications only: more voters must be notified of a poll's end."""
+
+    routing_key = "notifications.poll_sliced"
+    tweet_id: int
+    author_id: int
+    after_id: int  # voters up to this id are done
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class FilteringSliced(Event):
+    """For notifications only: changed muted words concern more of a user's notifications."""
+
+    routing_key = "notifications.filtering_sliced"
+    user_id: int
+    before_id: int  # this notification and newer ones are done
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class EditSliced(Event):
+    """For notifications only: more users who reacted to an edited tweet must be notified."""
+
+    routing_key = "notifications.edit_sliced"
+    tweet_id: int
+    before_id: int  # those who reacted by this entry or later ones are done
+    mentioned_ids: tuple[int, ...] = ()  # the users who are notified of a mention
+    at: datetime

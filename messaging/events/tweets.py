@@ -1,0 +1,164 @@
+"""Events about tweets, their polls, drafts and pictures."""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from messaging.events.base import Event
+
+
+@dataclass(frozen=True, kw_only=True)
+class TweetCreated(Event):
+    routing_key = "tweet.created"
+    id: int
+    user_id: int
+    content: str
+    parent_id: int | None
+    created_at: datetime
+    parent_user_id: int | None = None
+    quote_of: int | None = None
+    quote_user_id: int | None = None  # the quoted tweet's author
+    visibility: str = "public"
+    mentioned_ids: tuple[int, ...] = ()
+    language: str = ""
+    has: tuple[str, ...] = ()  # link, media, poll
+
+
+@dataclass(frozen=True, kw_only=True)
+class TweetImported(Event):
+    routing_key = "tweet.imported"
+    user_id: int
+    ids: tuple[int, ...]
+    counting_ids: tuple[int, ...]  # earlier tweets that these answer or quote
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class TweetEdited(Event):
+    routing_key = "tweet.edited"
+    id: int
+    user_id: int
+    edited_at: datetime
+    changed_tags: tuple[str, ...] = ()  # folded hashtags that came or went
+    mentioned_ids: tuple[int, ...] = ()  # whom only the new version mentions
+    unmentioned_ids: tuple[int, ...] = ()  # whom only the version before mentions
+
+
+@dataclass(frozen=True, kw_only=True)
+class TweetsAmended(Event):
+    """These tweets changed without an edit: they lost their pictures, or were completed."""
+
+    routing_key = "tweet.amended"
+    ids: tuple[int, ...]
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class TweetDeleted(Event):
+    routing_key = "tweet.deleted"
+    id: int
+    user_id: int
+    deleted_at: datetime
+    tags: tuple[str, ...] = ()  # of a public tweet, folded
+    visibility: str = "public"
+    mentioned_ids: tuple[int, ...] = ()  # whom it mentioned or answered
+    parent_id: int | None = None
+    parent_user_id: int | None = None
+    quote_of: int | None = None
+    quote_user_id: int | None = None
+    deleted_by: str = "author"  # or moderator
+
+
+@dataclass(frozen=True, kw_only=True)
+class TweetLiked(Event):
+    routing_key = "tweet.liked"
+    tweet_id: int
+    user_id: int
+    author_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class TweetUnliked(Event):
+    routing_key = "tweet.unliked"
+    tweet_id: int
+    user_id: int
+    author_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class PollVoted(Event):
+    """A vote was counted, or removed with its account. The choices stay in tweets."""
+
+    routing_key = "poll.voted"
+    tweet_id: int
+    user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class PollEnded(Event):
+    routing_key = "poll.ended"
+    tweet_id: int
+    author_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class TweetReposted(Event):
+    routing_key = "tweet.reposted"
+    id: int  # the repost's entry id
+    tweet_id: int
+    user_id: int
+    author_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class TweetUnreposted(Event):
+    routing_key = "tweet.unreposted"
+    id: int  # the repost's entry id
+    tweet_id: int
+    user_id: int
+    author_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class MediaChanged(Event):
+    """Copies of these pictures are outdated: they got new addresses or texts, or were removed."""
+
+    routing_key = "media.changed"
+    ids: tuple[int, ...]
+    user_id: int  # their owner
+    purpose: str  # tweet, avatar or header
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class DraftFailed(Event):
+    """A scheduled draft was refused at its time."""
+
+    routing_key = "draft.failed"
+    id: int
+    user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class DraftFailureCleared(Event):
+    """The author changed, posted or deleted a draft that had failed."""
+
+    routing_key = "draft.failure_cleared"
+    id: int
+    user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class MarksChanged(Event):
+    """For tweets only: a user's bookmarks, pins or muted threads changed. It names no tweet."""
+
+    routing_key = "tweets.marks_changed"
+    user_id: int
+    at: datetime

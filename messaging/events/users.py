@@ -1,0 +1,182 @@
+"""Events about accounts, their relations and their moderation."""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from messaging.events.base import Event
+
+
+@dataclass(frozen=True, kw_only=True)
+class UserRegistered(Event):
+    routing_key = "user.registered"
+    id: int
+    username: str
+    display_name: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class UserUpdated(Event):
+    routing_key = "user.updated"
+    id: int
+    username: str
+    display_name: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class UserSuspended(Event):
+    routing_key = "user.suspended"
+    id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class UserRestored(Event):
+    routing_key = "user.restored"
+    id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class UserLimited(Event):
+    """Search, trends and public lists leave a user out, or do so no longer."""
+
+    routing_key = "user.limited"
+    id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class StaffActed(Event):
+    """A member of staff acted on an account in the admin, outside moderation's queue."""
+
+    routing_key = "staff.acted"
+    id: int  # of the action
+    user_id: int
+    moderator: str  # a username
+    kind: str  # suspend, restore, remove or remove_media
+    subject_ids: tuple[int, ...] = ()  # the tweets, the pictures, or the suspensions that end
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class ModerationDecided(Event):
+    """Moderators took, undid or upheld an action that concerns a user."""
+
+    routing_key = "moderation.decided"
+    id: int  # of the log's entry
+    user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class UserDeleted(Event):
+    routing_key = "user.deleted"
+    id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class FollowersRemoved(Event):
+    """A batch of a deleted account's follows was deleted."""
+
+    routing_key = "user.followers_removed"
+    user_id: int  # the account that they followed
+    follower_ids: tuple[int, ...]
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class UserFollowed(Event):
+    routing_key = "user.followed"
+    follower_id: int
+    following_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class UserUnfollowed(Event):
+    routing_key = "user.unfollowed"
+    follower_id: int
+    following_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class FollowRequested(Event):
+    """A user asks to follow a locked account."""
+
+    routing_key = "follow.requested"
+    follower_id: int
+    following_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class FollowAccepted(Event):
+    """The locked account accepts; a `user.followed` is published, too."""
+
+    routing_key = "follow.accepted"
+    follower_id: int
+    following_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class FollowRefused(Event):
+    """The locked account refuses, or the follower withdraws the request."""
+
+    routing_key = "follow.refused"
+    follower_id: int
+    following_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class UserBlocked(Event):
+    routing_key = "user.blocked"
+    user_id: int
+    blocked_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class UserUnblocked(Event):
+    routing_key = "user.unblocked"
+    user_id: int
+    blocked_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class UserMuted(Event):
+    routing_key = "user.muted"
+    user_id: int
+    muted_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class UserUnmuted(Event):
+    routing_key = "user.unmuted"
+    user_id: int
+    muted_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class FiltersChanged(Event):
+    """A user's muted words changed, or the time of one is up."""
+
+    routing_key = "user.filters_changed"
+    user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class TagFollowed(Event):
+    """A user follows a hashtag, or follows it no longer."""
+
+    routing_key = "tag.followed"
+    user_id: int
+    tag: str  # folded
+    at: datetime
