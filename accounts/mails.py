@@ -1,6 +1,7 @@
 """The texts of mails, their links, and their way to the mail server."""
 
 import logging
+import re
 import smtplib
 from collections.abc import Mapping
 from datetime import timedelta
@@ -16,6 +17,9 @@ log = logging.getLogger(__name__)
 
 LINK_LIFETIME = timedelta(days=3)
 _SALT = "accounts.mails"
+# Addresses may have control characters and encoded words (RFC 2047). Python's mail library fails on
+# them, or decodes them to another person's address.
+_UNDELIVERABLE = re.compile(r"=\?|[\x00-\x1f\x7f]")
 
 _CONFIRM = """\
 Confirm this address within three days. The page asks you to log in:
@@ -86,6 +90,9 @@ def can_send() -> bool:
 
 def send(kind: str, *, email: str, username: str, link: str) -> bool:
     """Returns False if the server refuses the address for now, for example by greylisting."""
+    if _UNDELIVERABLE.search(email):
+        log.warning("no mail can reach the address of @%s", username)
+        return True
     subject, *paragraphs = (
         text.format(site=settings.SITE_NAME, url=settings.SITE_URL, username=username, link=link)
         for text in TEXTS[kind]

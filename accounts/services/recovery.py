@@ -11,15 +11,13 @@ from django.utils import timezone
 
 from accounts import mails, tokens
 from accounts.models import ResetRequest, User
+from accounts.services.mailing import take_due
 from accounts.services.sessions import Session, set_password
 from common.errors import NotFound, TooMany, Unauthenticated, Unavailable
 from common.http.throttling import count_owner
 
 # Links expire after this, and so do requests that could not be mailed.
 VALID = timedelta(hours=1)
-# The pause before a mail is tried again.
-_RETRY = timedelta(minutes=1)
-_BATCH = 100
 _SALT = "accounts.recovery"
 
 
@@ -42,14 +40,9 @@ def mail_links() -> None:
 
     Two relays share the work. A mail that fails is tried again until the request expires.
     """
-    now = timezone.now()
-    ResetRequest.objects.filter(asked_at__lt=now - VALID).delete()
-    due = ResetRequest.objects.filter(try_at__lte=now).order_by("try_at")
-    for request in due[:_BATCH]:
-        unchanged = ResetRequest.objects.filter(email=request.email, try_at=request.try_at)
-        if not unchanged.update(try_at=timezone.now() + _RETRY):
-            continue  # another relay mails it
-        user = User.objects.active().with_email(request.email).first()
+    ResetRequest.objects.filter(asked_at__lt=timezone.now() - VALID).delete()
+    for request in take_due(ResetRequest):
+        user = User.objects.with_email(request.email).first()
         if user is None or _mail(user):
             ResetRequest.objects.filter(email=request.email).delete()
 
@@ -72,9 +65,14 @@ def make_link(user: User) -> str:
 
 
 def _mail(user: User) -> bool:
-    """An unconfirmed address may be a stranger's. Its reader can only take it off the account."""
-    if user.has_trusted_email:
+    """An unconfirmed address may be a stranger's. Its reader can only take it off the account.
+
+    That holds for a suspended account, too: spammers register with other people's addresses.
+    """
+    if not user.has_trusted_email:
+        kind, link = "no_reset", mails.make_link(user.id, user.email)
+    elif user.is_active:
         kind, link = "reset", make_link(user)
     else:
-        kind, link = "no_reset", mails.make_link(user.id, user.email)
+        return True
     return mails.send(kind, email=user.email, username=user.username, link=link)

@@ -101,6 +101,22 @@ def test_the_owner_of_an_address_takes_it_back(api: APIClient) -> None:
     assert_refused(change(other, "dora@Released.invalid"), 422, "email")
 
 
+def test_a_suspended_account_keeps_no_unconfirmed_address() -> None:
+    spammer = UserFactory.create(email=DORA, email_state="unconfirmed")
+    services.suspend(user_id=spammer.id)
+
+    assert release(link_in(forget(DORA), "release")).status_code == 204
+
+
+@pytest.mark.parametrize("name", ["=?utf-8?q?=0A?=", "=?utf-8?q??=", "=?utf-8?q?bob?=", '"a\x0bb"'])
+def test_an_undeliverable_address_gets_no_mail_and_delays_none(name: str) -> None:
+    QueuedMail.objects.create(kind="registered", email=f"{name}@example.com")
+    register()
+
+    assert set(deliver()) == {DORA}
+    assert not QueuedMail.objects.exists()
+
+
 def test_a_change_tells_the_old_address_and_voids_its_links(
     api: APIClient, alice: User, sign_in: SignIn
 ) -> None:
