@@ -118,9 +118,9 @@ def _read_texts(json: bytes) -> list[tuple[str, str]]:
 
 
 def _parts_of(tweet: Json) -> Iterator[str]:
-    """A tweet that an older version cached lacks the newer fields."""
+    """A tweet that an older version cached lacks the newer fields; the search index has fewer."""
     yield tweet["content"]
-    yield tweet["content_warning"]
-    yield from (picture["alt"] for picture in tweet.get("media", ()))
+    yield tweet["content_warning"] or ""
+    yield from (picture["alt"] for picture in tweet.get("media") or ())
     if poll := tweet.get("poll"):
         yield from (option["text"] for option in poll["options"])

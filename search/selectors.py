@@ -12,9 +12,11 @@ import orjson
 from common.errors import Unavailable
 from common.ids import parse_id
 from common.times import format_time, parse_time
+from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
 from hydration.read import load, load_people
 from hydration.shapes import FACTS, Json
+from hydration.visibility import People
 from search import cursor as cursors
 from search.index import Found, Hit, Position, index, this_hour
 from search.query import Query
@@ -82,14 +84,14 @@ def hydrate(hits: Sequence[Hit], viewer_id: int) -> list[Result]:
     ids = [find_tweet_id(hit) for hit in hits]
     ours = [id for id in ids if id is not None]
     try:
-        loaded = apply_filters(load(ours, viewer_id=viewer_id), "public", viewer_id=viewer_id)
-        shown = {
-            tweet.entry_id: tweet.json for tweet in loaded if tweet.is_visible and tweet.is_listed
-        }
+        loaded = load(ours, viewer_id=viewer_id)
     except Unavailable:
-        shown = _show_indexed(
+        loaded = _show_indexed(
             [hit for hit, id in zip(hits, ids, strict=True) if id is not None], viewer_id
         )
+    allowed = [tweet for tweet in loaded if tweet.is_visible and tweet.is_listed]
+    kept = apply_filters(allowed, "public", viewer_id=viewer_id)
+    shown = {tweet.entry_id: tweet.json for tweet in kept}
     return [
         Result(hit, show_foreign(hit) if id is None else shown.get(id, b""))
         for hit, id in zip(hits, ids, strict=True)
@@ -128,19 +130,26 @@ def show_foreign(hit: Hit) -> bytes:
     return orjson.dumps({**shown, **UNKNOWN, "author": None, "created_at": created_at})
 
 
-def _show_indexed(hits: Sequence[Hit], viewer_id: int) -> dict[int, bytes]:
-    """The documents of ours that the viewer may see, by id. All their tweets are for everyone."""
+def _show_indexed(hits: Sequence[Hit], viewer_id: int) -> list[HydratedTweet]:
+    """Documents of ours as tweets. All of them are for everyone."""
     people = load_people({int(hit.source["user_id"]) for hit in hits}, viewer_id=viewer_id)
-    shown = {}
-    for hit in hits:
-        source, user_id = hit.source, int(hit.source["user_id"])
-        if people.may_see(None, author_id=user_id) and people.is_listed(user_id):
-            created_at = format_time(parse_time(source["created_at"]))
-            json = orjson.dumps(
-                {name: source[name] for name in _INDEXED} | UNKNOWN | {"created_at": created_at}
-            )
-            shown[int(source["id"])] = b'%b,"author":%b}' % (json[:-1], people.show(user_id))
-    return shown
+    return [_as_tweet(hit, people) for hit in hits]
+
+
+def _as_tweet(hit: Hit, people: People) -> HydratedTweet:
+    facts = {name: hit.source[name] for name in _INDEXED} | UNKNOWN
+    facts["created_at"] = format_time(parse_time(facts["created_at"]))
+    id, user_id = int(facts["id"]), int(facts["user_id"])
+    return HydratedTweet(
+        entry_id=id,
+        tweet_id=id,
+        is_visible=people.may_see(None, author_id=user_id),
+        left_out_until=people.left_out_until([user_id]),
+        json=b'%b,"author":%b}' % (orjson.dumps(facts)[:-1], people.show(user_id)),
+        follows_author=people.follows(user_id),
+        is_listed=people.is_listed(user_id),
+        may_be_filtered=people.filters_words_of(user_id),
+    )
 
 
 def _read_id(value: Any) -> int | None:
