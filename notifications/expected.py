@@ -22,6 +22,8 @@ REACTIONS: tuple[ReactionKind, ...] = ("like", "repost")
 # The kinds whose tweet the actor wrote.
 POSTS: tuple[Kind, ...] = ("mention", "reply", "quote", "edited", "poll")
 ABOUT_TWEETS: tuple[Kind, ...] = (*REACTIONS, *POSTS)
+# The kinds whose actor may be the recipient.
+_ABOUT_ONESELF: tuple[Kind, ...] = ("poll", "draft_failed", "moderation")
 NO_SUBJECT = 0
 
 # Facts that may hide an actor from the recipient. Reactions of a deleted account need no look-up:
@@ -87,15 +89,16 @@ def expected_states(keys: Collection[Key]) -> dict[Key, State]:
             _find_posts(keys, found),
             _find_polls(keys, found),
             _find_failed_drafts(keys),
+            # Moderation's log is append-only, so its notifications never lose their reason.
+            (key for key in keys if key.kind == "moderation"),
             _find_follows(keys, relations),
         )
     elif not relations:  # most often nothing hides anybody
         return {key: State.SHOWN for key in reasoned if key.user_id != key.actor_id}
-    # Moderation's log is append-only, so its notifications never lose their reason.
-    states = {key: State.SHOWN for key in keys if key.kind == "moderation"}
+    states = {}
     for key in reasoned:
         relation = relations.get(key.people)
-        is_news = key.user_id != key.actor_id or key.kind in ("poll", "draft_failed")
+        is_news = key.user_id != key.actor_id or key.kind in _ABOUT_ONESELF
         if is_news and not (relation and relation.deleted):
             # A reaction to a tweet depends on no audience: its recipient wrote the tweet.
             tweet = found.get(key.subject_id) if key.kind in POSTS else None

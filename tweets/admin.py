@@ -13,7 +13,7 @@ from django.utils.html import format_html_join
 from common.admin import MAX_ROWS, LargeTableAdmin
 from common.errors import Unavailable
 from common.ids import first_id_at, parse_id
-from grpc_services.clients import accounts, media
+from grpc_services.clients import accounts, media, polls
 from tweets import permissions, services
 from tweets.models import Like, Tweet, TweetQuerySet
 
@@ -88,8 +88,11 @@ class TweetAdmin(LargeTableAdmin):
     fields = (
         "id",
         "user_id",
+        "visibility",
+        "content_warning",
         "content",
         "pictures",
+        "poll_options",
         "parent_id",
         "num_likes",
         "num_replies",
@@ -106,6 +109,11 @@ class TweetAdmin(LargeTableAdmin):
     def pictures(self, tweet: Tweet) -> str:
         shown = ((one.url, one.preview_url, one.alt or one.kind) for one in media.load(tweet.media))
         return format_html_join(" ", '<a href="{}"><img src="{}" alt="{}" height="160"></a>', shown)
+
+    @admin.display
+    def poll_options(self, tweet: Tweet) -> str:
+        poll = polls.load(tweet.poll)
+        return "\n".join(poll.options) if poll else ""
 
     # Short column headings leave room for the content.
     @admin.display

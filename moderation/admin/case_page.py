@@ -90,7 +90,8 @@ def _read(request: HttpRequest, case: Case) -> dict[str, Any]:
         "final": FINAL,
     }
     if not permissions.know_reporters.allows(moderator_of(request), user_id=case.id):
-        return shown
+        # Only its readers can report a message.
+        return shown | {"evidence": [one for one in evidence[:_EVIDENCE] if not one.is_message]}
     reports = list(case.reports.order_by(F("closed_at").desc(nulls_first=True), "-id")[:_SHOWN])
     reporters = enforcement.get_standings({one.reporter_id for one in reports if one.reporter_id})
     return shown | {

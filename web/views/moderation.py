@@ -11,7 +11,7 @@ from django.shortcuts import redirect
 from accounts import operations as accounts
 from common import suspension
 from common.errors import NotFound, Unauthenticated
-from common.ids import created_at
+from common.ids import EPOCH, created_at
 from common.times import format_time
 from hydration.shapes import Json
 from moderation import operations as moderation
@@ -26,7 +26,10 @@ _OFFERED = 19  # with the tweet from whose menu the form was opened, as many as 
 # The heading of each kind of action, and its consequence.
 _KINDS = {
     "warn": ("You were warned", "Your account works as before."),
-    "sensitive": ("Tweets were marked as sensitive", "Readers see them only after a press."),
+    "sensitive": (
+        "Tweets were marked as sensitive",
+        "Readers see their pictures, or the text if there are none, only after a press.",
+    ),
     "limit": (
         "Your account was hidden from search, trends and public lists",
         "Your followers and visitors of your profile still see your tweets.",
@@ -134,6 +137,12 @@ def suspended(request: Request) -> HttpResponse:
     return response
 
 
+def _find_time(tweet_id: str) -> str | None:
+    """None for an imported tweet that is older than ids: all those have ids of the first day."""
+    moment = created_at(int(tweet_id))
+    return None if moment.date() == EPOCH.date() else format_time(moment)
+
+
 def _show_decisions(
     request: Request, read: Callable[..., Json], answer: Callable[..., Json], **context: object
 ) -> HttpResponse:
@@ -152,7 +161,7 @@ def _show_decisions(
         actions=found["actions"],
         cursor=found["next"],
         kinds=_KINDS,
-        posted_at=lambda id: format_time(created_at(int(id))),
+        posted_at=_find_time,
         reasons=moderation.REASONS,
         action_id=action_id,
         text=text,

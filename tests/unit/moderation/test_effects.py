@@ -131,3 +131,13 @@ def test_the_audit_repairs_lost_effects_and_remains(author, reporter, tweet, des
         audit()
     audit(repair=True)
     audit()
+
+
+def test_rss_warns_before_the_text_of_a_marked_tweet(author, reporter, desk, client):
+    tweet = author.post("gore")
+    report(reporter, author, tweet)
+
+    desk.act("sensitive", tweet)
+
+    description = client.get("/@alice/rss").text.rpartition("<description>")[2]
+    assert "Content warning" in description.partition("gore")[0]

@@ -4,9 +4,17 @@ from functools import partial
 
 from django.test import Client
 
+from accounts import services as accounts
+from accounts.models import User
+from common.ids import new_id
+from grpc_services.clients.imports import OldTweet
 from moderation.models import Snapshot
+from notifications.expected import Key, expected_states
 from tests.support.factories import PASSWORD
 from tests.support.moderation import QUEUE, report, told
+from tests.support.timelines import Person
+from tweets.models import Tweet
+from tweets.services.importing import OLDEST, import_tweets
 
 
 def browse(user):
@@ -42,6 +50,40 @@ def test_a_warning_names_no_message_because_its_reader_reported_it(author, repor
     desk.act("warn", public, message)
 
     assert told(author)[0]["tweet_ids"] == [str(public)]
+
+
+def test_an_imported_tweet_is_not_dated_by_its_id(alice, author, reporter, desk):
+    old = OldTweet(key="x:1", created_at=OLDEST, content="pills", visibility="public")
+    import_tweets([old], user_id=alice.id)
+    tweets = Tweet.objects.get().id, author.post()
+    report(reporter, author, *tweets)
+
+    desk.act("remove", *tweets)
+
+    page = browse(alice).get("/settings/moderation").text
+    assert page.count("Imported tweet from before 2020") == page.count("Tweet of <time") == 1
+
+
+def test_a_restored_person_is_notified_of_both_decisions(author, desk, drain):
+    action = desk.act("suspend")
+    drain()
+    desk.undo(action)
+    drain()
+
+    restored = Person(User.objects.get(id=author.id))
+    assert restored.client.get("/users/me/notifications/unread").json()["unread"] == 2
+
+
+def test_a_late_decision_notifies_no_deleted_account(alice):
+    accounts.delete_user(user_id=alice.id)
+
+    assert not expected_states([Key(alice.id, "moderation", new_id(), alice.id)])
+
+
+def test_the_form_says_why_it_offers_no_tweets_of_a_blocked_person(alice, bob):
+    accounts.block(user_id=bob.id, target_id=alice.id)
+
+    assert "You block @alice" in browse(bob).get("/@alice/report").text
 
 
 def test_one_answer_returns_to_the_queue(author, desk):

@@ -71,8 +71,19 @@ def test_only_reported_tweets_are_removed_and_for_good(author, reporter, reader,
     assert "A removal cannot be undone" in desk.press(undo=action).text
 
 
+def test_moderators_read_all_texts_of_a_tweet_with_or_without_a_report(author, reporter, desk):
+    poll = {"options": ["<b>pills", "no"], "expires_in": 3600}
+    tweet = author.post(content_warning="cheap", poll=poll)
+    report(reporter, author, tweet)
+
+    for page in (desk.read(), desk.client.get(f"/admin/tweets/tweet/{tweet}/change/").text):
+        assert "&lt;b&gt;pills" in page
+        assert "cheap" in page
+
+
 def test_staff_do_not_learn_who_reported_them(reporter, mona):
-    report(reporter, mona, text="rude to me")
+    message = Person(mona).post("@bob boo", visibility="mentioned")
+    report(reporter, mona, message, text="rude to me")
     desk = Desk(mona, mona.id)
     assert (desk.queue(), desk.send("dismiss").status_code) == ([], 404)
 
