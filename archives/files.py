@@ -4,15 +4,13 @@ An export is stored in chunks while it is written. So no step takes long, and no
 for all of it. Each function raises `Unavailable` while the storage is down.
 """
 
-import tempfile
 from contextlib import suppress
-from pathlib import Path
 from typing import IO
 
-from django.conf import settings
 from django.core.files import File
 from django.core.files.storage import default_storage
 
+from common import uploads
 from common.ids import parse_id
 from common.media_limits import MEGABYTE
 from common.stored_files import Part
@@ -31,12 +29,8 @@ def _chunk_key(job_id: int, run: int, offset: int) -> str:
 
 
 def temporary_file() -> IO[bytes]:
-    """Has no name, so it does not outlive a killed process."""
-    folder: Path | None = settings.ARRIVING_UPLOADS_DIR
     with reaching_storage():
-        if folder:
-            folder.mkdir(parents=True, exist_ok=True)
-        return tempfile.TemporaryFile(dir=folder)
+        return uploads.temporary_file()
 
 
 class ChunkWriter:

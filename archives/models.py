@@ -35,7 +35,7 @@ class Job(models.Model):
     expires_at = models.DateTimeField(db_index=True)
 
     file_name = models.TextField(default="")
-    size = models.BigIntegerField(default=0)  # of a finished export, in bytes
+    size = models.BigIntegerField(default=0)  # of the upload or the finished export, in bytes
     has_files = models.BooleanField(default=True)  # until the worker has deleted them
     # Of an import: one of `archives.reading.KINDS`, and the widest visibility of its tweets.
     content = models.CharField(max_length=16, default="")

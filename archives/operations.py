@@ -13,7 +13,7 @@ from common.ids import created_at, require_id
 from operations.declaring import Json, Person, operation
 
 _KEY = key_header("starts no second job and gets the first one, as long as that exists")
-_MOVE_SECONDS = 30  # S3 copies the upload
+_MOVE_SECONDS = 600  # S3 copies the upload
 
 _ID = 905226700000000011
 _EXPORT = {"kind": Kind.EXPORT, "file_name": "alice-2026-11-02.zip"}

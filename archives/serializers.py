@@ -10,6 +10,7 @@ from common.http.multipart import FileField
 from common.http.pagination import PageQuery
 from common.http.serializers import OptionField, StrictSerializer, TextField
 from common.ids import created_at
+from common.media_limits import MAX_ARCHIVE_BYTES
 from common.times import format_time
 from grpc_services.words import Visibility
 from operations.declaring import Json
@@ -22,7 +23,10 @@ class ExportBody(StrictSerializer):
 
 
 class ImportBody(StrictSerializer):
-    file = FileField(help_text="a CSV file of Mastodon, our archive, or X's or its tweets.js")
+    file = FileField(
+        max_bytes=MAX_ARCHIVE_BYTES,
+        help_text="a CSV file of Mastodon, our archive, or X's or its tweets.js",
+    )
     file_name = TextField(
         required=False, allow_blank=True, max_length=255, help_text="by default that of the upload"
     )

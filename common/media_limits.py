@@ -1,4 +1,4 @@
-"""The limits on pictures and videos."""
+"""The limits on pictures, videos and other uploads."""
 
 MEGABYTE = 1024 * 1024
 
@@ -32,12 +32,15 @@ DECODER_VIDEO_SECONDS = 900
 # Uploads that one process receives at once, and how many of them may be one person's.
 MAX_ARRIVING = 12
 MAX_ARRIVING_PER_PERSON = MAX_PER_TWEET
+MAX_ARRIVING_ARCHIVES = 4  # of these, larger than any video; one of a person
 # After its first seconds an upload must keep up this average.
 MIN_UPLOAD_BYTES_PER_SECOND = 4 * 1024
 UPLOAD_GRACE_SECONDS = 30
 
 # Quotas of one person. They count the stored files.
 QUOTA_BYTES = 5000 * MEGABYTE
+# Of a file to import, and of all unfinished imports. The export of a full quota fits.
+MAX_ARCHIVE_BYTES = 2 * QUOTA_BYTES
 QUOTA_DAILY_BYTES = 1000 * MEGABYTE
 QUOTA_UPLOADS = 20_000
 QUOTA_WAITING_VIDEOS = 3

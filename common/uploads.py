@@ -12,16 +12,21 @@ After a call that succeeds, the service deletes the file.
 import logging
 import re
 import secrets
+import shutil
 import sys
+import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from typing import Any
+from pathlib import Path
+from typing import IO, Any
 
+from django.conf import settings
 from django.core.files import File
 from django.core.files.storage import default_storage
 
 from common.breakers import Breaker
 from common.errors import Unavailable
+from common.media_limits import MEGABYTE
 from common.observability.metrics import STORAGE_FAILURES
 
 log = logging.getLogger(__name__)
@@ -29,6 +34,7 @@ log = logging.getLogger(__name__)
 FOLDER = "uploads"
 KEY = re.compile(rf"{FOLDER}/[0-9a-f]{{32}}")
 
+_SPARE_BYTES = 2000 * MEGABYTE  # the database may be on the same disk
 _TIMEOUTS = ("ConnectTimeoutError", "ReadTimeoutError")  # of S3's client
 _breaker = Breaker("the storage", lambda kind, _: kind.__name__ in _TIMEOUTS)
 
@@ -46,6 +52,22 @@ def stored(file: "File[Any]") -> Iterator[str]:
         with suppress(Unavailable), reaching_storage():
             default_storage.delete(key)
         raise
+
+
+def temporary_file() -> IO[bytes]:
+    """Has no name, so it does not outlive a killed process. Raises `OSError`."""
+    return tempfile.TemporaryFile(dir=_temporary_folder())
+
+
+def has_room(size: int) -> bool:
+    """Whether so many bytes of temporary files leave room to spare. Raises `OSError`."""
+    return shutil.disk_usage(_temporary_folder()).free >= size + _SPARE_BYTES
+
+
+def _temporary_folder() -> Path:
+    folder: Path = settings.ARRIVING_UPLOADS_DIR or Path(tempfile.gettempdir())
+    folder.mkdir(parents=True, exist_ok=True)
+    return folder
 
 
 @contextmanager

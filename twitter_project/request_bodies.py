@@ -15,7 +15,6 @@ from typing import Any
 
 from django.conf import settings
 from django.http import HttpRequest, UnreadablePostError
-from django.urls import is_valid_path
 
 from common.http import multipart, transfers
 
@@ -52,8 +51,7 @@ class Refused(Exception):
 def is_upload(method: str, content_type: str, path: str) -> bool:
     if method != "POST" or content_type.partition(";")[0].strip().lower() != multipart.MULTIPART:
         return False
-    match = is_valid_path(path)
-    return bool(match and hasattr(match.func, "takes_files"))
+    return bool(multipart.find_max_bytes(path))
 
 
 def expect_unknown_length(environ: dict[str, Any]) -> None:

@@ -12,6 +12,7 @@ from grpc_services.clients import accounts
 _BATCH = 200
 _LINE = 4
 _PICTURE = 25
+_PICTURE_BYTES = 100_000  # a batch that waits for a video uploads all its files again
 
 
 def batches(records: Iterable[Record]) -> Iterator[list[Record]]:
@@ -30,7 +31,8 @@ def batches(records: Iterable[Record]) -> Iterator[list[Record]]:
 
 def _weigh(record: Record) -> int:
     if isinstance(record, Tweet):
-        return 1 + len(record.text) // 1000 + _PICTURE * len(record.pictures)
+        pictures = (max(_PICTURE, one.size // _PICTURE_BYTES) for one in record.pictures)
+        return 1 + len(record.text) // 1000 + sum(pictures)
     return _LINE if isinstance(record, Listed) else 1
 
 

@@ -1,9 +1,8 @@
 """Uploads the pictures and videos of an imported tweet."""
 
-import tempfile
-
 from django.core.files import File
 
+from archives import files
 from archives.reading.records import Picture, Tweet, Unreadable
 from common import media_limits, uploads
 from common.errors import Conflict, Invalid
@@ -36,7 +35,7 @@ def _upload(picture: Picture, user_id: int, *, key: str) -> imports.Upload:
     if picture.size > media_limits.MAX_VIDEO_BYTES:
         raise Invalid("it is too large")
     alt = storable(picture.alt)[: media_limits.MAX_ALT_LENGTH]
-    with tempfile.TemporaryFile() as copy:
+    with files.temporary_file() as copy:
         picture.copy_to(copy)
         copy.seek(0)
         with uploads.stored(File(copy)) as upload_key:

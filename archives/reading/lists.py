@@ -15,13 +15,13 @@ from archives.reading.decoding import as_text, as_western
 from archives.reading.records import (
     MAX_LINE_LENGTH,
     MAX_LINES,
-    MEGABYTE,
     Kind,
     Listed,
     Problem,
     Unreadable,
     problem,
 )
+from common.media_limits import MEGABYTE
 
 UNKNOWN = "must be an archive of X or of this site (a ZIP), X's tweets.js, or a list as CSV"
 

@@ -5,12 +5,13 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import IO, Literal, TypeAlias, get_args
 
+from common.media_limits import MAX_ARCHIVE_BYTES, MEGABYTE
+
 Kind: TypeAlias = Literal["follows", "blocks", "mutes", "bookmarks", "tweets"]
 KINDS: tuple[Kind, ...] = get_args(Kind)
 
-MEGABYTE = 1024 * 1024
 MAX_ENTRIES = 50_000  # files in a ZIP
-MAX_UNPACKED_BYTES = 4096 * MEGABYTE
+MAX_UNPACKED_BYTES = 2 * MAX_ARCHIVE_BYTES
 MAX_TEXT_BYTES = 1024 * MEGABYTE  # of these, in the files that are parsed
 MAX_TWEETS = 500_000
 MAX_RECORD_LENGTH = 500_000  # characters of one tweet's JSON

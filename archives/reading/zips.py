@@ -15,11 +15,11 @@ from archives.reading.records import (
     MAX_ENTRIES,
     MAX_TEXT_BYTES,
     MAX_UNPACKED_BYTES,
-    MEGABYTE,
     Picture,
     Unreadable,
     excerpt,
 )
+from common.media_limits import MEGABYTE
 
 _MAX_DIRECTORY_BYTES = 140 * MAX_ENTRIES
 _TOO_MANY = f"must hold at most {MAX_ENTRIES:,} files; pack only the tweets and their pictures"

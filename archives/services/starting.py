@@ -14,7 +14,7 @@ from common.db import atomic, lock
 from common.errors import Conflict, Invalid, TooMany, Unavailable
 from common.idempotency import check_key, reused_key
 from common.ids import created_at, first_id_at, new_id
-from common.media_limits import MEGABYTE
+from common.media_limits import MAX_ARCHIVE_BYTES, MEGABYTE
 from grpc_services.clients import own_data
 
 # The limits of one person.
@@ -54,7 +54,8 @@ def start_import(
     try:
         with stored_files.open_seekable(upload) as file:
             job.content = reading.recognise(file, name=file_name, kind=kind, visibility=visibility)
-            asked = f"{job.content} {job.visibility} {file.seek(0, SEEK_END)} "
+            job.size = file.seek(0, SEEK_END)
+            asked = f"{job.content} {job.visibility} {job.size} "
             file.seek(0)
             job.request_hash = sha256(asked.encode() + file.read(MEGABYTE)).hexdigest()
     except reading.Unreadable as error:
@@ -107,14 +108,15 @@ def _save(job: Job) -> Job:
             if earlier.request_hash != job.request_hash:
                 raise reused_key()
             return earlier
-        _check_limits(job.user_id, job.kind)
+        _check_limits(job.user_id, job.kind, job.size)
         job.save(force_insert=True)
     return job
 
 
-def _check_limits(user_id: int, kind: str) -> None:
+def _check_limits(user_id: int, kind: str, size: int) -> None:
     own, now = Job.objects.filter(user_id=user_id, kind=kind), timezone.now()
-    if own.filter(state__in=UNFINISHED, expires_at__gt=now).count() >= MAX_UNFINISHED[kind]:
+    sizes = own.filter(state__in=UNFINISHED, expires_at__gt=now).values_list("size", flat=True)
+    if len(sizes) >= MAX_UNFINISHED[kind] or (sizes and sum(sizes) + size > MAX_ARCHIVE_BYTES):
         raise Conflict(f"an earlier {kind} is still running: wait for it, or stop it")
     recent = list(own.filter(id__gte=first_id_at(now - _DAY)).values_list("id", flat=True))
     if len(recent) >= MAX_DAILY[kind]:

@@ -3,11 +3,9 @@
 The body is read once its sender is known, and goes to temporary files.
 """
 
-import tempfile
 import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, nullcontext
-from pathlib import Path
 from threading import Lock
 from typing import Any, TypeVar
 
@@ -17,6 +15,7 @@ from django.core.files.uploadedfile import UploadedFile
 from django.core.files.uploadhandler import FileUploadHandler
 from django.http import HttpRequest, QueryDict, UnreadablePostError
 from django.http.multipartparser import MultiPartParser
+from django.urls import is_valid_path
 from django.utils.datastructures import MultiValueDict
 from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import extend_schema_field
@@ -34,17 +33,25 @@ MULTIPART = "multipart/form-data"
 # Keys in the WSGI environment: of a multipart POST to a marked route, and of a chunked body.
 IS_UPLOAD = "microblog.is_upload"
 LENGTH_IS_UNKNOWN = "microblog.body_length_is_unknown"
-# The largest file, and the other fields of its form.
-MAX_BYTES = limits.MAX_VIDEO_BYTES + limits.MEGABYTE
+_FIELD_BYTES = limits.MEGABYTE  # of a form, besides its files
+# The largest body with pictures or a video. A larger one is an archive.
+MAX_BYTES = limits.MAX_VIDEO_BYTES + _FIELD_BYTES
 
 _lock = Lock()
 _senders: list[int] = []  # of the uploads that this process is receiving
+_archives: dict[int, int] = {}  # the bytes of the archives among them, by sender
 
 
-def takes_files(view: View) -> View:
+def takes_files(view: View, max_bytes: int = limits.MAX_VIDEO_BYTES) -> View:
     """Marks the view of a route. That of a page then finds the files in `request.FILES`."""
-    vars(view)["takes_files"] = True
+    vars(view)["max_body_bytes"] = max_bytes + _FIELD_BYTES
     return view
+
+
+def find_max_bytes(path: str) -> int:
+    """The largest body with files that the route takes; 0 if it takes none."""
+    match = is_valid_path(path)
+    return getattr(match.func, "max_body_bytes", 0) if match else 0
 
 
 def is_large(headers: Mapping[str, Any]) -> bool:
@@ -59,6 +66,10 @@ class FileField(TextField):
     """Makes an operation's body multipart. The operation gets the file's key in the storage."""
 
     default_error_messages = {"wrong_type": "must be a file"}  # noqa: RUF012
+
+    def __init__(self, *, max_bytes: int = limits.MAX_VIDEO_BYTES, **options: Any) -> None:
+        super().__init__(**options)
+        self.max_bytes = max_bytes
 
     def to_internal_value(self, data: Any) -> str:
         if not (isinstance(data, str) and uploads.KEY.fullmatch(data)):
@@ -81,15 +92,16 @@ def receiving(request: HttpRequest, sender_id: int | None) -> Iterator[None]:
         with _admitted(sender_id) if request.FILES else nullcontext():
             yield
         return
-    if int(request.META["CONTENT_LENGTH"]) > MAX_BYTES and LENGTH_IS_UNKNOWN not in request.META:
-        raise _too_large()
-    with _admitted(sender_id):
+    size, most = _promised_bytes(request), find_max_bytes(request.path_info)
+    if size > most:
+        raise _too_large(most)
+    with _admitted(sender_id) as sender, _room_for(size, sender):
         _parse(request)
         yield
 
 
 @contextmanager
-def _admitted(sender_id: int | None) -> Iterator[None]:
+def _admitted(sender_id: int | None) -> Iterator[int]:
     if sender_id is None:
         raise Unauthenticated("an upload needs an account: log in first")
     with _lock:
@@ -100,11 +112,39 @@ def _admitted(sender_id: int | None) -> Iterator[None]:
             raise TooMany("too many uploads at once: try again in a moment")
         _senders.append(sender_id)
     try:
-        yield
+        yield sender_id
     finally:
         transfers.end()
         with _lock:
             _senders.remove(sender_id)
+
+
+@contextmanager
+def _room_for(size: int, sender_id: int) -> Iterator[None]:
+    """Archives arrive for hours. They must leave threads to pictures, and not fill the disk."""
+    if size <= MAX_BYTES:
+        yield
+        return
+    with _lock:
+        if sender_id in _archives or len(_archives) >= limits.MAX_ARRIVING_ARCHIVES:
+            raise TooMany("another large file is arriving: try again later", retry_after=60)
+        _archives[sender_id] = size
+        needed = 2 * sum(_archives.values())  # each is copied into the storage
+    try:
+        with uploads.reaching_storage():
+            has_room = uploads.has_room(needed)
+        if not has_room:
+            UPLOADS_REFUSED.inc()
+            raise Invalid.of_field("file", "is too large for this site's free space")
+        yield
+    finally:
+        with _lock:
+            del _archives[sender_id]
+
+
+def _promised_bytes(request: HttpRequest) -> int:
+    """0 for a chunked body."""
+    return 0 if LENGTH_IS_UNKNOWN in request.META else int(request.META.get("CONTENT_LENGTH") or 0)
 
 
 def _parse(request: HttpRequest) -> None:
@@ -123,9 +163,9 @@ def _fill(request: Any, fields: QueryDict, files: "MultiValueDict[str, Any]") ->
     request.POST, request._files = fields, files
 
 
-def _too_large() -> Invalid:
-    megabytes = limits.MAX_VIDEO_BYTES // limits.MEGABYTE
-    return Invalid.of_field("file", f"is too large: an upload has at most {megabytes} MB")
+def _too_large(max_bytes: int, subject: str = "an upload") -> Invalid:
+    megabytes = (max_bytes - _FIELD_BYTES) // limits.MEGABYTE
+    return Invalid.of_field("file", f"is too large: {subject} has at most {megabytes:,} MB")
 
 
 class _CheckedBody:
@@ -136,8 +176,7 @@ class _CheckedBody:
 
     def __init__(self, request: HttpRequest) -> None:
         self._request = request
-        is_unknown = LENGTH_IS_UNKNOWN in request.META
-        self._promised = 0 if is_unknown else int(request.META.get("CONTENT_LENGTH") or 0)
+        self._promised = _promised_bytes(request)
         self._received = 0
         self._grace_ends = time.monotonic() + limits.UPLOAD_GRACE_SECONDS
 
@@ -147,8 +186,8 @@ class _CheckedBody:
         except UnreadablePostError:
             raise Malformed("the upload was interrupted: try again") from None
         self._received += len(part)
-        if self._received > MAX_BYTES:
-            raise _too_large()
+        if self._received > max(self._promised, MAX_BYTES):
+            raise _too_large(MAX_BYTES, "an upload without a Content-Length")
         if not part and self._received < self._promised:
             raise Malformed("the upload was interrupted: try again")
         earned = self._received / limits.MIN_UPLOAD_BYTES_PER_SECOND
@@ -162,10 +201,7 @@ class _ToNamelessFiles(FileUploadHandler):
 
     def new_file(self, *args: Any, **kwargs: Any) -> None:
         super().new_file(*args, **kwargs)
-        folder: Path | None = settings.ARRIVING_UPLOADS_DIR
-        if folder:
-            folder.mkdir(parents=True, exist_ok=True)
-        self.file = tempfile.TemporaryFile(dir=folder)  # noqa: SIM115 see `_fill`
+        self.file = uploads.temporary_file()  # see `_fill`
 
     def receive_data_chunk(self, raw_data: bytes, start: int) -> None:
         self.file.write(raw_data)

@@ -1,6 +1,7 @@
 """The visitor's exports and imports."""
 
 from collections.abc import Callable
+from functools import partial
 from typing import Any, cast
 
 from django.http import HttpResponse
@@ -11,6 +12,7 @@ from common import uploads
 from common.errors import Forbidden, Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
 from common.http.pagination import MAX_LIMIT
+from common.media_limits import MAX_ARCHIVE_BYTES
 from web.pages import is_part, problems, show, show_list, signed_in
 from web.visitors import Request
 
@@ -33,7 +35,7 @@ def download(request: Request) -> HttpResponse:
     return cast(HttpResponse, archives.send_export(request))
 
 
-@takes_files
+@partial(takes_files, max_bytes=MAX_ARCHIVE_BYTES)
 @signed_in
 def upload(request: Request) -> HttpResponse:
     def start() -> None:

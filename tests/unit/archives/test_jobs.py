@@ -12,6 +12,7 @@ from archives import files
 from archives.models import Job, Problem
 from archives.services import pruning, running, starting
 from archives.services.running import Runner
+from common.media_limits import MAX_ARCHIVE_BYTES
 from tests.support.channels import outage_of
 from tests.support.factories import PASSWORD
 from tests.support.jobs import download, export, make_export, run_jobs, start_export, start_import
@@ -102,6 +103,15 @@ def test_a_person_has_one_export_at_a_time_and_few_a_day(owner: APIClient, alice
     assert start_export(owner).status_code == 409
     owner.delete(f"/users/me/jobs/{job['id']}")
     assert start_export(owner).status_code == 429
+
+
+def test_a_persons_unfinished_imports_share_one_limit_of_bytes(owner: APIClient) -> None:
+    start_import(owner)
+    assert Job.objects.get().size == len(b"bob\n")
+    Job.objects.update(size=MAX_ARCHIVE_BYTES)
+    assert start_import(owner).status_code == 409
+    run_jobs()
+    assert start_import(owner).status_code == 202
 
 
 def test_an_import_resumes_and_its_earlier_worker_writes_nothing(owner: APIClient) -> None:

@@ -10,7 +10,8 @@ from contextlib import suppress
 import pytest
 
 from archives.reading import Unreadable, count, recognise, zips
-from archives.reading.records import MAX_ENTRIES, MAX_RECORD_LENGTH, MEGABYTE
+from archives.reading.records import MAX_ENTRIES, MAX_RECORD_LENGTH
+from common.media_limits import MEGABYTE
 from tests.support.archive_samples import (
     FOLLOWS,
     as_file,

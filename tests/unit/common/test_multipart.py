@@ -11,16 +11,17 @@ from django.test import RequestFactory
 from pytest_django import Settings
 
 from common import media_limits, uploads
-from common.errors import Invalid, Malformed, Unauthenticated, Unavailable
+from common.errors import Invalid, Malformed, TooMany, Unauthenticated, Unavailable
+from common.http import multipart
 from common.http.multipart import IS_UPLOAD, receiving
 from tests.support.uploading import AFTER_FILE, BEFORE_FILE, CONTENT_TYPE
 
 BODY = BEFORE_FILE + bytes(100_000) + AFTER_FILE
 
 
-def arriving(received: bytes) -> HttpRequest:
+def arriving(received: bytes, path: str = "/media") -> HttpRequest:
     environ = {IS_UPLOAD: True, "wsgi.input": BytesIO(received)}
-    return RequestFactory().generic("POST", "/media", BODY, CONTENT_TYPE, **environ)
+    return RequestFactory().generic("POST", path, BODY, CONTENT_TYPE, **environ)
 
 
 def test_half_a_body_is_no_form_without_a_file() -> None:
@@ -59,4 +60,25 @@ def test_a_broken_storage_is_an_outage(settings: Settings, tmp_path: Path) -> No
     with pytest.raises(Unavailable), uploads.stored(ContentFile(b"text")):
         pass
     with pytest.raises(Unavailable), receiving(arriving(BODY), 1):
+        pass
+
+
+def test_only_imports_take_more_than_a_video() -> None:
+    for path in ("/media", "/compose"):
+        assert multipart.find_max_bytes(path) == multipart.MAX_BYTES
+    for path in ("/users/me/import", "/settings/data/import"):
+        assert multipart.find_max_bytes(path) > media_limits.MAX_ARCHIVE_BYTES
+
+
+def test_an_archive_arrives_alone_and_needs_room(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(multipart, "MAX_BYTES", 1000)
+    first, second, third = (arriving(BODY, "/users/me/import") for _ in range(3))
+    monkeypatch.setattr(uploads, "_SPARE_BYTES", 0)
+    with receiving(first, 1), pytest.raises(TooMany), receiving(second, 1):
+        pass
+    assert first.FILES["file"].size == 100_000
+    first.close()
+
+    monkeypatch.setattr(uploads, "_SPARE_BYTES", 2**60)
+    with pytest.raises(Invalid, match="free space"), receiving(third, 1):
         pass
