@@ -7,6 +7,8 @@ from django.utils import timezone
 
 from grpc_services.words import PUBLIC
 
+_POSTED = Q(imported=False)
+
 
 class TweetQuerySet(models.QuerySet["Tweet"]):
     def tweets(self) -> "TweetQuerySet":
@@ -101,6 +103,11 @@ class Tweet(models.Model):
         ]
         indexes: ClassVar = [
             models.Index(fields=["user_id", "-id"], name="tweets_tweet_by_author"),
+            # By these two, timelines and `/public` don't read past large imports.
+            models.Index(
+                fields=["user_id", "-id"], condition=_POSTED, name="tweets_tweet_posted_by"
+            ),
+            models.Index(fields=["-id"], condition=_POSTED, name="tweets_tweet_posted"),
             models.Index(
                 fields=["parent_id", "id"],
                 condition=Q(parent_id__isnull=False),
@@ -205,13 +212,18 @@ class TweetTag(models.Model):
     # folded, see `common.text.folding`
     tag = models.TextField()
     tweet_id = models.BigIntegerField()
+    # a copy of the tweet's
+    imported = models.BooleanField(default=False, db_default=False)
 
     class Meta:
         constraints: ClassVar = [
             # also serves a tag's page, newest first
             models.UniqueConstraint(fields=["tag", "tweet_id"], name="tweets_tag_once"),
         ]
-        indexes: ClassVar = [models.Index(fields=["tweet_id"], name="tweets_tag_of_tweet")]
+        indexes: ClassVar = [
+            models.Index(fields=["tweet_id"], name="tweets_tag_of_tweet"),
+            models.Index(fields=["tag", "tweet_id"], condition=_POSTED, name="tweets_tag_posted"),
+        ]
 
     def __str__(self) -> str:
         return f"#{self.tag}"

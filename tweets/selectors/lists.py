@@ -8,13 +8,13 @@ rule would drop in bulk.
 from collections.abc import Collection, Iterable
 from typing import Literal, NamedTuple
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models import F, Q, QuerySet
 
 from common.errors import Unavailable, no_such
 from common.ids import MAX_ID, find_named_id
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Entry, FollowedTag
-from tweets.models import Bookmark, Like, Origin, Pin, Tweet, TweetMedia, TweetTag
+from tweets.models import Bookmark, Like, Pin, Tweet, TweetMedia, TweetTag
 
 MAX_FOLDERS = 100
 
@@ -62,7 +62,7 @@ def _entries(tweets: QuerySet[Tweet], before_id: int | None, limit: int) -> list
 
 def _newest_tagged(tags: Iterable[FollowedTag], before_id: int | None, limit: int) -> list[int]:
     """One query, which reads `limit` rows of each hashtag at most, however many tweets it has."""
-    posted = ~Exists(Origin.objects.filter(id=OuterRef("tweet_id")))
+    posted = Q(imported=False)
     # SQLite allows a limit within a union only in a subquery.
     first, *others = (
         TweetTag.objects.filter(id__in=_tagged(one, before_id).filter(posted)[:limit]).values_list(

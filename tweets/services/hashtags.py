@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Mapping
 
-from tweets.models import TweetTag
+from tweets.models import Tweet, TweetTag
 
 
 def replace_tags(tags: Mapping[int, Collection[str]]) -> set[str]:
@@ -14,7 +14,10 @@ def replace_tags(tags: Mapping[int, Collection[str]]) -> set[str]:
     stored = {(row.tag, row.tweet_id): row.id for row in rows}
     wanted = {(tag, tweet_id) for tweet_id, names in tags.items() for tag in names}
     rows.filter(id__in=[id for use, id in stored.items() if use not in wanted]).delete()
+    added = wanted - stored.keys()
+    tagged = Tweet.objects.filter(id__in={tweet_id for _, tweet_id in added})
+    imported = set(tagged.filter(imported=True).values_list("id", flat=True))
     TweetTag.objects.bulk_create(
-        TweetTag(tag=tag, tweet_id=tweet_id) for tag, tweet_id in wanted - stored.keys()
+        TweetTag(tag=tag, tweet_id=id, imported=id in imported) for tag, id in added
     )
     return {tag for tag, _ in wanted ^ stored.keys()}

@@ -164,7 +164,7 @@ def _link(row: Tweet, *, parent: Tweet | None, quoted: Tweet | None) -> None:
 def _insert(new: Sequence[Tweet], existing: Mapping[int, Tweet], user_id: int) -> None:
     Tweet.objects.bulk_create(new)
     TweetTag.objects.bulk_create(
-        TweetTag(tag=tag, tweet_id=row.id)
+        TweetTag(tag=tag, tweet_id=row.id, imported=True)
         for row in new
         for tag in find_tags(row.content, row.visibility)
     )

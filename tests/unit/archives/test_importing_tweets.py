@@ -4,12 +4,15 @@ from datetime import timedelta
 
 import pytest
 from django.core.management import call_command
+from django.db import connections
+from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
 from accounts.models import User
 from common.errors import TooMany
 from common.ids import EPOCH, created_at
 from grpc_services.clients import media
+from grpc_services.clients.tweets import FollowedTag
 from media.models import Media
 from media.services import encoding
 from messaging import draining
@@ -32,6 +35,7 @@ from tests.support.factories import TweetFactory
 from tests.support.timelines import Person
 from tweets import handlers, services, trends
 from tweets.models import Origin, Tweet
+from tweets.selectors import lists
 from tweets.services import importing
 
 THREAD = x_file(
@@ -122,6 +126,21 @@ def test_they_are_found_and_counted_and_reach_nobody(
     assert not Notification.objects.filter(user_id=bob.id).exists()
     monkeypatch.setattr(draining, "HANDLING_SECONDS", 0.0)
     call_command("audit", wait=0)
+
+
+def test_timelines_read_indexes_without_them(alice):
+    import_file(alice, x_file(*(x_tweet(id, "#snow") for id in range(1, 400))))
+    database = connections[Tweet.objects.db]
+    with CaptureQueriesContext(database) as queries:
+        lists.public(None, 20)
+        lists.list_entries([alice.id], tags=[FollowedTag(tag="snow", after_id=0)], limit=20)
+    assert len(queries) == 3
+    with database.cursor() as cursor:
+        if database.vendor == "postgresql":  # it reads so small a table as a whole
+            cursor.execute("SET LOCAL enable_seqscan = off")
+        for query in queries.captured_queries:
+            cursor.execute(f"{database.ops.explain_query_prefix()} {query['sql']}")
+            assert "_posted" in str(cursor.fetchall()), query
 
 
 def test_they_make_no_trend(alice, bob, carol):
