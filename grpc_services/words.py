@@ -4,10 +4,11 @@ This module imports no client: a client's import declares metrics, and models ar
 `manage.py serve` decides where its processes count.
 """
 
-from typing import Literal
+from typing import Literal, get_args
 
 Visibility = Literal["public", "unlisted", "followers", "mentioned"]
 PUBLIC: Visibility = "public"
+WIDEST_FIRST: tuple[Visibility, ...] = get_args(Visibility)
 
 # Somebody mentions, answers or quotes the recipient; likes or reposts a tweet of the recipient;
 # follows, asks to follow, or accepts to be followed; edits a tweet that the recipient reposted,

@@ -1,16 +1,12 @@
 """The visibility of a new tweet that names none."""
 
-from typing import get_args
-
 import orjson
 
 from common.errors import Unavailable
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, Tweet, Visibility
+from grpc_services.words import WIDEST_FIRST
 from hydration.read import load_people
 from hydration.visibility import People
-
-# The widest first.
-_BY_WIDTH: tuple[Visibility, ...] = get_args(Visibility)
 
 
 def usual_visibility(
@@ -26,4 +22,4 @@ def usual_visibility(
         raise Unavailable("accounts is down: name the tweet's visibility, or try again later")
     json = users[user_id]  # None for an account that was just deleted
     own = PUBLIC if json and not orjson.loads(json)["locked"] else FOLLOWERS
-    return max(own, parent.visibility, key=_BY_WIDTH.index) if parent else own
+    return max(own, parent.visibility, key=WIDEST_FIRST.index) if parent else own

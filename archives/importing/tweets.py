@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import get_args
 
 from archives.importing.outcomes import Outcome
 from archives.importing.pictures import upload_all
@@ -12,10 +11,9 @@ from common.text.storable import storable
 from grpc_services.clients import imports
 from grpc_services.clients.accounts import User
 from grpc_services.clients.imports import MAX_CONTENT, OldTweet
-from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Visibility
+from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC
+from grpc_services.words import WIDEST_FIRST
 
-# The widest first.
-_BY_WIDTH: tuple[str, ...] = get_args(Visibility)
 _VIDEO_SECONDS = 3  # between two looks at a video that is being encoded
 
 
@@ -61,8 +59,8 @@ def apply(tweets: Sequence[Tweet], user: User, visibility: str | None, outcome: 
 def _narrowest(archived: str | None, chosen: str | None, user: User) -> str:
     """Without a choice, a locked account's tweets are for its followers, as its new ones are."""
     chosen = chosen or (PUBLIC if archived and not user.locked else FOLLOWERS)
-    both = [one if one in _BY_WIDTH else MENTIONED for one in (archived or chosen, chosen)]
-    return max(both, key=_BY_WIDTH.index)
+    both = [one if one in WIDEST_FIRST else MENTIONED for one in (archived or chosen, chosen)]
+    return max(both, key=WIDEST_FIRST.index)
 
 
 def _split(tweet: OldTweet) -> Iterator[OldTweet]:

@@ -11,6 +11,7 @@ from archives.services import leases
 from common.db import atomic
 from common.errors import TooMany
 from common.stored_files import open_seekable
+from common.text.storable import storable
 
 T = TypeVar("T")
 
@@ -58,13 +59,11 @@ def _apply(job: Job, batch: list[reading.Record]) -> leases.Steps:
         )
         Problem.objects.bulk_create(
             Problem(
-                job=job, where=_clean(one.where), text=_clean(one.text), cause=_clean(one.cause)
+                job=job,
+                where=storable(one.where),
+                text=storable(one.text),
+                cause=storable(one.cause),
             )
             for one in kept
         )
     yield None
-
-
-def _clean(text: str) -> str:
-    """PostgreSQL refuses NUL and lone surrogates, which a file may hold."""
-    return text.replace("\0", "").encode(errors="replace").decode()

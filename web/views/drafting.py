@@ -15,6 +15,7 @@ from django.shortcuts import redirect
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
 from common.text.length import MAX_PARTS
+from common.text.mentions import find_mentions
 from hydration.shapes import Json
 from media import operations as media
 from tweets import operations as tweets
@@ -28,7 +29,6 @@ from web.visitors import Request
 
 _NEW = "new"  # the field `opened` of a part that is not stored yet; others have their digest
 _INHERITED = ("content_warning", "language")  # by a new part
-_NAME = re.compile(r"(?<!\S)@[\w.-]*\w")
 _EMPTY = "write something first"
 _GONE = "That draft has been posted or deleted meanwhile. Your text is kept in this new one."
 _CHANGED = (
@@ -175,7 +175,8 @@ def _show(
 
 def _name_readers(request: Request, previous: Json, reply_to: Json | None) -> str:
     """Only those whom a part names can read it, so it begins with the readers so far."""
-    names = _NAME.findall(previous["content"])
+    content = previous["content"]
+    names = [content[start:end] for start, end in find_mentions(content)]
     if reply_to and reply_to["author"] and reply_to["user_id"] != str(request.viewer_id):
         names.append(f"@{reply_to['author']['username']}")
     return "".join(f"{name} " for name in dict.fromkeys(names))
