@@ -23,7 +23,7 @@ from grpc_services.clients.accounts import (
     TweetIncrement,
     User,
 )
-from grpc_services.clients.imports import MAX_LINES, OldRelation
+from grpc_services.clients.imports import MAX_LINES, OldPreference, OldRelation
 from grpc_services.generated import user_service_pb2 as pb
 from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
 from grpc_services.generated.user_service_pb2_grpc import UserServicer as Base
@@ -143,12 +143,33 @@ class UserServicer(Base):
                 read_option("kind", one.kind, importing.KINDS),
                 one.username,
                 one.hides_notifications,
+                one.list_name,
             )
             for one in request.relations
         ]
         user_id = require_id(request.user_id, "user")
         return pb.ImportRelationsRes(
             refusals=importing.import_relations(relations, user_id=user_id)
+        )
+
+    def ImportPreferences(
+        self, request: pb.ImportPreferencesReq, context: grpc.ServicerContext
+    ) -> pb.ImportPreferencesRes:
+        check_size("preferences", request.preferences, MAX_LINES)
+        preferences = [
+            OldPreference(
+                read_option("kind", one.kind, importing.PREFERENCES),
+                one.text,
+                one.whole_word,
+                list(one.contexts),
+                one.action,
+                one.duration,
+            )
+            for one in request.preferences
+        ]
+        user_id = require_id(request.user_id, "user")
+        return pb.ImportPreferencesRes(
+            refusals=[importing.import_preference(one, user_id=user_id) for one in preferences]
         )
 
     def FindDeleted(

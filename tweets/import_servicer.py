@@ -35,7 +35,9 @@ class ImportServicer:
         known = importing.find_known(
             [*map(_read_key, request.keys)], user_id=require_id(request.user_id, "user")
         )
-        return pb.FindImportedRes(keys=list(known))
+        return pb.FindImportedRes(
+            keys=list(known), without_pictures=importing.find_without_pictures(known)
+        )
 
     def ImportBookmarks(
         self, request: pb.ImportBookmarksReq, context: grpc.ServicerContext

@@ -1,38 +1,75 @@
-"""Imports follows, blocks and mutes, by the same rules as a person's own requests."""
+"""Imports relations and preferences, by the same rules as a person's own requests."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+
+from rest_framework.exceptions import ValidationError
 
 from accounts import selectors
+from accounts.models import PeopleList
+from accounts.owned_serializers import FilterBody, ListBody
+from accounts.services.filters import create_filter
 from accounts.services.follows import follow
+from accounts.services.lists import add_member, create_list
 from accounts.services.relations import block, mute
-from common.errors import Forbidden, Invalid, NotFound, Unauthenticated, no_such
-from grpc_services.clients.imports import OldRelation
+from accounts.services.tags import follow_tag
+from common.errors import Conflict, Forbidden, Invalid, NotFound, Unauthenticated, no_such
+from common.http.exceptions import to_service_error
+from common.http.serializers import validate
+from common.text.tags import require_hashtag
+from grpc_services.clients.imports import OldPreference, OldRelation
 
-KINDS = ("follows", "blocks", "mutes")
+KINDS = ("follows", "blocks", "mutes", "members")
+PREFERENCES = ("lists", "muted_words", "hashtags")
 
 
 def import_relations(relations: Sequence[OldRelation], *, user_id: int) -> list[str]:
     """Returns for each the reason of its refusal, or an empty text."""
     named = selectors.get_users_named([one.username for one in relations])
     ids = {user.username.lower(): user.id for user in named}
-    return [_add(one, user_id, ids.get(one.username.lower())) for one in relations]
+    lists = dict(PeopleList.objects.filter(user_id=user_id).values_list("name", "id"))
+    return [_add(one, user_id, ids.get(one.username.lower()), lists) for one in relations]
 
 
-def _add(relation: OldRelation, user_id: int, target_id: int | None) -> str:
+def _add(
+    relation: OldRelation, user_id: int, target_id: int | None, lists: Mapping[str, int]
+) -> str:
     if target_id is None:
         return no_such("user").message
-    if target_id == user_id:
+    if target_id == user_id and relation.kind != "members":
         return "this is your own account"
     try:
         if relation.kind == "follows":
             follow(follower_id=user_id, following_id=target_id)
         elif relation.kind == "blocks":
             block(user_id=user_id, target_id=target_id)
-        # A list has no times, so muting again would make a timed mute endless.
+        elif relation.kind == "members":
+            list_id = lists.get(relation.list_name, 0)
+            add_member(user_id=user_id, list_id=list_id, target_id=target_id)
+        # A CSV file has no times, so muting again would make a timed mute endless.
         elif not selectors.get_relations(user_id, [target_id])[target_id].muting:
             mute(user_id=user_id, target_id=target_id, notifications=relation.hides_notifications)
     except (Forbidden, Invalid, NotFound) as error:
         return error.message.replace("following_id:", "this")
+    except Unauthenticated:
+        raise no_such("user") from None
+    return ""
+
+
+def import_preference(preference: OldPreference, *, user_id: int) -> str:
+    """Returns the reason of its refusal, or an empty text."""
+    fields = preference._asdict()
+    kind, text = fields.pop("kind"), fields.pop("text")
+    try:
+        if kind == "hashtags":
+            follow_tag(user_id=user_id, tag=require_hashtag(text), name=text)
+        elif kind == "lists":
+            create_list(user_id=user_id, **validate(ListBody, {"name": text}))
+        else:
+            create_filter(user_id=user_id, **validate(FilterBody, {"phrase": text, **fields}))
+    except Conflict:
+        pass  # the user has it already
+    except (ValidationError, Forbidden, Invalid, NotFound) as error:
+        return str(to_service_error(error))
     except Unauthenticated:
         raise no_such("user") from None
     return ""

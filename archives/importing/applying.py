@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from archives.importing import lists, tweets
+from archives.importing import lists, preferences, tweets
 from archives.importing.outcomes import Outcome
-from archives.reading.records import Listed, Problem, Record, Tweet
+from archives.reading.records import Listed, Preference, Problem, Record, Tweet
 from common.errors import no_such
 from grpc_services.clients import accounts
 
@@ -33,7 +33,7 @@ def _weigh(record: Record) -> int:
     if isinstance(record, Tweet):
         pictures = (max(_PICTURE, one.size // _PICTURE_BYTES) for one in record.pictures)
         return 1 + len(record.text) // 1000 + sum(pictures)
-    return _LINE if isinstance(record, Listed) else 1
+    return _LINE if isinstance(record, Listed | Preference) else 1
 
 
 def apply(batch: Sequence[Record], *, user_id: int, visibility: str | None = None) -> Outcome:
@@ -46,6 +46,8 @@ def apply(batch: Sequence[Record], *, user_id: int, visibility: str | None = Non
     if user is None:
         raise no_such("user")
     outcome = Outcome(problems=[one for one in batch if isinstance(one, Problem)])
+    # A list of people must exist before its members.
+    preferences.apply([one for one in batch if isinstance(one, Preference)], user_id, outcome)
     lists.apply([one for one in batch if isinstance(one, Listed)], user_id, outcome)
     tweets.apply([one for one in batch if isinstance(one, Tweet)], user, visibility, outcome)
     positions = {record.where: position for position, record in enumerate(batch)}

@@ -1,4 +1,4 @@
-"""Imports follows, blocks, mutes and bookmarks."""
+"""Imports follows, blocks, mutes, bookmarks and the members of lists."""
 
 from collections.abc import Sequence
 from urllib.parse import urlsplit
@@ -19,7 +19,10 @@ def apply(lines: Sequence[Listed], user_id: int, outcome: Outcome) -> None:
             bookmarks.append(line)
         else:
             people.append(line)
-    relations = [imports.OldRelation(one.kind, one.name, one.hides_notifications) for one in people]
+    relations = [
+        imports.OldRelation(one.kind, one.name, one.hides_notifications, one.list_name)
+        for one in people
+    ]
     refusals = imports.add_relations(relations, user_id=user_id)
     refusals += imports.add_bookmarks([one.name for one in bookmarks], user_id=user_id)
     for line, refusal in zip(people + bookmarks, refusals, strict=True):

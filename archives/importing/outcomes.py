@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from archives.reading.records import Listed, Problem, Tweet, problem
+from archives.reading.records import Problem, Record, problem
 
 
 @dataclass(slots=True)
@@ -10,11 +10,11 @@ class Outcome:
     used: int = 0  # records that are in the account now, also from earlier
     problems: list[Problem] = field(default_factory=list)
 
-    def add(self, record: Listed | Tweet, refusal: str | None) -> None:
+    def add(self, record: Record, refusal: str | None) -> None:
         if refusal:
             self.report(record, refusal)
         else:
             self.used += 1
 
-    def report(self, record: Listed | Tweet, cause: str) -> None:
+    def report(self, record: Record, cause: str) -> None:
         self.problems.append(problem(record.where, record.text, cause))

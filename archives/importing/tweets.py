@@ -14,6 +14,7 @@ from grpc_services.clients.imports import MAX_CONTENT, OldTweet
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC
 from grpc_services.words import WIDEST_FIRST
 
+_TOO_LATE = "this tweet was imported before without its pictures, and they can't be added"
 _VIDEO_SECONDS = 3  # between two looks at a video that is being encoded
 
 
@@ -21,7 +22,7 @@ def apply(tweets: Sequence[Tweet], user: User, visibility: str | None, outcome: 
     unusual = [
         one.key for one in tweets if one.pictures or one.losses or len(one.text) > MAX_CONTENT
     ]
-    known = imports.find_known(unusual, user_id=user.id)
+    known, without_pictures = imports.find_known(unusual, user_id=user.id)
     parts: list[OldTweet] = []
     losses: dict[str, list[str]] = {}
     is_ready = True
@@ -30,6 +31,8 @@ def apply(tweets: Sequence[Tweet], user: User, visibility: str | None, outcome: 
         if tweet.key not in known:
             uploads, causes = upload_all(tweet, user.id)
             losses[tweet.key] = [*tweet.losses, *causes]
+        elif tweet.pictures and tweet.key in without_pictures:
+            losses[tweet.key] = [_TOO_LATE]
         is_ready &= all(upload.is_ready for upload in uploads)
         whole = OldTweet(
             key=tweet.key,

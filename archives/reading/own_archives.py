@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from archives.reading import lists
+from archives.reading import lists, own_preferences
 from archives.reading.decoding import has_code_page
 from archives.reading.json_records import MISSHAPEN, Json, id_of, is_true, text_of, word_of
 from archives.reading.records import Kind, Problem, Record, Tweet, Unreadable, problem
@@ -24,12 +24,17 @@ _LISTS: dict[str, Kind] = {
 def find_folder(zip: Zip) -> str | None:
     """The folder of the archive, or None if the ZIP is not ours."""
     for folder in map(folder_of, zip.find(_MANIFEST)[:1]):
-        _, manifest = next(zip.read_objects(_MANIFEST, folder), ("", {}))
+        manifest = _read_manifest(zip, folder)
         if manifest.get("format") == _FORMAT:
             if manifest.get("version") != _VERSION:
                 raise Unreadable("comes from a newer version of this site's program")
             return folder
     return None
+
+
+def _read_manifest(zip: Zip, folder: str) -> Json:
+    _, manifest = next(zip.read_objects(_MANIFEST, folder), ("", {}))
+    return manifest
 
 
 def is_tweet(entry: Json) -> bool:
@@ -41,6 +46,7 @@ def read_zip(zip: Zip, folder: str) -> Iterator[Record]:
         for path in zip.find(name, folder):
             with zip.open_text(path) as file:
                 yield from lists.read(file, kind, name)
+    yield from own_preferences.read(zip, folder, _read_manifest(zip, folder))
     for name in (r"tweets\.jsonl", r"messages\.jsonl"):
         yield from read_tweets(zip.read_objects(name, folder), zip, folder)
 

@@ -53,10 +53,25 @@ class Listed:
 
     where: str
     text: str
-    kind: Kind
+    kind: Kind | Literal["members"]
     name: str  # a username in lower case, or a tweet's id
     host: str  # in lower case, without a port; empty if the line names none
     hides_notifications: bool = True  # of a mute
+    list_name: str = ""  # of a member
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Preference:
+    """A list of people without its members, a muted word, or a followed hashtag."""
+
+    where: str
+    text: str  # the name, the phrase or the hashtag
+    kind: str  # the part of our archive
+    # Of a muted word.
+    whole_word: bool = True
+    contexts: tuple[str, ...] = ()
+    action: str = ""
+    until: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -86,4 +101,4 @@ class Tweet:
     losses: tuple[str, ...] = ()  # a cause for each part that can't be imported
 
 
-Record: TypeAlias = Listed | Tweet | Problem
+Record: TypeAlias = Listed | Preference | Tweet | Problem

@@ -17,7 +17,7 @@ from grpc_services.generated import media_service_pb2, tweet_service_pb2, user_s
 
 # Characters of an imported tweet. `MAX_IDS` of them fit into one message with all their hashtags.
 MAX_CONTENT = 2000
-MAX_LINES = 100  # relations or bookmarks in one call; each takes a transaction
+MAX_LINES = 100  # relations, preferences or bookmarks in one call; each takes a transaction
 _EXTRA_SECONDS = 20
 
 
@@ -43,10 +43,26 @@ class Imported(NamedTuple):
     unquoted: set[str]  # the keys of new tweets that lack the tweet which they quoted
 
 
+class Known(NamedTuple):
+    keys: set[str]
+    without_pictures: set[str]  # those of them whose tweets exist, and have none
+
+
 class OldRelation(NamedTuple):
-    kind: str  # follows, blocks or mutes
+    kind: str  # follows, blocks, mutes or members
     username: str
     hides_notifications: bool
+    list_name: str  # of a member
+
+
+class OldPreference(NamedTuple):
+    kind: str  # lists, muted_words or hashtags
+    text: str
+    # Of a muted word.
+    whole_word: bool
+    contexts: Sequence[str]
+    action: str
+    duration: int
 
 
 class Upload(NamedTuple):
@@ -68,6 +84,19 @@ def add_relations(relations: Sequence[OldRelation], *, user_id: int) -> list[str
     return refusals
 
 
+def add_preferences(preferences: Sequence[OldPreference], *, user_id: int) -> list[str]:
+    """Returns a refusal for each."""
+    refusals: list[str] = []
+    for batch in batched(preferences, MAX_LINES):
+        request = user_service_pb2.ImportPreferencesReq(
+            user_id=str(user_id),
+            preferences=[user_service_pb2.OldPreferenceStruct(**one._asdict()) for one in batch],
+        )
+        method = accounts.stub().ImportPreferences
+        refusals += call(method, request, accounts.SERVICE, extra_seconds=_EXTRA_SECONDS).refusals
+    return refusals
+
+
 def add_bookmarks(tweet_ids: Sequence[str], *, user_id: int) -> list[str]:
     """Returns a refusal for each."""
     refusals: list[str] = []
@@ -78,7 +107,7 @@ def add_bookmarks(tweet_ids: Sequence[str], *, user_id: int) -> list[str]:
     return refusals
 
 
-def find_known(keys: Collection[str], *, user_id: int) -> set[str]:
+def find_known(keys: Collection[str], *, user_id: int) -> Known:
     """The keys for which `add_tweets` would write nothing, because the user has or had them."""
     answers = call_batches(
         tweets.stub().FindImported,
@@ -86,7 +115,11 @@ def find_known(keys: Collection[str], *, user_id: int) -> set[str]:
         keys,
         tweets.SERVICE,
     )
-    return {key for answer in answers for key in answer.keys}
+    known = Known(set(), set())
+    for answer in answers:
+        known.keys.update(answer.keys)
+        known.without_pictures.update(answer.without_pictures)
+    return known
 
 
 def add_tweets(old: Sequence[OldTweet], *, user_id: int) -> Imported:

@@ -633,21 +633,25 @@ class OldRelationStruct(_message.Message):
     KIND_FIELD_NUMBER: _builtins.int
     USERNAME_FIELD_NUMBER: _builtins.int
     HIDES_NOTIFICATIONS_FIELD_NUMBER: _builtins.int
+    LIST_NAME_FIELD_NUMBER: _builtins.int
     kind: _builtins.str
-    """follows, blocks or mutes"""
+    """follows, blocks, mutes or members"""
     username: _builtins.str
     hides_notifications: _builtins.bool
     """of a mute"""
+    list_name: _builtins.str
+    """of a member"""
     def __init__(
         self,
         *,
         kind: _builtins.str = ...,
         username: _builtins.str = ...,
         hides_notifications: _builtins.bool = ...,
+        list_name: _builtins.str = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["hides_notifications", b"hides_notifications", "kind", b"kind", "username", b"username"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["hides_notifications", b"hides_notifications", "kind", b"kind", "list_name", b"list_name", "username", b"username"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -697,6 +701,90 @@ class ImportRelationsRes(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___ImportRelationsRes: _TypeAlias = ImportRelationsRes  # noqa: Y015
+
+@_typing.final
+class OldPreferenceStruct(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    KIND_FIELD_NUMBER: _builtins.int
+    TEXT_FIELD_NUMBER: _builtins.int
+    WHOLE_WORD_FIELD_NUMBER: _builtins.int
+    CONTEXTS_FIELD_NUMBER: _builtins.int
+    ACTION_FIELD_NUMBER: _builtins.int
+    DURATION_FIELD_NUMBER: _builtins.int
+    kind: _builtins.str
+    """lists, muted_words or hashtags"""
+    text: _builtins.str
+    """the name, the phrase or the hashtag"""
+    whole_word: _builtins.bool
+    """Of a muted word."""
+    action: _builtins.str
+    duration: _builtins.int
+    """seconds from now; 0 is for ever"""
+    @_builtins.property
+    def contexts(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        kind: _builtins.str = ...,
+        text: _builtins.str = ...,
+        whole_word: _builtins.bool = ...,
+        contexts: _abc.Iterable[_builtins.str] | None = ...,
+        action: _builtins.str = ...,
+        duration: _builtins.int = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["action", b"action", "contexts", b"contexts", "duration", b"duration", "kind", b"kind", "text", b"text", "whole_word", b"whole_word"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___OldPreferenceStruct: _TypeAlias = OldPreferenceStruct  # noqa: Y015
+
+@_typing.final
+class ImportPreferencesReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    PREFERENCES_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    @_builtins.property
+    def preferences(self) -> _containers.RepeatedCompositeFieldContainer[Global___OldPreferenceStruct]: ...
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        preferences: _abc.Iterable[Global___OldPreferenceStruct] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["preferences", b"preferences", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___ImportPreferencesReq: _TypeAlias = ImportPreferencesReq  # noqa: Y015
+
+@_typing.final
+class ImportPreferencesRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    REFUSALS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def refusals(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
+        """for each preference the reason, or empty"""
+
+    def __init__(
+        self,
+        *,
+        refusals: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["refusals", b"refusals"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___ImportPreferencesRes: _TypeAlias = ImportPreferencesRes  # noqa: Y015
 
 @_typing.final
 class FindDeletedReq(_message.Message):

@@ -92,6 +92,11 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.ImportRelationsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.ImportRelationsRes.FromString,
                 _registered_method=True)
+        self.ImportPreferences = channel.unary_unary(
+                '/user_service.User/ImportPreferences',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.ImportPreferencesReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.ImportPreferencesRes.FromString,
+                _registered_method=True)
         self.FindDeleted = channel.unary_unary(
                 '/user_service.User/FindDeleted',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindDeletedReq.SerializeToString,
@@ -231,6 +236,13 @@ class UserServicer:
 
     def ImportRelations(self, request, context):
         """Follows, blocks or mutes for a user, by the rules of the user's own requests; 100 at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def ImportPreferences(self, request, context):
+        """Likewise makes lists, mutes words and follows hashtags. Those that exist stay as they are.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -376,6 +388,11 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.ImportRelations,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.ImportRelationsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.ImportRelationsRes.SerializeToString,
+            ),
+            'ImportPreferences': grpc.unary_unary_rpc_method_handler(
+                    servicer.ImportPreferences,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.ImportPreferencesReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.ImportPreferencesRes.SerializeToString,
             ),
             'FindDeleted': grpc.unary_unary_rpc_method_handler(
                     servicer.FindDeleted,
@@ -737,6 +754,33 @@ class User:
             '/user_service.User/ImportRelations',
             grpc__services_dot_generated_dot_user__service__pb2.ImportRelationsReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.ImportRelationsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def ImportPreferences(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/ImportPreferences',
+            grpc__services_dot_generated_dot_user__service__pb2.ImportPreferencesReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.ImportPreferencesRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -59,6 +59,8 @@ class UserStub:
     """The people on a list, 500 at most. NOT_FOUND unless the list is the user's."""
     ImportRelations: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.ImportRelationsReq, _user_service_pb2.ImportRelationsRes]
     """Follows, blocks or mutes for a user, by the rules of the user's own requests; 100 at most."""
+    ImportPreferences: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.ImportPreferencesReq, _user_service_pb2.ImportPreferencesRes]
+    """Likewise makes lists, mutes words and follows hashtags. Those that exist stay as they are."""
     FindDeleted: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindDeletedReq, _user_service_pb2.FindDeletedRes]
     """The users who have no account. A suspended user has one."""
     FindHidden: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]
@@ -113,6 +115,8 @@ class UserAsyncStub(UserStub):
     """The people on a list, 500 at most. NOT_FOUND unless the list is the user's."""
     ImportRelations: _aio.UnaryUnaryMultiCallable[_user_service_pb2.ImportRelationsReq, _user_service_pb2.ImportRelationsRes]  # type: ignore[assignment]
     """Follows, blocks or mutes for a user, by the rules of the user's own requests; 100 at most."""
+    ImportPreferences: _aio.UnaryUnaryMultiCallable[_user_service_pb2.ImportPreferencesReq, _user_service_pb2.ImportPreferencesRes]  # type: ignore[assignment]
+    """Likewise makes lists, mutes words and follows hashtags. Those that exist stay as they are."""
     FindDeleted: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindDeletedReq, _user_service_pb2.FindDeletedRes]  # type: ignore[assignment]
     """The users who have no account. A suspended user has one."""
     FindHidden: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]  # type: ignore[assignment]
@@ -230,6 +234,14 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.ImportRelationsRes, _abc.Awaitable[_user_service_pb2.ImportRelationsRes]]:
         """Follows, blocks or mutes for a user, by the rules of the user's own requests; 100 at most."""
+
+    @_abc_1.abstractmethod
+    def ImportPreferences(
+        self,
+        request: _user_service_pb2.ImportPreferencesReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.ImportPreferencesRes, _abc.Awaitable[_user_service_pb2.ImportPreferencesRes]]:
+        """Likewise makes lists, mutes words and follows hashtags. Those that exist stay as they are."""
 
     @_abc_1.abstractmethod
     def FindDeleted(

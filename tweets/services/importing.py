@@ -48,6 +48,12 @@ def find_known(keys: Collection[str], *, user_id: int) -> dict[str, int]:
     return known | dict(origins.values_list("key", "id"))
 
 
+def find_without_pictures(known: Mapping[str, int]) -> list[str]:
+    """Takes the result of `find_known`, and returns keys. Deleted tweets are left out."""
+    ids = set(Tweet.objects.filter(id__in=known.values(), media="").values_list("id", flat=True))
+    return [key for key, id in known.items() if id in ids]
+
+
 def import_tweets(tweets: Sequence[OldTweet], *, user_id: int) -> Imported:
     """Writes the new ones in one transaction. Takes the oldest first."""
     if any(tweet.visibility != PUBLIC for tweet in tweets):

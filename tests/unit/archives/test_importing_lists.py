@@ -1,14 +1,28 @@
 """Imported follows, blocks, mutes and bookmarks keep the rules of a person's own requests."""
 
+import json
+from datetime import timedelta
+
 import pytest
 from django.utils import timezone
 
 from accounts import services as accounts
-from accounts.models import Block, Follow, FollowRequest, Mute, User
+from accounts.models import (
+    Block,
+    Filter,
+    Follow,
+    FollowRequest,
+    ListMember,
+    Mute,
+    PeopleList,
+    TagFollow,
+    User,
+)
 from common.errors import NotFound
 from messaging.models import OutboxEvent
-from tests.support.archive_samples import BLOCKS, FOLLOWS, MUTES, import_file
+from tests.support.archive_samples import BLOCKS, FOLLOWS, MUTES, import_file, own_zip
 from tests.support.factories import TweetFactory
+from tests.support.jobs import export
 from tweets.models import Bookmark
 
 ELSEWHERE = "this is on another site"
@@ -67,3 +81,38 @@ def test_a_suspended_account_imports_nothing(alice, bob):
     User.objects.filter(id=alice.id).update(suspended_at=timezone.now())
     with pytest.raises(NotFound):
         import_file(alice, FOLLOWS)
+
+
+def test_our_archive_brings_lists_muted_words_and_hashtags(alice, bob, carol, sign_in):
+    made = accounts.create_list(user_id=alice.id, name="=Friends")
+    for member in (bob, carol):
+        accounts.add_member(user_id=alice.id, list_id=made.id, target_id=member.id)
+    options = {"phrase": "cup", "whole_word": False, "action": "warn"}
+    muted = accounts.create_filter(user_id=alice.id, contexts=["home"], duration=3600, **options)
+    accounts.follow_tag(user_id=alice.id, tag="snow", name="Snow")
+    archive = export(sign_in(alice)).fp.getvalue()
+
+    for _ in range(2):
+        assert import_file(carol, archive) == (5, [])
+
+    copy = PeopleList.objects.get(user=carol, name="=Friends")
+    assert {one.target for one in ListMember.objects.filter(list_id=copy.id)} == {bob, carol}
+    until = Filter.objects.get(user=carol, contexts="home", **options).until
+    assert abs(until - muted.until) < timedelta(minutes=1)
+    assert TagFollow.objects.get(user=carol).name == "Snow"
+
+
+def test_preferences_keep_the_rules_of_requests(alice, bob):
+    word = {"phrase": "cup", "whole_word": True, "action": "hide", "contexts": ["home"]}
+    changes = [{"phrase": "a" * 101}, {"until": "2021-01-01T00:00:00Z"}, {"contexts": 1}]
+    changes += [{"action": "burn"}, {"until": "2021-01-01"}, {"contexts": ["attic"]}]
+    files = {
+        "manifest.json": '{"format": "microblog-archive", "version": 1, "host": "example.org"}',
+        "muted_words.jsonl": "\n".join(json.dumps(word | change) for change in changes),
+        "hashtags.jsonl": '{"tag": "no tag"}',
+        "lists.jsonl": '{"name": "Friends", "members": [{"username": "bob"}]}',
+    }
+    used, causes = import_file(alice, own_zip(files))
+    assert (used, len(causes), causes[-1]) == (1, 8, ELSEWHERE)
+    assert causes[0] == "phrase: must have at most 100 characters"
+    assert not Filter.objects.exists()

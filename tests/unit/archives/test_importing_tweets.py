@@ -221,6 +221,14 @@ def test_photos_come_along_once_and_in_order(alice):
     assert Media.objects.count() == 2
 
 
+def test_pictures_that_come_after_their_tweet_are_named(alice):
+    tweets = x_file(x_photos(1, "a.jpg"))
+    import_file(alice, tweets)
+    files = {"data/tweets.js": tweets, "data/tweets_media/1-a.jpg": "never read"}
+    _, [cause] = import_file(alice, zipped(files))
+    assert "imported before without its pictures" in cause
+
+
 @pytest.mark.long
 def test_a_batch_waits_for_its_video(alice):
     tweet = own_tweet(1, "", media=[{"path": "media/1.mp4", "alt": "Waves"}])

@@ -18,6 +18,7 @@ REFUSED = {
         ("GetUsers", of_users.GetUsersReq(user_ids=TEXTS)),
         ("GetUsers", of_users.GetUsersReq(usernames=TEXTS)),
         ("GetRelations", of_users.GetRelationsReq(user_ids=TEXTS)),
+        ("ImportPreferences", of_users.ImportPreferencesReq(preferences=[{"kind": "lists"}] * 101)),
         ("ImportRelations", of_users.ImportRelationsReq(relations=[{"kind": "mutes"}] * 101)),
         ("FindRelations", of_users.FindRelationsReq(viewer_ids=IDS, user_ids=IDS)),
         ("GetFollowers", of_users.GetFollowersReq(cursor="x")),

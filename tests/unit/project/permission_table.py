@@ -212,6 +212,7 @@ user_service.User/FindRelations        UNAUTHENTICATED  found  none   found     
 user_service.User/GetFilters           UNAUTHENTICATED  found  none   none       none
 user_service.User/GetListMemberIds     UNAUTHENTICATED  none   NOT_FOUND NOT_FOUND NOT_FOUND
 user_service.User/ImportRelations      UNAUTHENTICATED  none   none   none       none
+user_service.User/ImportPreferences    UNAUTHENTICATED  none   none   none       none
 user_service.User/FindDeleted          UNAUTHENTICATED  none   none   none       none
 user_service.User/GetStandings         UNAUTHENTICATED  found  found  found      found
 user_service.User/Restrict             UNAUTHENTICATED  none   none   none       none

@@ -1,0 +1,55 @@
+"""Reads the lists of people, the muted words and the followed hashtags of our archives."""
+
+from collections.abc import Iterator
+from urllib.parse import urlsplit
+
+from archives.reading.json_records import MISSHAPEN, Json, is_true, text_of
+from archives.reading.records import MAX_LINES, Listed, Preference, Record, Unreadable, problem
+from archives.reading.zips import Zip
+from common.text.storable import storable
+from common.times import parse_time
+
+# Beyond all that accounts accepts. They bound the size of a call.
+_MAX_LENGTH = 500
+_MAX_CONTEXTS = 10
+
+
+def read(zip: Zip, folder: str, manifest: Json) -> Iterator[Record]:
+    number = 0
+    for kind in ("muted_words", "hashtags", "lists"):
+        for where, entry in zip.read_objects(rf"{kind}\.jsonl", folder):
+            try:
+                records = list(_read_line(kind, where, entry, manifest))
+            except MISSHAPEN:
+                records = [problem(where, "", "a field of this line is missing or unreadable")]
+            number += len(records)
+            if number > MAX_LINES:
+                raise Unreadable(f"must have at most {MAX_LINES:,} words and members of lists")
+            yield from records
+
+
+def _read_line(kind: str, where: str, entry: Json, manifest: Json) -> Iterator[Record]:
+    if kind == "hashtags":
+        yield Preference(where=where, kind=kind, text=_text(entry["tag"]))
+    elif kind == "muted_words":
+        yield Preference(
+            where=where,
+            kind=kind,
+            text=_text(entry["phrase"]),
+            whole_word=is_true(entry["whole_word"]),
+            contexts=tuple(map(_text, entry["contexts"][:_MAX_CONTEXTS])),
+            action=_text(entry["action"]),
+            until=parse_time(entry["until"]) if entry.get("until") else None,
+        )
+    else:
+        list_name, host = _text(entry["name"]), urlsplit(f"//{manifest['host']}").hostname or ""
+        yield Preference(where=where, kind=kind, text=list_name)
+        for member in entry["members"]:
+            name = _text(member["username"]).lower()
+            yield Listed(
+                where=where, text=name, kind="members", name=name, host=host, list_name=list_name
+            )
+
+
+def _text(value: object) -> str:
+    return storable(text_of(value)).strip()[:_MAX_LENGTH]
