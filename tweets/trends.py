@@ -38,7 +38,7 @@ _FIND = """
 WITH
 newest AS (
     SELECT tag, tweet_id FROM tweets_tweettag
-    WHERE tweet_id > %s AND NOT EXISTS (SELECT 1 FROM tweets_origin WHERE id = tweet_id)
+    WHERE tweet_id > %s AND NOT imported
     ORDER BY tweet_id DESC LIMIT %s
 ),
 uses AS (
