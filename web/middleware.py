@@ -9,7 +9,7 @@ from common.http import multipart
 from common.http.throttling import client_address
 from grpc_services.people import acting
 from web.pages import IS_DOWN, show_error
-from web.visitors import Request, find_token, read_visitor
+from web.visitors import Request, acting_after_upload, find_token, read_visitor
 
 _IS_OTHERS = Forbidden("this page was opened by another account: load it again, and retry")
 
@@ -45,7 +45,7 @@ class Sessions:
 
     def _receive_and_answer(self, request: Request) -> HttpResponseBase:
         try:
-            with multipart.receiving(request, request.viewer_id):
+            with multipart.receiving(request, request.viewer_id), acting_after_upload(request):
                 return self._answer(request)
         except ServiceError as error:
             return show_error(request, error)

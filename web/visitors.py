@@ -11,7 +11,7 @@ token of one that ended elsewhere.
 import hashlib
 import secrets
 from base64 import urlsafe_b64encode
-from contextlib import suppress
+from contextlib import AbstractContextManager, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
@@ -192,6 +192,14 @@ def find_token(request: HttpRequest) -> str | None:
     token = read_tokens(secret, session).token
     caches["process"].set(key, token, min(lasts, _REMEMBERED).total_seconds())
     return token
+
+
+def acting_after_upload(request: Request) -> AbstractContextManager[None]:
+    """Gives the block's calls a current token: an upload may outlast the one that it began with."""
+    if request.token:
+        with suppress(ServiceError, *OUTAGES):  # the earlier one may still be valid
+            request.token = find_token(request) or request.token
+    return acting(token=request.token, address=client_address(request))
 
 
 def _refresh(secret: str, session: Session) -> str | None:

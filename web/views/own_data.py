@@ -14,7 +14,7 @@ from common.http.multipart import takes_files
 from common.http.pagination import MAX_LIMIT
 from common.media_limits import MAX_ARCHIVE_BYTES
 from web.pages import is_part, problems, show, show_list, signed_in
-from web.visitors import Request
+from web.visitors import Request, acting_after_upload
 
 _PAGE = "/settings/data"
 
@@ -44,7 +44,7 @@ def upload(request: Request) -> HttpResponse:
             raise Invalid.of_field("file", "is missing: choose one")
         names = ("kind", "visibility")
         chosen: dict[str, Any] = {name: request.POST.get(name) or None for name in names}
-        with uploads.stored(files[0]) as key:
+        with uploads.stored(files[0]) as key, acting_after_upload(request):
             archives.start_import(key, files[0].name or "", **chosen)
 
     return _submit(request, "import", start) if request.method == "POST" else redirect(_PAGE)

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable
 from datetime import timedelta
+from io import BytesIO
 
 from django.core import mail
 from django.core.cache import caches
@@ -15,6 +16,7 @@ from accounts.models import SpentRefresh, User
 from common.http.revocation import revocations
 from tests.support.channels import outage_of
 from tests.support.factories import PASSWORD, TweetFactory
+from tests.support.uploading import AFTER_FILE, BEFORE_FILE, CONTENT_TYPE
 from tests.unit.web.conftest import Visit
 from web.models import Session
 from web.visitors import LIFETIME, prune_sessions, read_tokens
@@ -70,6 +72,19 @@ def test_expired_tokens_are_replaced_once(alice: User, visit: Visit) -> None:
     assert new.tokens != old.tokens
     assert is_signed_in(client)
     assert Session.objects.get().tokens == new.tokens
+
+
+def test_an_upload_that_outlasts_its_token_gets_a_new_one(alice: User, visit: Visit) -> None:
+    class SlowLine(BytesIO):
+        def read(self, size: int | None = -1, /) -> bytes:
+            expire(expires_at=timedelta(minutes=1))
+            return super().read(size)
+
+    client, body = visit(alice), BEFORE_FILE + bytes(100_000) + AFTER_FILE
+    client.generic("POST", "/compose", body, CONTENT_TYPE, **{"wsgi.input": SlowLine(body)})
+
+    assert SpentRefresh.objects.exists()
+    assert Session.objects.get().expires_at > timezone.now()
 
 
 def test_a_lost_answer_with_new_tokens_ends_no_session(alice: User, visit: Visit) -> None:
