@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, closing
 from itertools import chain, repeat
 from pathlib import Path
+from zipfile import ZipFile
 
 import httpx
 import pytest
@@ -19,6 +20,7 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.probes import answers
 from tests.boundaries.test_proxy import proxy_to
+from tests.support.archive_samples import x_file, x_tweet
 from tests.support.commands import ROOT
 from tests.support.factories import RegistrationFactory
 from tests.support.serving import EMBEDDED, Server, start
@@ -70,6 +72,26 @@ def upload_chunks(server: Server, headers: Headers, parts: Iterator[bytes]) -> h
     )
 
 
+@pytest.mark.long
+def test_an_archive_may_be_larger_than_a_video(
+    server: Server, dora: Headers, tmp_path: Path
+) -> None:
+    with (tmp_path / "archive.zip").open("w+b") as file:
+        file.write(b"PK\3\4")
+        file.seek(MAX_BYTES)  # a hole in place of videos
+        with ZipFile(file, "w") as archive:
+            archive.writestr("data/tweets.js", x_file(x_tweet(1)))
+        answer = httpx.post(
+            f"{server.address}/users/me/import",
+            data={"visibility": "public"},
+            files={"file": file},
+            headers=dora,
+            timeout=200,
+        )
+
+    assert (answer.status_code, answer.json()["job"]["content"]) == (202, "tweets")
+
+
 def test_an_upload_needs_no_content_length(server: Server, dora: Headers) -> None:
     assert upload_chunks(server, dora, iter([noise()])).json()["media"]["width"] == 512
 
@@ -78,6 +100,7 @@ def test_an_upload_needs_no_content_length(server: Server, dora: Headers) -> Non
     ("path", "is_signed_in", "length", "status"),
     [
         ("/media", True, MAX_BYTES + 1, 422),
+        ("/users/me/import", True, 2 * limits.MAX_ARCHIVE_BYTES, 422),
         ("/media", False, limits.MEGABYTE, 401),
         ("/compose", False, limits.MEGABYTE, 302),
         ("/settings/profile", False, limits.MEGABYTE, 302),
