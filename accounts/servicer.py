@@ -144,6 +144,7 @@ class UserServicer(Base):
                 one.username,
                 one.hides_notifications,
                 one.list_name,
+                one.duration,
             )
             for one in request.relations
         ]

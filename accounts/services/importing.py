@@ -7,6 +7,7 @@ from rest_framework.exceptions import ValidationError
 from accounts import selectors
 from accounts.models import PeopleList
 from accounts.owned_serializers import FilterBody, ListBody
+from accounts.serializers import MAX_MUTE_SECONDS
 from accounts.services.filters import create_filter
 from accounts.services.follows import follow
 from accounts.services.lists import add_member, create_list
@@ -47,7 +48,12 @@ def _add(
             add_member(user_id=user_id, list_id=list_id, target_id=target_id)
         # A CSV file has no times, so muting again would make a timed mute endless.
         elif not selectors.get_relations(user_id, [target_id])[target_id].muting:
-            mute(user_id=user_id, target_id=target_id, notifications=relation.hides_notifications)
+            mute(
+                user_id=user_id,
+                target_id=target_id,
+                duration=min(relation.duration, MAX_MUTE_SECONDS),
+                notifications=relation.hides_notifications,
+            )
     except (Forbidden, Invalid, NotFound) as error:
         return error.message.replace("following_id:", "this")
     except Unauthenticated:

@@ -2,9 +2,11 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from django.utils import timezone
+
 from archives.importing import lists, preferences, tweets
 from archives.importing.outcomes import Outcome
-from archives.reading.records import Listed, Preference, Problem, Record, Tweet
+from archives.reading.records import Listed, Preference, Problem, Record, Tweet, problem
 from common.errors import no_such
 from grpc_services.clients import accounts
 
@@ -45,11 +47,18 @@ def apply(batch: Sequence[Record], *, user_id: int, visibility: str | None = Non
     user = accounts.find_user(user_id=user_id)
     if user is None:
         raise no_such("user")
+    batch = [*map(_unless_ended, batch)]
     outcome = Outcome(problems=[one for one in batch if isinstance(one, Problem)])
     # A list of people must exist before its members.
     preferences.apply([one for one in batch if isinstance(one, Preference)], user_id, outcome)
     lists.apply([one for one in batch if isinstance(one, Listed)], user_id, outcome)
     tweets.apply([one for one in batch if isinstance(one, Tweet)], user, visibility, outcome)
     positions = {record.where: position for position, record in enumerate(batch)}
-    outcome.problems.sort(key=lambda problem: positions[problem.where])
+    outcome.problems.sort(key=lambda one: positions[one.where])
     return outcome
+
+
+def _unless_ended(record: Record) -> Record:
+    if isinstance(record, Listed | Preference) and record.until and record.until <= timezone.now():
+        return problem(record.where, record.text, "this mute has ended")
+    return record

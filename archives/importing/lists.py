@@ -6,6 +6,7 @@ from urllib.parse import urlsplit
 from django.conf import settings
 
 from archives.importing.outcomes import Outcome
+from archives.importing.preferences import duration_to
 from archives.reading.records import Listed
 from grpc_services.clients import imports
 
@@ -20,7 +21,9 @@ def apply(lines: Sequence[Listed], user_id: int, outcome: Outcome) -> None:
         else:
             people.append(line)
     relations = [
-        imports.OldRelation(one.kind, one.name, one.hides_notifications, one.list_name)
+        imports.OldRelation(
+            one.kind, one.name, one.hides_notifications, one.list_name, duration_to(one.until)
+        )
         for one in people
     ]
     refusals = imports.add_relations(relations, user_id=user_id)

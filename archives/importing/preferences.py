@@ -1,6 +1,7 @@
 """Imports lists of people, muted words and followed hashtags."""
 
 from collections.abc import Sequence
+from datetime import datetime
 from math import ceil
 
 from django.utils import timezone
@@ -11,17 +12,17 @@ from grpc_services.clients import imports
 
 
 def apply(preferences: Sequence[Preference], user_id: int, outcome: Outcome) -> None:
-    now, current, asked = timezone.now(), [], []
-    for one in preferences:
-        if one.until and one.until <= now:
-            outcome.report(one, "this word's mute has ended")
-            continue
-        seconds = ceil((one.until - now).total_seconds()) if one.until else 0
-        current.append(one)
-        asked.append(
-            imports.OldPreference(
-                one.kind, one.text, one.whole_word, one.contexts, one.action, seconds
-            )
+    asked = [
+        imports.OldPreference(
+            one.kind, one.text, one.whole_word, one.contexts, one.action, duration_to(one.until)
         )
-    for one, refusal in zip(current, imports.add_preferences(asked, user_id=user_id), strict=True):
+        for one in preferences
+    ]
+    refusals = imports.add_preferences(asked, user_id=user_id)
+    for one, refusal in zip(preferences, refusals, strict=True):
         outcome.add(one, refusal)
+
+
+def duration_to(until: datetime | None) -> int:
+    """The seconds that are left of a mute; 0 means for ever."""
+    return max(ceil((until - timezone.now()).total_seconds()), 1) if until else 0

@@ -1,11 +1,24 @@
 """Reads the archives that this program exports, on any site."""
 
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import replace
+from itertools import islice
 
 from archives.reading import lists, own_preferences
 from archives.reading.decoding import has_code_page
 from archives.reading.json_records import MISSHAPEN, Json, id_of, is_true, text_of, word_of
-from archives.reading.records import Kind, Problem, Record, Tweet, Unreadable, problem
+from archives.reading.records import (
+    MAX_LINES,
+    Kind,
+    Listed,
+    Problem,
+    Record,
+    Tweet,
+    Unreadable,
+    excerpt,
+    problem,
+)
 from archives.reading.zips import Zip, folder_of
 from common.times import parse_time
 
@@ -45,10 +58,21 @@ def read_zip(zip: Zip, folder: str) -> Iterator[Record]:
     for name, kind in _LISTS.items():
         for path in zip.find(name, folder):
             with zip.open_text(path) as file:
-                yield from lists.read(file, kind, name)
+                lines = lists.read(file, kind, name)
+                yield from _with_ends(lines, zip, folder) if kind == "mutes" else lines
     yield from own_preferences.read(zip, folder, _read_manifest(zip, folder))
     for name in (r"tweets\.jsonl", r"messages\.jsonl"):
         yield from read_tweets(zip.read_objects(name, folder), zip, folder)
+
+
+def _with_ends(mutes: Iterable[Record], zip: Zip, folder: str) -> Iterator[Record]:
+    """Mastodon's file has no column for the end of a mute."""
+    ends = {}
+    for _, entry in islice(zip.read_objects(r"mutes\.jsonl", folder), MAX_LINES):
+        with suppress(*MISSHAPEN):  # an endless mute has null
+            ends[excerpt(entry["username"]).lower()] = parse_time(entry["until"])
+    for one in mutes:
+        yield replace(one, until=ends.get(one.name)) if isinstance(one, Listed) else one
 
 
 def read_tweets(

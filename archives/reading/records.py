@@ -57,6 +57,7 @@ class Listed:
     name: str  # a username in lower case, or a tweet's id
     host: str  # in lower case, without a port; empty if the line names none
     hides_notifications: bool = True  # of a mute
+    until: datetime | None = None  # of a mute
     list_name: str = ""  # of a member
 
 

@@ -53,6 +53,7 @@ class OldRelation(NamedTuple):
     username: str
     hides_notifications: bool
     list_name: str  # of a member
+    duration: int  # of a mute, in seconds from now; 0 is for ever
 
 
 class OldPreference(NamedTuple):

@@ -634,6 +634,7 @@ class OldRelationStruct(_message.Message):
     USERNAME_FIELD_NUMBER: _builtins.int
     HIDES_NOTIFICATIONS_FIELD_NUMBER: _builtins.int
     LIST_NAME_FIELD_NUMBER: _builtins.int
+    DURATION_FIELD_NUMBER: _builtins.int
     kind: _builtins.str
     """follows, blocks, mutes or members"""
     username: _builtins.str
@@ -641,6 +642,8 @@ class OldRelationStruct(_message.Message):
     """of a mute"""
     list_name: _builtins.str
     """of a member"""
+    duration: _builtins.int
+    """of a mute, in seconds from now; 0 is for ever"""
     def __init__(
         self,
         *,
@@ -648,10 +651,11 @@ class OldRelationStruct(_message.Message):
         username: _builtins.str = ...,
         hides_notifications: _builtins.bool = ...,
         list_name: _builtins.str = ...,
+        duration: _builtins.int = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["hides_notifications", b"hides_notifications", "kind", b"kind", "list_name", b"list_name", "username", b"username"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["duration", b"duration", "hides_notifications", b"hides_notifications", "kind", b"kind", "list_name", b"list_name", "username", b"username"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

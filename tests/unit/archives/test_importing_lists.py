@@ -116,3 +116,9 @@ def test_preferences_keep_the_rules_of_requests(alice, bob):
     assert (used, len(causes), causes[-1]) == (1, 8, ELSEWHERE)
     assert causes[0] == "phrase: must have at most 100 characters"
     assert not Filter.objects.exists()
+
+
+def test_a_timed_mute_in_our_archive_does_not_become_endless(alice, bob, carol, sign_in):
+    accounts.mute(user_id=alice.id, target_id=bob.id, duration=3600)
+    assert import_file(carol, export(sign_in(alice)).fp.getvalue()) == (1, [])
+    assert Mute.objects.get(user=carol).until
