@@ -39,6 +39,7 @@ def main() -> int:
                 has_demo=not options.no_demo,
                 starts_servers=not options.no_services,
                 on_cluster=options.redis == "cluster",
+                email_url=options.email_url,
             )
         elif options.command == "restart":
             stack.restart(options.names)
@@ -97,6 +98,7 @@ def _add_start(start: argparse.ArgumentParser) -> None:
     start.add_argument(
         "--grpc-port", type=int, default=50051, help="the first gRPC server's port (50051)"
     )
+    start.add_argument("--email-url", default="", help="a mail server, as in EMAIL_URL (none)")
     start.add_argument(
         "--no-services", action="store_true", help="do not start the servers: they are running"
     )

@@ -25,6 +25,7 @@ class Options:
     topology: str
     redis_db: int
     has_rate_limits: bool
+    email_url: str = ""
 
 
 def make_environment(options: Options, chosen: dict[str, int]) -> dict[str, str]:
@@ -51,6 +52,8 @@ def make_environment(options: Options, chosen: dict[str, int]) -> dict[str, str]
         "PROXY_HEADERS": "forwarded",
         "RATE_LIMITS": "true" if options.has_rate_limits else "false",
     }
+    if options.email_url:
+        environment |= {"EMAIL_URL": options.email_url, "EMAIL_FROM": "microblog@localhost"}
     databases = name_databases(options.topology, options.name)
     environment["DATABASE_URL"] = database_url(databases["accounts"])
     if options.topology == "databases":

@@ -61,6 +61,7 @@ class Stack:
         has_demo: bool,
         starts_servers: bool,
         on_cluster: bool,
+        email_url: str = "",
     ) -> None:
         """Runs until a signal or `stop` ends it."""
         if self._find():
@@ -79,6 +80,7 @@ class Stack:
                 topology=topology,
                 redis_db=self.redis_db,
                 has_rate_limits=has_rate_limits,
+                email_url=email_url,
             )
             direct = make_environment(options, chosen)
             if on_cluster:

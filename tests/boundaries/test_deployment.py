@@ -21,6 +21,13 @@ KUBERNETES = ROOT / "deploy/kubernetes"
 KUBERNETES_VERSION = "1.30"
 KEDA = "keda.sh/"  # not in the schemas of Kubernetes
 
+LAYOUTS = sorted({file.stem for file in (ROOT / "deploy/stack").glob("*.cfg")} - {"haproxy"})
+# The routes outside media that take or send files.
+TRANSFERS = (
+    *("/compose/media", "/settings/data/export", "/settings/data/import"),
+    *("/users/me/export", "/users/me/import"),
+)
+
 # The keys of the Secret that each process uses.
 SECRETS_OF_ALL = {"DATABASE_URL", "SECRET_KEY", "JWT_VERIFYING_KEY"}
 SECRETS_OF_CLIENTS = SECRETS_OF_ALL | {"REDIS_URL", "RABBITMQ_URL", "GRPC_TOKEN_KEYS"}
@@ -201,9 +208,10 @@ def test_each_cluster_runs_with_the_documented_options() -> None:
         assert option in " ".join(container["args"])
 
 
+@pytest.mark.parametrize("layout", LAYOUTS)
 @pytest.mark.parametrize("service", settings.SERVICES)
-def test_haproxy_sends_each_route_to_its_service(service: str) -> None:
-    config = (ROOT / "deploy/stack/services.cfg").read_text()
+def test_haproxy_sends_each_route_to_its_service(service: str, layout: str) -> None:
+    config = (ROOT / f"deploy/stack/{layout}.cfg").read_text()
     rules = re.findall(r"use_backend (?:web_)?(\w+) if (.+)", config)
     fits: dict[str, Callable[[str, str], object]] = {
         "path": lambda path, value: path == value,
@@ -222,8 +230,9 @@ def test_haproxy_sends_each_route_to_its_service(service: str) -> None:
     paths = ["/" + re.sub(r"<.+?>", "7", str(pattern.pattern)) for pattern in patterns]
 
     backend = "pages" if service == "web" else settings.SERVICE_HOSTS.get(service, service)
-    transfers = ("/compose/media", "/settings/data/export", "/settings/data/import")
-    expected = {path: "media" if path in transfers else backend for path in paths}
+    if layout != "services" and service not in ("media", "live"):
+        backend = "pages"  # the default one, which serves every service
+    expected = {path: "media" if path in TRANSFERS else backend for path in paths}
     assert {path: find_backend(path) for path in paths} == expected
 
 

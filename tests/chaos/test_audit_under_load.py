@@ -8,6 +8,7 @@ import pytest
 from deploy.local.conditions import wait_until
 from tests.chaos.deployment import Deployment
 from tests.chaos.load import Person
+from tests.chaos.newcomers import Newcomers
 from tests.chaos.people import SHORT_NODES, seed_people
 
 pytestmark = pytest.mark.chaos
@@ -26,20 +27,23 @@ def test_the_audit_finds_no_difference_under_load(deployment: Deployment) -> Non
     for person in people:
         person.sign_in()
         person.start()
+    newcomers = Newcomers(deployment, stop, seed=2)
+    newcomers.start()
 
     def posted() -> int:
         return sum(len(person.ledger.posted) for person in people)
 
     try:
-        wait_until(lambda: posted() >= TWEETS, 60)
+        wait_until(lambda: posted() >= TWEETS and (newcomers.rounds or newcomers.unexpected), 60)
         before = posted()
         audit = deployment.manage("audit", "--wait", "60")
         after = posted()
     finally:
         stop.set()
-        for person in people:
-            person.join(60)
+        for thread in (*people, newcomers):
+            thread.join(60)
 
+    assert newcomers.unexpected == []
     assert audit.returncode == 0, f"{audit.stdout[-3000:]}{audit.stderr[-500:]}"
     assert audit.stdout.splitlines()[-1] == "no differences"
     assert after >= before + TWEETS  # so events were in flight

@@ -9,14 +9,17 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 import httpx
+import psycopg2
 import pytest
 
 from deploy.local.conditions import wait_until
 from deploy.services.packages import find_postgres_tools
 from deploy.services.servers import DATABASE, PASSWORD, USER
-from tests.chaos.deployment import START_SECONDS, Deployment, as_part
+from tests.chaos.deployment import Deployment, as_part
 from tests.chaos.load import Person
-from tests.chaos.people import SHORT_NODES, in_flight, seed_people
+from tests.chaos.newcomers import Newcomers
+from tests.chaos.people import SHORT_NODES, seed_people
+from tests.chaos.verdict import find_wrong_writes, wait_for_rest
 
 pytestmark = pytest.mark.chaos
 
@@ -76,17 +79,22 @@ def test_a_dump_under_load_restores_everything(
     for person in people:
         person.sign_in()
         person.start()
+    newcomers = Newcomers(deployment, stop, seed=1)
+    newcomers.start()
 
     def posted() -> int:
         return sum(len(person.ledger.posted) for person in people)
 
     wait_until(lambda: posted() >= TWEETS and any(one.ledger.pictures for one in people), 60)
+    wait_until(lambda: newcomers.rounds or newcomers.unexpected, 60)
+    # The backup lacks the files of jobs.
+    kept = {one for one in newcomers.acknowledged.copy() if one[0] not in ("export", "import")}
     before = {text for person in people for text in person.ledger.posted}
     dump(deployment, restored)
     wait_until(lambda: posted() >= len(before) + TWEETS, 60)
     stop.set()
-    for person in people:
-        person.join(60)
+    for thread in (*people, newcomers):
+        thread.join(60)
 
     acknowledged = {
         text
@@ -104,9 +112,13 @@ def test_a_dump_under_load_restores_everything(
     restore(restored)
 
     assert restored.query(pictures) == dumped != []  # the repair removes a picture without a file
+    assert find_wrong_writes(restored, newcomers, kept) == []
+    with pytest.raises(psycopg2.Error):  # the log's triggers are restored, too
+        restored.execute("DELETE FROM moderation_logentry")
     audit = succeed(restored, "audit", "--wait", "1")
     assert audit.splitlines()[-1] == "no differences"
-    assert f"timelines: {SHORT_NODES} timelines" in audit
+    [(num_users,)] = restored.query("SELECT count(*) FROM accounts_user")
+    assert f"timelines: {num_users} timelines" in audit
     assert int(re.findall(r"search: (\d+) documents", audit)[0]) >= 2 * len(rows)
 
 
@@ -115,7 +127,7 @@ def restore(restored: Deployment) -> None:
     succeed(restored, "rebuild_search")
     for part in restored.parts:
         part.start()
-    wait_until(lambda: not in_flight(restored), START_SECONDS)
+    wait_for_rest(restored)
     ids = restored.query("SELECT id FROM accounts_user")
     succeed(restored, "rebuild_feed", *(str(id) for (id,) in ids))
     # counts that were in RabbitMQ, which the backup lacks
@@ -135,7 +147,8 @@ def dump(deployment: Deployment, restored: Deployment) -> None:
     ):
         subprocess.run([str(tools / command[0]), *command[1:]], check=True, cwd="/")
     folders = [system.environment["MEDIA_DIR"] for system in (deployment, restored)]
-    shutil.copytree(*folders, ignore=shutil.ignore_patterns("uploads"))  # these vanish meanwhile
+    # Uploads vanish meanwhile.
+    shutil.copytree(*folders, ignore=shutil.ignore_patterns("uploads", "archives"))
 
 
 def succeed(deployment: Deployment, *arguments: str) -> str:

@@ -16,12 +16,15 @@ from tests.chaos.conftest import Chaos
 from tests.chaos.deployment import START_SECONDS, Deployment, is_ready
 from tests.chaos.faults import plan
 from tests.chaos.load import Ledger, Person
+from tests.chaos.newcomers import Newcomers
 from tests.chaos.people import SHORT_NODES, in_flight, seed_people
+from tests.chaos.verdict import STORED, find_wrong_writes, wait_for_rest
 from tests.support.parts import Supervisor
 
 pytestmark = pytest.mark.chaos
 
 PEOPLE = 6  # concurrent writers and readers
+NEWCOMERS = 3  # concurrent rounds
 # The keys in Redis that feed/README.md lists as kept; all others expire.
 KEPT_KEYS = {"revoked"}
 # A longer run has the whole graph and longer pauses.
@@ -47,6 +50,9 @@ def test_no_acknowledged_write_is_lost_or_doubled(
         ended += person.end_sessions()
         person.sign_in()
         person.start()
+    newcomers = [Newcomers(deployment, stop, seed=chaos.seed + n) for n in range(NEWCOMERS)]
+    for load in newcomers:
+        load.start()
     supervisor = Supervisor(deployment.parts, draw)
     happened: Counter[str] = Counter()
     ends_at = time.monotonic() + chaos.seconds
@@ -58,21 +64,29 @@ def test_no_acknowledged_write_is_lost_or_doubled(
         fault.happen()
         happened[fault.kind] += 1
     assert all(person.is_alive() for person in people)
+    assert all(load.is_alive() or load.unexpected for load in newcomers)
     stop.set()
-    for person in people:
-        person.join(60)
+    for thread in (*people, *newcomers):
+        thread.join(60)
     wait_until(lambda: all(map(is_ready, deployment.webs)), START_SECONDS)
 
     quiet_since = time.monotonic()
     wait_until(lambda: not in_flight(deployment), START_SECONDS)
     drained_after = time.monotonic() - quiet_since
+    wait_for_rest(deployment)
     supervisor.stop()
     ledgers = [person.ledger for person in people]
     lost, twice, checked = _compare(deployment, ledgers)
     wrongly_notified, mentions = _compare_notifications(deployment, ledgers)
     wrong_pictures, pictures = _compare_pictures(deployment, ledgers)
+    wrong_writes = [
+        line
+        for load in newcomers
+        for line in find_wrong_writes(deployment, load, load.acknowledged)
+    ]
+    written = Counter(kind for load in newcomers for kind, _ in load.acknowledged)
     audit = deployment.manage("audit", "--wait", "5")
-    answers = sum((ledger.answers for ledger in ledgers), Counter())
+    answers = sum((one.answers for one in (*ledgers, *newcomers)), Counter())
     restarts = sum(part.starts - 1 for part in deployment.parts)
     _say(
         capsys,
@@ -80,6 +94,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
         f"{answers.total()} requests {dict(answers.most_common())}, {checked} tweets checked, "
         f"{len(lost)} lost, {len(twice)} twice, drained after {drained_after:.1f} s",
     )
+    _say(capsys, f"chaos: also checked {dict(written)}")
     accepted = [
         web
         for web in deployment.webs
@@ -91,6 +106,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     assert twice == []
     assert wrongly_notified == []
     assert wrong_pictures == []
+    assert wrong_writes == []
     assert unexpected == []
     assert accepted == []
     # a process survives the failure of its dependencies
@@ -107,6 +123,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     assert checked > 20
     assert mentions > 5
     assert pictures > 0
+    assert written.keys() == STORED.keys()
     assert answers["200"] > 100
     assert happened.total() >= 5
     compared = dict(re.findall(r"^(\w+): (\d+) ", audit.stdout, re.MULTILINE))

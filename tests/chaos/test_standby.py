@@ -1,15 +1,19 @@
 """Failover of PostgreSQL to a standby, as docs/operations/outages.md describes it."""
 
 import signal
+import threading
 import time
 from collections.abc import Iterator
+from dataclasses import replace
 
 import httpx
 import pytest
 
 from deploy.local.conditions import wait_until
-from tests.chaos.deployment import Deployment, is_ready
+from tests.chaos.deployment import Deployment, is_ready, postgres_url
+from tests.chaos.newcomers import Newcomers
 from tests.chaos.standby import NAME, Standby, standby_of
+from tests.chaos.verdict import find_wrong_writes, wait_for_rest
 from tests.support.factories import PASSWORD
 from tests.support.parts import Part
 
@@ -86,9 +90,15 @@ def test_a_standby_takes_over(
     deployment: Deployment, standby: Standby, primary: Part, author: Author
 ) -> None:
     standby.wait_for(NAME)
+    stop = threading.Event()
+    newcomers = Newcomers(deployment, stop, seed=3)
+    newcomers.start()
+    wait_until(lambda: newcomers.rounds or newcomers.unexpected, TIMEOUT_SECONDS)
     kept = [f"Snow {n}." for n in range(5)]
     assert [author.post(text).status_code for text in kept] == [200] * len(kept)
     primary.send(signal.SIGKILL)
+    stop.set()
+    newcomers.join(TIMEOUT_SECONDS)
 
     for ask in (author.post, lambda: author.client.get("/tweet")):
         started = time.monotonic()
@@ -104,12 +114,17 @@ def test_a_standby_takes_over(
     wait_until(lambda: author.num_tweets() == len(kept) + 1, TIMEOUT_SECONDS)
     wait_until(lambda: author.finds("sleet"), TIMEOUT_SECONDS)
     wait_until(lambda: author.feed()[0] == "Sleet.", TIMEOUT_SECONDS)
+    targets = replace(deployment.targets, postgres_url=postgres_url(deployment.standby_port))
+    promoted = replace(deployment, targets=targets)
+    wait_for_rest(promoted)
+    assert find_wrong_writes(promoted, newcomers, newcomers.acknowledged) == []
 
     # An asynchronous standby that lags loses writes. Here the old primary plays it: it lacks the
     # last tweet and the counts since.
     fail_back(deployment, standby, primary)
     assert author.own() == list(reversed(kept))
     assert author.finds("sleet")
+    wait_for_rest(deployment)
 
     audit = deployment.manage("audit", "--repair", "--wait", "1")
 

@@ -15,6 +15,7 @@ import pytest
 from deploy.local.conditions import wait_until
 from deploy.local.probes import answers
 from tests.support.commands import ROOT
+from tests.support.mail_server import receiving_mail
 from tests.support.people import Member, expect
 
 PORTS = PORT, _ = 18000, 15051  # below the ephemeral ports
@@ -46,6 +47,7 @@ class Stack:
     address: str
     topology: str
     slow_client: socket.socket  # sent half a request when the stack was ready
+    mails: dict[str, str]  # the newest text for each recipient
 
 
 @pytest.fixture(scope="session")
@@ -53,12 +55,14 @@ def stack(
     request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[Stack]:
     log = tmp_path_factory.mktemp("stack") / "log"
+    mails: dict[str, str] = {}
     with (
-        running(STACK, request.param, log),
+        receiving_mail(mails) as email_url,
+        running(STACK, request.param, log, "--email-url", email_url),
         socket.create_connection(("127.0.0.1", PORT)) as slow_client,
     ):
         slow_client.sendall(b"POST /users/login HTTP/1.1\r\nContent-Length: 100\r\n\r\n{")
-        yield Stack(f"http://127.0.0.1:{PORT}", request.param, slow_client)
+        yield Stack(f"http://127.0.0.1:{PORT}", request.param, slow_client, mails)
 
 
 @pytest.fixture

@@ -1,0 +1,172 @@
+"""The load of polls, threads, drafts, lists, muted words, messages, reports, exports and imports.
+
+Each round has a new account, so a long run reaches no daily limit. Each write has a unique name,
+and is repeated with the same idempotency key until it gets an answer.
+"""
+
+import random
+import threading
+from collections import Counter, deque
+from collections.abc import Collection
+from contextlib import closing, suppress
+from itertools import cycle
+from typing import Any
+
+import httpx
+
+from tests.chaos.deployment import Deployment
+from tests.support.admin_session import case_path, fill_decision, sign_in_moderator
+from tests.support.archive_samples import x_file, x_tweet
+from tests.support.drafts import DRAFTS, SCHEDULED, body_of, later
+from tests.support.factories import PASSWORD
+from tests.support.people import Member, unique_word
+
+PARTS = 3  # of a thread, a draft and an import
+_PAUSE_SECONDS = (0.05, 0.2)
+_DUE_SECONDS = (2, 8)
+
+Write = tuple[str, str]  # its kind and its name
+
+
+class _Ended(Exception):
+    """The load was stopped, or an answer was unexpected."""
+
+
+class Newcomers(threading.Thread):
+    """Plays rounds until `stop` is set."""
+
+    def __init__(self, deployment: Deployment, stop: threading.Event, *, seed: int) -> None:
+        super().__init__(daemon=True)
+        self.word = unique_word()  # begins every name
+        self.tried: set[Write] = set()
+        self.acknowledged: set[Write] = set()
+        self.answers: Counter[str] = Counter()
+        self.unexpected: list[str] = []
+        self.rounds = 0  # that are complete
+        self._webs = deployment.webs
+        self._stop_event = stop
+        self._draw = random.Random(seed)
+        self._client = httpx.Client(timeout=25)
+        self._staff = sign_in_moderator(self._webs[0], deployment.execute)
+        self._actions = cycle(["limit", "sensitive", "remove"])
+        self._earlier = deque([self._register()], maxlen=3)
+
+    def run(self) -> None:
+        steps = [self._poll, self._thread, self._draft, self._schedule, self._list, self._mute]
+        steps += [self._message, self._report, self._export, self._import]
+        with closing(self._client), suppress(_Ended):
+            while True:
+                me = self._register()
+                for step in self._draw.sample(steps, len(steps)):
+                    step(me, me.username)
+                self._earlier.append(me)
+                self.rounds += 1
+
+    def _register(self) -> Member:
+        name = f"{self.word}_{len(self.tried)}"
+        login = {"email": f"{name}@example.com", "password": PASSWORD}
+        body = login | {"username": name}
+        self._write(("account", name), {}, "/users/register", json=body, refusals=[409])
+        session = self._ask("POST", "/users/login", json=login).json()
+        return Member(session["user"]["id"], name, session["token"])
+
+    def _poll(self, me: Member, name: str) -> None:
+        poll = {"options": ["Tea", "Coffee"], "expires_in": self._draw.randint(*_DUE_SECONDS)}
+        body = {"content": f"poll {name}", "poll": poll}
+        id = self._write(("poll", name), me.headers, "/tweet", json=body).json()["tweet"]["id"]
+        for voter in self._earlier:
+            choice = self._draw.randrange(2)
+            vote = ("vote", f"{voter.username} {id} {choice}")
+            path = f"/tweet/{id}/vote"
+            self._write(vote, voter.headers, path, json={"choices": [choice]}, refusals=[409])
+
+    def _thread(self, me: Member, name: str) -> None:
+        self._write(("thread", name), me.headers, "/threads", json=body_of(*_parts("thread", name)))
+
+    def _draft(self, me: Member, name: str) -> None:
+        body = body_of(*_parts("published", name))
+        id = self._write(("draft", name), me.headers, DRAFTS, json=body).json()["draft"]["id"]
+        if self.rounds % 2 == 0:
+            self._write(("published", name), me.headers, f"{DRAFTS}/{id}/publish")
+
+    def _schedule(self, me: Member, name: str) -> None:
+        """After an outage it may be posted already (404), or its time may be past (422)."""
+        at = later(seconds=self._draw.uniform(*_DUE_SECONDS))
+        body = body_of(*_parts("scheduled", name), scheduled_at=at)
+        self._write(("scheduled", name), me.headers, SCHEDULED, json=body, refusals=[404, 422])
+
+    def _list(self, me: Member, name: str) -> None:
+        made = self._write(("list", name), me.headers, "/users/me/lists", json={"name": name})
+        path = f"/lists/{made.json()['list']['id']}"
+        self._write(("member", name), me.headers, f"{path}/members/{self._earlier[-1].id}")
+        self._ask("GET", f"{path}/feed", headers=me.headers)
+
+    def _mute(self, me: Member, name: str) -> None:
+        self._write(("filter", name), me.headers, "/users/me/filters", json={"phrase": name})
+
+    def _message(self, me: Member, name: str) -> None:
+        body = {"content": f"@{self._earlier[-1].username} Hello.", "visibility": "mentioned"}
+        self._write(("message", name), me.headers, "/tweet", json=body)
+
+    def _report(self, me: Member, name: str) -> None:
+        """The admin refuses a repeated decision by showing the page again (200)."""
+        spam = self._ask("POST", "/tweet", headers=me.headers, json={"content": "Cheap watches."})
+        id = spam.json()["tweet"]["id"]
+        body = {"user_id": me.id, "reason": "spam", "tweet_ids": [id], "text": name}
+        self._write(("report", name), self._earlier[-1].headers, "/reports", json=body)
+
+        page = self._ask("GET", case_path(me.id), headers=self._staff)
+        form = fill_decision(page, next(self._actions), tweets=id, explanation=name)
+        self._write(("action", name), self._staff, case_path(me.id), data=form, refusals=[200])
+
+    def _export(self, me: Member, name: str) -> None:
+        self._write(("export", name), me.headers, "/users/me/export", json={"password": PASSWORD})
+
+    def _import(self, me: Member, name: str) -> None:
+        """Others may occupy the threads for uploads (429)."""
+        tweets = (x_tweet(id, text) for id, text in enumerate(_parts("import", name), 1))
+        self._write(
+            ("import", name),
+            me.headers,
+            "/users/me/import",
+            data={"visibility": "public"},
+            files={"file": ("tweets.js", x_file(*tweets).encode())},
+            refusals=[429],
+        )
+
+    def _write(
+        self,
+        write: Write,
+        headers: dict[str, str],
+        path: str,
+        refusals: Collection[int] = (),
+        **request: Any,
+    ) -> httpx.Response:
+        self.tried.add(write)
+        headers = headers | {"Idempotency-Key": " ".join(write)}
+        answer = self._ask("POST", path, refusals, headers=headers, **request)
+        if answer.status_code not in refusals:
+            self.acknowledged.add(write)
+        return answer
+
+    def _ask(
+        self, method: str, path: str, refusals: Collection[int] = (), **request: Any
+    ) -> httpx.Response:
+        while not self._stop_event.wait(self._draw.uniform(*_PAUSE_SECONDS)):
+            web = self._draw.choice(self._webs)
+            try:
+                answer = self._client.request(method, web + path, **request)
+            except httpx.TransportError as error:
+                self.answers[type(error).__name__] += 1
+                continue
+            self.answers[str(answer.status_code)] += 1
+            if not answer.is_error or answer.status_code in refusals:
+                return answer
+            if answer.status_code != 503:
+                self.unexpected.append(f"{method} {path}: {answer.status_code} {answer.text}")
+                break
+        raise _Ended
+
+
+def _parts(kind: str, name: str) -> list[str]:
+    return [f"{kind} {name} {part}" for part in range(PARTS)]

@@ -1,0 +1,92 @@
+"""Compares the writes of `Newcomers` with the database."""
+
+from collections import Counter
+from collections.abc import Iterator
+
+from deploy.local.conditions import wait_until
+from grpc_services.clients import polls
+from tests.chaos.deployment import START_SECONDS, Deployment
+from tests.chaos.newcomers import PARTS, Newcomers, Write
+from tests.chaos.people import in_flight
+
+_FIRST_PARTS = "SELECT split_part(content, ' ', 2) FROM tweets_tweet WHERE content LIKE '{} % 0'"
+_OWNER = "JOIN accounts_user ON accounts_user.id = user_id"
+# The names of the stored writes of each kind.
+STORED = {
+    "account": "SELECT username FROM accounts_user",
+    "poll": "SELECT split_part(content, ' ', 2) FROM tweets_tweet WHERE content LIKE 'poll %'",
+    "vote": f"SELECT concat_ws(' ', username, tweet_id, choices) FROM tweets_vote {_OWNER}",
+    **{kind: _FIRST_PARTS.format(kind) for kind in ("thread", "published", "scheduled", "import")},
+    # A draft is either saved or published.
+    "draft": f"SELECT username FROM tweets_draft {_OWNER} UNION ALL "
+    + _FIRST_PARTS.format("published"),
+    "list": "SELECT name FROM accounts_peoplelist",
+    "member": f"SELECT username FROM accounts_listmember {_OWNER}",
+    "filter": "SELECT phrase FROM accounts_filter",
+    "message": f"SELECT username FROM tweets_chattweet {_OWNER}",
+    "report": "SELECT text FROM moderation_report",
+    "action": "SELECT explanation FROM moderation_action",
+    "export": f"SELECT username FROM archives_job {_OWNER} "
+    "WHERE kind = 'export' AND state = 'done'",
+}
+_DUE = """
+SELECT 'poll', tweet_id FROM tweets_openpoll
+UNION ALL SELECT 'draft', id FROM tweets_draft WHERE due_at IS NOT NULL
+UNION ALL SELECT 'action', id FROM moderation_action WHERE due_at IS NOT NULL
+UNION ALL SELECT kind, id FROM archives_job WHERE state IN ('waiting', 'running')
+"""
+
+
+def wait_for_rest(deployment: Deployment) -> None:
+    """Waits for polls, scheduled tweets, actions and jobs, and then for their events."""
+    wait_until(lambda: not deployment.query(_DUE), START_SECONDS, poll_seconds=0.2)
+    wait_until(lambda: not in_flight(deployment), START_SECONDS, poll_seconds=0.2)
+
+
+def find_wrong_writes(deployment: Deployment, load: Newcomers, kept: set[Write]) -> list[str]:
+    """Each write of `kept` must exist, and none twice or in part. Needs a system at rest."""
+    stored = Counter(
+        (kind, name)
+        for kind, sql in STORED.items()
+        for (name,) in deployment.query(sql)
+        if name.startswith(load.word)
+    )
+    return [
+        *load.unexpected,
+        *(f"{write} is lost" for write in kept - stored.keys()),
+        *(f"{write} is there too often" for write in stored - Counter(load.tried)),
+        *_compare_parts(deployment, load.word),
+        *_compare_polls(deployment, load.word),
+        *_compare_log(deployment),
+    ]
+
+
+def _compare_parts(deployment: Deployment, word: str) -> Iterator[str]:
+    for whole, parts in deployment.query(
+        "SELECT left(content, -2), array_agg(right(content, 1)::int) FROM tweets_tweet "
+        f"WHERE content LIKE '% {word}% _' GROUP BY 1"
+    ):
+        if sorted(parts) != list(range(PARTS)):
+            yield f"{whole} has the parts {parts}"
+
+
+def _compare_polls(deployment: Deployment, word: str) -> Iterator[str]:
+    votes = Counter(deployment.query("SELECT tweet_id, choices::int FROM tweets_vote"))
+    ends = deployment.query(
+        "SELECT body::text FROM messaging_outboxevent WHERE routing_key = 'poll.ended'"
+    )
+    for id, column in deployment.query(
+        f"SELECT id, poll FROM tweets_tweet WHERE content LIKE 'poll {word}%'"
+    ):
+        poll, num_ends = polls.load(column), sum(str(id) in body for (body,) in ends)
+        if not (poll and poll.ended and list(poll.votes) == [votes[id, 0], votes[id, 1]]):
+            yield f"poll {id} is open or differs from its votes: {poll}"
+        if num_ends != 1:
+            yield f"poll {id} has ended {num_ends} times"
+
+
+def _compare_log(deployment: Deployment) -> Iterator[str]:
+    actions = Counter(deployment.query("SELECT case_id, kind FROM moderation_action"))
+    logged = Counter(deployment.query("SELECT user_id, step FROM moderation_logentry"))
+    if actions != logged:
+        yield f"the log lacks {actions - logged} and has too many of {logged - actions}"
