@@ -1,6 +1,7 @@
 """Translates errors to HTTP responses: `{"error": {"code", "message", "fields"}}`."""
 
 import logging
+import sys
 from collections.abc import Iterator, Mapping
 from typing import Any
 
@@ -28,6 +29,7 @@ STATUS: dict[type[errors.ServiceError], int] = {
 
 RETRY_AFTER_SECONDS = 1
 CHALLENGE = 'Bearer realm="api"'
+_IS_DOWN = "a part of the system is down: try again later"
 
 # Django raises these for a request that it refuses or can't read.
 _UNREADABLE = (SuspiciousOperation, BadRequest, MultiPartParserError, UnreadablePostError)
@@ -46,7 +48,7 @@ def handle(error: Exception, context: Mapping[str, Any]) -> Response:
     """DRF's `EXCEPTION_HANDLER`. Logs unexpected errors and answers them with 500."""
     if isinstance(error, errors.OUTAGES):
         log.warning("a dependency is down: %s", error)
-        error = errors.Unavailable("a part of the system is down: try again later")
+        error = errors.Unavailable(_IS_DOWN)
     error = to_service_error(error)
     if isinstance(error, errors.ServiceError):
         return _service_response(error)
@@ -153,6 +155,10 @@ def forbidden(request: HttpRequest) -> JsonResponse:
 
 
 def server_error(request: HttpRequest) -> JsonResponse:
+    """Django calls it while it handles an error that a view left, such as one of the admin."""
+    if isinstance(sys.exception(), (errors.Unavailable, *errors.OUTAGES)):
+        body = error_body(errors.Unavailable.code, _IS_DOWN)
+        return JsonResponse(body, status=503, headers={"Retry-After": str(RETRY_AFTER_SECONDS)})
     return JsonResponse(
         error_body("internal", "internal server error: try again later"), status=500
     )

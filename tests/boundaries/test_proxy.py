@@ -125,7 +125,10 @@ def test_a_server_without_its_database_stays_in_rotation(tmp_path: Path) -> None
         page = httpx.get(
             f"http://127.0.0.1:{port}/explore", headers={"accept": "text/html"}, timeout=30
         )
+        session = {"sessionid": "a" * 32}
+        admin = httpx.get(f"http://127.0.0.1:{port}/admin/", cookies=session, timeout=30)
 
+    assert (admin.status_code, admin.headers["Retry-After"]) == (503, "1")
     assert (ready.status_code, ready.json()["status"]) == (503, "down")
     assert page.status_code == 503
     assert "A part of the site is down" in page.text
