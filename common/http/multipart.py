@@ -187,7 +187,9 @@ class _CheckedBody:
             raise Malformed("the upload was interrupted: try again") from None
         self._received += len(part)
         if self._received > max(self._promised, MAX_BYTES):
-            raise _too_large(MAX_BYTES, "an upload without a Content-Length")
+            if find_max_bytes(self._request.path_info) > MAX_BYTES:
+                raise _too_large(MAX_BYTES, "an upload without a Content-Length")
+            raise _too_large(MAX_BYTES)
         if not part and self._received < self._promised:
             raise Malformed("the upload was interrupted: try again")
         earned = self._received / limits.MIN_UPLOAD_BYTES_PER_SECOND
