@@ -8,6 +8,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import TypeAlias
 
+from common.ids import MAX_ID
 from feed import older_entries
 from feed.pages import Skeleton, read_part
 from hydration.assembly import HydratedTweet
@@ -27,6 +28,16 @@ class FeedPage:
     count: int = 0  # entries before hydration
     tweets: list[bytes] = field(default_factory=list)  # JSON
     next: int | None = None
+
+
+def read_first_page(viewer_id: int, *, limit: int) -> FeedPage:
+    """The page at offset 0. If muted words hide some of its tweets, it is filled by cursor."""
+    skeleton = read_part(viewer_id, limit=limit)
+    found = _load(skeleton, viewer_id)
+    unmuted = apply_filters(found, "home", viewer_id=viewer_id)
+    if len(unmuted) < len(found) and skeleton.has_more:
+        return read_by_cursor(viewer_id, before_id=MAX_ID, limit=limit)
+    return FeedPage(len(skeleton.entries), present(rules(unmuted, set())), skeleton.cursor)
 
 
 def read_by_offset(viewer_id: int, *, offset: int, limit: int) -> FeedPage:
@@ -86,12 +97,14 @@ def hydrate(skeleton: Skeleton, viewer_id: int) -> list[HydratedTweet]:
 
     The viewer's muted words leave out some, and fold others.
     """
+    return apply_filters(_load(skeleton, viewer_id), "home", viewer_id=viewer_id)
+
+
+def _load(skeleton: Skeleton, viewer_id: int) -> list[HydratedTweet]:
     ids = [entry for entry in skeleton.entries if isinstance(entry, int)]
     if skeleton.cached is not None:
-        found = complete(ids, skeleton.cached, viewer_id=viewer_id)
-    else:
-        found = load(ids, viewer_id=viewer_id)
-    return apply_filters(found, "home", viewer_id=viewer_id)
+        return complete(ids, skeleton.cached, viewer_id=viewer_id)
+    return load(ids, viewer_id=viewer_id)
 
 
 def rules(found: Sequence[HydratedTweet], shown: set[int]) -> list[HydratedTweet]:

@@ -28,6 +28,7 @@ from tweets.models import Tweet
 Drain = Callable[[], None]
 # By path: the context of its filters, and the field with its tweets.
 SURFACES = {
+    "/feed?": ("home", "tweets"),
     "/feed?cursor=&": ("home", "tweets"),
     "/feed?view=conversations&": ("home", "tweets"),
     "/lists/{list}/feed?": ("home", "tweets"),
@@ -89,6 +90,15 @@ def test_each_surface_obeys_its_context_and_stays_full(
         for surface, (context, _) in SURFACES.items():
             expected = "fine" if context == chosen else "Spoiler"
             assert read(surface) == [(expected, None)] * 2, (surface, chosen)
+
+
+def test_the_first_page_is_filled_unless_it_names_an_offset(reader: Person, alice: User) -> None:
+    reader.mute_word("spoiler")
+    oldest, older, _, newest = map(Person(alice).post, ("a", "b", "spoiler", "c"))
+
+    assert reader.feed_ids(limit=2) == [newest, older]
+    assert reader.feed_ids(cursor=reader.feed(limit=2)["next"]) == [oldest]
+    assert reader.feed_ids(limit=2, offset=0) == [newest]
 
 
 def test_search_fills_its_pages_and_skips_no_result(
