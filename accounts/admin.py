@@ -1,7 +1,7 @@
 """The admin of users, follows, applications and the site's pages.
 
 Changes that have events go through `services`.
-Staff suspend accounts. They cannot delete one: only its owner can.
+Staff suspend accounts. They cannot delete one: see `manage.py delete_account`.
 """
 
 import re
@@ -240,17 +240,21 @@ class ApplicationAdmin(LargeTableAdmin):
         self,
         request: HttpRequest,
         queryset: QuerySet[Application],
-        decide: Callable[[Application], object],
+        decide: Callable[[Application], User | None],
         done: str,
     ) -> None:
         count = 0
         for application in queryset:
             try:
-                decide(application)
+                user = decide(application)
             except ServiceError as error:
                 self.message_user(request, f"{application}: {error.message}", messages.ERROR)
+                continue
+            count += 1
+            if user:
+                self.log_addition(request, user, "Approved the application.")
             else:
-                count += 1
+                self.log_deletions(request, [application])  # type: ignore[arg-type]  # iterates
         self.message_user(request, f"{count} {done}")
 
 

@@ -5,6 +5,7 @@ from datetime import timedelta
 from typing import Any
 
 import pytest
+from django.contrib.admin.models import LogEntry
 from django.contrib.auth.models import Permission
 from django.test import Client
 from django.utils import timezone
@@ -90,6 +91,16 @@ def test_a_refusal_is_final_and_frees_the_name(action: str, mailed: int) -> None
     with pytest.raises(NotFound):
         services.approve_application(opened)
     assert apply().status_code == 202
+
+
+@pytest.mark.parametrize("action", ["approve", "refuse", "discard"])
+def test_a_decision_is_logged(action: str) -> None:
+    apply()
+
+    decide_all(action)
+
+    entry = LogEntry.objects.get(user__is_staff=True, object_repr="dora")
+    assert entry.is_addition() if action == "approve" else entry.is_deletion()
 
 
 def test_of_two_applications_with_one_address_one_keeps_waiting() -> None:
