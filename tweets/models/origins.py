@@ -4,19 +4,19 @@ from django.db import models
 
 
 class Origin(models.Model):
-    """A tweet of an archive was imported.
+    """A tweet was imported, or a moderator removed it.
 
     The row outlives the tweet, and is deleted with the account. So a later archive does not restore
     a deleted tweet, and no other tweet gets its id.
     """
 
-    # the imported tweet's
+    # the tweet's
     id = models.BigIntegerField(primary_key=True)
     # accounts' id
     user_id = models.BigIntegerField()
     # the tweet's name in the archive: see `grpc_services.clients.imports.OldTweet`
     key = models.CharField(max_length=40)
-    # counts the user's rows from 1, so checking the limit reads one row
+    # counts the user's imports from 1, so checking the limit reads one row; 0 for a posted tweet
     number = models.IntegerField()
 
     class Meta:

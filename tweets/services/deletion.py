@@ -184,6 +184,8 @@ def _remove(tweet_ids: Collection[int], by_moderator: bool) -> int:
         removed_ids = [tweet.id for tweet in removed]
         Tweet.objects.filter(id__in=removed_ids).delete()
         _leave_gaps(removed)
+        if by_moderator:
+            _prevent_import(removed)
         file_in_chats([one.id for one in removed if one.visibility == MENTIONED])
         drop_after_commit("tweets", Change(entries=removed_ids))
         # `parent_deleted` changes in the replies. The worker drops those beyond the first batch.
@@ -211,6 +213,12 @@ def _leave_gaps(removed: Collection[Tweet]) -> None:
         for reply in replies
         if reply.parent_id and (reply.num_replies or reply.id in above_gaps)
     )
+
+
+def _prevent_import(removed: Collection[Tweet]) -> None:
+    """An earlier export has these tweets. Imported ones have their rows already."""
+    rows = [Origin(id=one.id, user_id=one.user_id, key=str(one.id), number=0) for one in removed]
+    Origin.objects.bulk_create(rows, ignore_conflicts=True)
 
 
 def _event(tweet: Tweet, deleted_at: datetime, by_moderator: bool) -> TweetDeleted:

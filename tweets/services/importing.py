@@ -43,8 +43,11 @@ _COUNTERS = ("num_replies", "last_reply_id", "num_quotes")
 def find_known(keys: Collection[str], *, user_id: int) -> dict[str, int]:
     """The ids, by key, of the tweets that the user has imported, or has exported from here."""
     origins = Origin.objects.filter(user_id=user_id, key__in=keys)
-    own = Tweet.objects.tweets().filter(id__in=filter(None, map(parse_id, keys)))
-    known = {str(id): id for id, author in own.values_list("id", "user_id") if author == user_id}
+    # An export names a tweet by its id here, even an imported one.
+    ids = list(filter(None, map(parse_id, keys)))
+    existing = Tweet.objects.tweets().filter(id__in=ids).values_list("id", "user_id")
+    recorded = Origin.objects.filter(id__in=ids).values_list("id", "user_id")
+    known = {str(id): id for id, author in (*existing, *recorded) if author == user_id}
     return known | dict(origins.values_list("key", "id"))
 
 
@@ -115,7 +118,7 @@ def _write(
 
 def _find_refusal(old: OldTweet, copies: str | None, number: int, *, is_deleted: bool) -> str:
     if is_deleted:
-        return "this tweet was imported before, and then deleted"
+        return "this tweet was on this site before, and was deleted"
     if number >= MAX_IMPORTED:
         return f"you can import at most {MAX_IMPORTED:,} tweets"
     if not OLDEST <= old.created_at <= timezone.now():

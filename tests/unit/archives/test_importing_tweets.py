@@ -95,7 +95,7 @@ def test_a_later_archive_continues_a_thread_and_restores_nothing(alice):
     first, second = stored("id")
     services.delete_tweet(tweet_id=second, user_id=alice.id)
     later = x_file(x_tweet(2), x_tweet(3, at="2023-01-01", answers=1))
-    assert import_file(alice, later) == (1, ["this tweet was imported before, and then deleted"])
+    assert import_file(alice, later) == (1, ["this tweet was on this site before, and was deleted"])
     assert (stored("parent_id"), stored("num_replies")) == ([None, first], [1, 0])
 
 
