@@ -45,7 +45,7 @@ class _Page(NamedTuple):
 
 
 class Archive:
-    def __init__(self, user_id: int, stream: files.ChunkWriter) -> None:
+    def __init__(self, user_id: int, stream: files.ChunkWriter | IO[bytes]) -> None:
         self._user_id, self._now = user_id, timezone.now()
         self._zip = ZipFile(stream, "w")
         self._written: dict[str, list[_Page]] = defaultdict(list)

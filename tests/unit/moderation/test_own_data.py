@@ -1,0 +1,60 @@
+"""Export, import and deletion after moderators' actions."""
+
+from zipfile import ZipFile
+
+import pytest
+from django.core.management import CommandError, call_command
+
+from accounts.models import User
+from grpc_services.clients.imports import OldTweet
+from tests.support.jobs import run_jobs, start_export, start_import
+from tests.support.uploads import make_picture, post_picture
+from tweets.models import Tweet
+from tweets.services.importing import OLDEST, import_tweets
+
+
+def test_an_import_does_not_restore_removed_tweets(author, desk):
+    old = OldTweet(key="x", created_at=OLDEST, content="old pills", visibility="public")
+    import_tweets([old], user_id=author.id)
+    imported, posted, deleted = Tweet.objects.get().id, author.post("pills"), author.post("fine")
+    start_export(author.client)
+    run_jobs()
+    archive = author.client.get("/users/me/export").getvalue()
+    desk.select("tweets/tweet", "delete_selected", imported, posted)
+    author.delete(deleted)
+
+    start_import(author.client, archive, "alice.zip")
+    run_jobs()
+
+    assert [tweet.content for tweet in Tweet.objects.all()] == ["fine"]
+
+
+def test_the_administrator_exports_a_suspended_account(author, desk, drain, tmp_path):
+    post_picture(author.client, make_picture(author.id), content="pills")
+    desk.act("suspend")
+    drain()
+    file = tmp_path / "alice.zip"
+
+    call_command("export_account", "alice", file)
+    with pytest.raises(CommandError, match="exists"):
+        call_command("export_account", "mona", file)
+
+    with ZipFile(file) as archive:
+        assert b"pills" in archive.read("tweets.jsonl")
+        assert any(name.startswith("media/") for name in archive.namelist())
+    assert file.stat().st_mode & 0o777 == 0o600
+
+
+def test_the_administrator_deletes_only_a_suspended_account(author, desk, drain):
+    author.post()
+    with pytest.raises(CommandError, match="no suspended user"):
+        call_command("delete_account", "alice", yes=True)
+    desk.act("suspend")
+    with pytest.raises(CommandError, match="--yes"):
+        call_command("delete_account", "alice")
+
+    call_command("delete_account", "alice", yes=True)
+    drain()
+
+    assert not User.objects.filter(id=author.id).exists()
+    assert not Tweet.objects.exists()

@@ -1,0 +1,32 @@
+import argparse
+from pathlib import Path
+from typing import Any
+
+from django.core.management.base import BaseCommand, CommandError
+
+from accounts.models import User
+from archives.writing.archive import Archive
+
+
+class Command(BaseCommand):
+    help = "Writes an account's archive, for a person who is suspended and asks for their data."
+
+    def add_arguments(self, parser: argparse.ArgumentParser) -> None:
+        parser.add_argument("username", help="the username of the account")
+        parser.add_argument("file", type=Path, help="the ZIP to create; it must not exist")
+
+    def handle(self, *args: Any, username: str, file: Path, **options: Any) -> None:
+        user = User.objects.named(username).first()
+        if user is None:
+            raise CommandError(f"username: there is no user {username!r}")
+        try:
+            file.touch(mode=0o600, exist_ok=False)  # the archive has private messages
+        except OSError as error:
+            raise CommandError(f"file: cannot create {file}: {error.strerror}") from None
+        try:
+            with file.open("wb") as stream:
+                rows = sum(Archive(user.id, stream).write())
+        except BaseException:
+            file.unlink()  # a part of an archive would open like a whole one
+            raise
+        self.stdout.write(f"wrote {rows} rows of @{user.username} ({user.email}) to {file}")
