@@ -35,19 +35,21 @@ _TOKEN = {"token": "OTEy…"}
 )
 def report(
     person: Person,
-    user_id: str,
     reason: str,
+    user_id: str | None = None,
+    username: str = "",
     tweet_ids: Sequence[str] = (),
     text: str = "",
     idempotency_key: str | None = None,
 ) -> Json:
     """Report a user to the moderators.
 
-    They get a copy of the profile and the tweets. The user never learns who reported.
+    They get a copy of the profile and the tweets. The user never learns who reported. A user who
+    blocks you can be reported, too, but without tweets.
     """
     sent = reporting.report(
         reporter_id=person.viewer_id,
-        user_id=int(user_id),
+        user_id=int(user_id) if user_id else reporting.get_user_id(username),
         reason=reason,
         tweet_ids=list(map(int, tweet_ids)),
         text=text,

@@ -34,7 +34,10 @@ ACTION = (
 
 
 class ReportBody(StrictSerializer):
-    user_id = IdField()
+    needs_one_of = ("user_id", "username")
+
+    user_id = IdField(required=False)
+    username = TextField(max_length=30, required=False, help_text="has no effect beside `user_id`")
     reason = OptionField(Reason.values)
     tweet_ids = ListField(
         child=IdField(), max_length=MAX_REPORTED, required=False, help_text="tweets of this user"

@@ -33,6 +33,7 @@ from tweets import selectors, services
 from tweets.import_servicer import ImportServicer
 from tweets.selectors import drafts
 from tweets.selectors.own_data import OWN_DATA
+from tweets.selectors.versions import list_earlier_versions
 
 DEFAULT_ENTRIES = 100
 DEFAULT_LISTED = 1000
@@ -165,6 +166,21 @@ class TweetServicer(ImportServicer, Base):
         if action_id := parse_id(request.action_id):
             services.mark_sensitive(ids, action_id=action_id, is_lifted=request.is_lifted)
         return pb.MarkSensitiveRes()
+
+    def GetEarlierVersions(
+        self, request: pb.GetEarlierVersionsReq, context: grpc.ServicerContext
+    ) -> pb.GetEarlierVersionsRes:
+        versions = [
+            pb.EarlierVersionStruct(
+                tweet_id=str(row.tweet_id),
+                number=number,
+                content=row.content,
+                content_warning=row.content_warning,
+                poll_options=row.poll_options.splitlines(),
+            )
+            for number, row in list_earlier_versions(read_ids("tweet_ids", request.tweet_ids))
+        ]
+        return pb.GetEarlierVersionsRes(versions=versions)
 
     def RemoveTweets(
         self, request: pb.RemoveTweetsReq, context: grpc.ServicerContext

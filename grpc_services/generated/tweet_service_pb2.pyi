@@ -842,6 +842,80 @@ class MarkSensitiveRes(_message.Message):
 Global___MarkSensitiveRes: _TypeAlias = MarkSensitiveRes  # noqa: Y015
 
 @_typing.final
+class GetEarlierVersionsReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    TWEET_IDS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def tweet_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        tweet_ids: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["tweet_ids", b"tweet_ids"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetEarlierVersionsReq: _TypeAlias = GetEarlierVersionsReq  # noqa: Y015
+
+@_typing.final
+class EarlierVersionStruct(_message.Message):
+    """See EarlierVersion in grpc_services/clients/versions.py."""
+
+    DESCRIPTOR: _descriptor.Descriptor
+
+    TWEET_ID_FIELD_NUMBER: _builtins.int
+    NUMBER_FIELD_NUMBER: _builtins.int
+    CONTENT_FIELD_NUMBER: _builtins.int
+    CONTENT_WARNING_FIELD_NUMBER: _builtins.int
+    POLL_OPTIONS_FIELD_NUMBER: _builtins.int
+    tweet_id: _builtins.str
+    number: _builtins.int
+    content: _builtins.str
+    content_warning: _builtins.str
+    @_builtins.property
+    def poll_options(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        tweet_id: _builtins.str = ...,
+        number: _builtins.int = ...,
+        content: _builtins.str = ...,
+        content_warning: _builtins.str = ...,
+        poll_options: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["content", b"content", "content_warning", b"content_warning", "number", b"number", "poll_options", b"poll_options", "tweet_id", b"tweet_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___EarlierVersionStruct: _TypeAlias = EarlierVersionStruct  # noqa: Y015
+
+@_typing.final
+class GetEarlierVersionsRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    VERSIONS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def versions(self) -> _containers.RepeatedCompositeFieldContainer[Global___EarlierVersionStruct]: ...
+    def __init__(
+        self,
+        *,
+        versions: _abc.Iterable[Global___EarlierVersionStruct] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["versions", b"versions"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetEarlierVersionsRes: _TypeAlias = GetEarlierVersionsRes  # noqa: Y015
+
+@_typing.final
 class RemoveTweetsReq(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 

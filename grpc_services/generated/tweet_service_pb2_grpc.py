@@ -96,6 +96,11 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.MarkSensitiveReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.MarkSensitiveRes.FromString,
                 _registered_method=True)
+        self.GetEarlierVersions = channel.unary_unary(
+                '/tweet_service.Tweet/GetEarlierVersions',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierVersionsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierVersionsRes.FromString,
+                _registered_method=True)
         self.RemoveTweets = channel.unary_unary(
                 '/tweet_service.Tweet/RemoveTweets',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemoveTweetsReq.SerializeToString,
@@ -219,6 +224,13 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetEarlierVersions(self, request, context):
+        """The first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def RemoveTweets(self, request, context):
         """Deletes tweets for a moderator; 1,000 ids at most.
         """
@@ -324,6 +336,11 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.MarkSensitive,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.MarkSensitiveReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.MarkSensitiveRes.SerializeToString,
+            ),
+            'GetEarlierVersions': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetEarlierVersions,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierVersionsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierVersionsRes.SerializeToString,
             ),
             'RemoveTweets': grpc.unary_unary_rpc_method_handler(
                     servicer.RemoveTweets,
@@ -681,6 +698,33 @@ class Tweet:
             '/tweet_service.Tweet/MarkSensitive',
             grpc__services_dot_generated_dot_tweet__service__pb2.MarkSensitiveReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.MarkSensitiveRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetEarlierVersions(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/GetEarlierVersions',
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierVersionsReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierVersionsRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -64,6 +64,8 @@ class TweetStub:
     """Bookmarks the tweets that the user may see; 100 at most."""
     MarkSensitive: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.MarkSensitiveReq, _tweet_service_pb2.MarkSensitiveRes]
     """Marks tweets as sensitive for a moderator, or lifts that mark for good; 1,000 ids at most."""
+    GetEarlierVersions: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierVersionsRes]
+    """The first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids at most."""
     RemoveTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.RemoveTweetsReq, _tweet_service_pb2.RemoveTweetsRes]
     """Deletes tweets for a moderator; 1,000 ids at most."""
     GetInvolvedIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetInvolvedIdsReq, _tweet_service_pb2.GetInvolvedIdsRes]
@@ -114,6 +116,8 @@ class TweetAsyncStub(TweetStub):
     """Bookmarks the tweets that the user may see; 100 at most."""
     MarkSensitive: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.MarkSensitiveReq, _tweet_service_pb2.MarkSensitiveRes]  # type: ignore[assignment]
     """Marks tweets as sensitive for a moderator, or lifts that mark for good; 1,000 ids at most."""
+    GetEarlierVersions: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierVersionsRes]  # type: ignore[assignment]
+    """The first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids at most."""
     RemoveTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.RemoveTweetsReq, _tweet_service_pb2.RemoveTweetsRes]  # type: ignore[assignment]
     """Deletes tweets for a moderator; 1,000 ids at most."""
     GetInvolvedIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetInvolvedIdsReq, _tweet_service_pb2.GetInvolvedIdsRes]  # type: ignore[assignment]
@@ -233,6 +237,14 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.MarkSensitiveRes, _abc.Awaitable[_tweet_service_pb2.MarkSensitiveRes]]:
         """Marks tweets as sensitive for a moderator, or lifts that mark for good; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def GetEarlierVersions(
+        self,
+        request: _tweet_service_pb2.GetEarlierVersionsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.GetEarlierVersionsRes, _abc.Awaitable[_tweet_service_pb2.GetEarlierVersionsRes]]:
+        """The first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def RemoveTweets(

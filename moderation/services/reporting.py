@@ -13,6 +13,7 @@ from common.idempotency import check_key, reused_key
 from common.ids import created_at, first_id_at
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.media import Attachment
+from grpc_services.clients.versions import EarlierVersion, get_earlier_versions
 from hydration.visibility import People, audience_of
 from moderation import permissions
 from moderation.models import Report, ReportedMedia, Snapshot
@@ -43,11 +44,12 @@ def report(
         return earlier
 
     user = accounts.find_user(user_id=user_id)
-    relations = accounts.get_relations(viewer_id=reporter_id, user_ids=[user_id])
-    if user is None or relations[user_id].blocked_by:
+    if user is None:
         raise no_such("user")
+    relations = accounts.get_relations(viewer_id=reporter_id, user_ids=[user_id])
     shown = _get_visible(tweet_ids, user_id, People(reporter_id, relations=relations))
-    snapshots = [copy_profile(user), *map(_copy_tweet, shown)]
+    versions = get_earlier_versions([tweet.id for tweet in shown if tweet.edited_at])
+    snapshots = [copy_profile(user), *(_copy_tweet(one, versions.get(one.id, ())) for one in shown)]
 
     def write(id: int) -> Report:
         with atomic("moderation"):
@@ -60,6 +62,14 @@ def report(
         return new
 
     return with_new_id(write, model=Report)
+
+
+def get_user_id(username: str) -> int:
+    """Ignores blocks: a block must not protect a harasser from reports."""
+    user = accounts.find_user(username=username)
+    if user is None:
+        raise NotFound("there is no such user", fields={"username": ["belongs to no account"]})
+    return user.id
 
 
 def store(new: Report, snapshots: Sequence[Snapshot], *, username: str) -> None:
@@ -119,13 +129,18 @@ def copy_profile(user: accounts.User) -> Snapshot:
     return _copy(None, lines, filter(None, (user.avatar, user.header)))
 
 
-def _copy_tweet(tweet: tweets.Tweet) -> Snapshot:
-    lines = [tweet.content_warning and f"Warning: {tweet.content_warning}", tweet.content]
-    if tweet.poll:
-        lines += [f"Poll: {option}" for option in tweet.poll.options]
+def _copy_tweet(tweet: tweets.Tweet, versions: Iterable[EarlierVersion]) -> Snapshot:
+    lines = _lines(tweet.content_warning, tweet.content, tweet.poll.options if tweet.poll else ())
+    for version in versions:
+        lines.append(f"\nBefore edit {version.number}:")
+        lines += _lines(version.content_warning, version.content, version.poll_options)
     snapshot = _copy(tweet.id, lines, tweet.media)
     snapshot.is_message = tweet.visibility == tweets.MENTIONED
     return snapshot
+
+
+def _lines(warning: str, content: str, options: Iterable[str]) -> list[str]:
+    return [warning and f"Warning: {warning}", content, *(f"Poll: {one}" for one in options)]
 
 
 def _copy(tweet_id: int | None, lines: Iterable[str], media: Iterable[Attachment]) -> Snapshot:

@@ -1,13 +1,20 @@
 """The versions of a tweet."""
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
+
+from django.db.models import Q, Window
+from django.db.models.functions import RowNumber
 
 from common.http.pagination import Page, cut
 from common.ids import MAX_ID
 from grpc_services.clients.tweets import Entities, Tweet
 from tweets.entities import entities_of, load_mentions
 from tweets.models import TweetVersion
+
+# Edits have no limit, so a report copies this many of the first versions, and of the last.
+_AT_EACH_END = 10
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,6 +44,16 @@ def list_versions(tweet: Tweet, *, cursor: int | None, limit: int) -> Page[Versi
     found += [(row.id, _version(row)) for row in rows[: limit + 1]]
     page = cut(found[: limit + 1], limit, key=lambda pair: pair[0])
     return Page([version for _, version in page.items], page.next)
+
+
+def list_earlier_versions(tweet_ids: Collection[int]) -> list[tuple[int, TweetVersion]]:
+    """Newest first, each with its number among its tweet's versions."""
+    rows = TweetVersion.objects.filter(tweet_id__in=tweet_ids).annotate(
+        number=Window(RowNumber(), partition_by="tweet_id", order_by="id"),
+        from_last=Window(RowNumber(), partition_by="tweet_id", order_by="-id"),
+    )
+    ends = rows.filter(Q(number__lte=_AT_EACH_END) | Q(from_last__lte=_AT_EACH_END))
+    return [(row.number, row) for row in ends.order_by("-id")]
 
 
 def _version(row: TweetVersion) -> Version:

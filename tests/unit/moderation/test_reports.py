@@ -19,7 +19,7 @@ from tests.support.factories import UserFactory
 from tests.support.moderation import Desk, report
 from tests.support.races import at_once, kinds
 from tests.support.uploads import loads, make_picture, post_picture, stored_keys
-from tweets.models import SensitiveMark
+from tweets.models import SensitiveMark, TweetVersion
 
 
 def prune_after(days):
@@ -84,6 +84,35 @@ def test_copies_outlive_edits_and_removal_by_thirty_days(author, reporter, desk,
     assert "pills" not in desk.read()
     assert desk.client.get(address).status_code == 404
     assert stored_keys() == set()
+
+
+def test_a_report_keeps_the_first_and_the_last_versions(author, reporter, desk):
+    tweet = author.post("a threat", content_warning="beware")
+    author.edit(tweet, "kittens")
+    TweetVersion.objects.bulk_create(
+        TweetVersion(tweet_id=tweet, content=f"text {n}.", written_at=timezone.now())
+        for n in range(2, 31)
+    )
+
+    report(reporter, author, tweet)
+    author.delete(tweet)
+
+    page = desk.read()
+    assert "Before edit 1:\nWarning: beware\na threat" in page
+    assert "Before edit 30:\ntext 30." in page
+    assert page.count("Before edit") == 20
+
+
+def test_a_block_keeps_only_the_tweets_out_of_a_report(author, reporter, desk):
+    tweet = author.post("@bob a threat", visibility="mentioned")
+    author.block(reporter)
+
+    assert report(reporter, author, tweet).status_code == 404
+    assert report(reporter, author).status_code == 200
+
+    all_tweets = f"/admin/tweets/tweet/?q={author.id}"
+    assert all_tweets in desk.read()
+    assert "a threat" in desk.client.get(all_tweets).text
 
 
 def test_deleted_accounts_leave_reports_for_their_time_and_then_the_log(

@@ -235,6 +235,7 @@ tweet_service.Tweet/ImportTweets       UNAUTHENTICATED  none   none   none      
 tweet_service.Tweet/FindImported       UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/ImportBookmarks    UNAUTHENTICATED  found  found  found      found
 tweet_service.Tweet/MarkSensitive      UNAUTHENTICATED  none   none   none       none
+tweet_service.Tweet/GetEarlierVersions UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/RemoveTweets       UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindUndone         UNAUTHENTICATED  none   found  found      found
 tweet_service.Tweet/FindFailedDrafts   UNAUTHENTICATED  none   none   none       none

@@ -1,0 +1,37 @@
+"""The texts that tweets had before their edits."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+
+from grpc_services.clients import tweets
+from grpc_services.clients.calls import call_batches
+from grpc_services.generated import tweet_service_pb2 as pb
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EarlierVersion:
+    number: int  # 1 is the tweet as it was posted
+    content: str
+    content_warning: str
+    poll_options: tuple[str, ...]
+
+
+def get_earlier_versions(tweet_ids: Collection[int]) -> dict[int, list[EarlierVersion]]:
+    """By tweet: its first ten and last ten, newest first. The caller checks who may see them."""
+    answers = call_batches(
+        tweets.stub().GetEarlierVersions,
+        lambda ids: pb.GetEarlierVersionsReq(tweet_ids=map(str, ids)),
+        tweet_ids,
+        tweets.SERVICE,
+    )
+    found: dict[int, list[EarlierVersion]] = {}
+    for answer in answers:
+        for one in answer.versions:
+            version = EarlierVersion(
+                number=one.number,
+                content=one.content,
+                content_warning=one.content_warning,
+                poll_options=tuple(one.poll_options),
+            )
+            found.setdefault(int(one.tweet_id), []).append(version)
+    return found
