@@ -7,6 +7,7 @@ from django.urls import URLPattern, path, register_converter
 from django.urls.converters import StringConverter
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from web.pages import USERNAME
 from web.views import (
     chats,
     composing,
@@ -35,7 +36,7 @@ from web.views import (
 
 
 class Username(StringConverter):
-    regex = r"[A-Za-z0-9_.-]{1,30}"
+    regex = USERNAME
 
 
 class Id(StringConverter):
@@ -68,6 +69,7 @@ READ: Mapping[str, Callable[..., HttpResponseBase]] = {
     "notifications/unread": notifications.unread,
     "settings": settings.overview,
     "settings/data/export": own_data.download,
+    "report": moderation.choose,
     "moderate": moderation.queue,
     "about": site.about,
     "about/design": design.design,

@@ -94,8 +94,15 @@ def sign_in(request: HttpRequest, response: HttpResponse, answer: Json) -> None:
         samesite="Lax",
         secure=request.is_secure(),
     )
+    forget_account(response)  # the previous session may have ended without a log-out
     remember_locked(response, answer["user"]["locked"])
     remember_moderator(response, answer["user"])
+
+
+def forget_account(response: HttpResponse) -> None:
+    """Deletes the cookies that would tell the browser's next user about the account."""
+    for name in ("moderator", "chats", "chats_asked", "locked"):
+        response.delete_cookie(name)
 
 
 def remember_unread_chats(request: Request, response: HttpResponse, exist: bool) -> HttpResponse:
@@ -130,6 +137,8 @@ def remember_moderator(response: HttpResponse, account: Json) -> None:
         response.set_cookie(
             "moderator", account["id"], max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax"
         )
+    else:
+        response.delete_cookie("moderator")
 
 
 def was_moderator(request: Request) -> bool:
@@ -153,6 +162,7 @@ def sign_out(request: HttpRequest, response: HttpResponse) -> None:
     end_session(request)
     response.delete_cookie(cookie_name(request))
     response.delete_cookie(SEARCHES_COOKIE, path=SEARCHES_PATH)
+    forget_account(response)
     response.set_cookie("left", "1", max_age=60, samesite="Lax")
 
 

@@ -37,7 +37,7 @@ SIGNED_IN = [
     "/settings/email",
     "/settings", "/settings/profile", "/settings/privacy", "/settings/password", "/settings/delete",
     "/settings/data", "/blocks", "/@bob/block", "/@bob/unfollow",
-    "/@bob/report", "/@bob/report?sent=1", "/settings/moderation",
+    "/report", "/@bob/report", "/@bob/report?sent=1", "/settings/moderation",
 ]  # fmt: skip
 
 

@@ -1,5 +1,6 @@
 """Reports, and moderators' decisions as the person concerned reads them."""
 
+import re
 import secrets
 from collections.abc import Callable
 from contextlib import suppress
@@ -16,7 +17,7 @@ from common.times import format_time
 from hydration.shapes import Json
 from moderation import operations as moderation
 from tweets import operations as tweets
-from web.pages import find_origin, is_part, page, show, signed_in, submit
+from web.pages import USERNAME, find_origin, is_part, page, show, signed_in, submit
 from web.unsent import form_page
 from web.visitors import Request, remember_moderator
 
@@ -40,12 +41,25 @@ _KINDS = {
 }
 
 
+@signed_in
+def choose(request: Request) -> HttpResponse:
+    """Asks for a username, because a block hides the profile and its menu."""
+    typed = request.GET.get("username", "")
+    name = typed.strip().removeprefix("@")
+    if re.fullmatch(USERNAME, name):
+        return redirect(f"/@{name}/report")
+    return show(request, "report_whom.html", typed=typed)
+
+
 @form_page
 def report(request: Request, name: str) -> HttpResponse:
     """Sends a report, and then offers to mute and to block."""
-    user = accounts.get_user(name)["user"]
+    try:
+        user = accounts.get_user(name)["user"]
+    except NotFound:  # the user may block the visitor
+        user = {"id": None, "username": name}
     typed = request.POST or request.unsent or request.GET
-    context: Json = {"user": user, "back": f"/@{name}"}
+    context: Json = {"user": user, "back": f"/@{name}" if user["id"] else "/report"}
     if "sent" in request.GET:
         return show(request, "reported.html", **context)
     context["next"] = find_origin(request)
@@ -55,6 +69,7 @@ def report(request: Request, name: str) -> HttpResponse:
     def save() -> HttpResponse:
         moderation.report(
             user_id=user["id"],
+            username=name,
             reason=typed.get("reason", ""),
             tweet_ids=typed.getlist("tweet_ids"),
             text=typed.get("text", ""),
@@ -69,7 +84,7 @@ def report(request: Request, name: str) -> HttpResponse:
         "report.html",
         save,
         reasons=moderation.REASONS.items(),
-        offered=_offer_tweets(user, first),
+        offered=_offer_tweets(user, first) if user["id"] else [],
         first=first,
         chosen=chosen,
         reason=typed.get("reason"),

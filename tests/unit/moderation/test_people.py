@@ -86,6 +86,30 @@ def test_the_form_says_why_it_offers_no_tweets_of_a_blocked_person(alice, bob):
     assert "You block @alice" in browse(bob).get("/@alice/report").text
 
 
+def test_a_blocked_person_finds_the_form_and_reports_by_username(author, reporter, bob, desk):
+    tweet, browser = author.post("pills"), browse(bob)
+    author.block(reporter)
+    form = {"key": "k", "reason": "abuse"}
+
+    for address in ("/@alice", "/@nobody", "/settings/moderation"):
+        assert 'href="/report"' in browser.get(address).text
+    assert "without spaces" in browser.get("/report", {"username": "a/ b"}).text
+    assert browser.get("/report", {"username": " @Alice"})["Location"] == "/@Alice/report"
+    assert "pills" not in browser.get(f"/@Alice/report?tweet={tweet}").text
+    assert "No active account" in browser.post("/@nobody/report", form).text
+    assert "Thank you" in browser.post("/@Alice/report", form, follow=True).text
+    assert desk.queue() == [("alice", 1, 0)]
+
+
+def test_a_log_out_and_a_log_in_delete_the_cookies_of_the_previous_account(mona, bob):
+    left = browse(mona).post("/logout")
+    entered = Client().post("/login", {"email": bob.email, "password": PASSWORD})
+
+    for name in ("moderator", "chats", "chats_asked"):
+        assert left.cookies[name]["max-age"] == entered.cookies[name]["max-age"] == 0
+    assert browse(mona).cookies["moderator"]["max-age"] > 0
+
+
 def test_one_answer_returns_to_the_queue(author, desk):
     action = desk.act("warn")
     answer = partial(author.client.post, f"/users/me/moderation/{action}/answer")
