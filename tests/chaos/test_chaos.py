@@ -187,6 +187,9 @@ def _compare_pictures(deployment: Deployment, ledgers: list[Ledger]) -> tuple[li
     kept = {id for (id,) in rows}
     pictures = {id: url for ledger in ledgers for id, url in ledger.pictures.items()}
     with httpx.Client(base_url=deployment.webs[0], timeout=25) as client:
+        for id in kept & pictures.keys():  # media may rename a picture while tweets is down
+            [picture] = client.get(f"/tweet/{id}").json()["tweet"]["media"]
+            pictures[id] = picture["url"]
         statuses = {id: client.get(url).status_code for id, url in pictures.items()}
     wrong = [
         f"the picture of {id}: {status}"
