@@ -31,6 +31,7 @@ class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.fields["username"].widget.attrs["placeholder"] = "not your e-mail address"
         if not settings.ADMIN_TWO_FACTOR:
             self.fields["otp_token"].widget.attrs["placeholder"] = "only if you have set up codes"
 
@@ -41,6 +42,15 @@ class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]
                 return self._check()
         except TooMany as error:
             raise _too_many(error) from None
+
+    def get_invalid_login_error(self) -> ValidationError:
+        """The site's own form takes an e-mail address, so moderators type it here, too."""
+        if "@" in self.cleaned_data.get("username", ""):
+            return ValidationError(
+                "Enter your username without an @, not your e-mail address.", code="invalid_login"
+            )
+        error: ValidationError = super().get_invalid_login_error()
+        return error
 
     def _check(self) -> dict[str, Any]:
         # skips OTPAdminAuthenticationForm, which always asks for a code
