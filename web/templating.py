@@ -19,7 +19,7 @@ from web.avatars import draw_banner, drawn_face_of, face_of
 from web.content import external_link, show_content, show_text, show_unlinked
 
 _AUDIENCES = {
-    "unlisted": "Everyone with the link; in no search",
+    "unlisted": "Everyone, but not in searches",
     "followers": "Followers and the mentioned only",
     "mentioned": "The mentioned only",
 }

@@ -36,6 +36,7 @@ def test_sign_up_leads_to_people_to_follow(db: None) -> None:
 
     assert answer["Location"] == "/explore?welcome=1"
     assert "Welcome, @newcomer!" in read(client.get("/explore?welcome=1"))
+    assert "confirms your address" in read(client.get("/explore?welcome=1"))
 
 
 def test_a_warning_hides_the_content_everywhere(alice: User, bob: User, visit: Visit) -> None:
