@@ -13,6 +13,7 @@ from feed.reading_order import Conversation, arrange
 from feed.timeline import MOST_ENTRIES, ROUNDS, hydrate, skeleton_below
 from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
+from hydration.messages import is_message
 from hydration.read import load
 from hydration.replies import continues_thread, find_reply, is_in_timelines, is_side_talk
 
@@ -67,6 +68,10 @@ def read_conversations(viewer_id: int, *, cursor: Cursor, limit: int) -> Convers
     return ConversationsPage(count, arrange(page.tweets), following)
 
 
+def _is_shown(tweet: HydratedTweet) -> bool:
+    return is_in_timelines(tweet) and not is_message(tweet)
+
+
 class _Page:
     """Collects the tweets of a page."""
 
@@ -87,9 +92,7 @@ class _Page:
 
     def fill(self, found: Sequence[HydratedTweet]) -> int | None:
         """Adds the entries, newest first. Returns the first one for which the page has no room."""
-        entries = [
-            one for one in found if is_in_timelines(one) and one.tweet_id not in self._shown_ids
-        ]
+        entries = [one for one in found if _is_shown(one) and one.tweet_id not in self._shown_ids]
         self._known.update({one.entry_id: one for one in entries})
         self._read_parents(entries)
         entries = [
@@ -149,5 +152,5 @@ class _Page:
         self._known.update(dict.fromkeys(ids))
         found = load(list(ids), viewer_id=self._viewer_id)
         found = apply_filters(found, "home", viewer_id=self._viewer_id)
-        self._known.update({one.entry_id: one for one in found if is_in_timelines(one)})
+        self._known.update({one.entry_id: one for one in found if _is_shown(one)})
         return bool(ids)

@@ -6,6 +6,7 @@ from functools import partial
 from feed.pages import Skeleton
 from feed.timeline import FeedPage, Part, fill_page, hydrate
 from grpc_services.clients import lists, tweets
+from hydration.messages import is_message
 from hydration.read import load_people
 
 
@@ -25,4 +26,5 @@ def _read_part(viewer_id: int, member_ids: Sequence[int], before_id: int, limit:
     reposts = [entry for entry in entries if entry.id != entry.tweet_id]
     people = load_people({entry.user_id for entry in reposts}, viewer_id=viewer_id)
     hidden = {entry.id for entry in reposts if not people.may_list_reposts(entry.user_id)}
-    return skeleton, [one for one in hydrate(skeleton, viewer_id) if one.entry_id not in hidden]
+    found = hydrate(skeleton, viewer_id)
+    return skeleton, [one for one in found if one.entry_id not in hidden and not is_message(one)]

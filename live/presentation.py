@@ -26,6 +26,7 @@ from grpc_services.clients.filters import Context
 from hydration.assembly import HydratedTweet
 from hydration.audiences import load_for_viewers
 from hydration.filters import NO_FILTERS, Filters, find_filters
+from hydration.messages import is_message
 from hydration.people import show_people_to
 from hydration.replies import find_reply, is_side_talk
 from hydration.shapes import Json
@@ -162,9 +163,10 @@ def _find_side_talk(matched: Sequence[Matched], tweets: Tweets) -> set[tuple[int
     parents = {
         (id, viewer_id): parent
         for (id, viewer_id), parent in found.items()
-        if not filters.get(viewer_id, NO_FILTERS).hides(parent, "home")
+        if not (is_message(parent) or filters.get(viewer_id, NO_FILTERS).hides(parent, "home"))
     }
-    return {
+    messages = {key for key in new & tweets.keys() if is_message(tweets[key])}
+    return messages | {
         (id, viewer_id)
         for (id, viewer_id), reply in replies.items()
         if is_side_talk(

@@ -8,6 +8,7 @@ import orjson
 from django.template.loader import get_template
 from markupsafe import Markup
 
+from hydration.messages import is_in_chat
 from hydration.read import load_people
 from hydration.shapes import Json
 
@@ -87,8 +88,10 @@ def _render(
     label: str = "",
     answered: str = "",
 ) -> Markup:
+    tweet = orjson.loads(json)
     context = {
-        "tweet": orjson.loads(json),
+        "tweet": tweet,
+        "is_message": tweet is not None and is_in_chat(tweet),
         "is_own": is_own,
         "in_thread": bool(among),
         "is_focus": among == "focus",

@@ -8,17 +8,17 @@ rule would drop in bulk.
 from collections.abc import Collection, Iterable
 from typing import Literal, NamedTuple
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from common.errors import Unavailable, no_such
 from common.ids import MAX_ID, find_named_id
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Entry, FollowedTag
-from tweets.models import Bookmark, Like, Pin, Tweet, TweetMedia, TweetTag
+from tweets.models import Bookmark, ChatTweet, Like, Pin, Tweet, TweetMedia, TweetTag
 
 MAX_FOLDERS = 100
 
-# The tabs of a profile. Tweets include reposts.
+# The tabs of a profile. Tweets include reposts. No tab has messages.
 Only = Literal["tweets", "replies", "media"]
 
 
@@ -104,6 +104,9 @@ def of_author(
     is_close = follows or viewer_id == author_id
     hidden = [MENTIONED] if is_close else [MENTIONED, FOLLOWERS]
     entries = Tweet.objects.filter(user_id=author_id)
+    if only:
+        in_chat = Exists(ChatTweet.objects.filter(id=OuterRef("id")))
+        entries = entries.filter(~in_chat)
     if only == "media":
         entries = entries.exclude(media="")
     elif only:

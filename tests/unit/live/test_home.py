@@ -36,6 +36,19 @@ def test_a_reply_says_if_the_conversations_leave_it_out(
     assert set(replies) - set(follower.feed_ids(view="conversations")) == {replies[0]}
 
 
+def test_a_message_says_that_the_conversations_leave_it_out(
+    process: LiveProcess, writer: Person, follower: Person, bob: User
+) -> None:
+    deliver_all()
+    client = Client(process, bob)
+    assert client.next()["event"] == "subscribed"
+
+    follower.post(f"@{writer.username} psst", visibility="mentioned")
+    deliver_all()
+
+    assert client.next()["data"]["side_talk"]
+
+
 def test_an_edit_resets_nobody_who_has_the_tweet(
     process: LiveProcess, writer: Person, follower: Person, bob: User, carol: User
 ) -> None:

@@ -34,7 +34,6 @@ pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----   
     GET    /tweet/<tweet_id>/quotes: of another tweet
     GET    /users/<name>/tweets
     GET    /users/<name>/tweets: pinned
-    GET    /users/<name>/tweets: media
     GET    /users/<name>/tweets: reposts
 
 pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----      401
@@ -79,9 +78,14 @@ pufm puf-     pu--      pu--     pufm      pufm  ----   ----    ----     ----   
     GET    /feed: by cursor
     GET    /feed: reposts
     GET    /feed: quoted
+
+# Pages show messages in chats only. A tweet for its author alone is no message.
+pufm puf-     pu--      pu--     puf-      puf-  ----   ----    ----     ----      401
     GET    /feed: conversations
     GET    /feed: above a reply
     GET    /lists/<list_id>/feed
+pufm puf-     pu--      pu--     puf-      puf-  puf-   ----    ----     ----      pu--
+    GET    /users/<name>/tweets: media
 
 # Only public tweets are found by people who do not know the author.
 p--- p---     p---      p---     p---      p---  p---   ----    ----     ----      401

@@ -62,6 +62,39 @@ def test_every_form_asks_before_a_name_adds_a_reader(alice: User, visit: Visit) 
     assert client.post("/compose", text | {"content": "Hi @bob, @carol!"}).status_code == 302
 
 
+def test_messages_stay_out_of_home_lists_and_profiles(
+    alice: User, bob: User, visit: Visit, drain: Callable[[], None]
+) -> None:
+    writer, reader = Person(alice), Person(bob)
+    reader.follow(writer)
+    sent = writer.post("@bob a secret", visibility="mentioned")
+    answer = {"content": "a secret", "visibility": "mentioned"}
+    assert writer.client.post(f"/tweet/{reader.post()}/reply", answer).status_code == 200
+    assert reader.client.post(f"/tweet/{sent}/like").status_code == 200
+    drain()
+
+    for user, person in ((alice, writer), (bob, reader)):
+        tabs = ("/@alice", "/@alice/replies", "/likes")
+        for path in ("/home", f"/l/{person.make_list(alice)}", *tabs):
+            page = visit(user).get(path)
+            assert page.status_code == 200, path
+            assert "a secret" not in page.text, path
+        assert "a secret" in visit(user).get("/messages").text
+        for path in ("/feed", "/users/alice/tweets"):
+            assert str(sent) in person.client.get(path).text
+    assert " data-message" in visit(alice).get(f"/@alice/{sent}").text
+
+
+def test_a_tweet_for_its_author_alone_stays_at_home_and_on_the_profile(
+    alice: User, visit: Visit, drain: Callable[[], None]
+) -> None:
+    Person(alice).post("@alice buy milk", visibility="mentioned")
+    drain()
+
+    for path in ("/home", "/@alice"):
+        assert "buy milk" in visit(alice).get(path).text
+
+
 def test_a_block_ends_writing_both_ways(alice: User, bob: User, visit: Visit) -> None:
     Person(alice).block(Person(bob))
 

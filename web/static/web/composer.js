@@ -47,6 +47,7 @@ function show(form, card) {
   const address = card.match(/class="when" href="([^"]+)"/)[1];
   if (location.pathname === "/compose") return location.assign(address); // there is nothing else on it
   if (form.elements.reply) showOwnReply(card);
+  else if (/<article[^>]* data-message/.test(card)) return toast("Sent", { link: "/messages", label: "Messages" });
   else if (document.querySelector("[data-live]")?.dataset.live === "home") {
     document.querySelector("#feed > .empty")?.remove();
     window.htmx.swap("#feed", card, { swapStyle: "afterbegin" });
