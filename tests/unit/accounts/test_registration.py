@@ -4,7 +4,7 @@ import json
 from typing import Any
 
 import pytest
-from django.urls import URLPattern, URLResolver, get_resolver
+from django.urls import URLPattern, URLResolver, get_resolver, is_valid_path, resolve
 from rest_framework.test import APIClient
 
 from accounts.models import User
@@ -153,8 +153,20 @@ def test_a_stale_token_does_not_prevent_a_registration(api: APIClient) -> None:
     assert register(api).status_code == 200
 
 
-def test_every_word_of_a_route_is_reserved() -> None:
-    assert words(get_resolver().url_patterns) <= RESERVED
+def test_no_route_hides_a_user() -> None:
+    found = words(get_resolver().url_patterns)
+    paths = ["/follow/{}", "/users/{}", *(f"/users/{{}}/{word}" for word in found)]
+    routes = {path: match.route for path in paths if (match := is_valid_path(path.format("alice")))}
+
+    assert "/users/{}/followers" in routes
+    for name in found - RESERVED:
+        assert {path: resolve(path.format(name)).route for path in routes} == routes
+
+
+@pytest.mark.parametrize("username", ["media", "new", "email"])
+def test_the_word_of_a_later_route_stays_a_username(api: APIClient, username: str) -> None:
+    assert register(api, username=username).status_code == 200
+    assert api.get(f"/users/{username}").json()["user"]["username"] == username
 
 
 def words(patterns: list[URLPattern | URLResolver]) -> set[str]:
