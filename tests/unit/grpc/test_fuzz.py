@@ -56,6 +56,7 @@ def values(field: FieldDescriptor, known: dict[str, str]) -> st.SearchStrategy[A
         FieldDescriptor.TYPE_INT64: st.integers(-(2**63), 2**63 - 1),
         FieldDescriptor.TYPE_SINT64: st.integers(-(2**63), 2**63 - 1) | st.integers(-3, 3),
         FieldDescriptor.TYPE_FIXED64: st.integers(0, 2**64 - 1),
+        FieldDescriptor.TYPE_UINT64: st.integers(0, 2**64 - 1),
         FieldDescriptor.TYPE_BOOL: st.booleans(),
     }
     one = kinds[field.type] if field.message_type is None else fields(field.message_type, known)

@@ -32,7 +32,8 @@ def test_every_line_is_a_valid_tweet_of_the_demos_people() -> None:
 def test_people_talk_and_welcome_a_newcomer(empty_redis: None) -> None:
     call_command("seed_demo", verbosity=0)
     newcomer = UserFactory.create(username="newcomer")
-    write(newcomer, content="Hello, everybody")
+    for content in ("Hello, everybody", "I am new here", "Whom should I follow?"):
+        write(newcomer, content=content)
     before = Tweet.objects.tweets().count()
     draw, tokens = random.Random(1), dict[str, str]()
 
