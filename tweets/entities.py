@@ -76,6 +76,11 @@ def resolve_mentions(
     return _link(content, spans, linked)
 
 
+def find_names(content: str) -> list[str]:
+    """The names in lower case that the content may mention, whether or not accounts have them."""
+    return sorted(_names_in(content, _find_spans(content)))
+
+
 def resolve_late(written: Collection[Tweet]) -> dict[int, tuple[Mention, ...]]:
     """The mentions of tweets that were written without them, by tweet, in a few calls for all.
 

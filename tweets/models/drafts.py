@@ -19,6 +19,8 @@ class Draft(models.Model):
     # of all parts; empty for the usual one, see `tweets.audience`
     visibility = models.CharField(max_length=16, default="")
     scheduled_at = models.DateTimeField(null=True)
+    # the account's id, or None, that each @name meant when it was scheduled
+    meanings = models.JSONField(null=True)
     # the next attempt to post it: `scheduled_at`, or later after an outage
     due_at = models.DateTimeField(null=True)
     # why it was not posted at its time, until its author changes it

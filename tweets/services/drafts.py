@@ -10,11 +10,12 @@ from common.db import atomic, lock, with_new_id
 from common.errors import Conflict, Invalid
 from common.ids import created_at, first_id_at, new_id
 from grpc_services.clients import media
-from grpc_services.clients.tweets import PUBLIC, Tweet
+from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Tweet
 from hydration.shapes import Json
 from hydration.visibility import People
 from messaging.events import DraftFailureCleared
 from messaging.outbox import publish
+from tweets.entities import find_names
 from tweets.models import Draft, DraftMedia, TweetMedia
 from tweets.selectors.drafts import get_own
 from tweets.services import threads
@@ -71,6 +72,8 @@ def change_draft(*, draft_id: int, user_id: int, **changes: Unpack[Fields]) -> D
     """Any change clears the draft's failure."""
     draft = get_own(draft_id, user_id=user_id)
     num_counted = len(draft.parts) if draft.scheduled_at else 0
+    if not draft.scheduled_at:
+        draft.meanings = None  # scheduling it anew accepts today's owners of the names
     for name, value in changes.items():
         setattr(draft, name, value)
     _check_time(changes.get("scheduled_at"))
@@ -108,7 +111,16 @@ def post_draft(*, draft_id: int, user_id: int, idempotency_key: str | None = Non
 
 
 def prepare(draft: Draft, author: People | None = None) -> list[Tweet]:
-    return threads.prepare(draft.user_id, draft.parts, draft.reply_to, draft.visibility, author)
+    """Refuses a scheduled private text if one of its names has changed hands."""
+    tweets = threads.prepare(draft.user_id, draft.parts, draft.reply_to, draft.visibility, author)
+    if draft.scheduled_at and draft.meanings and tweets[0].visibility in (FOLLOWERS, MENTIONED):
+        for name, user_id in _find_meanings(tweets).items():
+            if draft.meanings.get(name, user_id) != user_id:
+                raise Invalid(
+                    f"@{name} no longer means the same account as when you scheduled this; "
+                    "check the name"
+                )
+    return tweets
 
 
 def replace_by_tweets(draft: Draft, unwritten: Sequence[Tweet]) -> list[int]:
@@ -142,7 +154,8 @@ def _check_parts(draft: Draft) -> None:
     Both claim new uploads, so that media prunes none before the draft is written.
     """
     if draft.scheduled_at:
-        visibility = prepare(draft)[0].visibility
+        unwritten = prepare(draft)
+        draft.meanings, visibility = _find_meanings(unwritten), unwritten[0].visibility
         if visibility != PUBLIC:  # unlocking the account meanwhile must not widen it
             draft.visibility = visibility
         return
@@ -152,6 +165,11 @@ def _check_parts(draft: Draft) -> None:
         if not held.issuperset(ids):  # a lost picture must not keep another part from being saved
             with threads.naming_part(index):
                 media.claim(ids, owner_id=draft.user_id, purpose="tweet")
+
+
+def _find_meanings(tweets: Sequence[Tweet]) -> dict[str, int | None]:
+    ids = {one.username.lower(): one.user_id for tweet in tweets for one in tweet.entities.mentions}
+    return {name: ids.get(name) for tweet in tweets for name in find_names(tweet.content)}
 
 
 def _lock_drafts_of(user_id: int) -> None:

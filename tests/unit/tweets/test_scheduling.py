@@ -13,7 +13,7 @@ from accounts import services as accounts
 from accounts.models import User
 from common.errors import Conflict, Unavailable
 from tests.support.channels import outage_of
-from tests.support.drafts import DRAFTS, body_of, make_due, posted, schedule
+from tests.support.drafts import DRAFTS, body_of, later, make_due, posted, schedule
 from tests.support.races import at_once
 from tests.support.uploads import make_picture
 from tweets.models import Draft, OpenPoll, Tweet
@@ -96,6 +96,28 @@ def test_an_unreadable_draft_holds_up_no_other(as_alice: APIClient) -> None:
 def test_unlocking_the_account_does_not_widen_it(as_alice: APIClient, alice: User) -> None:
     as_alice.patch("/users/me", {"locked": True})
     assert schedule(as_alice, "a")["visibility"] == "followers"
+
+
+@pytest.mark.parametrize(("visibility", "name"), [("mentioned", "bob"), ("followers", "unused")])
+def test_the_new_owner_of_a_name_gets_no_private_text(
+    as_alice: APIClient, bob: User, carol: User, visibility: str, name: str
+) -> None:
+    secret = f"a secret, @{name}."
+    path = f"{DRAFTS}/{schedule(as_alice, secret, visibility=visibility)['id']}"
+    schedule(as_alice, f"@{name} in public")
+    User.objects.filter(id=bob.id).update(username="robert")
+    User.objects.filter(id=carol.id).update(username=name)
+
+    assert as_alice.patch(path, {"scheduled_at": later(hours=2)}).status_code == 422
+    make_due()
+    post_due_drafts()
+    assert posted() == [f"@{name} in public"]
+    assert Draft.objects.get().failure.startswith(f"@{name} no longer means")
+
+    as_alice.patch(path, {"scheduled_at": later(hours=2)})
+    make_due()
+    post_due_drafts()
+    assert secret in posted()
 
 
 def test_a_text_that_was_replaced_meanwhile_is_not_posted(as_alice: APIClient) -> None:
