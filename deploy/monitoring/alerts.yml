@@ -199,3 +199,38 @@ groups:
         annotations:
           summary: "{{ $value | humanize }} uploads a second find no free thread"
           runbook: docs/runbooks.md#uploadsrefused
+
+      - alert: ScheduledLate
+        expr: max(microblog_scheduled_overdue_seconds) > 60
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "a scheduled tweet is {{ $value | humanizeDuration }} overdue"
+          runbook: docs/runbooks.md#scheduledlate
+
+      - alert: PollsLate
+        expr: |
+          histogram_quantile(0.95, sum by (le) (
+            rate(microblog_poll_end_lag_seconds_bucket[5m])
+          )) > 60
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "one poll in twenty is ended {{ $value | humanizeDuration }} late"
+          runbook: docs/runbooks.md#pollslate
+
+      - alert: JobsStuck
+        expr: max(microblog_job_wait_seconds) > 900
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "an export or import has waited {{ $value | humanizeDuration }} for a worker"
+          runbook: docs/runbooks.md#jobsstuck
+
+      - alert: ModerationStuck
+        expr: max(microblog_moderation_wait_seconds{part="effects"}) > 60
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "a moderator's action is not applied after {{ $value | humanizeDuration }}"
+          runbook: docs/runbooks.md#moderationstuck

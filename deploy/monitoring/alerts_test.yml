@@ -328,3 +328,58 @@ tests:
             exp_annotations:
               summary: 2 uploads a second find no free thread
               runbook: docs/runbooks.md#uploadsrefused
+
+  - name: a scheduled tweet is minutes overdue
+    interval: 1m
+    input_series:
+      - { series: 'microblog_scheduled_overdue_seconds', values: "600x20" }
+    alert_rule_test:
+      - alertname: ScheduledLate
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: a scheduled tweet is 10m 0s overdue
+              runbook: docs/runbooks.md#scheduledlate
+
+  - name: one poll in twenty is ended minutes late
+    interval: 1m
+    input_series:
+      - { series: 'microblog_poll_end_lag_seconds_bucket{le="60"}', values: "0x20" }
+      - { series: 'microblog_poll_end_lag_seconds_bucket{le="300"}', values: "0+60x20" }
+      - { series: 'microblog_poll_end_lag_seconds_bucket{le="+Inf"}', values: "0+60x20" }
+    alert_rule_test:
+      - alertname: PollsLate
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: one poll in twenty is ended 4m 48s late
+              runbook: docs/runbooks.md#pollslate
+
+  - name: an export or import has waited minutes for a worker
+    interval: 1m
+    input_series:
+      - { series: 'microblog_job_wait_seconds', values: "1200x20" }
+    alert_rule_test:
+      - alertname: JobsStuck
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: an export or import has waited 20m 0s for a worker
+              runbook: docs/runbooks.md#jobsstuck
+
+  - name: a moderator's action is not applied after minutes
+    interval: 1m
+    input_series:
+      - { series: 'microblog_moderation_wait_seconds{part="effects"}', values: "600x20" }
+      - { series: 'microblog_moderation_wait_seconds{part="queue"}', values: "9000x20" }
+    alert_rule_test:
+      - alertname: ModerationStuck
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { severity: page }
+            exp_annotations:
+              summary: a moderator's action is not applied after 10m 0s
+              runbook: docs/runbooks.md#moderationstuck
