@@ -64,6 +64,25 @@ def test_new_tweets_wait_behind_a_button(alice: Visitor, bob: Visitor) -> None:
     expect(fresh).not_to_be_visible()
 
 
+@pytest.mark.long
+def test_a_follow_offers_new_tweets_only_if_it_brings_some(
+    alice: Visitor, open_browser: OpenBrowser
+) -> None:
+    alice.post("An old one")
+    silent, page = open_browser().sign_up(), open_browser().sign_up().page
+    page.goto("about:blank")  # ends the earlier page's connection
+    with page.expect_websocket() as opened:
+        page.goto("/home")
+    opened.value.wait_for_event("framereceived")
+    tab = page.context.new_page()
+
+    for person, has_tweets in ((silent, False), (alice, True)):
+        tab.goto(f"/@{person.username}")
+        with page.expect_request_finished(lambda request: request.url.endswith("/home")):
+            tab.get_by_role("button", name=f"Follow @{person.username}").click()
+        expect(page.get_by_role("button", name="new tweet")).to_be_visible(visible=has_tweets)
+
+
 def test_counts_edits_and_deletions_show_without_moving_the_page(
     alice: Visitor, bob: Visitor
 ) -> None:

@@ -165,7 +165,10 @@ export const handlers = {
   reset(_, to) {
     delete document.getElementById("unread").dataset.number; // until the answer comes
     if (to.includes("notifications")) countUnread();
-    if (to.includes(topic())) waiting.setOthers(true);
+    if (!to.includes(topic())) return;
+    const offer = () => waiting.setOthers(true);
+    if (waiting.others || String(to) !== "home") return offer();
+    import("./feed_news.js").then(async ({ hasNews }) => (await hasNews()) && offer()).catch(offer);
   },
 };
 
