@@ -45,6 +45,28 @@ def test_a_thread_is_written_and_posted(open_browser: Open, has_scripts: bool) -
     expect(page.get_by_label("What is happening?")).to_have_value("")
 
 
+@pytest.mark.parametrize("place", ["main", "dialog"])
+def test_keys_typed_while_a_part_is_added_are_kept(open_browser: Open, place: str) -> None:
+    page = open_browser(viewport=PHONE).sign_up().page
+    page.goto("/home")
+    if place == "dialog":
+        page.locator(".side .compose").click()
+    form = page.locator(f"{place} .composer")
+    form.get_by_placeholder("What is happening?").fill("First")
+
+    for text in ("The second", "The third"):
+        press(form, "Add to thread")
+        page.keyboard.type(text)
+        expect(form.get_by_label("Continue your thread")).to_have_value(text)
+    assert form.locator(".tools").evaluate("tools => tools.offsetHeight") < 4 * 36  # three rows
+    press(form, "Post all")
+
+    parts = page.locator(":is(#focus, .conversation) .content")
+    expect(parts).to_have_text(["First", "The second", "The third"])
+    page.go_back()
+    expect(page.locator("main").get_by_label("What is happening?")).to_have_value("")
+
+
 def test_a_draft_waits_for_its_picture_and_is_scheduled_in_local_time(open_browser: Open) -> None:
     page = open_browser(timezone_id="Asia/Kolkata", locale="en-GB").sign_up().page
     held: list[Route] = []

@@ -25,6 +25,15 @@ def test_all_parts_stand_before_the_answers(alice: User, bob: User) -> None:
     assert texts(f"/@alice/{root}") == [*"01234", "early"]
 
 
+def test_the_reply_box_does_not_split_the_parts(alice: User, visit: Visit) -> None:
+    root = write(alice).id
+    [part] = talk(root, alice)
+
+    page = visit(alice).get(f"/@alice/{root}").text
+
+    assert page.index(f'id="t{part}"') < page.index('<div id="reply">')
+
+
 def test_a_long_thread_goes_on_behind_a_link(alice: User) -> None:
     root = write(alice, "0").id
     talk(root, *[alice] * 53)

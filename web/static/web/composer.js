@@ -62,6 +62,16 @@ function goOn(address) {
   else location.assign(address);
 }
 
+// This field takes the keys until the form of a thread's next part is there. It is not sent.
+function offerNextPart(form) {
+  if (!form.querySelector(".early")) {
+    const early = Object.assign(document.createElement("textarea"), { className: "early", ariaLabel: "Next part", dir: "auto" });
+    early.oninput = early.onkeydown = (event) => event.stopPropagation();
+    form.querySelector(".tools").after(early);
+  }
+  form.querySelector(".early").focus();
+}
+
 // The characters that are left, beside a button that works only for a text that can be posted.
 function showLeft(form) {
   const text = form.elements.content;
@@ -173,24 +183,38 @@ function prepare(form) {
     if (action) detail.formData.set("do", action);
     else detail.formData.delete("do");
   });
-  form.addEventListener("htmx:beforeRequest", ({ target }) => {
-    if (target === form) showSending(form, true);
+  form.addEventListener("htmx:beforeRequest", ({ target, detail }) => {
+    if (target !== form) return;
+    showSending(form, true);
+    if (detail.requestConfig.formData.get("do") === "add") offerNextPart(form);
   });
   form.addEventListener("htmx:afterRequest", async ({ target, detail }) => {
     if (target !== form) return;
     showSending(form, false);
+    const early = form.querySelector(".early");
+    if (!detail.successful && early?.value === "") {
+      early.remove();
+      text.focus();
+    }
     if (!detail.successful) return;
     const posted = text.value; // another text may stand in the dialog, or in the page below it
     dropAutosave(key, posted);
     const next = detail.xhr.getResponseHeader("X-Location");
-    if (form.elements.opened) {
+    const isContinued = next?.endsWith("opened=new");
+    if (form.elements.opened && !isContinued) {
       showSending(form, true); // until the next page is there
+      if (form.closest("dialog")) await closeDialog();
       return goOn(next);
     }
-    for (const upload of uploadsOf(form)) upload.remove();
+    if (!isContinued) for (const upload of uploadsOf(form)) upload.remove();
     for (const other of document.querySelectorAll(`form.composer[data-autosave="${form.dataset.autosave}"]`)) {
+      if (isContinued && other === form) continue;
       if (posted.startsWith(other.elements.content.value) && !uploadsOf(other).length) clear(other, form.elements.language.value);
       else keep(other, key);
+    }
+    if (isContinued) {
+      for (const child of form.children) child.inert = child !== early; // it must not be sent again
+      return import("./next_part.js").then(({ openNextPart }) => openNextPart(form, next)).catch(() => goOn(next));
     }
     if (form.closest("dialog")) await closeDialog();
     if (next) goOn(next);

@@ -20,6 +20,8 @@ function insert(branch, parent) {
   if (isPart) {
     if (!conversation().querySelector(".parts")) conversation().prepend(box("parts"));
     conversation().querySelector(".parts").append(branch);
+    const replyBox = document.querySelector("#reply:has(~ .conversation)"); // it would split the parts
+    replyBox?.before(replyBox.nextElementSibling, conversation());
   } else if (parent.matches(".focus")) {
     conversation().insertBefore(branch, conversation().querySelector(":scope > :is(.branch, .more-replies)"));
   } else {
