@@ -249,8 +249,9 @@ def test_a_draft_keeps_its_audience(open_browser: OpenBrowser) -> None:
     page.keyboard.press("n")
     text.fill("For few")
     audience.select_option("followers")
-    with page.expect_event("framenavigated"):  # the step back would cancel the reload
-        page.keyboard.press("Escape")
+    page.evaluate("() => { window.isBack = new Promise((done) => (onpopstate = () => done())) }")
+    page.keyboard.press("Escape")
+    page.evaluate("window.isBack")  # the step back would cancel the reload
     page.reload()
 
     page.keyboard.press("n")

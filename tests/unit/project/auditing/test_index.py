@@ -103,6 +103,7 @@ def write_document(scenario: Scenario, **fields: Any) -> None:
                 id=tweet.id,
                 user_id=tweet.user_id,
                 created_at=tweet.created_at,
+                traits=("lang:und",),
                 version=version,
                 **document,
             )
