@@ -101,7 +101,7 @@ ROWS = [
         gate=2.2,
         goal=1.5,
         prepare=prepare_small,
-        rounds=3,
+        rounds=7,
         warm_up=False,
     ),
     Row(
