@@ -317,7 +317,7 @@ def test_a_draft_that_was_posted_is_gone_from_the_page_too(open_browser: OpenBro
     alice = open_browser().sign_up()
     page = alice.page
     page.goto("/home")
-    text = page.get_by_label("What is happening?")
+    text = page.get_by_role("main").get_by_label("What is happening?")
     text.fill("Only once")
 
     page.get_by_role("navigation").get_by_role("link", name="Post").click()
