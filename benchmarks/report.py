@@ -42,7 +42,7 @@ def _mark(row: Row, value: float | None) -> str:
         return ""
     if row.sense in (Sense.SHARE, Sense.SIZE):
         return f"{value:.2f}"
-    return f"{'+' if row.sense is Sense.ADDED else ''}{show(value)}"
+    return f"{'+' if row.sense is Sense.ADDED and value >= 0 else ''}{show(value)}"
 
 
 def show(value: float | None) -> str:
