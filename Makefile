@@ -36,6 +36,7 @@ test: .venv/dev ## start the four servers, run the tests, stop the servers (FULL
 
 chaos: DURATION = 600
 chaos: .venv/dev ## kill, pause and cut off processes under load, and check that nothing is lost (SEED=1, DURATION=600, REDIS=cluster)
+	@$(BIN)/python -m deploy.services install
 	@exec $(BIN)/python -m pytest --ds settings.test_embedded -q -p no:cacheprovider --full tests/chaos/test_chaos.py \
 		--chaos-seed $(or $(SEED),1) --chaos-seconds $(DURATION) --chaos-redis $(REDIS)
 

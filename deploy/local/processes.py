@@ -7,9 +7,11 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, NoReturn
+
+import psutil
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -79,8 +81,9 @@ class Process:
     def paused(self) -> Iterator[None]:
         """Stops the process with SIGSTOP for the duration of the block."""
         self._process.send_signal(signal.SIGSTOP)
-        # returns when the last thread has stopped, and reaps nothing
-        os.waitid(os.P_PID, self._process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
+        if hasattr(os, "waitid"):  # macOS has it since Python 3.13
+            # returns when the last thread has stopped, and reaps nothing
+            os.waitid(os.P_PID, self._process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
         try:
             yield
         finally:
@@ -97,7 +100,8 @@ class Process:
         children = self._find_children()
         self.kill()
         for pid in children:
-            os.kill(pid, signal.SIGKILL)
+            with suppress(ProcessLookupError):
+                os.kill(pid, signal.SIGKILL)
         self._process.wait()
 
     def read_memory(self) -> int:
@@ -109,8 +113,7 @@ class Process:
         return sum(int(match[1]) * 1024 for match in found if match)
 
     def _find_children(self) -> list[int]:
-        children = Path(f"/proc/{self.pid}/task/{self.pid}/children")
-        return [int(pid) for pid in children.read_text().split()]
+        return [child.pid for child in psutil.Process(self.pid).children()]
 
     def wait(self) -> int:
         """The exit code; negative after a signal. Kills a process that hangs, and fails."""

@@ -22,7 +22,7 @@ import redis
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.errors import DeployError
-from deploy.services.packages import require
+from deploy.services import programs
 from deploy.services.servers import BASE_ENVIRONMENT
 
 SLOTS = 16_384
@@ -96,7 +96,7 @@ class Node:
         with self._log.open("ab") as log:
             self._process = subprocess.Popen(
                 [
-                    str(require("redis-server")),
+                    str(programs.get("redis-server")),
                     *("--bind", ports.LOOPBACK),  # the cluster bus, too
                     *("--cluster-enabled", "yes", "--cluster-port", str(self._bus_port)),
                     *self._security.server_options(self.port),
@@ -338,7 +338,7 @@ class RedisClusterServers:
         if self._security.password:
             environment["REDISCLI_AUTH"] = self._security.password
         answer = subprocess.run(
-            ["redis-cli", *self._security.cli_options(), "--cluster", *arguments],
+            [programs.get("redis-cli"), *self._security.cli_options(), "--cluster", *arguments],
             env=environment,
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,

@@ -23,12 +23,12 @@ from pathlib import Path
 from deploy.local import ports
 from deploy.local.errors import DeployError
 from deploy.local.recorded import is_zombie
+from deploy.services import programs
 from deploy.services.packages import (
     RABBITMQ,
     find_jdk,
     find_postgres_tools,
     get_elasticsearch_home,
-    require,
 )
 
 
@@ -233,7 +233,7 @@ def _redis(data: Path, at: Ports) -> Server:
         ports=(at.redis,),
         prepare=lambda: _make_folder(folder),
         command=lambda: [
-            str(require("redis-server")),
+            str(programs.get("redis-server")),
             *(word for option in options.items() for word in option),
         ],
         is_ready=is_ready,

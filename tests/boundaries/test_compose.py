@@ -11,9 +11,9 @@ import jsonschema
 import pytest
 import yaml
 
-from deploy.services import packages
 from tests.boundaries.test_boundaries import PRODUCTION
 from tests.support.commands import ROOT, run
+from tests.support.programs import environment_with
 
 
 @pytest.mark.parametrize("name", [file.name for file in ROOT.glob("docker-compose*.yml")])
@@ -87,10 +87,9 @@ def test_only_processes_that_serve_accounts_have_the_signing_key_in_compose() ->
 
 
 def test_the_documented_command_makes_every_secret_of_compose(tmp_path: Path) -> None:
-    packages.require("openssl")
     documented = (ROOT / "docs/operations/running.md").read_text()
     [command] = re.findall(r"```sh\n(\(.*?> \.env\n\))\n```", documented, re.DOTALL)
-    subprocess.run(["sh", "-c", command], cwd=tmp_path, check=True)
+    subprocess.run(["sh", "-c", command], cwd=tmp_path, env=environment_with("openssl"), check=True)
     made = (tmp_path / ".env").read_text()
     # Compose gives a meaning to `$`, `#`, quotes and line breaks.
     secrets = dict(re.findall(r"^(\w+)=([\w+/=]+)$", made, re.MULTILINE))

@@ -8,9 +8,10 @@ from pathlib import PurePath
 import pytest
 
 from tests.support.commands import ROOT
+from tests.support.programs import need
 
 FILES = subprocess.run(
-    ["git", "ls-files"], cwd=ROOT, capture_output=True, text=True, check=True
+    [need("git"), "ls-files"], cwd=ROOT, capture_output=True, text=True, check=True
 ).stdout.split()
 FILE_NAMES = {PurePath(file).name for file in FILES}
 DOCUMENTS = [file for file in FILES if file.endswith(".md")]

@@ -16,8 +16,8 @@ from websocket import create_connection as connect
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.probes import answers
-from deploy.services.packages import require
 from tests.support.commands import ROOT
+from tests.support.programs import need
 from tests.support.serving import Server, start
 
 LIMIT = 5
@@ -69,7 +69,7 @@ def run_haproxy(layout: str, variables: dict[str, str]) -> Iterator[int]:
     files = [word for name in ("haproxy", layout) for word in ("-f", f"deploy/stack/{name}.cfg")]
     with ExitStack() as stack:
         process = subprocess.Popen(
-            [require("haproxy"), "-db", *files],
+            [need("haproxy"), "-db", *files],
             cwd=ROOT,
             env=variables | {name: str(value) for name, value in own.items()},
             stdin=subprocess.DEVNULL,
@@ -140,7 +140,7 @@ def test_a_certificate_turns_on_https_in_compose() -> None:
 
     def check(certificate: str) -> str:
         answer = subprocess.run(
-            [require("haproxy"), "-c", *files],
+            [need("haproxy"), "-c", *files],
             cwd=ROOT,
             env={"PROXY_ADMIN": "8404", "TLS_CERTIFICATE": certificate},
             capture_output=True,
@@ -157,7 +157,7 @@ def test_haproxy_accepts_the_configuration_of_one_server(tmp_path: Path) -> None
     parts = [(ROOT / f"deploy/stack/{name}.cfg").read_text() for name in ("haproxy", "one_server")]
     joined = "".join(parts).replace("/etc/haproxy/certificates/", f"{tmp_path}/")
 
-    command = [require("haproxy"), "-c", "-f", "/dev/stdin"]
+    command = [need("haproxy"), "-c", "-f", "/dev/stdin"]
     subprocess.run(command, input=joined, text=True, env={"PROXY_ADMIN": "8404"}, check=True)
 
 

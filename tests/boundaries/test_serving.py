@@ -10,6 +10,7 @@ from contextlib import closing, suppress
 from pathlib import Path
 
 import httpx
+import psutil
 import pytest
 import websocket
 from django.core.management import CommandError, call_command
@@ -40,8 +41,7 @@ def own_data(tmp_path: Path, settings: Settings) -> Iterator[Path]:
 
 
 def workers(server: Server) -> list[int]:
-    pid = server.process.pid
-    return [int(child) for child in Path(f"/proc/{pid}/task/{pid}/children").read_text().split()]
+    return [child.pid for child in psutil.Process(server.process.pid).children()]
 
 
 def sign_in(server: Server, name: str) -> httpx.Client:

@@ -12,6 +12,7 @@ from pathlib import Path
 from zipfile import ZipFile
 
 import httpx
+import psutil
 import pytest
 
 from common import media_limits as limits
@@ -23,6 +24,7 @@ from tests.boundaries.test_proxy import proxy_to
 from tests.support.archive_samples import x_file, x_tweet
 from tests.support.commands import ROOT
 from tests.support.factories import RegistrationFactory
+from tests.support.programs import need_proc
 from tests.support.serving import EMBEDDED, Server, start
 from tests.support.uploading import (
     AFTER_FILE,
@@ -164,9 +166,9 @@ def test_a_large_upload_takes_little_memory(server: Server, dora: Headers, megab
 
 def read_peak_bytes(server: Server) -> int:
     """Of the server's worker."""
-    pid = server.process.pid
-    [worker] = Path(f"/proc/{pid}/task/{pid}/children").read_text().split()
-    status = Path(f"/proc/{worker}/status").read_text()
+    need_proc()
+    [worker] = psutil.Process(server.process.pid).children()
+    status = Path(f"/proc/{worker.pid}/status").read_text()
     return int(re.findall(r"VmHWM:\s+(\d+)", status)[0]) * 1024
 
 

@@ -1,16 +1,17 @@
-"""A real browser: Debian's Chromium, driven by Playwright."""
+"""A real browser: Chromium, driven by Playwright."""
 
 from collections.abc import Callable, Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, sync_playwright
 
 from deploy.local.readiness import wait_for_worker
-from deploy.services.packages import require
 from tests.conftest import is_real
 from tests.support.browsing import Visitor
 from tests.support.commands import ROOT
+from tests.support.programs import environment_with, need
 from tests.support.serving import start
 
 SHOTS = ROOT / "var" / "screenshots"
@@ -18,17 +19,25 @@ SHOTS = ROOT / "var" / "screenshots"
 _QUIET = ["--disable-background-networking", "--disable-quic", "--disable-sync", "--disable-gpu"]
 
 
+@pytest.fixture(scope="session")
+def chromium() -> dict[str, Any]:
+    """The options that launch it. Tests that are skipped here start no site."""
+    return {
+        "executable_path": need("chromium"),
+        "env": environment_with() | {"FONTCONFIG_FILE": str(need("fonts"))},
+        "args": _QUIET,
+    }
+
+
 @pytest.fixture(scope="package")
-def browser(site: str) -> Iterator[Browser]:
+def browser(chromium: dict[str, Any], site: str) -> Iterator[Browser]:
     """Starts after the site and ends with the last browser test.
 
     While it runs, so does Playwright's event loop in this thread: Django would refuse the
     fixtures' queries, and no asynchronous test could start its own loop.
     """
     with sync_playwright() as playwright:
-        running = playwright.chromium.launch(
-            executable_path=require("chromium-headless-shell"), args=_QUIET
-        )
+        running = playwright.chromium.launch(**chromium)
         yield running
         running.close()
 

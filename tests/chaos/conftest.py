@@ -1,8 +1,6 @@
 """A system for these tests alone: its own servers, ports and folders, and every process."""
 
 import shutil
-import subprocess
-import sys
 import tempfile
 from collections.abc import Iterator
 from contextlib import ExitStack
@@ -11,9 +9,7 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from django.conf import settings
 
-from deploy.local.redis_cluster import RedisClusterServers
 from deploy.services.servers import PASSWORD, USER, Ports, list_servers
 from tests.chaos.deployment import (
     Deployment,
@@ -25,7 +21,9 @@ from tests.chaos.deployment import (
 )
 from tests.chaos.faults import Targets
 from tests.support.parts import server_part
+from tests.support.programs import need
 from tests.support.proxy import Proxy
+from tests.support.redis_cluster import make_cluster
 
 # Of a Redis Cluster. A pause of the machine must not look like a dead master.
 NODE_TIMEOUT_SECONDS = 4.0
@@ -46,9 +44,8 @@ def chaos(request: pytest.FixtureRequest) -> Chaos:
 
 @pytest.fixture(scope="session")
 def deployment(request: pytest.FixtureRequest) -> Iterator[Deployment]:
-    subprocess.run(
-        [sys.executable, "-m", "deploy.services", "install"], cwd=settings.BASE_DIR, check=True
-    )
+    for name in ("postgres", "redis-server", "rabbitmq-server", "epmd", "java", "elasticsearch"):
+        need(name)
     with ExitStack() as stack:
         folder = Path(tempfile.mkdtemp(prefix="microblog-chaos-", dir="/var/tmp"))
         stack.callback(shutil.rmtree, folder, ignore_errors=True)
@@ -60,7 +57,7 @@ def deployment(request: pytest.FixtureRequest) -> Iterator[Deployment]:
         if request.config.getoption("chaos_redis") == "cluster":
             servers = [server for server in servers if server.name != "redis"]
             cluster = stack.enter_context(
-                RedisClusterServers(3, 1, node_timeout_seconds=NODE_TIMEOUT_SECONDS)
+                make_cluster(3, 1, node_timeout_seconds=NODE_TIMEOUT_SECONDS)
             )
         server_parts = {server.name: server_part(server, folder / "log") for server in servers}
         for server in servers:

@@ -13,9 +13,9 @@ import redis
 from elasticsearch import Elasticsearch
 
 from deploy.local.redis_cluster import RedisClusterServers
-from deploy.services.packages import RABBITMQ
 from deploy.services.servers import BASE_ENVIRONMENT
 from tests.support.parts import Part
+from tests.support.programs import need
 from tests.support.proxy import Proxy
 
 
@@ -135,7 +135,7 @@ def _block(targets: Targets, on: bool) -> None:
 def _alarm(targets: Targets, on: bool) -> None:
     """During an alarm RabbitMQ reads nothing from connections that publish."""
     limit = "0" if on else "0.8"
-    command = [str(RABBITMQ.with_name("rabbitmqctl")), "set_vm_memory_high_watermark", limit]
+    command = [str(need("rabbitmqctl")), "set_vm_memory_high_watermark", limit]
     environment = BASE_ENVIRONMENT | targets.rabbitmq_environment
     _retry(lambda: subprocess.run(command, env=environment, check=True, capture_output=True))
 

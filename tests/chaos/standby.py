@@ -8,10 +8,10 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from deploy.local.conditions import wait_until
-from deploy.services.packages import find_postgres_tools
 from deploy.services.servers import BASE_ENVIRONMENT, Ports, Server, list_servers
 from tests.chaos.deployment import START_SECONDS, Deployment, postgres_url
 from tests.support.parts import Part, server_part
+from tests.support.programs import need
 
 NAME = "standby"
 
@@ -66,8 +66,6 @@ def standby_of(deployment: Deployment) -> Iterator[Standby]:
 
 
 def _copy(deployment: Deployment, server: Server) -> None:
-    tools = find_postgres_tools()
-    assert tools is not None
     command = server.command()
     data = Path(command[command.index("-D") + 1])
     data.parent.mkdir()
@@ -76,7 +74,7 @@ def _copy(deployment: Deployment, server: Server) -> None:
     source = f"{deployment.targets.postgres_url}?application_name={NAME}"
     options = ["--write-recovery-conf", "--checkpoint=fast", "--no-sync"]
     subprocess.run(
-        [str(tools / "pg_basebackup"), f"--dbname={source}", f"--pgdata={data}", *options],
+        [need("pg_basebackup"), f"--dbname={source}", f"--pgdata={data}", *options],
         cwd="/",
         env=BASE_ENVIRONMENT,
         user=server.user,

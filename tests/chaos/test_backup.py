@@ -13,13 +13,13 @@ import psycopg2
 import pytest
 
 from deploy.local.conditions import wait_until
-from deploy.services.packages import find_postgres_tools
 from deploy.services.servers import DATABASE, PASSWORD, USER
 from tests.chaos.deployment import Deployment, as_part
 from tests.chaos.load import Person
 from tests.chaos.newcomers import Newcomers
 from tests.chaos.people import SHORT_NODES, seed_people
 from tests.chaos.verdict import find_wrong_writes, wait_for_rest
+from tests.support.programs import need
 
 pytestmark = pytest.mark.chaos
 
@@ -136,8 +136,6 @@ def restore(restored: Deployment) -> None:
 
 def dump(deployment: Deployment, restored: Deployment) -> None:
     """Copies the database into a new one by pg_dump, and then the pictures."""
-    tools = find_postgres_tools()
-    assert tools is not None
     file = deployment.folder / "dump"
     source, target = deployment.targets.postgres_url, restored.targets.postgres_url
     for command in (
@@ -145,7 +143,7 @@ def dump(deployment: Deployment, restored: Deployment) -> None:
         ["createdb", f"--maintenance-db={source}", "restored_test"],
         ["pg_restore", "--no-owner", "--exit-on-error", f"--dbname={target}", str(file)],
     ):
-        subprocess.run([str(tools / command[0]), *command[1:]], check=True, cwd="/")
+        subprocess.run([need(command[0]), *command[1:]], check=True, cwd="/")
     folders = [system.environment["MEDIA_DIR"] for system in (deployment, restored)]
     # Uploads vanish meanwhile.
     shutil.copytree(*folders, ignore=shutil.ignore_patterns("uploads", "archives"))

@@ -13,11 +13,11 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.processes import Processes
 from deploy.local.readiness import web_address
-from deploy.services.packages import require
 from tests.support.conditions import eventually
 from tests.support.factories import PASSWORD
 from tests.support.parts import Part
 from tests.support.people import expect, register
+from tests.support.programs import need
 from tests.support.system import RUNSERVER, System
 
 pytestmark = pytest.mark.integration
@@ -29,7 +29,7 @@ class OwnRedis(Part):
     def __init__(self, folder: Path) -> None:
         self.port = ports.find_free()
         options = ["--bind", "127.0.0.1", "--port", str(self.port), "--dir", str(folder)]
-        command = [str(require("redis-server")), *options, "--save", ""]
+        command = [str(need("redis-server")), *options, "--save", ""]
         super().__init__("redis", lambda: subprocess.Popen(command, stdout=subprocess.DEVNULL))
 
     def start(self) -> None:

@@ -20,7 +20,7 @@ from feed import keys
 from tests.chaos.load import Person
 from tests.support.clients import Query
 from tests.support.factories import RegistrationFactory
-from tests.support.redis_cluster import owner
+from tests.support.redis_cluster import make_cluster, owner
 from tests.support.system import RUNSERVER
 from upkeep.seeding.rows import PASSWORD
 
@@ -93,7 +93,7 @@ class Watch:
 
 @pytest.fixture
 def cluster() -> Iterator[RedisClusterServers]:
-    with RedisClusterServers(3, 1, node_timeout_seconds=NODE_TIMEOUT_SECONDS) as servers:
+    with make_cluster(3, 1, node_timeout_seconds=NODE_TIMEOUT_SECONDS) as servers:
         yield servers
 
 

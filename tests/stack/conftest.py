@@ -17,6 +17,7 @@ from deploy.local.probes import answers
 from tests.support.commands import ROOT
 from tests.support.mail_server import receiving_mail
 from tests.support.people import Member, expect
+from tests.support.programs import need
 
 PORTS = PORT, _ = 18000, 15051  # below the ephemeral ports
 NAME, REDIS_DB = "stack_test", 9
@@ -81,6 +82,8 @@ def running(
     stack: list[str], topology: str, log: Path, *options: str, ports: tuple[int, int] = PORTS
 ) -> Iterator[None]:
     """Runs the stack during the block and deletes its data."""
+    need("haproxy")
+    need("pgbouncer")
     port, grpc_port = ports
     forget(stack)
     with log.open("wb") as output:

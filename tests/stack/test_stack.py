@@ -7,10 +7,10 @@ import asyncio
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
-from pathlib import Path
 from typing import Any
 
 import httpx
+import psutil
 import psycopg2
 import pytest
 from django.conf import settings
@@ -60,7 +60,7 @@ def test_only_processes_that_serve_accounts_have_the_signing_key(stack: Stack) -
     unsigning = {
         name
         for name, pid in read_pids().items()
-        if b"JWT_SIGNING_KEY=none" in Path(f"/proc/{pid}/environ").read_bytes().split(b"\0")
+        if psutil.Process(pid).environ().get("JWT_SIGNING_KEY") == "none"
     }
 
     signing = set(read_pids()) - unsigning

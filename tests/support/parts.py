@@ -6,9 +6,11 @@ import signal
 import subprocess
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
+
+import psutil
 
 from deploy.local.processes import Process
 from deploy.services.servers import BASE_ENVIRONMENT, Server
@@ -114,15 +116,9 @@ class Supervisor:
                 part.restart_after(self._draw.uniform(0.2, 1.0))
 
 
-def _descendants(pid: int) -> Iterator[int]:
-    """A process's descendants, from /proc. A process group would miss PostgreSQL's backends."""
-    children: dict[int, list[int]] = {}
-    for stat in Path("/proc").glob("[0-9]*/stat"):
-        with suppress(OSError):
-            fields = stat.read_text().rpartition(")")[2].split()
-            children.setdefault(int(fields[1]), []).append(int(stat.parent.name))
-    waiting = [pid]
-    while waiting:
-        found = children.get(waiting.pop(), [])
-        yield from found
-        waiting += found
+def _descendants(pid: int) -> list[int]:
+    """A process group would miss PostgreSQL's backends."""
+    try:
+        return [child.pid for child in psutil.Process(pid).children(recursive=True)]
+    except psutil.NoSuchProcess:
+        return []

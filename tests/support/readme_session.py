@@ -8,6 +8,7 @@ from typing import Any
 from django.conf import settings
 
 from deploy.local.conditions import wait_until
+from tests.support.programs import environment_with
 
 API = (settings.BASE_DIR / "docs/api.md").read_text()
 
@@ -43,6 +44,7 @@ def answer(script: str) -> Any:
 def run(script: str) -> "subprocess.CompletedProcess[str]":
     done = subprocess.run(
         ["bash", "-eu", "-o", "pipefail", "-c", script],
+        env=environment_with("bash", "curl"),
         capture_output=True, text=True, timeout=60, check=False,
     )  # fmt: skip
     assert done.returncode == 0, done.stderr

@@ -11,11 +11,19 @@ from redis.crc import key_slot
 from common.redis.nodes import nodes
 from deploy.local.ports import LOOPBACK
 from deploy.local.redis_cluster import Node, RedisClusterServers
+from tests.support.programs import need
 from tests.support.settings import read_settings
 
 # No failover: a test that kills nodes starts a cluster of its own.
 NODE_TIMEOUT_SECONDS = 15.0
 _SETTINGS = ("REDIS_URL", "REDIS_NODES", "REDIS_IS_CLUSTER", "CACHES", "PROBES")
+
+
+def make_cluster(*arguments: Any, **options: Any) -> RedisClusterServers:
+    """Skips the test if Redis's programs are missing."""
+    need("redis-server")
+    need("redis-cli")
+    return RedisClusterServers(*arguments, **options)
 
 
 @pytest.fixture(scope="session")
@@ -24,7 +32,7 @@ def redis_cluster() -> Iterator[RedisClusterServers]:
 
     A test must flush them before it uses them.
     """
-    with RedisClusterServers(replicas=0, node_timeout_seconds=NODE_TIMEOUT_SECONDS) as servers:
+    with make_cluster(replicas=0, node_timeout_seconds=NODE_TIMEOUT_SECONDS) as servers:
         yield servers
 
 

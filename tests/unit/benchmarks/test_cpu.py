@@ -4,8 +4,11 @@ import sys
 import time
 from pathlib import Path
 
+import pytest
+
 from benchmarks.cpu import Meter, find_parent, is_process, read_trees
 from benchmarks.stopwatch import Stopwatch
+from tests.support.programs import need_proc
 
 SECONDS = 0.2
 ENOUGH = SECONDS - 0.02  # /proc counts in steps of 10 ms
@@ -13,6 +16,11 @@ BUSY = f"""
 import time
 while time.process_time() < {SECONDS}: pass
 """
+
+
+@pytest.fixture(autouse=True)
+def _on_linux() -> None:
+    need_proc()
 
 
 def work() -> None:

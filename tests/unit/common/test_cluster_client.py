@@ -14,7 +14,7 @@ from common.errors import OUTAGES
 from common.redis.client import redis_client
 from deploy.local.redis_cluster import RedisClusterServers, Security
 from tests.support.certificates import Authority
-from tests.support.redis_cluster import on_cluster
+from tests.support.redis_cluster import make_cluster, on_cluster
 from upkeep import doctor, probes
 
 pytestmark = [pytest.mark.real, pytest.mark.slow]
@@ -32,7 +32,7 @@ def cluster(redis_cluster: RedisClusterServers) -> Iterator[RedisClusterServers]
 @pytest.fixture
 def own_cluster() -> Iterator[RedisClusterServers]:
     """One whose nodes the test kills."""
-    with RedisClusterServers(replicas=0) as servers, on_cluster(servers):
+    with make_cluster(replicas=0) as servers, on_cluster(servers):
         yield servers
 
 
@@ -103,7 +103,7 @@ def test_each_client_speaks_tls_and_verifies_the_nodes(tmp_path: Path, has_autho
     security = Security("a/b@c", *signer.issue("server", is_for_localhost=False), signer.file)
     authority = signer.file if has_authority else Authority(tmp_path, "other").file
     with (
-        RedisClusterServers(replicas=0, security=security) as servers,
+        make_cluster(replicas=0, security=security) as servers,
         on_cluster(servers, TLS_CA_FILE=authority),
     ):
         for use in (use_client, probes.others()["redis"], check_by_doctor):

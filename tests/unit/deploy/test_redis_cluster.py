@@ -6,6 +6,7 @@ from redis.cluster import ClusterNode, RedisCluster
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.redis_cluster import SLOTS, RedisClusterServers
+from tests.support.redis_cluster import make_cluster
 
 pytestmark = [pytest.mark.real, pytest.mark.slow, pytest.mark.long]
 
@@ -14,7 +15,7 @@ _KEYS = [f"key:{number}" for number in range(2000)]
 
 @pytest.fixture
 def servers() -> Iterator[RedisClusterServers]:
-    with RedisClusterServers() as servers:
+    with make_cluster() as servers:
         yield servers
 
 

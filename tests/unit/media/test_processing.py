@@ -2,7 +2,6 @@
 
 import os
 import signal
-import sys
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
@@ -18,6 +17,7 @@ from media import processing
 from media.processing import Busy, Pending, Refused
 from tests.support import media_samples as samples
 from tests.support.media_samples import COLOURS, card, encoded, half, photo, video
+from tests.support.programs import need_proc
 
 FORMATS = ("JPEG", "PNG", "WEBP", "AVIF", "HEIF")
 IMAGES = {
@@ -199,8 +199,8 @@ def test_a_bad_file_is_refused_with_its_reason(process, name):
         process(make())
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
 def test_refusals_take_little_time_and_memory(process, new_decoders):
+    need_proc()
     process(photo())
     (decoder,) = decoders()
     for name in ("100 megapixels", "start of a huge JPEG", "ten thousand frames", "four hours"):

@@ -9,7 +9,7 @@ from common.redis.cluster_metrics import ClusterMetrics
 from common.redis.cluster_state import SLOTS, read_state
 from deploy.local.conditions import wait_until
 from deploy.local.redis_cluster import Node, RedisClusterServers
-from tests.support.redis_cluster import on_cluster
+from tests.support.redis_cluster import make_cluster, on_cluster
 from upkeep import doctor, probes
 
 pytestmark = [pytest.mark.real, pytest.mark.slow, pytest.mark.long]
@@ -17,7 +17,7 @@ pytestmark = [pytest.mark.real, pytest.mark.slow, pytest.mark.long]
 
 @pytest.fixture(scope="module")
 def cluster() -> Iterator[RedisClusterServers]:
-    with RedisClusterServers(node_timeout_seconds=1.0) as servers, on_cluster(servers):
+    with make_cluster(node_timeout_seconds=1.0) as servers, on_cluster(servers):
         yield servers
 
 

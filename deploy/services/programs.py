@@ -1,0 +1,190 @@
+"""Finds the programs that tests, benchmarks and `make stack` start. Installs nothing.
+
+A program is sought on PATH, then in the system's other folders, and then in the user's cache.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import platform
+import re
+import shutil
+import sys
+from collections.abc import Callable, Iterable
+from pathlib import Path
+
+from deploy.local.errors import DeployError
+
+ELASTICSEARCH_SOURCES = Path(__file__).parent / "elasticsearch"
+JDK_VERSIONS = range(17, 22)  # Elasticsearch 8.11 supports these
+POSTGRES_TOOLS = (
+    *("initdb", "postgres", "psql", "createdb"),
+    *("pg_basebackup", "pg_dump", "pg_restore"),
+)
+# The programs of each download, by the name of its folder in the cache.
+DOWNLOADS = {
+    "postgresql": POSTGRES_TOOLS,
+    "redis": ("redis-server", "redis-cli"),
+    "rabbitmq": ("rabbitmq-server", "rabbitmqctl", "epmd"),
+    "jdk": ("java", "javac", "jar"),
+    "maven": ("mvn",),
+    "haproxy": ("haproxy",),
+    "pgbouncer": ("pgbouncer",),
+    "promtool": ("promtool",),
+    "chromium": ("chromium",),
+    "fonts": ("fonts",),
+    "curl": ("curl",),
+    "openssl": ("openssl",),
+}
+DOWNLOAD_OF = {name: download for download, names in DOWNLOADS.items() for name in names}
+
+_SYSTEM_FOLDERS = ("/usr/local/sbin", "/usr/sbin")  # not on an ordinary user's PATH in Debian
+
+
+def find(name: str) -> Path | None:
+    """The program. For `elasticsearch` this is its folder, and for `fonts` a FONTCONFIG_FILE."""
+    found = _FINDERS.get(name, _find_on_path)(name)
+    if found is None and name in DOWNLOAD_OF:
+        return _first([get_folder(DOWNLOAD_OF[name]) / "bin" / name])
+    return found
+
+
+def get(name: str) -> Path:
+    """Raises DeployError if the program is missing."""
+    found = find(name)
+    if found is None:
+        raise DeployError(describe_missing(name))
+    return found
+
+
+def describe_missing(name: str) -> str:
+    """One line that names the program and says how to get it."""
+    if name == "chromium":
+        return "chromium is missing: run `.venv/bin/playwright install chromium`"
+    if name == "fonts":
+        problem, remedy = "the fonts DejaVu and Noto Color Emoji are missing", "install them"
+    else:
+        problem, remedy = f"{name} is missing", "install it on PATH"
+    download = "`python3 -m deploy.services install` downloads it on Debian and Ubuntu"
+    if name == "elasticsearch":
+        return f"{problem}: `python3 -m deploy.services install` builds it with a JDK and Maven"
+    return f"{problem}: {remedy}; {download}" if name in DOWNLOAD_OF else f"{problem}: {remedy}"
+
+
+def is_ci() -> bool:
+    """Whether a missing program is an error, and no reason to skip tests."""
+    return os.environ.get("CI", "").lower() in ("true", "1")
+
+
+def get_cache() -> Path:
+    """All clones of a user share it."""
+    return Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "microblog-services"
+
+
+def get_folder(download: str) -> Path:
+    """The folder of one of DOWNLOADS, which fits only this release of the operating system."""
+    cache = get_cache()
+    if download == "postgresql" and os.geteuid() == 0:
+        # PostgreSQL refuses to run as root, and no other user can enter root's home.
+        cache = Path("/var/cache") / cache.name
+    try:
+        release = platform.freedesktop_os_release()
+    except OSError:
+        release = {}
+    system = [release.get("ID"), release.get("VERSION_CODENAME"), platform.machine()]
+    return cache / "-".join(filter(None, system)) / download
+
+
+def get_elasticsearch_home() -> Path:
+    """The folder of the Elasticsearch that is built from ELASTICSEARCH_SOURCES."""
+    digest = hashlib.sha256()
+    for source in sorted(path for path in ELASTICSEARCH_SOURCES.rglob("*") if path.is_file()):
+        digest.update(source.relative_to(ELASTICSEARCH_SOURCES).as_posix().encode())
+        digest.update(source.read_bytes())
+    return get_cache() / f"elasticsearch-8.11.0-{digest.hexdigest()[:12]}"
+
+
+def _first(paths: Iterable[Path | None]) -> Path | None:
+    return next((path for path in paths if path is not None and os.path.exists(path)), None)
+
+
+def _find_on_path(name: str) -> Path | None:
+    found = shutil.which(name) or shutil.which(name, path=os.pathsep.join(_SYSTEM_FOLDERS))
+    return Path(found).absolute() if found else None
+
+
+def _newest_first(folder: Path, pattern: str) -> list[Path]:
+    """By the numbers in their paths."""
+    found = folder.glob(pattern)
+    return sorted(found, key=lambda path: list(map(int, re.findall(r"\d+", str(path)))))[::-1]
+
+
+def _find_postgres_tool(name: str) -> Path | None:
+    """All tools come from the folder of one server, so that their versions match."""
+    initdb = _find_on_path("initdb")
+    folders = [initdb.resolve().parent] if initdb else []
+    folders += _newest_first(Path("/usr/lib/postgresql"), "*/bin")
+    return _first(folder / name for folder in folders if (folder / "postgres").exists())
+
+
+def _find_rabbitmq_tool(name: str) -> Path | None:
+    found = _find_on_path(name)
+    if found is None or found.resolve().parent in (Path("/usr/sbin"), Path("/usr/bin")):
+        # A distribution's script in these folders would switch to RabbitMQ's own user.
+        return _first([Path("/usr/lib/rabbitmq/bin") / name])
+    return found
+
+
+def _find_jdk_tool(name: str) -> Path | None:
+    """From a JDK that has a compiler and that Elasticsearch supports."""
+    homes = [Path(home) for home in (os.environ.get("JAVA_HOME"),) if home]
+    homes += [javac.resolve().parent.parent for javac in (_find_on_path("javac"),) if javac]
+    homes += sorted(Path("/usr/lib/jvm").glob("*"))
+    return _first(
+        home / "bin" / name
+        for home in homes
+        if _read_jdk_version(home) in JDK_VERSIONS and (home / "bin/javac").exists()
+    )
+
+
+def _read_jdk_version(home: Path) -> int:
+    try:
+        release = (home / "release").read_text()
+    except OSError:
+        return 0
+    version = re.search(r'^JAVA_VERSION="(\d+)', release, re.MULTILINE)
+    return int(version[1]) if version else 0
+
+
+def _find_chromium(_: str) -> Path | None:
+    """Prefers the headless shell, which opens a page in a third of the whole browser's time."""
+    names = ("chromium-headless-shell", "chromium", "google-chrome", "google-chrome-stable")
+    # A snap cannot read the profile that Playwright writes to /tmp.
+    found = [path for path in map(_find_on_path, names) if path and path.parts[1] != "snap"]
+    caches = Path.home() / "Library/Caches" if sys.platform == "darwin" else get_cache().parent
+    playwright = Path(os.environ.get("PLAYWRIGHT_BROWSERS_PATH") or caches / "ms-playwright")
+    found += _newest_first(playwright, "chromium_headless_shell-*/*/*headless[-_]shell")
+    found += [
+        Path(f"/Applications/{name}.app/Contents/MacOS/{name}")
+        for name in ("Chromium", "Google Chrome")
+    ]
+    return _first(found)
+
+
+def _find_fonts(_: str) -> Path | None:
+    if sys.platform == "darwin":
+        return Path(os.devnull)  # macOS has fonts of its own, and no fontconfig
+    fonts = Path("/usr/share/fonts")
+    has_both = all(any(fonts.rglob(name)) for name in ("DejaVuSans.ttf", "Noto*Emoji*.ttf"))
+    return _first([Path("/etc/fonts/fonts.conf")]) if has_both else None
+
+
+_FINDERS: dict[str, Callable[[str], Path | None]] = {
+    **dict.fromkeys(POSTGRES_TOOLS, _find_postgres_tool),
+    **dict.fromkeys(("rabbitmq-server", "rabbitmqctl"), _find_rabbitmq_tool),
+    **dict.fromkeys(DOWNLOADS["jdk"], _find_jdk_tool),
+    "elasticsearch": lambda _: _first([get_elasticsearch_home()]),
+    "chromium": _find_chromium,
+    "fonts": _find_fonts,
+}

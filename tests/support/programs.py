@@ -1,0 +1,32 @@
+"""Tests install nothing. A test is skipped if its program is missing, and fails if `CI=true`."""
+
+import os
+from pathlib import Path
+from typing import NoReturn
+
+import pytest
+
+from deploy.services import programs
+
+
+def need(name: str) -> Path:
+    """The program, as `deploy/services/programs.py:find` names it."""
+    return programs.find(name) or _give_up(programs.describe_missing(name))
+
+
+def need_proc() -> None:
+    if not Path("/proc/self/stat").exists():
+        _give_up("/proc is missing: run this test on Linux")
+
+
+def environment_with(*names: str) -> dict[str, str]:
+    """This process's environment, with these programs on PATH, for a shell script."""
+    environment = dict(os.environ)  # noqa: TID251 the child inherits it
+    folders = [str(need(name).parent) for name in names]
+    return environment | {"PATH": os.pathsep.join([*folders, environment["PATH"]])}
+
+
+def _give_up(reason: str) -> NoReturn:
+    if programs.is_ci():
+        pytest.fail(f"{reason} (CI=true skips no test)", pytrace=False)
+    pytest.skip(reason, allow_module_level=True)
