@@ -7,11 +7,16 @@ from django.conf import settings
 from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.testbed import Testbed
+from deploy.local.errors import DeployError
+from deploy.services import lifecycle
 
 
 def prepare(_: Testbed) -> Comparison:
     """Needs the servers down. They stay up after the last round, for the other rows."""
-    run("install")
+    try:
+        lifecycle.install(optional=())  # in this process, so that it can ask at the terminal
+    except DeployError as error:
+        raise CheckFailed(str(error)) from error
     return Comparison(ours=_start)
 
 

@@ -41,7 +41,7 @@ def describe_listener(port: int) -> str:
         with suppress(OSError):
             if any(str(handle.readlink()) in sockets for handle in (process / "fd").iterdir()):
                 return _describe(process)
-    return "another process (run as root to see which)"
+    return f"another process: as root, `lsof -i :{port}` shows which"
 
 
 def _listening_inodes(port: int) -> set[str]:

@@ -14,7 +14,8 @@ from pathlib import Path
 from deploy.local.errors import DeployError
 from deploy.local.interrupts import delayed_interrupts
 
-ENDED = "ZX"  # states in /proc/PID/stat: zombie and dead
+PROC = Path("/proc")
+ENDED = ("Z", "X")  # states of a process: zombie and dead
 
 
 @dataclass(frozen=True)
@@ -54,26 +55,39 @@ class Process:
 
 def identify(pid: int) -> str | None:
     """Differs for a later process with the same pid; None if the process has ended."""
-    fields = _read_stat(pid)
-    if not fields or fields[0] in ENDED:
-        return None
-    boot = Path("/proc/sys/kernel/random/boot_id").read_text().strip()
-    started_at_tick = fields[19]
-    return f"{boot}:{started_at_tick}"
+    state, start = _read_state_and_start(pid)
+    return start if state and state not in ENDED else None
 
 
 def is_zombie(pid: int) -> bool:
-    fields = _read_stat(pid)
-    return bool(fields) and fields[0] in ENDED
+    return _read_state_and_start(pid)[0] in ENDED
 
 
-def _read_stat(pid: int) -> list[str]:
-    """The fields from the state on; empty if there is no such process."""
+def _read_state_and_start(pid: int) -> tuple[str, str]:
+    """Both are empty if there is no such process."""
+    if not (PROC / "self/stat").exists():
+        return _ask_ps(pid)
     try:
-        stat = Path(f"/proc/{pid}/stat").read_text()
+        fields = (PROC / f"{pid}/stat").read_text().rpartition(")")[2].split()
     except (FileNotFoundError, ProcessLookupError):
-        return []
-    return stat.rpartition(")")[2].split()
+        return "", ""
+    boot = (PROC / "sys/kernel/random/boot_id").read_text().strip()
+    started_at_tick = fields[19]
+    return fields[0], f"{boot}:{started_at_tick}"
+
+
+def _ask_ps(pid: int) -> tuple[str, str]:
+    """For systems without /proc, such as macOS. The time must read the same in every shell."""
+    done = subprocess.run(
+        ["ps", "-o", "stat=", "-o", "lstart=", "-p", str(pid)],
+        env={"PATH": os.defpath, "LC_ALL": "C", "TZ": "UTC"},
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    state, _, start = " ".join(done.stdout.split()).partition(" ")
+    return state[:1], start
 
 
 def spawn(
@@ -83,7 +97,8 @@ def spawn(
     log: Path,
     folder: Path,
     environment: dict[str, str],
-    user: str | None = None,
+    user: int | None = None,
+    group: int | None = None,
 ) -> Process:
     """Starts `command` and writes its pid to `record`."""
     with delayed_interrupts(), log.open("wb") as output:
@@ -93,7 +108,7 @@ def spawn(
                 cwd=folder,
                 env=environment,
                 user=user,
-                group=user,
+                group=group,
                 extra_groups=None if user is None else [],
                 stdin=subprocess.DEVNULL,
                 stdout=output,

@@ -3,11 +3,8 @@
 from __future__ import annotations
 
 import argparse
-import fcntl
-import os
 import sys
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 
 from deploy.local.errors import DeployError
 from deploy.local.interrupts import Interrupted, raise_on_interrupts
@@ -21,9 +18,10 @@ Runs the four servers that the tests need, on 127.0.0.1 and on ports of their ow
   RabbitMQ       5673   user test, password test; management on 15673
   Elasticsearch  9201   8.11.0, no password
 
-Uses docker-compose.test.yml if a Docker engine answers; otherwise Debian's packages, and
-Maven Central for Elasticsearch. Programs that tests start themselves, such as haproxy, are
-Debian's in both cases. Data and logs stay in .services/; Redis starts empty.
+Uses docker-compose.test.yml if a Docker engine answers, and otherwise this machine's programs.
+On Debian and Ubuntu, missing programs are downloaded into ~/.cache/microblog-services without
+root. So are the programs that tests start themselves, such as haproxy. Nothing is installed
+system-wide. Data and logs stay in .services/; Redis starts empty.
 Run it in the root of the repository.
 """
 
@@ -51,9 +49,7 @@ def main() -> int:
 
     raise_on_interrupts()
     try:
-        _make_folders()
-        with _one_at_a_time():
-            command()
+        command()
     except Interrupted as error:
         print(f"services: {error}", file=sys.stderr)
         return error.exit_status
@@ -61,26 +57,6 @@ def main() -> int:
         print(f"services: {error}", file=sys.stderr)
         return 1
     return 0
-
-
-def _make_folders() -> None:
-    for folder in (lifecycle.DATA, lifecycle.LOGS, lifecycle.RECORDS):
-        folder.mkdir(exist_ok=True)
-        if not os.access(folder, os.W_OK):
-            raise DeployError(f"{folder} belongs to another user: remove it, or run as that user")
-        folder.chmod(0o755)  # despite any umask: PostgreSQL's user must be able to enter
-    (lifecycle.DATA / "clone").write_text(f"{lifecycle.CLONE}\n")
-
-
-@contextmanager
-def _one_at_a_time() -> Iterator[None]:
-    with (lifecycle.DATA / "lock").open("w") as lock:
-        try:
-            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
-            lifecycle.print_line("waiting for another start or stop in this clone")
-            fcntl.flock(lock, fcntl.LOCK_EX)
-        yield
 
 
 if __name__ == "__main__":

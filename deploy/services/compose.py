@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import shutil
 import subprocess
-from contextlib import suppress
 from pathlib import Path
 
 from deploy.local.errors import DeployError
-from deploy.local.interrupts import delayed_interrupts
 
 
 def is_docker_available() -> bool:
@@ -34,23 +32,27 @@ class Compose:
     def __init__(self, file: Path) -> None:
         self.command = ["docker", "compose", "-f", str(file)]
 
-    def start(self) -> None:
-        try:
-            self._run("up", "--detach", "--wait")
-        except BaseException:
-            with delayed_interrupts(), suppress(DeployError):
-                self.stop()
-            raise
+    def list_running(self) -> set[str]:
+        return self._list("ps", "--services", "--status", "running")
 
-    def stop(self) -> None:
-        """Keeps the containers and their data."""
-        self._run("stop")
+    def has_image(self, service: str) -> bool:
+        images = self._list("config", "--images", service)
+        return all(_succeeds(["docker", "image", "inspect", image]) for image in images)
+
+    def pull(self, service: str) -> None:
+        self._run("pull", service)
+
+    def start(self, *services: str) -> None:
+        """Returns when they are healthy."""
+        self._run("up", "--detach", "--wait", *services)
+
+    def stop(self, *services: str) -> None:
+        """Stops all if none is named. Keeps the containers and their data."""
+        self._run("stop", *services)
 
     def show_status(self) -> None:
         self._run("ps", "--all")
-        if self._list("ps", "--services", "--status", "running") != self._list(
-            "config", "--services"
-        ):
+        if self.list_running() != self._list("config", "--services"):
             raise DeployError("not all containers are running")
 
     def _list(self, *words: str) -> set[str]:

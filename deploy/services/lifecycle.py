@@ -1,16 +1,22 @@
-"""Start, stop, status and install: what `python3 -m deploy.services` does."""
+"""Start, stop, status and install: what `python3 -m deploy.services` and `make test` do."""
 
 from __future__ import annotations
 
+import fcntl
+import os
 import time
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager
+from functools import partial
 from pathlib import Path
 
 from deploy.local import ports
-from deploy.local.errors import DeployError
+from deploy.local.errors import DeployError, ServersUnavailable
 from deploy.local.interrupts import delayed_interrupts
 from deploy.local.recorded import Process, find_recorded, spawn
-from deploy.services import packages
+from deploy.services import installation, programs
 from deploy.services.compose import Compose, is_docker_available
+from deploy.services.needs import FURTHER, OF_SERVERS, SERVICES, Service
 from deploy.services.servers import BASE_ENVIRONMENT, Server, list_servers
 
 CLONE = Path(__file__).resolve().parents[2]
@@ -24,40 +30,174 @@ START_SECONDS = 120
 STOP_SECONDS = 20
 
 
-def start() -> None:
-    servers = list_servers(DATA, clone=CLONE)
-    absent = [server for server in servers if _find(server) is None]
-    if absent == servers and is_docker_available():
-        _install_for_tests()
-        DOCKER_MARKER.touch()
-        CONTAINERS.start()
-        return
-    if not absent and all(server.is_ready() for server in servers):
-        print_line("already running: " + _list_ports(servers))
-        return
-    DOCKER_MARKER.unlink(missing_ok=True)
-    _refuse_taken_ports(absent)
-    install()
+@contextmanager
+def _locked() -> Iterator[None]:
+    """One start or stop at a time in a clone. Makes the folders of .services."""
+    for folder in (DATA, LOGS, RECORDS):
+        folder.mkdir(exist_ok=True)
+        if not os.access(folder, os.W_OK):
+            raise DeployError(f"{folder} belongs to another user: remove it, or run as that user")
+        folder.chmod(0o755)  # despite any umask: PostgreSQL's user must be able to enter
+    (DATA / "clone").write_text(f"{CLONE}\n")
+    with (DATA / "lock").open("w") as lock:
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            print_line("waiting for another start or stop in this clone")
+            fcntl.flock(lock, fcntl.LOCK_EX)
+        yield
 
-    before = time.monotonic()
-    started: list[Server] = []
+
+@contextmanager
+def _undoing() -> Iterator[ExitStack]:
+    """An ExitStack whose callbacks no interrupt cuts short."""
+    undo = ExitStack()
     try:
-        for server in absent:
-            server.prepare()
-            started.append(server)
-            spawn(
-                server.command(),
-                record=_record(server),
-                log=_log(server),
-                folder=server.folder,
-                environment=BASE_ENVIRONMENT | server.environment,
-                user=server.user,
-            )
-        _wait_until_ready(servers, since=before)
-    except BaseException:
+        yield undo
+    finally:
         with delayed_interrupts():
-            _stop(started)
-        raise
+            undo.close()
+
+
+@contextmanager
+def running(*, is_full: bool = False) -> Iterator[None]:
+    """Runs the servers during the block, and afterwards stops those that it started.
+
+    Leaves out each server whose variable names another one. With `is_full`, it gets the programs
+    of all four servers even beside Docker, because tests/chaos starts servers of its own.
+    Raises ServersUnavailable if the servers cannot be had.
+    """
+    services = [service for service in SERVICES if not service.is_replaced]
+    further = (*FURTHER, *OF_SERVERS) if is_full else FURTHER
+    with _undoing() as undo:
+        with _locked():
+            _start(services, undo, required=further if programs.is_ci() else (), optional=further)
+        yield
+
+
+def is_started_here(port: int) -> bool:
+    """Whether `make services` or `make test` of this clone runs the server on this port."""
+    for service in SERVICES:
+        if service.port == port:
+            if DOCKER_MARKER.exists():
+                return service.container in CONTAINERS.list_running()
+            return any(_find(server) for server in _list_servers([service]))
+    return False
+
+
+def start() -> None:
+    """Leaves out a server only if its port is taken and its variable names another one."""
+    services = [s for s in SERVICES if not (s.is_replaced and ports.is_taken(s.port))]
+    with _locked(), _undoing() as undo:
+        _start(services, undo, optional=FURTHER)
+        undo.pop_all()
+
+
+def start_with(required: Sequence[str]) -> None:
+    """Starts all four servers, and gets these programs in place of those of the tests."""
+    with _locked(), _undoing() as undo:
+        _start(SERVICES, undo, required=required)
+        undo.pop_all()
+
+
+def install(required: Sequence[str] = OF_SERVERS, optional: Sequence[str] = FURTHER) -> None:
+    """Gets programs: by default all that tests start, those of the servers included."""
+    with _locked():
+        _report(installation.install([*required, *optional]), required=required)
+
+
+def _start(
+    services: Sequence[Service],
+    undo: ExitStack,
+    *,
+    required: Sequence[str] = (),
+    optional: Sequence[str] = (),
+) -> None:
+    """Gets missing programs and starts the servers that are down. `undo` stops these again."""
+    in_docker = not any(map(_find, _list_servers(SERVICES))) and is_docker_available()
+    if in_docker:
+        up = CONTAINERS.list_running()
+        down = [service for service in services if service.container not in up]
+        images = [_plan_pull(s) for s in down if not CONTAINERS.has_image(s.container)]
+        of_servers = [image.name for image in images]
+        names = [*required, *optional]
+    else:
+        images = []
+        of_servers = [name for service in services for name in service.programs]
+        names = [*of_servers, *required, *optional]
+        if lacking := [name for name in of_servers if not installation.can_have(name)]:
+            raise _explain_unavailable(f"no Docker, no apt, and no {', '.join(lacking)}")
+        _refuse_taken_ports([s for s in _list_servers(services) if _find(s) is None])
+
+    problems = installation.install(names, images)
+    if lacking := [name for name in of_servers if name in problems]:
+        raise _explain_unavailable(problems[lacking[0]])
+    _report(problems, required=required)
+
+    if in_docker:
+        _start_containers(services, down, undo)
+    else:
+        _start_processes(_list_servers(services), undo)
+
+
+def _plan_pull(service: Service) -> installation.Step:
+    pull = partial(CONTAINERS.pull, service.container)
+    return installation.Step(f"{service.name} image", service.image_megabytes, "Docker", pull)
+
+
+def _explain_unavailable(problem: str) -> ServersUnavailable:
+    return ServersUnavailable(
+        f"the test servers are not available ({problem}). `make services` gets them by Docker, or "
+        "downloads them on Debian and Ubuntu. To use servers of your own, set DATABASE_URL, "
+        "REDIS_URL, RABBITMQ_URL and ELASTICSEARCH_URL."
+    )
+
+
+def _report(problems: dict[str, str], *, required: Sequence[str]) -> None:
+    if errors := {problems[name]: None for name in required if name in problems}:
+        raise DeployError("\n".join(errors))
+    for problem in dict.fromkeys(problems.values()):
+        print_line(f"some tests will be skipped: {problem}")
+
+
+def _start_containers(
+    services: Sequence[Service], down: Sequence[Service], undo: ExitStack
+) -> None:
+    if not services:  # Compose would start all
+        return
+    DOCKER_MARKER.touch()
+    if down:
+        undo.callback(_stop_containers, *(service.container for service in down))
+    CONTAINERS.start(*(service.container for service in services))
+
+
+def _stop_containers(*containers: str) -> None:
+    CONTAINERS.stop(*containers)
+    if not CONTAINERS.list_running():
+        DOCKER_MARKER.unlink(missing_ok=True)
+
+
+def _start_processes(servers: list[Server], undo: ExitStack) -> None:
+    DOCKER_MARKER.unlink(missing_ok=True)
+    absent = [server for server in servers if _find(server) is None]
+    if not absent and all(server.is_ready() for server in servers):
+        if servers:
+            print_line("already running: " + _list_ports(servers))
+        return
+    before = time.monotonic()
+    undo.callback(_stop, absent)
+    for server in absent:
+        server.prepare()
+        spawn(
+            server.command(),
+            record=_record(server),
+            log=_log(server),
+            folder=server.folder,
+            environment=BASE_ENVIRONMENT | server.environment,
+            user=server.user,
+            group=server.group,
+        )
+    _wait_until_ready(servers, since=before)
 
 
 def _refuse_taken_ports(servers: list[Server]) -> None:
@@ -88,12 +228,12 @@ def _wait_until_ready(servers: list[Server], *, since: float) -> None:
         time.sleep(0.1)
 
 
+@_locked()
 def stop() -> None:
     if DOCKER_MARKER.exists():
-        CONTAINERS.stop()
-        DOCKER_MARKER.unlink()
+        _stop_containers()
         return
-    servers = list_servers(DATA, clone=CLONE)
+    servers = _list_servers(SERVICES)
     if not any(_find(server) for server in servers):
         print_line("no server is running")
         return
@@ -116,14 +256,15 @@ def _stop(servers: list[Server]) -> None:
             if not process.wait_for_end(server.stop_signal, deadline=deadline):
                 print_line(f"{server.name} did not stop within {STOP_SECONDS} s: killed")
                 process.kill()
-            _record(server).unlink()
+            _record(server).unlink(missing_ok=True)
 
 
+@_locked()
 def status() -> None:
     if DOCKER_MARKER.exists():
         CONTAINERS.show_status()
         return
-    servers = [server for server in list_servers(DATA, clone=CLONE) if not server.is_helper]
+    servers = [server for server in _list_servers(SERVICES) if not server.is_helper]
     down = []
     for server in servers:
         process = _find(server)
@@ -136,21 +277,12 @@ def status() -> None:
         raise DeployError(f"not ready: {', '.join(down)}")
 
 
-def install() -> None:
-    """All programs that tests start, those of the servers included."""
-    packages.install(packages.OF_SERVERS)
-    if not packages.get_elasticsearch_home().exists():
-        print_line("downloading Elasticsearch 8.11.0 ...")
-        packages.make_elasticsearch()
-    _install_for_tests()
-
-
-def _install_for_tests() -> None:
-    """The servers start without these programs."""
-    try:
-        packages.install(packages.OF_TESTS)
-    except DeployError as error:
-        print_line(f"some tests will fail: {error}")
+def _list_servers(services: Sequence[Service]) -> list[Server]:
+    """Their processes without Docker."""
+    names = {service.name for service in services}
+    if "rabbitmq" in names:
+        names.add("epmd")
+    return [server for server in list_servers(DATA, clone=CLONE) if server.name in names]
 
 
 def _record(server: Server) -> Path:

@@ -88,12 +88,17 @@ def get_folder(download: str) -> Path:
     if download == "postgresql" and os.geteuid() == 0:
         # PostgreSQL refuses to run as root, and no other user can enter root's home.
         cache = Path("/var/cache") / cache.name
-    try:
-        release = platform.freedesktop_os_release()
-    except OSError:
-        release = {}
+    release = read_release()
     system = [release.get("ID"), release.get("VERSION_CODENAME"), platform.machine()]
     return cache / "-".join(filter(None, system)) / download
+
+
+def read_release() -> dict[str, str]:
+    """The fields of /etc/os-release, which only Linux has."""
+    try:
+        return platform.freedesktop_os_release()
+    except OSError:
+        return {}
 
 
 def get_elasticsearch_home() -> Path:
@@ -130,7 +135,7 @@ def _find_postgres_tool(name: str) -> Path | None:
 
 def _find_rabbitmq_tool(name: str) -> Path | None:
     found = _find_on_path(name)
-    if found is None or found.resolve().parent in (Path("/usr/sbin"), Path("/usr/bin")):
+    if found is None or found.parent.resolve() in (Path("/usr/sbin"), Path("/usr/bin")):
         # A distribution's script in these folders would switch to RabbitMQ's own user.
         return _first([Path("/usr/lib/rabbitmq/bin") / name])
     return found

@@ -10,12 +10,16 @@ import base64
 import hashlib
 import http.client
 import os
+import pwd
+import re
 import shutil
 import signal
 import socket
 import subprocess
+import sys
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass, field
 from http import HTTPStatus
 from pathlib import Path
@@ -24,12 +28,6 @@ from deploy.local import ports
 from deploy.local.errors import DeployError
 from deploy.local.recorded import is_zombie
 from deploy.services import programs
-from deploy.services.packages import (
-    RABBITMQ,
-    find_jdk,
-    find_postgres_tools,
-    get_elasticsearch_home,
-)
 
 
 @dataclass(frozen=True)
@@ -54,7 +52,7 @@ DATABASE = "test_db"
 # The servers do not inherit the caller's environment: a PGDATA or RABBITMQ_* would change them.
 BASE_ENVIRONMENT = {
     "PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
-    "LANG": "C.UTF-8",
+    "LANG": "en_US.UTF-8" if sys.platform == "darwin" else "C.UTF-8",
     "TZ": "UTC",
 }
 
@@ -67,7 +65,8 @@ class Server:
     command: Callable[[], list[str]]
     is_ready: Callable[[], bool]
     folder: Path
-    user: str | None = None
+    user: int | None = None  # None means the caller
+    group: int | None = None
     environment: dict[str, str] = field(default_factory=dict)
     stop_signal: signal.Signals = signal.SIGTERM
     is_helper: bool = False
@@ -90,7 +89,7 @@ def _epmd(data: Path, at: Ports) -> Server:
         name="epmd",
         ports=(at.epmd,),
         prepare=lambda: _make_folder(folder),
-        command=lambda: ["epmd", "-port", str(at.epmd), "-address", ports.LOOPBACK],
+        command=lambda: [_get("epmd"), "-port", str(at.epmd), "-address", ports.LOOPBACK],
         is_ready=lambda: ports.accepts(at.epmd),
         folder=folder,
         is_helper=True,
@@ -131,7 +130,7 @@ def _rabbitmq(data: Path, at: Ports) -> Server:
         name="rabbitmq",
         ports=(at.rabbitmq, at.rabbitmq_management, at.rabbitmq_distribution),
         prepare=prepare,
-        command=lambda: [str(RABBITMQ)],
+        command=lambda: [_get("rabbitmq-server")],
         is_ready=is_ready,
         folder=folder,
         environment={
@@ -166,7 +165,7 @@ def _elasticsearch(data: Path, at: Ports) -> Server:
         _make_folder(folder / "config")
 
     def command() -> list[str]:
-        home, jdk = get_elasticsearch_home(), find_jdk()
+        home = _get("elasticsearch")
         settings = {
             "path.home": home,
             "path.data": folder / "data",
@@ -181,7 +180,7 @@ def _elasticsearch(data: Path, at: Ports) -> Server:
             "cluster.routing.allocation.disk.threshold_enabled": "false",
         }
         return [
-            f"{jdk}/bin/java",
+            _get("java"),
             "-Xms512m",
             "-Xmx512m",
             "-XX:+UseSerialGC",  # a fifth less CPU at the start
@@ -233,7 +232,7 @@ def _redis(data: Path, at: Ports) -> Server:
         ports=(at.redis,),
         prepare=lambda: _make_folder(folder),
         command=lambda: [
-            str(programs.get("redis-server")),
+            _get("redis-server"),
             *(word for option in options.items() for word in option),
         ],
         is_ready=is_ready,
@@ -242,20 +241,18 @@ def _redis(data: Path, at: Ports) -> Server:
 
 
 def _postgres(data: Path, at: Ports, *, clone: Path) -> Server:
-    # PostgreSQL refuses to run as root. The package's user runs it, in a folder that it can enter.
-    user = "postgres" if os.geteuid() == 0 else None
+    # PostgreSQL refuses to run as root. Another user runs it, in a folder that this user can enter.
     base = data
-    if user is not None and not _is_reachable_by_all(data):
+    if os.geteuid() == 0 and not _is_reachable_by_all(data):
         digest = hashlib.sha256(str(clone).encode()).hexdigest()[:12]
         base = Path("/var/tmp") / f"microblog-services-{digest}"
     folder = base / "postgres"
-
-    def tool(name: str) -> str:
-        return f"{find_postgres_tools()}/{name}"
+    user, group = _choose_postgres_user(folder)
 
     def cluster() -> Path:
         """One per version: PostgreSQL does not read the files of another one."""
-        return folder / f"data-{Path(tool('')).parent.name}"
+        version = subprocess.check_output([_get("postgres"), "-V"], env=BASE_ENVIRONMENT, text=True)
+        return folder / f"data-{re.findall('[0-9]+', version)[0]}"
 
     def prepare() -> None:
         _make_folder(base)
@@ -273,9 +270,9 @@ def _postgres(data: Path, at: Ports, *, clone: Path) -> Server:
         password.write_text(PASSWORD)
         password.chmod(0o644)
         # `test` owns the cluster and so is a superuser, like POSTGRES_USER in the official image.
-        initdb = [tool("initdb"), "-D", str(unfinished), "-U", USER, "--pwfile", str(password)]
-        run([*initdb, "--auth=scram-sha-256", "--encoding=UTF8", "--locale=C.UTF-8", "--no-sync"])
-        single = [tool("postgres"), "--single", "-D", str(unfinished), "postgres"]
+        initdb = [_get("initdb"), "-D", str(unfinished), "-U", USER, "--pwfile", str(password)]
+        run([*initdb, "--auth=scram-sha-256", "--encoding=UTF8", "--no-sync"])
+        single = [_get("postgres"), "--single", "-D", str(unfinished), "postgres"]
         run(single, f"CREATE DATABASE {DATABASE}\n")
         unfinished.rename(cluster())
 
@@ -292,7 +289,7 @@ def _postgres(data: Path, at: Ports, *, clone: Path) -> Server:
             cwd=folder,
             env=BASE_ENVIRONMENT,
             user=user,
-            group=user,
+            group=group,
             extra_groups=groups,
             input=stdin,
             stdout=subprocess.PIPE,
@@ -308,7 +305,7 @@ def _postgres(data: Path, at: Ports, *, clone: Path) -> Server:
     def is_ready() -> bool:
         address = f"postgresql://{USER}:{PASSWORD}@{ports.LOOPBACK}:{at.postgres}/{DATABASE}"
         answer = subprocess.run(
-            [tool("psql"), "-qtA", "-c", "select 1", f"{address}?connect_timeout=2"],
+            [_get("psql"), "-qtA", "-c", "select 1", f"{address}?connect_timeout=2"],
             cwd="/",
             env=BASE_ENVIRONMENT,
             stdin=subprocess.DEVNULL,
@@ -331,24 +328,40 @@ def _postgres(data: Path, at: Ports, *, clone: Path) -> Server:
         ports=(at.postgres,),
         prepare=prepare,
         command=lambda: [
-            *(tool("postgres"), "-D", str(cluster())),
+            *(_get("postgres"), "-D", str(cluster())),
             *(word for name, value in options.items() for word in ("-c", f"{name}={value}")),
         ],
         is_ready=is_ready,
         folder=folder,
         user=user,
+        group=group,
         stop_signal=signal.SIGINT,  # SIGTERM would wait until all clients disconnect
     )
 
 
-def _make_folder(folder: Path, *, owner: str | None = None) -> None:
+def _get(program: str) -> str:
+    return str(programs.get(program))
+
+
+def _choose_postgres_user(folder: Path) -> tuple[int | None, int | None]:
+    """The ids of a user and a group for root: `postgres`, unless it is missing or came later."""
+    if os.geteuid() != 0:
+        return None, None
+    user = pwd.getpwnam("nobody")
+    if not (folder.exists() and folder.stat().st_uid == user.pw_uid):
+        with suppress(KeyError):
+            user = pwd.getpwnam("postgres")
+    return user.pw_uid, user.pw_gid
+
+
+def _make_folder(folder: Path, *, owner: int | None = None) -> None:
     folder.mkdir(exist_ok=True)
     if owner is None:
         if folder.stat().st_uid != os.geteuid():
             raise DeployError(f"{folder} belongs to another user: remove it, or run as that user")
         folder.chmod(0o755)  # despite any umask: PostgreSQL's user must be able to enter
     else:
-        shutil.chown(folder, owner, owner)
+        shutil.chown(folder, owner)
         folder.chmod(0o700)
 
 

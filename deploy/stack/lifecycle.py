@@ -21,7 +21,7 @@ from deploy.local.interrupts import Interrupted, delayed_interrupts
 from deploy.local.processes import ROOT
 from deploy.local.recorded import Process, find_recorded, write_record
 from deploy.local.redis_cluster import RedisClusterServers
-from deploy.services import packages
+from deploy.services import lifecycle as services
 from deploy.stack import data, pgbouncer
 from deploy.stack.environment import Options, make_environment
 from deploy.stack.readiness import readiness_check
@@ -71,9 +71,11 @@ class Stack:
         with ExitStack() as stack:
             stack.callback(self.record.unlink)
             _refuse_taken_ports(chosen)
-            packages.install(["haproxy", "pgbouncer"])
+            needed = ["haproxy", "pgbouncer", *(["redis-server", "redis-cli"] * on_cluster)]
             if starts_servers:
-                _start_servers()
+                services.start_with(needed)
+            else:
+                services.install(needed, optional=())
             options = Options(
                 name=self.name,
                 folder=self.folder,
@@ -253,15 +255,6 @@ def _refuse_taken_ports(chosen: dict[str, int]) -> None:
         if ports.is_taken(port):
             listener = ports.describe_listener(port)
             raise DeployError(f"{name.lower()}: port {port} is taken by {listener}")
-
-
-def _start_servers() -> None:
-    services = [sys.executable, "-m", "deploy.services"]
-    status = subprocess.run([*services, "status"], cwd=ROOT, capture_output=True, check=False)
-    if status.returncode == 0:
-        return
-    if subprocess.run([*services, "start"], cwd=ROOT, check=False).returncode != 0:
-        raise DeployError("the servers did not start: see above")
 
 
 def _manage(command: str, environment: dict[str, str], *options: str) -> None:

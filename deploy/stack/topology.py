@@ -8,6 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
+from deploy.services import programs
+
 SERVICES = ("accounts", "tweets", "feed", "search", "notifications", "media")
 # These run in the processes of notifications and of media.
 _GUESTS = ("moderation", "archives")
@@ -84,7 +86,7 @@ def list_programs(topology: str, ports: dict[str, int], folder: str) -> list[Pro
     webs = _split_webs(ports) if is_split else _whole_webs(ports)
     return [
         Program("proxy", _haproxy("services" if is_split else "one")),
-        Program(PGBOUNCER, ["pgbouncer", f"{folder}/pgbouncer.ini"]),
+        Program(PGBOUNCER, [str(programs.get("pgbouncer")), f"{folder}/pgbouncer.ini"]),
         *webs,
         *_live_servers(ports),
         *_media_servers(ports),
@@ -95,7 +97,8 @@ def list_programs(topology: str, ports: dict[str, int], folder: str) -> list[Pro
 
 def _haproxy(layout: str) -> list[str]:
     files = ("deploy/stack/haproxy.cfg", f"deploy/stack/{layout}.cfg")
-    return ["haproxy", "-W", "-db", *(word for file in files for word in ("-f", file))]
+    options = [word for file in files for word in ("-f", file)]
+    return [str(programs.get("haproxy")), "-W", "-db", *options]
 
 
 def _whole_webs(ports: dict[str, int]) -> Iterator[Program]:

@@ -70,7 +70,7 @@ def _copy(deployment: Deployment, server: Server) -> None:
     data = Path(command[command.index("-D") + 1])
     data.parent.mkdir()
     if server.user is not None:
-        shutil.chown(data.parent, server.user, server.user)
+        shutil.chown(data.parent, server.user, server.group)
     source = f"{deployment.targets.postgres_url}?application_name={NAME}"
     options = ["--write-recovery-conf", "--checkpoint=fast", "--no-sync"]
     subprocess.run(
@@ -78,7 +78,7 @@ def _copy(deployment: Deployment, server: Server) -> None:
         cwd="/",
         env=BASE_ENVIRONMENT,
         user=server.user,
-        group=server.user,
+        group=server.group,
         extra_groups=None if server.user is None else [],
         check=True,
     )

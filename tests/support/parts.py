@@ -85,7 +85,7 @@ def server_part(server: Server, logs: Path) -> Part:
                 cwd=server.folder,
                 env=BASE_ENVIRONMENT | server.environment,
                 user=server.user,
-                group=server.user,
+                group=server.group,
                 extra_groups=None if server.user is None else [],
                 stdin=subprocess.DEVNULL,
                 stdout=log,

@@ -1,0 +1,120 @@
+"""Says which programs are missing, asks at a terminal, and gets them. Needs no root."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from deploy.local.errors import DeployError
+from deploy.services import elasticsearch_build, packages, programs, unpacking
+
+# On the disk of a minimal Debian 12. A system that has some of the dependencies needs less.
+_MEGABYTES = {
+    "postgresql": 330,
+    "redis": 10,
+    "rabbitmq": 150,
+    "jdk": 280,
+    "maven": 30,
+    "elasticsearch": 50,
+    "haproxy": 10,
+    "pgbouncer": 10,
+    "promtool": 200,
+    "chromium": 500,
+    "fonts": 20,
+    "curl": 10,
+    "openssl": 10,
+}
+
+
+@dataclass(frozen=True)
+class Step:
+    name: str
+    megabytes: int
+    place: str
+    run: Callable[[], None]
+
+
+def can_have(name: str) -> bool:
+    """Whether the program is there, or `install` can try to get it."""
+    if programs.find(name) is not None:
+        return True
+    if name == "elasticsearch":
+        return all(map(can_have, elasticsearch_build.TOOLS))
+    return name in programs.DOWNLOAD_OF and packages.is_offered(programs.DOWNLOAD_OF[name])
+
+
+def install(names: Sequence[str], other_steps: Iterable[Step] = ()) -> dict[str, str]:
+    """Gets the missing programs and runs the other steps, after one question for all.
+
+    Returns the problem, in one line, of each program that is still missing and of each other step
+    that was not done.
+    """
+    other_steps = list(other_steps)
+    with TemporaryDirectory(prefix="microblog-apt-") as folder:
+        steps = [*other_steps, *_plan(names, packages.Apt(Path(folder)))]
+        if steps and not _is_agreed(steps):
+            failures = {step.name: "you declined the download" for step in steps}
+        else:
+            failures = _run(steps)
+    problems = {}
+    for name in names:
+        if programs.find(name) is None:
+            step = programs.DOWNLOAD_OF.get(name, name)
+            failure = failures.get(step)
+            problems[name] = f"{step}: {failure}" if failure else programs.describe_missing(name)
+    for step in (other.name for other in other_steps if other.name in failures):
+        problems[step] = f"{step}: {failures[step]}"
+    return problems
+
+
+def _plan(names: Sequence[str], apt: packages.Apt) -> list[Step]:
+    def download(name: str) -> None:
+        unpacking.unpack(name, apt.fetch(name))
+
+    missing = [name for name in names if programs.find(name) is None and can_have(name)]
+    builds = []
+    if "elasticsearch" in missing:
+        missing += [tool for tool in elasticsearch_build.TOOLS if programs.find(tool) is None]
+        home = str(programs.get_elasticsearch_home())
+        builds = [
+            Step("elasticsearch", _MEGABYTES["elasticsearch"], home, elasticsearch_build.build)
+        ]
+    return [
+        Step(name, _MEGABYTES[name], str(programs.get_folder(name)), partial(download, name))
+        for name, brought in programs.DOWNLOADS.items()
+        if set(brought) & set(missing)
+    ] + builds
+
+
+def _is_agreed(steps: Sequence[Step]) -> bool:
+    print("These programs are missing and will be downloaded:")
+    for step in steps:
+        print(f"  {step.name:<20} {step.megabytes:>5} MB  into {step.place}")
+    print(
+        f"They take up to {sum(step.megabytes for step in steps)} MB. "
+        "The system's packages stay as they are, and nothing will start by itself.",
+        flush=True,
+    )
+    if not (sys.stdin and sys.stdin.isatty() and sys.stdout.isatty()):
+        return True
+    try:
+        return input("Download them? [Y/n] ").strip().lower() in ("", "y", "yes")
+    except EOFError:
+        print()
+        return False
+
+
+def _run(steps: Sequence[Step]) -> dict[str, str]:
+    """The error of each step that failed."""
+    failures = {}
+    for step in steps:
+        print(f"downloading {step.name} ...", flush=True)
+        try:
+            step.run()
+        except (DeployError, OSError) as error:
+            failures[step.name] = str(error)
+    return failures

@@ -1,0 +1,137 @@
+"""Unpacks Debian packages into the user's cache, so that their programs run from there.
+
+No script of a package runs, so no unit, user or listener appears. A download's folder has the
+packages' files in `root/`, and a wrapper for each program in `bin/`.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import shlex
+import ssl
+import stat
+import struct
+import tempfile
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from xml.sax.saxutils import escape
+
+from deploy.local.errors import DeployError
+from deploy.services import install_log, programs
+
+# Where packages keep programs. The first folders have those for which /usr/bin has only a script.
+_PROGRAM_FOLDERS = (
+    *("usr/lib/postgresql/*/bin", "usr/lib/rabbitmq/bin", "usr/lib/jvm/*/bin", "usr/lib/chromium"),
+    *("usr/sbin", "usr/bin", "usr/share/maven/bin"),
+)
+_FILE_NAMES = {"chromium": "chromium-headless-shell"}
+
+
+@contextmanager
+def making(folder: Path) -> Iterator[Path]:
+    """Yields an empty folder, which becomes `folder` in one step: nobody sees half of it."""
+    umask = os.umask(0o022)  # PostgreSQL's user must be able to read it
+    try:
+        folder.parent.mkdir(parents=True, exist_ok=True)
+        with tempfile.TemporaryDirectory(dir=folder.parent, prefix="making-") as temporary:
+            made = Path(temporary) / folder.name
+            made.mkdir()
+            yield made
+            try:
+                made.rename(folder)
+            except OSError:
+                if not folder.exists():  # else another clone has made it at the same time
+                    raise
+    finally:
+        os.umask(umask)
+
+
+def unpack(download: str, packages: Iterable[Path]) -> None:
+    folder = programs.get_folder(download)
+    with making(folder) as made:
+        root = made / "root"
+        for package in packages:
+            install_log.run("dpkg-deb", "--extract", package, root)
+        if download == "jdk":
+            _write_trust_store(root / "etc/ssl/certs/java/cacerts")
+        if download == "rabbitmq":
+            _link_erlang_libraries(root)
+        _relocate(root)
+
+        (made / "bin").mkdir()
+        for name in programs.DOWNLOADS[download]:
+            write = _configure_fonts if name == "fonts" else _wrap
+            write(made / "bin" / name, root, final_root=folder / "root")
+
+
+def _relocate(root: Path) -> None:
+    """Points each link at the unpacked file, or else at the system's. Clears set-id bits."""
+    links = {}
+    for parent, folders, files in os.walk(root):
+        for path in (Path(parent, name) for name in (*folders, *files)):
+            if path.is_symlink():
+                installed = Path("/", path.parent.relative_to(root), path.readlink())
+                links[path] = Path(os.path.normpath(installed))
+            elif (mode := path.stat().st_mode) & (stat.S_ISUID | stat.S_ISGID):
+                path.chmod(mode & 0o777)
+    for link, target in links.items():
+        unpacked = root / target.relative_to("/")
+        link.unlink()
+        is_unpacked = os.path.lexists(unpacked) or not os.path.exists(target)
+        link.symlink_to(os.path.relpath(unpacked, link.parent) if is_unpacked else target)
+
+
+def _wrap(wrapper: Path, root: Path, *, final_root: Path) -> None:
+    def find(*patterns: str) -> list[Path]:
+        found = (path for pattern in patterns for path in sorted(root.glob(pattern)))
+        return [final_root / path.relative_to(root) for path in found]
+
+    name = _FILE_NAMES.get(wrapper.name, wrapper.name)
+    found = find(*(f"{folder}/{name}" for folder in _PROGRAM_FOLDERS))
+    if not found:
+        raise DeployError(f"the packages do not contain {name}")
+    libraries = find("lib/*-linux-*", "usr/lib/*-linux-*", "usr/lib/*-linux-*/pulseaudio")
+    lines = ["#!/bin/sh"]
+    if libraries:
+        lines.append(f"export LD_LIBRARY_PATH={shlex.quote(':'.join(map(str, libraries)))}")
+    for erlang in find("usr/lib/erlang"):
+        lines.append(f"export ERL_ROOTDIR={shlex.quote(str(erlang))}")
+        lines.append('export PATH="$ERL_ROOTDIR/bin:$PATH"')
+    lines.append(f'exec {shlex.quote(str(found[0]))} "$@"\n')
+    wrapper.write_text("\n".join(lines))
+    wrapper.chmod(0o755)
+
+
+def _configure_fonts(file: Path, root: Path, *, final_root: Path) -> None:
+    final = escape(str(final_root))
+    file.write_text(
+        "<fontconfig>\n"
+        f"  <dir>{final}/usr/share/fonts</dir>\n"
+        f"  <cachedir>{final}/var/cache/fontconfig</cachedir>\n"
+        f'  <include ignore_missing="yes">{final}/etc/fonts/conf.d</include>\n'
+        "</fontconfig>\n"
+    )
+
+
+def _link_erlang_libraries(root: Path) -> None:
+    """apt leaves out those that the system has, but Erlang looks in one folder only."""
+    for library in Path("/usr/lib/erlang/lib").glob("*"):
+        link = root / library.relative_to("/")
+        if not link.exists():
+            link.symlink_to(os.path.realpath(library))
+
+
+def _write_trust_store(file: Path) -> None:
+    """The system's certificate authorities in Java's format JKS, which Maven needs for HTTPS."""
+    context = ssl.create_default_context(cafile="/etc/ssl/certs/ca-certificates.crt")
+    certificates = context.get_ca_certs(binary_form=True)
+    store = struct.pack(">III", 0xFEEDFEED, 2, len(certificates))
+    for number, certificate in enumerate(certificates):
+        # The kind of entry, its alias and date, and the certificate's type and length.
+        fields = (2, 5, b"%05d" % number, 0, 5, b"X.509", len(certificate))
+        store += struct.pack(">IH5sQH5sI", *fields) + certificate
+    salt = "changeit".encode("utf-16-be") + b"Mighty Aphrodite"  # as the format prescribes
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_bytes(store + hashlib.sha1(salt + store).digest())

@@ -1,0 +1,32 @@
+import os
+import signal
+import subprocess
+import time
+from pathlib import Path
+
+import pytest
+
+from deploy.local import recorded
+from tests.support.programs import need
+
+
+@pytest.mark.parametrize("has_proc", [True, False])
+def test_a_recorded_process_is_found_until_it_ends(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, has_proc: bool
+) -> None:
+    if not has_proc:
+        need("ps")
+        monkeypatch.setattr(recorded, "PROC", tmp_path / "missing")
+    record = tmp_path / "record.json"
+
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as child:
+        process = recorded.write_record(child.pid, record)
+        assert recorded.find_recorded(record) == process
+        assert not recorded.Process(child.pid, "an earlier process").is_alive()
+        assert not recorded.is_zombie(os.getpid())
+
+        process.send(signal.SIGTERM)
+
+        assert process.wait_for_end(signal.SIGTERM, deadline=time.monotonic() + 30)
+        assert recorded.is_zombie(child.pid)
+    assert recorded.find_recorded(record) is None
