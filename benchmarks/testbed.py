@@ -2,11 +2,10 @@
 
 import re
 import tempfile
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, ExitStack, closing, contextmanager
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import AbstractContextManager, ExitStack, closing
 from dataclasses import replace
 from functools import cached_property
-from http import HTTPStatus
 from pathlib import Path
 from types import MappingProxyType
 from typing import Any, TypeVar
@@ -17,7 +16,7 @@ from django.conf import settings
 from django.core.management import call_command
 from django.db import connections
 
-from benchmarks import rabbitmq, server_pids
+from benchmarks import server_pids
 from benchmarks.cpu import Meter
 from benchmarks.datasets import (
     MillionFollowers,
@@ -28,7 +27,8 @@ from benchmarks.datasets import (
 from benchmarks.http_load import CONNECTIONS, Check, Connection, Load, median_ms
 from benchmarks.samples import NotReady, Sample
 from benchmarks.stopwatch import Stopwatch
-from deploy.local import ports
+from deploy.local import claims, ports
+from deploy.local.errors import DeployError
 from deploy.local.processes import Process, Processes
 from deploy.local.readiness import (
     connect,
@@ -44,7 +44,6 @@ T = TypeVar("T")
 
 SETTINGS = "benchmarks.settings"
 LIMIT_SETTINGS = "benchmarks.limit_settings"
-_MARKER = "benchmarks"  # this key marks a Redis database that may be emptied
 
 
 class Testbed:
@@ -67,13 +66,13 @@ class Testbed:
     def set_up(self) -> None:
         if self._is_set_up:
             return
+        try:
+            self._made.enter_context(claims.claim(_list_stores()))
+        except DeployError as error:
+            raise NotReady(str(error)) from None
         self._is_set_up = True
-        if self.redis.dbsize() and not self.redis.exists(_MARKER):
-            raise NotReady("the Redis database holds other data: name another one in REDIS_URL")
-        self._made.callback(self.redis.flushdb)
-        self.empty_redis()
-        self._made.enter_context(_vhost())
-        self._made.enter_context(_database())
+        self._made.callback(connections.close_all)
+        _check_fsync()
         call_command("migrate", verbosity=0, interactive=False)
         broker().declare(list(workers().values()))
         broker().close()  # the next call connects again: an idle connection misses heartbeats
@@ -95,8 +94,7 @@ class Testbed:
         self._scope.callback(clean_up, *arguments)
 
     def empty_redis(self) -> None:
-        self.redis.flushdb()
-        self.redis.set(_MARKER, "")
+        claims.empty_redis(self.redis)
 
     def start_watch(self, *servers: str, here: bool = False) -> Stopwatch:
         """Counts the CPU time of our processes, and of the servers that take part in the work.
@@ -217,43 +215,25 @@ class Testbed:
         return self.enter(closing(connect("tweets"))).cursor()
 
 
-@contextmanager
-def _database() -> Iterator[None]:
-    """Creates the database, and empties it before and after."""
-    name = _own("database", urlsplit(settings.DATABASE_URL).path)
-    with closing(connect("tweets", database="postgres")) as connection:
-        cursor = connection.cursor()
-        cursor.execute("SELECT 1 FROM pg_database WHERE datname = %s", [name])
-        if not cursor.fetchone():
-            cursor.execute(f"CREATE DATABASE {name}")
+def _list_stores() -> list[claims.Store]:
+    _check_name("database", settings.DATABASE_URL)
+    _check_name("virtual host", settings.RABBITMQ_URL)
+    return [
+        claims.Database(settings.DATABASE_URL),
+        claims.RedisDatabase(settings.REDIS_NODES[0]),
+        claims.Queues(str(settings.RABBITMQ_URL), is_temporary=True),
+        claims.Index(str(settings.ELASTICSEARCH_URL), settings.ELASTICSEARCH_INDEX),
+    ]
+
+
+def _check_name(kind: str, url: str | None) -> None:
+    name = urlsplit(url or "").path.removeprefix("/")
+    if not re.fullmatch(r"\w*bench\w*", name):
+        raise NotReady(f"the {kind} {name!r} may hold other data: its name must contain 'bench'")
+
+
+def _check_fsync() -> None:
     with connections["default"].cursor() as cursor:
         cursor.execute("SHOW fsync")
         if cursor.fetchone() != ("on",):
             raise NotReady("PostgreSQL runs with fsync off: turn it on")
-    _empty_database()
-    yield
-    _empty_database()
-    connections.close_all()
-
-
-def _empty_database() -> None:
-    with connections["default"].cursor() as cursor:
-        cursor.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public")
-
-
-@contextmanager
-def _vhost() -> Iterator[None]:
-    """Creates the virtual host anew, and deletes it afterwards."""
-    path = f"/api/vhosts/{_own('virtual host', urlsplit(str(settings.RABBITMQ_URL)).path)}"
-    rabbitmq.manage("DELETE", path, HTTPStatus.NO_CONTENT, HTTPStatus.NOT_FOUND)
-    rabbitmq.manage("PUT", path, HTTPStatus.CREATED)
-    yield
-    rabbitmq.manage("DELETE", path, HTTPStatus.NO_CONTENT)
-
-
-def _own(kind: str, path: str) -> str:
-    """The name in a URL's path, if its data may be deleted."""
-    name = path.removeprefix("/")
-    if not re.fullmatch(r"\w*bench\w*", name):
-        raise NotReady(f"the {kind} {name!r} may hold other data: its name must contain 'bench'")
-    return name

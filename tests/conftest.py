@@ -1,12 +1,10 @@
 """Fixtures for all tests: the database, three accounts, and a step that runs background work."""
 
-from collections import Counter
-from collections.abc import Callable, Iterator, Mapping
-from contextlib import closing
+import gc
+from collections.abc import Callable, Iterator
 from typing import Any
 
 import hypothesis
-import psycopg2
 import pytest
 from django.conf import settings
 from django.db import connections
@@ -20,18 +18,18 @@ from common.http.revocation import revocations
 from common.http.throttling import local_tokens, rate_of
 from common.redis.buckets import token_buckets
 from common.redis.client import redis_client
-from deploy.local.readiness import find_server_problem
+from deploy.local import claims
 from messaging.broker import broker, dead_queue
 from messaging.relay import relay_all
 from messaging.worker import workers
-from tests.support.choice_of_parts import REAL_MARKS
 from tests.support.factories import UserFactory
 from tests.support.redis_cluster import redis_cluster  # noqa: F401 fixture, started on demand
 from tests.support.redis_server import own_redis  # noqa: F401 fixture
 from tests.support.s3 import s3, s3_endpoint  # noqa: F401 fixtures
-from tests.support.system import processes, system  # noqa: F401 fixtures, started once for all
 
-_LEFT_OUT = pytest.StashKey[Counter[str]]()
+pytest_plugins = [
+    f"tests.support.{name}" for name in ("distribution", "own_data", "selection", "reporting")
+]
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -86,8 +84,8 @@ def is_real() -> bool:
 
 def pytest_report_header() -> str:
     if is_real():
-        return "parts: the real servers"
-    return "parts: embedded (for the real servers: pytest --ds settings.test)"
+        return "backends: the real servers"
+    return "backends: embedded (for the real servers: pytest --ds settings.test)"
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
@@ -95,46 +93,9 @@ def pytest_itemcollected(item: pytest.Item) -> None:
         item.add_marker("embedded")
 
 
-@pytest.hookimpl(trylast=True)  # after -k and -m, so that the report counts only what they select
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Deselects tests that cannot run here: those that need real servers on embedded parts, those
-    that start their own servers or need the demo data on real ones, and those that need an option.
-    """
-    if is_real():
-        reasons = dict.fromkeys(("chaos", "demo"), "embedded parts (--ds settings.test_embedded)")
-    else:
-        reasons = dict.fromkeys(
-            REAL_MARKS, "the real servers (`make services`, --ds settings.test)"
-        )
-    if not config.getoption("--api"):
-        reasons["api"] = "minutes (--ds settings.test --api)"
-    if not config.getoption("--full"):
-        reasons |= dict.fromkeys(("chaos", "long"), "minutes (--full)")
-    kept, left_out = [], []
-    config.stash[_LEFT_OUT] = counts = Counter[str]()
-    for item in items:
-        reason = next((reasons[mark] for mark in reasons if item.get_closest_marker(mark)), None)
-        if reason is None:
-            kept.append(item)
-        else:
-            left_out.append(item)
-            counts[reason] += 1
-    items[:] = kept
-    config.hook.pytest_deselected(items=left_out)
-
-
-def pytest_terminal_summary(
-    terminalreporter: pytest.TerminalReporter, config: pytest.Config
-) -> None:
-    for reason, count in config.stash.get(_LEFT_OUT, {}).items():
-        terminalreporter.write_line(f"left out because they need {reason}: {count}")
-
-
-def pytest_sessionstart(session: pytest.Session) -> None:
-    """A server that is down ends the run in one line."""
-    if is_real() and (problem := find_server_problem()):
-        remedy = "start the test servers with `make services` or docker-compose.test.yml"
-        raise pytest.UsageError(f"{problem}; {remedy}")
+def pytest_collection_finish() -> None:
+    """Modules and test items live as long as the run: exempts them from garbage collection."""
+    gc.freeze()
 
 
 def pytest_sessionfinish() -> None:
@@ -143,37 +104,12 @@ def pytest_sessionfinish() -> None:
 
 @pytest.fixture(scope="session")
 def django_db_setup(django_test_environment: None, django_db_blocker: Any) -> Iterator[None]:
-    """The test database, shared by the tests and every process they start; empty afterwards."""
+    """The test database, shared by the tests and every process they start."""
     with django_db_blocker.unblock():
-        _empty_databases()
         setup_databases(verbosity=0, interactive=False, keepdb=True)
     yield
     with django_db_blocker.unblock():
-        _empty_databases()
-
-
-def _empty_databases() -> None:
-    for connection in connections.all():
-        if connection.vendor != "postgresql":
-            continue  # the embedded database is a new file each time
-        if _exists(connection.settings_dict):
-            with connection.cursor() as cursor:
-                cursor.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public")
-        connection.close()
-
-
-def _exists(database: Mapping[str, Any]) -> bool:
-    server = psycopg2.connect(
-        host=database["HOST"],
-        port=database["PORT"],
-        user=database["USER"],
-        password=database["PASSWORD"],
-        dbname="postgres",
-        **database["OPTIONS"],
-    )
-    with closing(server), server.cursor() as cursor:
-        cursor.execute("SELECT 1 FROM pg_database WHERE datname = %s", [database["NAME"]])
-        return cursor.fetchone() is not None
+        connections.close_all()
 
 
 @pytest.fixture
@@ -254,5 +190,5 @@ def rates(settings: Settings, empty_redis: None) -> Iterator[Callable[..., None]
 
 @pytest.fixture
 def empty_redis() -> None:
-    redis_client().flushdb()
+    claims.empty_redis(redis_client())
     revocations.forget()

@@ -16,7 +16,7 @@ from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import Future, wait
 from functools import partial
 from queue import SimpleQueue
-from typing import Any
+from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
 from django.conf import settings
@@ -32,6 +32,9 @@ from grpc_services.channels import channel
 from grpc_services.servers import NAMES
 from messaging.broker import broker, dead_queue
 from messaging.worker import workers
+
+if TYPE_CHECKING:
+    from elasticsearch import Elasticsearch
 
 Probe = Callable[[], None]
 
@@ -176,8 +179,21 @@ def elasticsearch(url: str) -> None:
     with Elasticsearch(
         url, request_timeout=_TIMEOUT_SECONDS, max_retries=0, **settings.ELASTICSEARCH_TLS
     ) as client:
-        if client.cluster.health()["status"] == "red":
-            raise RuntimeError("the cluster is red")
+        if is_index_red(client):
+            raise RuntimeError("the index is red")
+
+
+def is_index_red(client: "Elasticsearch") -> bool:
+    """Whether the search index lacks a shard. Other indices of a shared cluster don't count."""
+    name = settings.ELASTICSEARCH_INDEX
+    health = client.cluster.health(index=f"{name}*", level="indices")
+    if not health["indices"]:  # also while a restarted cluster has not found its indices
+        return bool(health["status"] == "red")
+    return any(
+        index["status"] == "red"
+        for found, index in health["indices"].items()
+        if found == name or found.startswith(f"{name}-")
+    )
 
 
 def grpc(url: str, service: str) -> None:

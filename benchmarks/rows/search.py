@@ -81,7 +81,7 @@ def fill_index(testbed: Testbed) -> None:
                 break
             except Unavailable:
                 time.sleep(pause)
-    elasticsearch_index().client.indices.refresh(index="tweets")
+    elasticsearch_index().client.indices.refresh(index=settings.ELASTICSEARCH_INDEX)
 
 
 def _has_hits(text: str, contents: Sequence[str]) -> bool:
@@ -104,8 +104,8 @@ def elasticsearch_index() -> ElasticsearchIndex:
 
 def count_indexed() -> int:
     client = elasticsearch_index().background_client
-    client.indices.refresh(index="tweets")
-    return int(client.count(index="tweets")["count"])
+    client.indices.refresh(index=settings.ELASTICSEARCH_INDEX)
+    return int(client.count(index=settings.ELASTICSEARCH_INDEX)["count"])
 
 
 @contextmanager

@@ -13,6 +13,7 @@ from tests.support.browsing import Visitor
 from tests.support.commands import ROOT
 from tests.support.programs import environment_with, need
 from tests.support.serving import start
+from tests.support.system import processes, system  # noqa: F401 fixtures
 
 SHOTS = ROOT / "var" / "screenshots"
 # Chromium's own calls to its maker's servers.

@@ -7,11 +7,12 @@ from playwright.sync_api import Route, expect
 
 from tests.support.browsing import Visitor
 
-pytestmark = [pytest.mark.browser, pytest.mark.embedded, pytest.mark.slow]
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 OpenBrowser = Callable[..., Visitor]
 
 
+@pytest.mark.embedded
 def test_from_sign_up_to_a_reply_that_notifies(open_browser: OpenBrowser) -> None:
     alice, bob = open_browser().sign_up(), open_browser().sign_up()
     text = f"Hello from {alice.username}"

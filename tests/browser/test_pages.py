@@ -7,8 +7,7 @@ from pathlib import Path
 from typing import Literal
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import Page
+from axe_playwright_python.base import AXE_SCRIPT
 
 from tests.support.browsing import Visitor
 
@@ -20,6 +19,13 @@ RULES: dict[Literal["light", "dark"], list[str]] = {
     "light": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
     "dark": ["color-contrast", "link-in-text-block"],
 }
+# Returns the violations alone: to pass the whole result to Python takes longer than to find it.
+VIOLATIONS = """async rules => {
+  const result = await axe.run({runOnly: rules, resultTypes: ["violations"]});
+  return result.violations.flatMap(rule => rule.nodes.slice(0, 2).map(
+    node => `${rule.id}: ${node.target[0]} ${node.failureSummary}`
+  ));
+}"""
 OPEN_TO_ALL = [
     "/", "/signup", "/login", "/forgot", "/forgot?sent=1", "/forgot?link=x", "/explore",
     "/about", "/about/design", "/tags/bread", "/@alice", "/nothing",
@@ -61,6 +67,7 @@ def test_pages_are_accessible(
     for path in paths:
         page.goto(path)
         errors = list(visitor.problems)
+        page.evaluate(f"() => {{ {AXE_SCRIPT} }}")
         for theme, rules in RULES.items():
             page.emulate_media(color_scheme=theme)
             for width in WIDTHS:
@@ -68,7 +75,7 @@ def test_pages_are_accessible(
                 if pytestconfig.getoption("--full"):
                     page.screenshot(path=shots / f"{name(path)}-{theme}-{width}.png")
                 assert page.evaluate("document.documentElement.scrollWidth") <= width, path
-            if problems := violations(page, rules):
+            if problems := page.evaluate(VIOLATIONS, rules):
                 found[f"{path} ({theme})"] = problems
         visitor.problems[:] = errors  # the examination itself adds styles, which the page forbids
     visitor.problems[:] = [one for one in visitor.problems if "/nothing" not in one]
@@ -87,16 +94,6 @@ def test_menus_fit_on_a_phone(open_browser: Callable[..., Visitor]) -> None:
         box = page.locator("details.menu[open] > div").bounding_box()
         assert box
         assert 0 <= box["x"] <= width - box["width"], label
-
-
-def violations(page: Page, rules: list[str]) -> list[str]:
-    options = {"runOnly": rules, "resultTypes": ["violations"]}
-    answer = Axe().run(page, options=options).response
-    return [
-        f"{rule['id']}: {node['target'][0]} {node['failureSummary']}"
-        for rule in answer["violations"]
-        for node in rule["nodes"][:2]
-    ]
 
 
 def name(path: str) -> str:

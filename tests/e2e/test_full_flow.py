@@ -15,6 +15,7 @@ from tests.support.people import (
     search,
     unique_word,
 )
+from tests.support.search import INDEX
 
 pytestmark = pytest.mark.e2e
 
@@ -58,7 +59,7 @@ async def test_tweet_indexed_for_search(
     assert found["id"] == tweet["id"]
     assert found["content"] == tweet["content"]
     assert found["author"]["username"] == alice.username
-    document = index.get(index="tweets", id=tweet["id"])["_source"]
+    document = index.get(index=INDEX, id=tweet["id"])["_source"]
     assert document["user_id"] == alice.id
     assert document["hashtags"] == [word]
 

@@ -18,7 +18,7 @@ from tests.support.clients import (  # noqa: F401 fixtures
     user_service,
 )
 from tests.support.people import Member, register
-from tests.support.system import System, process_logs  # noqa: F401 a fixture among them
+from tests.support.system import System, process_logs, processes, system  # noqa: F401 fixtures
 
 
 @pytest.fixture

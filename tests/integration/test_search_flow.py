@@ -7,6 +7,7 @@ from httpx import AsyncClient
 
 from common.ids import new_id
 from tests.support.people import Member, expect, post_tweet, unique_word
+from tests.support.search import INDEX
 
 pytestmark = pytest.mark.integration
 
@@ -30,7 +31,7 @@ async def put(http: AsyncClient, bob: Member, index: Elasticsearch) -> Put:
 
     def put(content: str, **fields: str) -> str:
         document = {"id": str(new_id()), "user_id": str(new_id()), "content": content} | fields
-        index.index(index="tweets", id=document["id"], document=document, refresh=True)
+        index.index(index=INDEX, id=document["id"], document=document, refresh=True)
         return document["id"]
 
     return put
@@ -52,7 +53,7 @@ async def test_search_queries_elasticsearch(
     assert result["author"]["username"] == alice.username
     assert result["score"] > 0
 
-    index.delete(index="tweets", id=tweet["id"], refresh=True)
+    index.delete(index=INDEX, id=tweet["id"], refresh=True)
     assert _ids(await _search(http, bob, word)) == []
 
 

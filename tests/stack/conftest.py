@@ -4,29 +4,34 @@ import signal
 import socket
 import subprocess
 import sys
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import httpx
 import pytest
+from django.conf import settings
 
+from deploy.local import claims
 from deploy.local.conditions import wait_until
 from deploy.local.probes import answers
+from deploy.stack import lifecycle
+from deploy.stack.environment import SERVERS, redis_url
 from tests.support.commands import ROOT
 from tests.support.mail_server import receiving_mail
 from tests.support.people import Member, expect
-from tests.support.programs import need
+from tests.support.programs import give_up, need
 
 PORTS = PORT, _ = 18000, 15051  # below the ephemeral ports
 NAME, REDIS_DB = "stack_test", 9
-STACK = [
-    *(sys.executable, "-m", "deploy.stack"),
-    *("--name", NAME, "--redis-db", str(REDIS_DB)),
-]
 START_SECONDS = 180.0
 TOPOLOGIES = ["one", "services", "databases"]
+
+
+def command(name: str = NAME, redis_db: int = REDIS_DB) -> list[str]:
+    return [sys.executable, "-m", "deploy.stack", "--name", name, "--redis-db", str(redis_db)]
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
@@ -40,7 +45,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     topologies = [option]
     if option == "all":
         topologies = TOPOLOGIES if in_every_topology else TOPOLOGIES[-1:]
-    metafunc.parametrize("stack", topologies, indirect=True, scope="session")
+    metafunc.parametrize("stack", topologies, indirect=True, scope="package")
 
 
 @dataclass(frozen=True)
@@ -51,7 +56,7 @@ class Stack:
     mails: dict[str, str]  # the newest text for each recipient
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="package")
 def stack(
     request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[Stack]:
@@ -59,7 +64,7 @@ def stack(
     mails: dict[str, str] = {}
     with (
         receiving_mail(mails) as email_url,
-        running(STACK, request.param, log, "--email-url", email_url),
+        running(NAME, REDIS_DB, request.param, log, "--email-url", email_url),
         socket.create_connection(("127.0.0.1", PORT)) as slow_client,
     ):
         slow_client.sendall(b"POST /users/login HTTP/1.1\r\nContent-Length: 100\r\n\r\n{")
@@ -79,13 +84,45 @@ async def read_feed(http: httpx.AsyncClient, reader: Member, **query: int) -> li
 
 @contextmanager
 def running(
-    stack: list[str], topology: str, log: Path, *options: str, ports: tuple[int, int] = PORTS
+    name: str,
+    redis_db: int,
+    topology: str,
+    log: Path,
+    *options: str,
+    ports: tuple[int, int] = PORTS,
 ) -> Iterator[None]:
     """Runs the stack during the block and deletes its data."""
     need("haproxy")
     need("pgbouncer")
+    _need_default_servers()
+    store = claims.RedisDatabase(redis_url(redis_db))  # the other stores have the stack's name
+    with claims.claim([store]):
+        lifecycle.Stack(name, redis_db).forget()
+        store.mark()
+        try:
+            with _started(command(name, redis_db), topology, log, options, ports):
+                yield
+        finally:
+            lifecycle.Stack(name, redis_db).forget()
+
+
+def _need_default_servers() -> None:
+    for variable, port in {
+        "DATABASE_URL": SERVERS.postgres,
+        "REDIS_URL": SERVERS.redis,
+        "RABBITMQ_URL": SERVERS.rabbitmq,
+        "ELASTICSEARCH_URL": SERVERS.elasticsearch,
+    }.items():
+        url = urlsplit(getattr(settings, variable))
+        if url.hostname not in ("127.0.0.1", "localhost") or url.port != port:
+            give_up(f"`make stack` runs on the servers of `make services` only: unset {variable}")
+
+
+@contextmanager
+def _started(
+    stack: list[str], topology: str, log: Path, options: Sequence[str], ports: tuple[int, int]
+) -> Iterator[None]:
     port, grpc_port = ports
-    forget(stack)
     with log.open("wb") as output:
         process = subprocess.Popen(
             [*stack, "start", "--topology", topology, "--port", str(port),
@@ -101,12 +138,7 @@ def running(
         assert process.wait(60) == 0, log.read_text()
         assert not answers(f"http://127.0.0.1:{port}/health")
         assert "SIGKILL" not in log.read_text()
-        forget(stack)
 
 
 def has_ended(process: "subprocess.Popen[bytes]") -> bool:
     return process.poll() is not None
-
-
-def forget(stack: list[str]) -> None:
-    subprocess.run([*stack, "forget"], cwd=ROOT, check=True)

@@ -16,7 +16,6 @@ from tests.stack.conftest import TOPOLOGIES, running
 from tests.support.commands import ROOT
 
 NAME, REDIS_DB = "stack_api_test", 10
-STACK = [sys.executable, "-m", "deploy.stack", "--name", NAME, "--redis-db", str(REDIS_DB)]
 PORTS = PORT, _ = 18300, 15151
 SUITE = [f"tests/unit/{service}" for service in ("accounts", "tweets", "feed", "search")]
 
@@ -30,7 +29,9 @@ def test_the_api_answers_the_same_over_the_network(
     topology = asked if asked in TOPOLOGIES else TOPOLOGIES[-1]
     folder = ROOT / ".services" / NAME
 
-    with running(STACK, topology, tmp_path / "log", "--no-demo", "--no-workers", ports=PORTS):
+    with running(
+        NAME, REDIS_DB, topology, tmp_path / "log", "--no-demo", "--no-workers", ports=PORTS
+    ):
         shutil.copy(
             folder / "keys.json", folder / "test_keys.json"
         )  # the tests sign tokens with the same key
@@ -40,6 +41,7 @@ def test_the_api_answers_the_same_over_the_network(
             [
                 *(sys.executable, "-m", "pytest", "--ds", "settings.test", "-q", "--tb=short"),
                 *("-p", "no:cacheprovider", "-p", "tests.stack.over_network"),
+                *("-p", "no:tests.support.own_data"),  # the data is the stack's
                 *("--address", f"http://127.0.0.1:{PORT}", *SUITE),
             ],
             cwd=ROOT, env={**os.environ, **environment},  # noqa: TID251 the child inherits it

@@ -16,7 +16,7 @@ import pytest
 from django.conf import settings
 
 from deploy.stack import lifecycle
-from tests.stack.conftest import NAME, PORT, REDIS_DB, STACK, Stack
+from tests.stack.conftest import NAME, PORT, REDIS_DB, Stack, command
 from tests.support.commands import ROOT, run
 from tests.support.conditions import eventually
 from tests.support.people import Member, expect, follow, post_tweet, register
@@ -112,8 +112,8 @@ async def test_the_audit_works_through_pgbouncer(stack: Stack, http: httpx.Async
     environment = read_environment()
     assert f":{PGBOUNCER_PORT}/" in environment["DATABASE_URL"]
 
-    for command in ("audit", "reconcile_counters"):
-        answer = await asyncio.to_thread(run, "manage.py", command, environment=environment)
+    for name in ("audit", "reconcile_counters"):
+        answer = await asyncio.to_thread(run, "manage.py", name, environment=environment)
         assert answer.returncode == 0, answer.stdout + answer.stderr
 
 
@@ -138,7 +138,7 @@ async def test_a_rolling_restart_under_load_fails_no_request(
 
     async def restart() -> list[str]:
         process = await asyncio.create_subprocess_exec(
-            *STACK, "restart", *sorted(chosen), cwd=ROOT, stdout=asyncio.subprocess.PIPE
+            *command(), "restart", *sorted(chosen), cwd=ROOT, stdout=asyncio.subprocess.PIPE
         )
         output, _ = await process.communicate()
         done.set()

@@ -11,12 +11,12 @@ from deploy.services import programs
 
 def need(name: str) -> Path:
     """The program, as `deploy/services/programs.py:find` names it."""
-    return programs.find(name) or _give_up(programs.describe_missing(name))
+    return programs.find(name) or give_up(programs.describe_missing(name))
 
 
 def need_proc() -> None:
     if not Path("/proc/self/stat").exists():
-        _give_up("/proc is missing: run this test on Linux")
+        give_up("/proc is missing: run this test on Linux")
 
 
 def environment_with(*names: str) -> dict[str, str]:
@@ -26,7 +26,7 @@ def environment_with(*names: str) -> dict[str, str]:
     return environment | {"PATH": os.pathsep.join([*folders, environment["PATH"]])}
 
 
-def _give_up(reason: str) -> NoReturn:
+def give_up(reason: str) -> NoReturn:
     if programs.is_ci():
         pytest.fail(f"{reason} (CI=true skips no test)", pytrace=False)
     pytest.skip(reason, allow_module_level=True)

@@ -4,11 +4,15 @@ from collections.abc import Callable
 from datetime import datetime, timedelta
 from typing import Any
 
+from django.conf import settings
 from django.utils import timezone
 
 from common.ids import first_id_at
 from search.index import Document, Found, Position, index, this_hour
 from search.query import parse
+
+INDEX: str = settings.ELASTICSEARCH_INDEX
+INDICES = f"{INDEX},{INDEX}-*"  # also those of rebuilds
 
 # Writes entries so that searches find them.
 Write = Callable[..., None]

@@ -1,7 +1,7 @@
-"""The system as real processes, started once a session for all tests that use the network.
+"""The system as real processes, started once for each folder whose conftest imports the fixtures.
 
-They share the test database: they start after it is set up and end before it is emptied. No worker
-is among them: a test starts the worker that it needs, so no worker takes another test's messages.
+They share the test database, which is empty again when they have ended. No worker is among them: a
+test starts the worker that it needs, so no worker takes another test's messages.
 """
 
 import logging
@@ -12,9 +12,13 @@ from dataclasses import dataclass
 from typing import NoReturn
 
 import pytest
+from django.core.management import call_command
+from django.db import connections
+from pytest_django import DjangoDbBlocker
 
 from deploy.local.processes import Process, Processes
 from deploy.local.readiness import grpc_address, wait_for_relay, web_address
+from search.index import index
 
 # The servers log each request themselves.
 logging.getLogger("httpx").setLevel(logging.WARNING)
@@ -46,9 +50,11 @@ class System:
         return {"USERS_GRPC": self.users_grpc, "TWEETS_GRPC": self.tweets_grpc}
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="package")
 def processes(
-    django_db_setup: None, tmp_path_factory: pytest.TempPathFactory
+    django_db_setup: None,
+    django_db_blocker: DjangoDbBlocker,
+    tmp_path_factory: pytest.TempPathFactory,
 ) -> Iterator[Processes]:
     started = Processes(tmp_path_factory.mktemp("processes"), **ENVIRONMENT)
     # A signal that ends the run ends the processes, too.
@@ -59,13 +65,17 @@ def processes(
         started.stop_all()
         for number, handler in handlers.items():
             signal.signal(number, handler)
+        with django_db_blocker.unblock():
+            for alias in connections:
+                call_command("flush", database=alias, interactive=False)
+        index().clear()
 
 
 def _interrupt(*_: object) -> NoReturn:
     raise KeyboardInterrupt
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="package")
 def system(processes: Processes) -> System:
     accounts, tweets = (
         processes.start("run_grpc_server", name, "--listen", "127.0.0.1:0", SERVICES=name)

@@ -31,8 +31,8 @@ def check_elasticsearch() -> Iterator[Finding]:
         for node in client.nodes.info(metric="_none")["nodes"].values():
             version = node["version"]
             yield check_version("elasticsearch", "Elasticsearch", version, lowest, below=below)
-        if client.cluster.health()["status"] == "red":
-            yield Finding("elasticsearch", "the cluster is red", "see its log for lost shards")
+        if probes.is_index_red(client):
+            yield Finding("elasticsearch", "the index is red", "see its log for lost shards")
         try:
             found = client.indices.get_index_template(name=name)["index_templates"]
             kept = found[0]["index_template"]["template"]["mappings"]["properties"]

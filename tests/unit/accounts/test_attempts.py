@@ -12,6 +12,7 @@ from accounts.models import User
 from common.rates import Rate
 from common.redis.buckets import token_buckets
 from common.redis.client import redis_client
+from deploy.local.claims import MARK
 from tests.support.channels import CLOSED_PORT
 from tests.support.factories import PASSWORD
 from tests.support.responses import assert_refused
@@ -195,7 +196,7 @@ def test_without_redis_each_process_limits_guesses(
 def test_redis_holds_no_addresses(api: APIClient) -> None:
     log_in(api)
     log_in(api, password=PASSWORD)
-    keys = redis_client().keys("*")
+    keys = set(redis_client().keys("*")) - {MARK.encode()}
     assert keys
     assert all(b"alice" not in key and HOME.encode() not in key for key in keys)
 

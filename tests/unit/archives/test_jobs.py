@@ -58,8 +58,7 @@ def test_an_import_reports_its_problems_and_leaves_no_file(
     assert not stored_keys()
 
 
-@pytest.mark.long
-@pytest.mark.parametrize("storage", ["db", "s3"])
+@pytest.mark.parametrize("storage", ["db", pytest.param("s3", marks=pytest.mark.long)])
 def test_another_account_imports_an_export(
     owner: APIClient, alice: User, bob: User, carol: User, sign_in: Any, storage: str, request: Any
 ) -> None:

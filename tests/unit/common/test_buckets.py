@@ -18,6 +18,7 @@ from common.redis.buckets import (
     token_buckets,
 )
 from common.redis.client import redis_client
+from deploy.local.claims import MARK
 
 pytestmark = pytest.mark.embedded
 
@@ -165,7 +166,7 @@ def test_a_full_bucket_has_no_key_and_another_one_expires(empty_redis: None) -> 
 
 def test_redis_keys_do_not_show_the_owner(empty_redis: None) -> None:
     take([bucket(), bucket(owner="10.0.0.7")])
-    keys = redis_client().keys("*")
+    keys = set(redis_client().keys("*")) - {MARK.encode()}
     assert len(keys) == 2
     assert all(b"alice" not in key and b"10.0" not in key for key in keys)
 

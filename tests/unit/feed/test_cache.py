@@ -7,6 +7,7 @@ import pytest
 from accounts import services as accounts_services
 from accounts.models import User
 from common.redis.client import redis_client
+from deploy.local.claims import MARK
 from feed import reads
 from grpc_services.clients import accounts, tweets
 from hydration import leases
@@ -249,7 +250,8 @@ def test_only_the_documented_keys_never_expire(writer, follower, outsider, tweet
 def lifetimes() -> dict[str, int]:
     """The seconds until each key expires; -1 for a key that never does."""
     connection = redis_client()
-    return {name.decode(): connection.ttl(name) for name in connection.scan_iter()}
+    names = {name.decode() for name in connection.scan_iter()} - {MARK}
+    return {name: connection.ttl(name) for name in names}
 
 
 def test_while_accounts_is_down_the_author_is_null(writer, follower, tweet, monkeypatch):

@@ -3,7 +3,6 @@
 from datetime import timedelta
 from functools import partial
 
-import pytest
 from django.utils import timezone
 
 from accounts import services as accounts
@@ -139,7 +138,6 @@ def test_deleted_accounts_leave_reports_for_their_time_and_then_the_log(
     assert "(deleted)" in desk.client.get("/admin/moderation/logentry/").text
 
 
-@pytest.mark.long
 def test_racing_reports_are_counted_and_one_of_racing_moderators_decides(
     transactional_db, alice, bob, carol
 ):

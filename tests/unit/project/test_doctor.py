@@ -252,7 +252,7 @@ def test_an_index_without_its_template(settings: Settings) -> None:
 
 @pytest.mark.real
 def test_an_index_without_newer_fields(settings: Settings) -> None:
-    name = settings.ELASTICSEARCH_INDEX = "doctor-looks"
+    name = settings.ELASTICSEARCH_INDEX = f"{settings.ELASTICSEARCH_INDEX}_of_doctor"
     with Elasticsearch(settings.ELASTICSEARCH_URL) as client:
         client.indices.put_index_template(
             name=name, **documents.template() | {"index_patterns": [f"{name}-later"]}

@@ -2,7 +2,6 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 import pytest
-from django.conf import settings
 from elasticsearch.dsl import connections
 from rest_framework.test import APIClient
 
@@ -10,6 +9,7 @@ from accounts.models import User
 from search.index import Entry, index
 from tests.conftest import is_real
 from tests.support.channels import CLOSED_PORT, network, reset_channels
+from tests.support.search import INDICES
 
 
 @pytest.fixture(scope="session")
@@ -30,7 +30,7 @@ def refresh(empty_index: None) -> Callable[[], None]:
 
     def refresh() -> None:
         if is_real():
-            connections.get_connection().indices.refresh(index=f"{settings.ELASTICSEARCH_INDEX}*")
+            connections.get_connection().indices.refresh(index=INDICES, ignore_unavailable=True)
 
     return refresh
 

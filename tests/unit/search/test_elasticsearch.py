@@ -20,8 +20,9 @@ from search.outdated import rewrite_outdated
 from search.query import parse
 from tests.support.channels import CLOSED_PORT
 from tests.support.factories import TweetFactory
-from tests.support.search import Write, document, find, found_ids
+from tests.support.search import INDEX, Write, document, find, found_ids
 from tweets.models import Tweet
+from upkeep import probes
 
 pytestmark = pytest.mark.real
 
@@ -41,7 +42,7 @@ def put(elasticsearch: Elasticsearch) -> Callable[..., None]:
     """Writes a foreign document."""
 
     def put(key: str, body: Any) -> None:
-        elasticsearch.index(index="tweets", id=key, document=body, refresh=True)
+        elasticsearch.index(index=INDEX, id=key, document=body, refresh=True)
 
     return put
 
@@ -49,9 +50,9 @@ def put(elasticsearch: Elasticsearch) -> Callable[..., None]:
 def test_an_index_that_another_program_creates_has_our_mappings(
     elasticsearch: Elasticsearch,
 ) -> None:
-    elasticsearch.indices.create(index="tweets")
+    elasticsearch.indices.create(index=INDEX)
 
-    mapping = elasticsearch.indices.get_mapping(index="tweets")["tweets"]["mappings"]
+    mapping = elasticsearch.indices.get_mapping(index=INDEX)[INDEX]["mappings"]
 
     assert mapping["dynamic"] == "false"
     assert {name: field["type"] for name, field in mapping["properties"].items()} == {
@@ -71,14 +72,14 @@ def test_a_write_creates_an_index_that_was_deleted(
     elasticsearch: Elasticsearch, write: Write
 ) -> None:
     write(document(1))
-    elasticsearch.indices.delete(index="tweets")
+    elasticsearch.indices.delete(index=INDEX)
     assert found_ids("hello") == []
 
     entry = document(2)
     write(entry)
 
     assert found_ids("hello") == [entry.id]
-    assert list(elasticsearch.indices.get(index="tweets")) == ["tweets"]
+    assert list(elasticsearch.indices.get(index=INDEX)) == [INDEX]
 
 
 def test_a_search_waits_until_a_new_index_has_a_started_shard(
@@ -90,8 +91,8 @@ def test_a_search_waits_until_a_new_index_has_a_started_shard(
         nonlocal searches
         searches += 1
         if searches == 2:
-            elasticsearch.indices.put_settings(index="tweets", settings={NODE: None})
-            elasticsearch.cluster.health(index="tweets", wait_for_status="yellow")
+            elasticsearch.indices.put_settings(index=INDEX, settings={NODE: None})
+            elasticsearch.cluster.health(index=INDEX, wait_for_status="yellow")
         return find_hits(elasticsearch, parse("hello"), Position(hour=this_hour()), 1)
 
     create_without_shards(elasticsearch)
@@ -112,8 +113,8 @@ def test_an_index_without_a_started_shard_is_an_outage(elasticsearch: Elasticsea
 def half_an_index(elasticsearch: Elasticsearch) -> None:
     """One of its two shards does not start."""
     settings = {"number_of_shards": 2, "index.routing.allocation.total_shards_per_node": 1}
-    elasticsearch.indices.create(index="tweets", settings=settings, wait_for_active_shards=0)
-    elasticsearch.cluster.health(index="tweets", wait_for_no_initializing_shards=True)
+    elasticsearch.indices.create(index=INDEX, settings=settings, wait_for_active_shards=0)
+    elasticsearch.cluster.health(index=INDEX, wait_for_no_initializing_shards=True)
 
 
 @pytest.mark.usefixtures("half_an_index")
@@ -133,9 +134,25 @@ def test_an_answer_that_lacks_a_shard_is_an_outage(ask: Callable[[], object]) ->
         ask()
 
 
+def test_only_our_own_red_index_fails_the_probe(elasticsearch: Elasticsearch) -> None:
+    other = f"{INDEX}_of_another_program"
+    probe = probes.others()["search"]
+    elasticsearch.indices.create(index=other, settings={NODE: "none"}, wait_for_active_shards=0)
+    try:
+        assert elasticsearch.cluster.health()["status"] == "red"
+        probe()
+    finally:
+        elasticsearch.indices.delete(index=other)
+
+    create_without_shards(elasticsearch)
+
+    with pytest.raises(RuntimeError, match="the index is red"):
+        probe()
+
+
 def create_without_shards(elasticsearch: Elasticsearch) -> None:
     elasticsearch.indices.create(
-        index="tweets", settings={NODE: "no such node"}, wait_for_active_shards=0
+        index=INDEX, settings={NODE: "no such node"}, wait_for_active_shards=0
     )
 
 
@@ -143,7 +160,7 @@ def test_an_index_with_other_mappings_is_searched(
     elasticsearch: Elasticsearch, write: Write
 ) -> None:
     fields = {"content": {"type": "text"}, "likes": {"type": "integer"}}
-    elasticsearch.indices.create(index="tweets", mappings={"properties": fields})
+    elasticsearch.indices.create(index=INDEX, mappings={"properties": fields})
     entry = document(1)
     write(entry)
 
@@ -156,10 +173,10 @@ def test_documents_of_an_earlier_version_are_written_again(
     assert list(index().iter_outdated_ids()) == []  # no index
     contents = ("see https://example.com", "\u2026")
     tweets = TweetFactory.create_batch(2, user_id=alice.id)
-    elasticsearch.indices.delete_index_template(name="tweets")
+    elasticsearch.indices.delete_index_template(name=INDEX)
     fields = {"content": "text", "hidden": "boolean", "created_at": "date"}
     elasticsearch.indices.create(
-        index="tweets",
+        index=INDEX,
         mappings={"dynamic": False, "properties": {k: {"type": v} for k, v in fields.items()}},
     )
     for tweet, content in zip(tweets, contents, strict=True):
@@ -167,7 +184,7 @@ def test_documents_of_an_earlier_version_are_written_again(
         body = {"id": str(tweet.id), "user_id": str(alice.id), "content": content, "hidden": False}
         body["created_at"] = format_time(tweet.created_at)
         elasticsearch.index(
-            index="tweets", id=str(tweet.id), document=body, version=1, version_type="external"
+            index=INDEX, id=str(tweet.id), document=body, version=1, version_type="external"
         )
     index().prepare()
     refresh()
@@ -232,8 +249,8 @@ def earlier_index(elasticsearch: Elasticsearch) -> Iterator[None]:
     """An index that was made before documents had `words`."""
     template = documents.template()
     del template["template"]["mappings"]["properties"]["words"]
-    elasticsearch.indices.put_index_template(name="tweets", **template)
-    elasticsearch.indices.create(index="tweets")
+    elasticsearch.indices.put_index_template(name=INDEX, **template)
+    elasticsearch.indices.create(index=INDEX)
     yield
     index().prepare()
 
@@ -246,7 +263,7 @@ def test_an_index_of_an_earlier_version_is_searched_until_it_is_rebuilt(
     source = documents.TweetDocument.prepare(old)
     del source["words"]
     elasticsearch.index(
-        index="tweets", id=str(old.id), document=source, version=1, version_type="external"
+        index=INDEX, id=str(old.id), document=source, version=1, version_type="external"
     )
     write(new)
     expected = {"train": {old.id, new.id}, "#paris": {old.id, new.id}, "sun": {new.id}}
@@ -262,7 +279,7 @@ def test_an_index_of_an_earlier_version_is_searched_until_it_is_rebuilt(
 
 def test_a_document_that_the_index_refuses_is_no_outage(elasticsearch: Elasticsearch) -> None:
     elasticsearch.indices.create(
-        index="tweets", mappings={"properties": {"content": {"type": "date"}}},
+        index=INDEX, mappings={"properties": {"content": {"type": "date"}}},
         settings={"index.mapping.ignore_malformed": False},
     )  # fmt: skip
 
@@ -274,7 +291,7 @@ def test_an_index_that_takes_no_writes_is_an_outage(
     elasticsearch: Elasticsearch, write: Write
 ) -> None:
     write(document(1))
-    elasticsearch.indices.put_settings(index="tweets", settings={"index.blocks.write": True})
+    elasticsearch.indices.put_settings(index=INDEX, settings={"index.blocks.write": True})
 
     with pytest.raises(Unavailable):
         index().write([document(2)])
@@ -294,7 +311,7 @@ def test_a_write_is_repeated_if_a_rebuild_ends_meanwhile(
 
         def targets(self) -> list[str]:
             self.lookups += 1
-            return ["tweets", BUILDING] if self.lookups == 1 else super().targets()
+            return [INDEX, BUILDING] if self.lookups == 1 else super().targets()
 
     interrupted = Interrupted()
     interrupted.write([entry])
@@ -344,7 +361,7 @@ def test_a_writer_accepts_that_a_rebuild_brought_the_missing_index(
     Interrupted().write([written])
     refresh()
 
-    assert elasticsearch.indices.exists_alias(name="tweets")
+    assert elasticsearch.indices.exists_alias(name=INDEX)
     assert found_ids("hello") == [written.id]
 
 

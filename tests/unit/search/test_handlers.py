@@ -31,7 +31,7 @@ from search.handlers import SLICES, WORKER
 from search.index import index
 from tests.support.factories import UserFactory
 from tests.support.proxy import Proxy
-from tests.support.search import Write, document, found_ids
+from tests.support.search import INDEX, Write, document, found_ids
 
 pytestmark = pytest.mark.embedded
 
@@ -284,7 +284,7 @@ def test_a_deleted_authors_tweets_are_not_found(handle: Handle, alice: User) -> 
 @pytest.mark.real
 def test_a_message_that_the_index_refuses_becomes_a_dead_letter(handle: Handle) -> None:
     connections.get_connection().indices.create(
-        index="tweets",
+        index=INDEX,
         mappings={"properties": {"user_id": {"type": "integer"}}},
         settings={"index.mapping.ignore_malformed": False},
     )

@@ -21,7 +21,7 @@ from search.operators import find_terms
 from search.rebuild import read_documents
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
 from tests.support.responses import assert_refused
-from tests.support.search import Write, document
+from tests.support.search import INDEX, Write, document
 from tests.support.uploads import make_picture
 from tests.unit.search.operator_queries import BOOKMARKED, QUERIES, TWEETS
 from tweets import services as tweets
@@ -137,7 +137,7 @@ def test_the_longest_queries_are_answered(bob: User, write: Write, term: str) ->
 def test_foreign_documents_without_a_time_are_paged(alice: User, bob: User) -> None:
     for id in "abc":
         body = {"id": id, "content": "Hi @alice"}
-        connections.get_connection().index(index="tweets", id=id, document=body, refresh=True)
+        connections.get_connection().index(index=INDEX, id=id, document=body, refresh=True)
 
     assert find("@alice", bob, limit=1) == ["c", "b", "a"]
 

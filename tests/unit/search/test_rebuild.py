@@ -23,7 +23,7 @@ from search.index import TOMBSTONES_KEPT, Superseded, Tombstone, index
 from search.rebuild import rebuild
 from tests.support.factories import TweetFactory
 from tests.support.proxy import Proxy
-from tests.support.search import Write, document, found_ids
+from tests.support.search import INDEX, INDICES, Write, document, found_ids
 from tweets.models import Tweet
 from tweets.services import post_tweet, remove_tweets
 
@@ -248,15 +248,15 @@ def test_a_rebuild_replaces_the_index_by_an_alias_and_leaves_no_other_index(
 ) -> None:
     client = connections.get_connection()
     write(document(1))
-    assert list(client.indices.get(index="tweets*")) == ["tweets"]
+    assert list(client.indices.get(index=INDICES, ignore_unavailable=True)) == [INDEX]
 
     for _ in range(2):
         rebuild()
 
-        [name] = client.indices.get(index="tweets*")
-        assert name.startswith("tweets-2")
+        [name] = client.indices.get(index=INDICES)
+        assert name.startswith(f"{INDEX}-2")
         aliases = client.indices.get_alias(index=name)[name]["aliases"]
-        assert list(aliases) == ["tweets"]
+        assert list(aliases) == [INDEX]
 
 
 @pytest.mark.parametrize("command", ["rebuild_search", "search_index --rebuild"])

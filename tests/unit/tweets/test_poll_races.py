@@ -23,28 +23,29 @@ from tests.support.timelines import Person
 from tweets import services
 from tweets.models import OpenPoll, Vote
 
-pytestmark = [pytest.mark.real, pytest.mark.long, pytest.mark.django_db(transaction=True)]
-
-CONNECTIONS = 40
+pytestmark = [pytest.mark.real, pytest.mark.django_db(transaction=True)]
 
 
-def test_500_parallel_votes_are_exact(alice: User) -> None:
+@pytest.mark.parametrize(
+    ("count", "connections"), [(20, 8), pytest.param(500, 40, marks=pytest.mark.long)]
+)
+def test_parallel_votes_are_exact(alice: User, count: int, connections: int) -> None:
     """Each voter sends two different votes at once."""
     author = Person(alice)
-    id, voters = ask(author), UserFactory.create_batch(500)
+    id, voters = ask(author), UserFactory.create_batch(count)
     votes = [(Person(user), (n + second) % 3) for n, user in enumerate(voters) for second in (0, 1)]
 
     def send(first: int) -> list[tuple[int, int]]:
-        own = votes[first::CONNECTIONS]
+        own = votes[first::connections]
         return [(vote(voter, id, choice).status_code, choice) for voter, choice in own]
 
-    sent = at_once([partial(send, first) for first in range(CONNECTIONS)])
+    sent = at_once([partial(send, first) for first in range(connections)])
 
     answers = Counter(answer for own in sent for answer in own)
     poll = read_poll(author, id)
     assert {status for status, _ in answers} == {200, 409}
     assert totals(poll) == [answers[200, choice] for choice in range(3)]
-    assert poll["num_voters"] == Vote.objects.count() == 500
+    assert poll["num_voters"] == Vote.objects.count() == count
 
 
 def test_concurrent_relays_end_each_poll_once(alice: User) -> None:
@@ -56,6 +57,7 @@ def test_concurrent_relays_end_each_poll_once(alice: User) -> None:
     assert published().count("poll.ended") == 5
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("empty_queues")
 def test_a_poll_ends_on_time_although_every_process_was_killed(
     alice: User, bob: User, tmp_path: Path

@@ -1,0 +1,47 @@
+"""The results of pytest's runs, and the summary with which `make test` ends."""
+
+import json
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import asdict, dataclass, field
+from pathlib import Path
+from typing import Self
+
+
+@dataclass(frozen=True)
+class Results:
+    """Of one run of pytest."""
+
+    passed: int = 0
+    failures: list[str] = field(default_factory=list)  # each test with its error
+    skips: list[str] = field(default_factory=list)  # the reason of each skipped test
+    need_servers: int = 0  # tests that a run on embedded backends left out
+
+    def write(self, file: Path) -> None:
+        file.write_text(json.dumps(asdict(self)))
+
+    @classmethod
+    def read(cls, file: Path, *, status: int) -> Self:
+        """A run that failed without a failed test, as when it crashed, counts as one failure."""
+        results = cls(**json.loads(file.read_text())) if file.exists() else cls()
+        if status != 0 and not results.failures:
+            results.failures.append(f"pytest ended with exit status {status}: see above")
+        return results
+
+
+def summarise(runs: Mapping[str, Results], *, without_servers: str | None = None) -> list[str]:
+    """The lines of the summary. `without_servers` says how to get the servers that were missing."""
+    skips = Counter(reason for run in runs.values() for reason in run.skips)
+    failures = [f"FAILED {name}: {test}" for name, run in runs.items() for test in run.failures]
+    lines = [*(f"{count} skipped: {reason}" for reason, count in skips.items()), *failures]
+    skipped = skips.total()
+    if without_servers is not None:
+        missed = sum(run.need_servers for run in runs.values())
+        skipped += missed
+        lines += [
+            f"{missed} tests did not run, because they need PostgreSQL, Redis, RabbitMQ and "
+            "Elasticsearch. The others ran on embedded backends only.",
+            f"To run all tests: {without_servers}",
+        ]
+    passed = sum(run.passed for run in runs.values())
+    return [*lines, f"{passed} passed, {len(failures)} failed, {skipped} skipped"]

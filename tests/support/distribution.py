@@ -1,0 +1,32 @@
+"""A pytest plugin that decides which worker of pytest-xdist runs which tests, and when."""
+
+from typing import Any
+
+import pytest
+from xdist.scheduler import LoadScopeScheduling
+
+_GUIDE = "the guide's tests"
+# The tests of such a folder share processes, so one worker runs them all. Others go by the file.
+_TOGETHER = {"stack": "stack", "chaos": "chaos", "integration": _GUIDE, "e2e": _GUIDE}
+# Slow tests start first, so that all workers end at about the same time.
+_SLOWEST = ("chaos", "stack", "tests/browser", "tests/boundaries", "tests/formats")
+
+
+class Scheduling(LoadScopeScheduling):
+    def _split_scope(self, nodeid: str) -> str:
+        file = nodeid.partition("::")[0]
+        return _TOGETHER.get(file.removeprefix("tests/").partition("/")[0], file)
+
+    def _assign_work_unit(self, node: Any) -> None:
+        def rank(scope: str) -> int:
+            if scope == _GUIDE:  # the first worker has the guide's database, queues and index
+                return -1 if node.gateway.id == "gw0" else len(_SLOWEST) + 1
+            slow = (place for place, name in enumerate(_SLOWEST) if scope.startswith(name))
+            return next(slow, len(_SLOWEST))
+
+        self.workqueue.move_to_end(min(self.workqueue, key=rank), last=False)
+        super()._assign_work_unit(node)
+
+
+def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> Scheduling:
+    return Scheduling(config, log)

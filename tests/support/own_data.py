@@ -1,0 +1,114 @@
+"""A pytest plugin that claims the run's data on the servers, for each worker of pytest-xdist.
+
+A serial run and the first worker use the names that the variables give: by default the guide's.
+Each further worker has a database, a Redis database, a virtual host and an index of its own.
+"""
+
+import os
+from collections.abc import Sequence
+from contextlib import ExitStack
+from typing import Any
+from urllib.parse import urlsplit
+
+import pytest
+from django.conf import settings
+
+from deploy.local import claims
+from deploy.local.errors import DeployError
+from deploy.local.readiness import find_server_problem
+
+# Of Redis's 16 databases. The others belong to `make stack`, its tests and the benchmarks.
+REDIS_DATABASES = (2, 3, 4, 5, 6, 7, 15, 14)
+MAX_WORKERS = 8
+
+_DATABASE_VARIABLES = {
+    "DATABASE_URL",
+    *(f"{service.upper()}_DATABASE_URL" for service in settings.ALL_SERVICES),
+}
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_xdist_auto_num_workers() -> int:
+    """One more than there are cores, because tests often wait for a server or a deadline."""
+    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
+    return min((cores or 1) + 1, _count_possible_workers())
+
+
+def pytest_sessionstart(session: pytest.Session) -> None:
+    """A server that is down, or that holds other data, ends the run in one line."""
+    config = session.config
+    if hasattr(config, "workerinput"):  # the main process claims for all workers
+        return
+    if settings.RABBITMQ_URL and (problem := find_server_problem()):
+        remedy = "start the test servers with `make services` or docker-compose.test.yml"
+        raise pytest.UsageError(f"{problem}; {remedy}")
+    count = len(config.getoption("tx", None) or []) or 1
+    if count > _count_possible_workers():
+        raise pytest.UsageError(f"-n: Redis has databases for {_count_possible_workers()} workers")
+    claimed = ExitStack()
+    config.add_cleanup(claimed.close)
+    try:
+        claimed.enter_context(claims.claim([s for n in range(count) for s in list_stores(n)]))
+    except DeployError as error:
+        raise pytest.UsageError(str(error)) from None
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_xdist_setupnodes(specs: Sequence[Any]) -> None:
+    for number, spec in enumerate(specs):
+        if number:
+            spec.env.update(name_data(number))
+
+
+def name_data(worker: int) -> dict[str, str]:
+    """The variables that name the worker's data. The processes that it starts inherit them."""
+    variables = {
+        name: url
+        for name, url in os.environ.items()  # noqa: TID251 settings.test has set its defaults
+        if name in _DATABASE_VARIABLES and url.startswith("postgres")
+    }
+    if settings.RABBITMQ_URL:
+        variables |= {
+            "REDIS_URL": settings.REDIS_NODES[0],
+            "RABBITMQ_URL": settings.RABBITMQ_URL,
+            "ELASTICSEARCH_INDEX": settings.ELASTICSEARCH_INDEX,
+            "MEDIA_DIR": str(settings.MEDIA_ROOT),
+        }
+    if worker == 0:
+        return variables
+    return {name: _name_for_worker(name, value, worker) for name, value in variables.items()}
+
+
+def _name_for_worker(variable: str, value: str, worker: int) -> str:
+    suffix = f"_worker{worker}"
+    if not variable.endswith("_URL"):
+        return value + suffix
+    url = urlsplit(value)
+    if variable == "REDIS_URL":
+        others = [f"/{number}" for number in REDIS_DATABASES if url.path != f"/{number}"]
+        path = others[worker - 1]
+    elif variable == "RABBITMQ_URL":
+        path = f"/{claims.MARK}{suffix}"
+    else:
+        path = url.path + suffix
+    return url._replace(path=path).geturl()
+
+
+def list_stores(worker: int) -> list[claims.Store]:
+    variables, is_temporary = name_data(worker), worker > 0
+    databases = {url: name for name, url in variables.items() if name in _DATABASE_VARIABLES}
+    stores: list[claims.Store] = [
+        claims.Database(url, name, is_temporary) for url, name in databases.items()
+    ]
+    if settings.RABBITMQ_URL:
+        stores += [
+            claims.RedisDatabase(variables["REDIS_URL"], settings.REDIS_IS_CLUSTER),
+            claims.Queues(variables["RABBITMQ_URL"], is_temporary),
+            claims.Index(settings.ELASTICSEARCH_URL, variables["ELASTICSEARCH_INDEX"]),
+        ]
+    return stores
+
+
+def _count_possible_workers() -> int:
+    """A Redis Cluster has one database."""
+    return 1 if settings.REDIS_IS_CLUSTER else MAX_WORKERS

@@ -1,0 +1,56 @@
+"""A pytest plugin that leaves out the tests that a run can't or shouldn't run, and says so."""
+
+from collections import Counter
+from typing import Any
+
+import pytest
+from django.conf import settings
+
+from tests.support.choice_of_parts import REAL_MARKS
+
+NEED_SERVERS = "the real servers (`make services`, --ds settings.test)"
+# How many tests were left out, by what they need.
+LEFT_OUT = pytest.StashKey[dict[str, int]]()
+
+
+@pytest.hookimpl(trylast=True)  # after -k and -m, so that the report counts only what they select
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    reasons = _list_reasons(config)
+    kept, left_out, counts = [], [], Counter[str]()
+    for item in items:
+        reason = next((reasons[mark] for mark in reasons if item.get_closest_marker(mark)), None)
+        if reason is None:
+            kept.append(item)
+        else:
+            left_out.append(item)
+            counts[reason] += 1
+    items[:] = kept
+    config.hook.pytest_deselected(items=left_out)
+    config.stash[LEFT_OUT] = getattr(config, "workeroutput", {})["left_out"] = dict(counts)
+
+
+def _list_reasons(config: pytest.Config) -> dict[str, str]:
+    """The markers of the tests to leave out, each with what its tests need."""
+    reasons = {}
+    if not config.getoption("--api"):
+        reasons["api"] = "minutes (--ds settings.test --api)"
+    if not config.getoption("--full"):
+        reasons |= dict.fromkeys(("chaos", "long"), "minutes (--full)")
+    if settings.RABBITMQ_URL:
+        embedded = "embedded backends (--ds settings.test_embedded)"
+        return dict.fromkeys(("chaos", "demo"), embedded) | reasons
+    return reasons | dict.fromkeys(REAL_MARKS, NEED_SERVERS)
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_testnodedown(node: Any) -> None:
+    """Every worker of pytest-xdist leaves out the same tests. One that crashed reports nothing."""
+    if counts := getattr(node, "workeroutput", {}).get("left_out"):
+        node.config.stash[LEFT_OUT] = counts
+
+
+def pytest_terminal_summary(
+    terminalreporter: pytest.TerminalReporter, config: pytest.Config
+) -> None:
+    for reason, count in config.stash.get(LEFT_OUT, {}).items():
+        terminalreporter.write_line(f"left out because they need {reason}: {count}")

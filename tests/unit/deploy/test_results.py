@@ -1,0 +1,71 @@
+"""The summary with which `make test` ends."""
+
+from pathlib import Path
+
+import pytest
+
+from deploy.results import Results, summarise
+from tests.support.commands import run
+from tests.support.reporting import LAST_LINES
+
+EXAMPLES = """
+import pytest
+
+def test_passes(): pass
+
+def test_is_skipped(): pytest.skip("haproxy is missing")
+
+@pytest.mark.real
+def test_needs_servers(): pass
+
+def test_fails():
+    print(*range(4000), sep="\\n")
+    assert 1 == 2
+
+@pytest.fixture
+def broken():
+    yield
+    raise OSError("no space left")
+
+def test_fails_at_its_end(broken): pass
+"""
+
+
+@pytest.mark.slow
+def test_the_workers_results_become_one_summary(tmp_path: Path) -> None:
+    examples, file = tmp_path / "test_examples.py", tmp_path / "results.json"
+    examples.write_text(EXAMPLES)
+    (tmp_path / "conftest.py").write_text("from tests.conftest import *")
+
+    answer = run(
+        *("-m", "pytest", "-c", "pytest.ini", "--rootdir", str(tmp_path)),
+        *("-n", "1", f"--results={file}", str(examples)),
+    )
+
+    runs = {"here": Results.read(file, status=answer.returncode)}
+    assert summarise(runs, without_servers="install Docker") == [
+        "1 skipped: haproxy is missing",
+        "FAILED here: test_examples.py::test_fails - assert 1 == 2",
+        "FAILED here: test_examples.py::test_fails_at_its_end - OSError: no space left",
+        "1 tests did not run, because they need PostgreSQL, Redis, RabbitMQ and Elasticsearch. "
+        "The others ran on embedded backends only.",
+        "To run all tests: install Docker",
+        "1 passed, 2 failed, 2 skipped",
+    ]
+    assert f"({4000 - LAST_LINES} earlier lines: run this test with -v" in answer.stdout
+    assert len(answer.stdout.splitlines()) < 200
+
+
+def test_the_summary_adds_up_all_runs() -> None:
+    runs = {"first": Results(passed=2, skips=["why"]), "second": Results(passed=3, skips=["why"])}
+
+    assert summarise(runs) == ["2 skipped: why", "5 passed, 0 failed, 2 skipped"]
+
+
+def test_a_run_that_crashed_is_a_failure(tmp_path: Path) -> None:
+    runs = {"first": Results.read(tmp_path / "missing.json", status=-9)}
+
+    assert summarise(runs) == [
+        "FAILED first: pytest ended with exit status -9: see above",
+        "0 passed, 1 failed, 0 skipped",
+    ]
