@@ -17,6 +17,7 @@ from common.observability.metrics import INDEX_LAG
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import PUBLIC
 from messaging.events import (
+    AuthorCheckDeferred,
     AuthorSliced,
     TweetCreated,
     TweetDeleted,
@@ -131,21 +132,31 @@ def _hide_unseen(documents: Sequence[Document]) -> None:
     """Hides new tweets of authors who are suspended already.
 
     Asks accounts after the tweets are in the index. Either this answer includes the suspension, or
-    `show_or_hide` finds the tweets. If accounts is down, the tweets stay unhidden: searches leave
-    them out of their pages, and `audit --repair` hides them.
+    `show_or_hide` finds the tweets. If accounts is down, the check waits in the queue of `SLICES`,
+    so that this queue goes on indexing.
     """
+    user_ids = tuple({document.user_id for document in documents})
     try:
-        hidden = accounts.find_hidden(
-            {document.user_id for document in documents}, with_limited=True
-        )
+        hidden = accounts.find_hidden(user_ids, with_limited=True)
     except Unavailable as error:
-        log.warning("the authors of %d new tweets stay unchecked: %s", len(documents), error)
+        log.warning("the authors of %d new tweets are checked later: %s", len(documents), error)
+        ids = tuple(document.id for document in documents)
+        event = AuthorCheckDeferred(ids=ids, user_ids=user_ids, at=timezone.now())
+        with atomic("search"):
+            publish(event, service="search")
         return
     index().write(
         replace(document, hidden=True, version=hidden.as_of_us)
         for document in documents
         if document.user_id in hidden.user_ids
     )
+
+
+def check_deferred(events: Sequence[AuthorCheckDeferred]) -> None:
+    """Finishes `_hide_unseen`. The worker retries it until accounts is back."""
+    for event in events:
+        if accounts.find_hidden(event.user_ids, with_limited=True).user_ids:
+            _write_current(event.ids)
 
 
 HANDLERS: dict[str, Handler] = {
@@ -166,4 +177,8 @@ WORKER = Worker(
     batch=BATCH,
     periodic=("search.outdated.rewrite_outdated",),
 )
-SLICES = Worker(queue="search_slices", handlers={"search.sliced": show_or_hide_slice}, batch=1)
+SLICES = Worker(
+    queue="search_slices",
+    handlers={"search.sliced": show_or_hide_slice, "search.check_deferred": check_deferred},
+    batch=1,
+)

@@ -7,6 +7,7 @@ needs the current state queries it. `messaging.codec` writes and reads them.
 
 from messaging.events.base import Event
 from messaging.events.slices import (
+    AuthorCheckDeferred,
     AuthorSliced,
     EditSliced,
     FanOutSliced,

@@ -70,6 +70,16 @@ class AuthorSliced(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class AuthorCheckDeferred(Event):
+    """For search only: these tweets were indexed while accounts was down."""
+
+    routing_key = "search.check_deferred"
+    ids: tuple[int, ...]
+    user_ids: tuple[int, ...]  # their authors, each once
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class NotificationsSliced(Event):
     """For notifications only: a change concerns more notifications than one message handles.
 

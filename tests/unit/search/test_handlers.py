@@ -11,10 +11,11 @@ import pytest
 from django.utils.timezone import now
 from elasticsearch.dsl import connections
 
-from accounts.models import User
-from accounts.services import delete_user, restore, suspend
+from accounts.models import LIMIT, SUSPEND, User
+from accounts.services import delete_user, restore, restrict, suspend
 from common.errors import Unavailable
 from common.ids import new_id
+from deploy.local.conditions import wait_until
 from messaging.broker import Message, broker
 from messaging.codec import encode
 from messaging.events import (
@@ -26,12 +27,16 @@ from messaging.events import (
     UserRestored,
     UserSuspended,
 )
+from messaging.relay import relay_all
 from messaging.worker import Delivery
+from search import audit
 from search.handlers import SLICES, WORKER
 from search.index import index
-from tests.support.factories import UserFactory
+from tests.support.channels import outage_of
+from tests.support.factories import TweetFactory, UserFactory
 from tests.support.proxy import Proxy
 from tests.support.search import INDEX, Write, document, found_ids
+from tweets.events import tweet_created
 
 pytestmark = pytest.mark.embedded
 
@@ -248,6 +253,41 @@ def test_a_tweet_is_found_though_accounts_is_down(
 
     assert handle(event) == set()
     assert found_ids("hello") == [event.id]
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("kind", [LIMIT, SUSPEND])
+def test_a_hidden_authors_tweet_from_an_outage_of_accounts_is_hidden_afterwards(
+    alice: User,
+    bob: User,
+    kind: str,
+    drain: Callable[[], None],
+    refresh: Callable[[], None],
+    settings: Any,
+) -> None:
+    restrict(action_id=new_id(), user_id=alice.id, kind=kind, is_lifted=False)
+    drain()
+    hers, his, later = (
+        TweetFactory.create(user_id=user.id, content="hello") for user in (alice, bob, bob)
+    )
+
+    with outage_of("accounts", settings):
+        for batch in ([hers, his], [later]):
+            events = [tweet_created(tweet, []) for tweet in batch]
+            assert deliver(*((one.routing_key, encode(one).encode()) for one in events)) == set()
+            relay_all(broker())
+            with pytest.raises(Unavailable):
+                broker().run_once(SLICES)
+            broker().close()  # closing returns the unacknowledged message
+        refresh()
+        assert set(found_ids("hello")) == {hers.id, his.id, later.id}
+
+    wait_until(lambda: broker().depth(SLICES.queue) == 2)
+    drain()
+    refresh()
+
+    assert set(found_ids("hello")) == {his.id, later.id}
+    assert audit.recheck([hers.id, his.id, later.id]) == {}
 
 
 @pytest.mark.django_db(transaction=True)
