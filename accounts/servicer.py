@@ -261,11 +261,13 @@ class UserServicer(Base):
     ) -> pb.GetTagFollowerIdsRes:
         check_size("tags", request.tags, MAX_TAGS)
         check_size("user_ids", request.user_ids)
+        # A greater number is an unknown id. SQLite can't compare with it.
+        among = [id for id in request.user_ids if id <= MAX_ID] if request.user_ids else None
         page = selectors.get_tag_follower_ids(
             request.tags,
             before_id=parse_id(request.tweet_id) or 0,
-            among=request.user_ids,
-            after_id=request.cursor,
+            among=among,
+            after_id=min(request.cursor, MAX_ID),
             limit=read_limit(request.limit, default=MAX_FOLLOWER_IDS, most=MAX_FOLLOWER_IDS),
         )
         return pb.GetTagFollowerIdsRes(

@@ -134,7 +134,7 @@ def get_tag_follower_ids(
     tags: Collection[str],
     *,
     before_id: int,
-    among: Collection[int] = (),
+    among: Collection[int] | None = None,
     after_id: int,
     limit: int,
 ) -> Page[tuple[int, int]]:
@@ -144,7 +144,7 @@ def get_tag_follower_ids(
     """
     storable = [tag for tag in tags if "\0" not in tag]
     rows = models.TagFollow.objects.filter(tag__in=storable, id__lt=before_id, user_id__gt=after_id)
-    if among:
+    if among is not None:
         rows = rows.filter(user_id__in=among)
     follows = rows.order_by("user_id").values_list("user_id").annotate(Min("id"))
     return cut(list(follows[: limit + 1]), limit, key=lambda follow: follow[0])

@@ -358,3 +358,10 @@ def test_the_default_page_has_100_follows(alice: UserRow) -> None:
     answer = accounts.stub().GetFollowers(pb.GetFollowersReq(user_id=str(alice.id)))
     assert len(answer.follows) == 100
     assert answer.next_cursor == answer.follows[-1].id
+
+
+def test_a_number_above_all_ids_follows_no_hashtag(alice: UserRow) -> None:
+    TagFollow.objects.create(id=5, user=alice, tag="a")
+
+    assert accounts.find_tag_followers(["a"], among=[2**63, alice.id]) == {alice.id}
+    assert accounts.find_tag_followers(["a"], among=[2**64 - 1]) == set()

@@ -98,6 +98,37 @@ def test_any_message_gets_an_expected_status(db: None, name: str) -> None:
     ask()
 
 
+GREATEST = {
+    FieldDescriptor.TYPE_STRING: "9" * 19,
+    FieldDescriptor.TYPE_INT64: 2**63 - 1,
+    FieldDescriptor.TYPE_SINT64: 2**63 - 1,
+    FieldDescriptor.TYPE_FIXED64: 2**64 - 1,
+    FieldDescriptor.TYPE_UINT64: 2**64 - 1,
+}
+
+
+def test_a_number_above_all_ids_is_no_internal_error(alice: User) -> None:
+    """Each field in turn. The others have ids, so that the request reaches the database."""
+    failed = []
+    with acting(token=tokens.issue(alice).token, address="127.0.0.1"):
+        for name, (service, method) in METHODS.items():
+            handler = InProcessChannel(service).handlers[f"/{name}"]
+            made = message_factory.GetMessageClass(method.input_type)
+            numeric = [field for field in method.input_type.fields if field.type in GREATEST]
+            usual = {f.name: shaped(f, type(GREATEST[f.type])(alice.id)) for f in numeric}
+            for field in numeric:
+                request = made(**usual | {field.name: shaped(field, GREATEST[field.type])})
+                status, _ = answer(handler, request.SerializeToString(), name)
+                if status not in EXPECTED_STATUSES | STATUSES_OF_PEOPLE:
+                    failed.append(f"{name}: {field.name}")
+
+    assert failed == []
+
+
+def shaped(field: FieldDescriptor, value: object) -> object:
+    return [value] if field.is_repeated else value
+
+
 def answer(handler: Any, body: bytes, name: str) -> tuple[grpc.StatusCode, str]:
     try:
         request = handler.request_deserializer(body)
