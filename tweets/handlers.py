@@ -50,6 +50,7 @@ def count_imported(events: Sequence[TweetImported]) -> None:
             idempotency_key=f"{event.routing_key}:{event.ids[0]}",
         )
         for event in events
+        if event.ids
     ]
     _remove(sorted(accounts.increment_tweets(increments)))
 

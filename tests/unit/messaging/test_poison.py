@@ -15,7 +15,7 @@ import pika
 import pytest
 from django.conf import settings
 from django.test import TestCase
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 from pika import BasicProperties
 
@@ -24,7 +24,14 @@ from common.ids import MAX_ID
 from deploy.local.conditions import wait_until
 from messaging.broker import broker, dead_queue
 from messaging.codec import encode
-from messaging.events import EVENTS, Event, FanOutSliced, NotificationsSliced, TweetDeleted
+from messaging.events import (
+    EVENTS,
+    Event,
+    FanOutSliced,
+    NotificationsSliced,
+    TweetDeleted,
+    TweetImported,
+)
 from messaging.worker import MAX_BODY_BYTES, Delivery, Worker, workers
 from tests.support.examples import scaled_examples
 
@@ -176,6 +183,7 @@ def readable(draw: Callable[..., Any]) -> Event:
 
 
 @given(events=st.lists(readable(), min_size=1, max_size=5))
+@example(events=[TweetImported(user_id=1, ids=(), counting_ids=(), at=AT)])
 def test_events_about_missing_objects_do_not_end_a_worker(db: None, events: list[Event]) -> None:
     # `action` must be one of two words, and `after` two ids
     limited = (FanOutSliced, NotificationsSliced)
