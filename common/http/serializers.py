@@ -129,7 +129,7 @@ class CountField(serializers.IntegerField):
 
 
 class OptionField(serializers.ChoiceField):
-    """Accepts one of the given words."""
+    """Accepts one of the given words, and with `allow_blank` an empty string."""
 
     default_error_messages = {  # noqa: RUF012
         "null": "must not be null",
@@ -140,7 +140,7 @@ class OptionField(serializers.ChoiceField):
     def to_internal_value(self, data: Any) -> str:
         if not isinstance(data, str):
             self.fail("wrong_type")
-        if data not in self.choices:
+        if data not in self.choices and not (data == "" and self.allow_blank):
             self.fail("invalid_choice", options=", ".join(self.choices))
         return data
 

@@ -104,6 +104,20 @@ def test_a_person_has_one_export_at_a_time_and_few_a_day(owner: APIClient, alice
     assert start_export(owner).status_code == 429
 
 
+@pytest.mark.parametrize(
+    ("kind", "listed"), [("", ["import", "export"]), ("export", ["export"]), ("import", ["import"])]
+)
+def test_jobs_are_listed_by_each_kind_that_the_schema_allows(
+    owner: APIClient, kind: str, listed: list[str]
+) -> None:
+    start_export(owner)
+    start_import(owner, b"zoe\n")
+
+    jobs = owner.get("/users/me/jobs", {"kind": kind}).json()["jobs"]
+
+    assert [job["kind"] for job in jobs] == listed
+
+
 def test_a_persons_unfinished_imports_share_one_limit_of_bytes(owner: APIClient) -> None:
     start_import(owner)
     assert Job.objects.get().size == len(b"bob\n")
