@@ -1,8 +1,8 @@
 """The tweets of X's archives and of ours, and the files that are refused."""
 
+import io
 import json
 import random
-import time
 import tracemalloc
 import zipfile
 from contextlib import suppress
@@ -154,16 +154,40 @@ def test_a_damaged_file_raises_no_other_error():
             records_of(content)
 
 
+class CountedFile(io.BytesIO):
+    bytes_read = 0
+
+    def read(self, size=-1, /):
+        chunk = super().read(size)
+        self.bytes_read += len(chunk)
+        return chunk
+
+    read1 = read
+
+
+@pytest.mark.parametrize("part", [b"\n", b" ", b"[", b"{", b"a b\n", b"PK\3\4"])
+def test_a_large_file_of_another_kind_is_refused_by_its_beginning_or_end(part):
+    file = CountedFile(part * 20 * MEGABYTE)
+
+    with pytest.raises(Unreadable):
+        recognise(file)
+
+    assert 0 < file.bytes_read < 2 * MEGABYTE
+
+
 @pytest.mark.long
-def test_a_large_file_of_another_kind_is_refused_within_a_second():
-    files = [part * 20 * MEGABYTE for part in (b"\n", b" ", b"[", b"{", b"a b\n", b"PK\3\4")]
-    for number in (MAX_ENTRIES, 3 * MAX_ENTRIES):
-        files.append(zipped({f"photos/{one}.jpg": "" for one in range(number)}, zipfile.ZIP_STORED))
-    for content in files:
-        before = time.thread_time()
-        with pytest.raises(Unreadable):
-            recognise(as_file(content))
-        assert time.thread_time() - before < 1
+@pytest.mark.parametrize(
+    ("entries", "most_bytes"), [(MAX_ENTRIES, 70 * MAX_ENTRIES), (3 * MAX_ENTRIES, 1000)]
+)
+def test_a_large_zip_of_another_kind_is_refused_by_its_directory(entries, most_bytes):
+    """An entry has 62 bytes in the directory. A directory that is too large is not read."""
+    photos = {f"photos/{number}.jpg": "" for number in range(entries)}
+    file = CountedFile(zipped(photos, zipfile.ZIP_STORED))
+
+    with pytest.raises(Unreadable):
+        recognise(file)
+
+    assert 0 < file.bytes_read < most_bytes
 
 
 @pytest.mark.long
