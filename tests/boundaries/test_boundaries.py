@@ -184,7 +184,7 @@ def test_every_command_has_help(command: str, capsys: pytest.CaptureFixture[str]
 def test_a_worker_without_a_broker_url_is_refused(command: str, settings: Settings) -> None:
     settings.RABBITMQ_URL = None
 
-    with pytest.raises(CommandError, match="RABBITMQ_URL is not set"):
+    with pytest.raises(CommandError, match='RABBITMQ_URL is not set: see "Run a worker"'):
         call_command(command)
 
 

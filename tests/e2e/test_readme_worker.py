@@ -1,0 +1,61 @@
+"""The section "Run a worker" of README.md, with a port, a folder and a virtual host of its own."""
+
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+from uuid import uuid4
+
+import httpx
+import pytest
+from django.conf import settings
+
+from deploy.local import ports
+from tests.support.commands import ROOT
+from tests.support.serving import EMBEDDED
+
+pytestmark = [pytest.mark.e2e, pytest.mark.slow, pytest.mark.long]
+
+README = (ROOT / "README.md").read_text()
+TWEET = '"content":"through the worker"'
+
+
+def test_a_tweet_reaches_the_feed_only_through_the_worker(
+    tmp_path: Path, empty_redis: None
+) -> None:
+    section = README.partition("## Run a worker\n")[2].partition("\n## ")[0]
+    _make, *lines = "".join(re.findall(r"```sh\n(.*?)```", section, re.DOTALL)).splitlines()
+    [read_feed] = re.findall(r"`(api [^`\n]+)`", section)
+    host = f"test-readme-{uuid4().hex}"
+    script = "\n".join(
+        [
+            "trap 'kill $(jobs -p); wait' EXIT",
+            *lines,
+            f"until {read_feed} | grep '{TWEET}'; do ((SECONDS < 120)); sleep 0.2; done",
+        ]
+    )
+    for printed, own in {
+        "8000": str(ports.find_free()),
+        "var/dev": f"'{tmp_path}'",
+        "redis://127.0.0.1:6380/12": settings.REDIS_URL,
+        "vhosts/dev": f"vhosts/{host}",
+        "5673/dev": f"5673/{host}",
+    }.items():
+        assert printed in script
+        script = script.replace(printed, own)
+    inherited = {name: value for name, value in os.environ.items() if name not in EMBEDDED}  # noqa: TID251
+    path = f"{Path(sys.executable).parent}:{inherited['PATH']}"
+
+    try:
+        done = subprocess.run(
+            ["bash", "-eu", "-c", script],
+            cwd=ROOT, env=inherited | {"PATH": path}, stdin=subprocess.DEVNULL,
+            capture_output=True, text=True, check=False,
+        )  # fmt: skip
+    finally:
+        httpx.delete(f"http://127.0.0.1:15673/api/vhosts/{host}", auth=("test", "test"))
+
+    assert done.returncode == 0, done.stderr
+    feeds = re.findall(r'\{"tweets":.*', done.stdout)
+    assert [TWEET in feed for feed in feeds] == [False, False, True]
