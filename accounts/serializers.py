@@ -240,6 +240,7 @@ class SiteAnswer(serializers.Serializer[Any]):
         child=serializers.CharField(),
         help_text="the plain texts `rules`, `privacy` and `contact`, as far as they are written",
     )
+    is_demo = serializers.BooleanField(help_text="whether the front page offers alice's log-in")
 
 
 class UsersAnswer(serializers.Serializer[Any]):

@@ -54,6 +54,7 @@ def _lock() -> Path:
     return Path(settings.DATA_DIR, "serving.lock")
 
 
-def seed(*, is_public: bool) -> None:
+def seed(*, is_public: bool, if_new: bool) -> None:
     """Writes the demo data once; with an admin only on loopback, since its password is printed."""
-    call_command("seed_demo", admin=settings.EMBEDDED_DATABASE and not is_public, verbosity=0)
+    admin = settings.EMBEDDED_DATABASE and not is_public
+    call_command("seed_demo", admin=admin, if_new=if_new, verbosity=0)

@@ -2,7 +2,7 @@
 
 from django.conf import settings
 
-from accounts import mails, selectors
+from accounts import demo, mails, selectors
 from accounts import serializers as shapes
 from hydration.shapes import Json
 from operations.declaring import Visitor, operation
@@ -13,7 +13,12 @@ from operations.declaring import Visitor, operation
     tag="sessions",
     scope="read",
     answer=shapes.SiteAnswer,
-    shows={"registration": "open", "sends_email": True, "pages": {"rules": "Be kind."}},
+    shows={
+        "registration": "open",
+        "sends_email": True,
+        "pages": {"rules": "Be kind."},
+        "is_demo": False,
+    },
 )
 def get_site(visitor: Visitor) -> Json:
     """Get the site's rules, and how to register."""
@@ -21,4 +26,5 @@ def get_site(visitor: Visitor) -> Json:
         "registration": settings.REGISTRATION,
         "sends_email": mails.can_send(),
         "pages": selectors.get_site_pages(),
+        "is_demo": settings.EMBEDDED_DATABASE and bool(demo.find_logins(["alice"])),
     }

@@ -105,7 +105,7 @@ class Stack:
         _manage("migrate_databases", environment, "--verbosity", "0")
         _manage("collectstatic", environment, "--no-input", "--verbosity", "0")
         if has_demo:
-            _manage("seed_demo", environment, "--verbosity", "0")
+            _manage("seed_demo", environment, "--if-new", "--verbosity", "0")
 
     def _keep_state(self, environment: dict[str, str], chosen: dict[str, int]) -> None:
         """For other commands. The environment holds secrets."""

@@ -19,7 +19,7 @@ def test_only_a_server_on_loopback_seeds_an_admin(
 ) -> None:
     settings.EMBEDDED_DATABASE = True
 
-    embedded_database.seed(is_public=is_public)
+    embedded_database.seed(is_public=is_public, if_new=True)
 
     alice = User.objects.get(username="alice")
     assert alice.is_superuser is alice.is_staff is not is_public

@@ -1,5 +1,6 @@
 """The demo data: people who follow each other, and their tweets of a week."""
 
+import io
 import random
 import re
 from collections.abc import Iterable, Mapping
@@ -13,23 +14,26 @@ from django.contrib.auth.hashers import make_password
 from django.core.management.base import CommandError
 from rich.progress import Progress
 
-from accounts.models import EmailState, Follow, User
-from common.db import atomic
+from accounts.demo import PASSWORD, email_of
+from accounts.models import Application, EmailState, Follow, FormerUsername, User
+from common.db import alias, atomic
 from common.ids import created_at
 from common.text.mentions import find_mentions
 from grpc_services.clients.tweets import Mention
+from media import files
 from media.models import Media
-from messaging.events import TweetCreated
+from messaging import outbox
+from messaging.events import TweetCreated, UserDeleted
+from messaging.models import OutboxEvent
 from notifications.expected import NO_SUBJECT, Key, keys_of
 from tweets.entities import dump_mentions
 from tweets.models import Bookmark, Like, Tweet
 from upkeep.program import PROGRAM
-from upkeep.seeding import demo_polls
+from upkeep.seeding import demo_polls, journal
 from upkeep.seeding.demo_lists import add_list
 from upkeep.seeding.demo_pages import add_site_pages
 from upkeep.seeding.demo_reports import add_reports
 from upkeep.seeding.rows import (
-    PASSWORD,
     add_follows,
     add_likes,
     add_notifications,
@@ -93,9 +97,16 @@ def read() -> tuple[list[Person], list[Thread]]:
     return people, threads
 
 
-def is_there() -> bool:
-    """Whether the demo data exists. Alice proves it: accounts are committed last."""
-    return bool(User.objects.named("alice").exists())
+def is_new_site() -> bool:
+    """Whether nobody has, had or applied for an account.
+
+    An interrupted seeding leaves the site new, because accounts are committed last.
+    """
+    if any(model.objects.exists() for model in (User, FormerUsername, Application)):
+        return False
+    # Earlier versions kept no former usernames.
+    events = OutboxEvent.objects.using(alias("accounts"))
+    return not events.filter(routing_key=UserDeleted.routing_key).exists()
 
 
 def refuse_known_admin() -> None:
@@ -116,7 +127,7 @@ def refuse_known_admin() -> None:
 
 
 def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
-    """One transaction for each database, so that an interrupted run leaves nothing behind."""
+    """One transaction for each database. It also removes what interrupted runs have left."""
     from upkeep.seeding import demo_pictures  # imports Pillow, which later starts do not need
 
     people, threads = read()
@@ -134,7 +145,12 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
     tweets += special
 
     task = progress.add_task("demo data", total=6)
-    with demo_pictures.attached(users, tweets) as pictures, atomic("accounts"):
+    pictures, contents = demo_pictures.attach(users, tweets)
+    user_ids = [user.id for user in users.values()]
+    with journal.recorded(user_ids, contents) as earlier_ids, atomic("accounts"):
+        for key, content in contents.items():
+            files.save(key, io.BytesIO(content))
+        _remove_uncommitted(earlier_ids, now)
         add_users(list(users.values()))
         add_site_pages()
         progress.advance(task)
@@ -158,15 +174,18 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
                 progress.advance(task)
 
 
+def _remove_uncommitted(user_ids: set[int], now: datetime) -> None:
+    """Makes the workers delete what these users have in the databases of other services."""
+    existing = User.objects.filter(id__in=user_ids).values_list("id", flat=True)
+    events = [UserDeleted(id=id, at=now) for id in user_ids.difference(existing)]
+    outbox.publish(*events, service="accounts")
+
+
 def _refuse_taken(people: Iterable[Person]) -> None:
     for person in people:
         email = email_of(person.username)
-        if User.objects.named(person.username).exists() or User.objects.with_email(email).exists():
+        if User.objects.is_taken(person.username) or User.objects.with_email(email).exists():
             raise CommandError(f"{person.username} or {email} is taken: the demo data needs both")
-
-
-def email_of(username: str) -> str:
-    return f"{username}@example.com"
 
 
 def _users(people: Iterable[Person], since: datetime, draw: random.Random) -> dict[str, User]:

@@ -1,7 +1,6 @@
 """The pictures of the demo's people and tweets. They are ours, so they need no decoder."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 
 from PIL import Image
@@ -73,45 +72,40 @@ PICTURES: dict[str, dict[str, Callable[[], Image.Image]]] = {
 }
 
 
-@contextmanager
-def attached(users: Mapping[str, User], tweets: Sequence[Tweet]) -> Iterator[list[Media]]:
-    """Stores the files and gives the unsaved users and tweets their copies.
-
-    The block inserts the rows. If it raises, the files are deleted.
-    """
+def attach(
+    users: Mapping[str, User], tweets: Sequence[Tweet]
+) -> tuple[list[Media], dict[str, bytes]]:
+    """Gives the unsaved users and tweets their copies. Returns unsaved rows, and files by key."""
     rows: list[Media] = []
+    contents: dict[str, bytes] = {}
 
     def add(image: Image.Image, purpose: str, holder: User | Tweet, alt: str = "") -> Attachment:
         row = Media(id=new_id(), user_id=holder.id, holder_id=holder.id, purpose=purpose, alt=alt)
         if isinstance(holder, Tweet):
             row.user_id, row.visibility = holder.user_id, holder.visibility
         rows.append(row)
-        _store(image, row)
+        contents.update(_encode(image, row))
         return attachment_of(row)
 
-    try:
-        for name, looks in _PORTRAITS.items():
-            user = users[name]
-            user.avatar = dump_one(add(portrait(user.id % 360, *looks), "avatar", user))
-        for name, scene in _HEADERS.items():
-            user = users[name]
-            user.header = dump_one(add(landscape(*scene, size=(900, 300)), "header", user))
-        for words, pictures in PICTURES.items():
-            tweet = next(one for one in tweets if one.content.startswith(words))
-            tweet.media = dump([add(draw(), "tweet", tweet, alt) for alt, draw in pictures.items()])
-        yield rows
-    except BaseException:
-        files.delete(key for row in rows for key in row.storage_keys)
-        raise
+    for name, looks in _PORTRAITS.items():
+        user = users[name]
+        user.avatar = dump_one(add(portrait(user.id % 360, *looks), "avatar", user))
+    for name, scene in _HEADERS.items():
+        user = users[name]
+        user.header = dump_one(add(landscape(*scene, size=(900, 300)), "header", user))
+    for words, pictures in PICTURES.items():
+        tweet = next(one for one in tweets if one.content.startswith(words))
+        tweet.media = dump([add(draw(), "tweet", tweet, alt) for alt, draw in pictures.items()])
+    return rows, contents
 
 
-def _store(image: Image.Image, row: Media) -> None:
+def _encode(image: Image.Image, row: Media) -> dict[str, bytes]:
+    """Completes the row. Returns its files by key."""
     with files.work_folder() as folder:
         result = images.write(image, folder, is_drawing=True)
-        with result.file.open("rb") as file, result.preview.open("rb") as preview:
-            row.file_key = files.save(files.new_key(row.id, result.file.suffix), file)
-            row.preview_key = files.save(files.new_key(row.id, result.preview.suffix), preview)
-        row.file_bytes = result.file.stat().st_size
-        row.preview_bytes = result.preview.stat().st_size
+        file, preview = result.file.read_bytes(), result.preview.read_bytes()
+    row.file_key, row.file_bytes = files.new_key(row.id, result.file.suffix), len(file)
+    row.preview_key, row.preview_bytes = files.new_key(row.id, result.preview.suffix), len(preview)
     row.state, row.kind, row.blurhash = State.READY, result.kind, result.blurhash
     row.width, row.height = result.width, result.height
+    return {row.file_key: file, row.preview_key: preview}

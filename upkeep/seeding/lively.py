@@ -14,14 +14,13 @@ from pathlib import Path
 
 from django.db import close_old_connections
 
+from accounts import demo
 from accounts import operations as accounts
 from accounts.models import User
 from common.errors import OUTAGES, ServiceError, Unauthenticated
 from grpc_services.people import acting
 from hydration.shapes import Json
 from tweets import operations as tweets
-from upkeep.seeding import demo
-from upkeep.seeding.rows import PASSWORD
 
 TEXT = Path(__file__).with_name("lively.txt")
 # Visitors sign in as these, so nobody else speaks for them.
@@ -54,11 +53,17 @@ def _run(stop: threading.Event) -> None:
 
 
 def act_once(draw: random.Random, tokens: dict[str, str]) -> None:
-    """Somebody does something. `tokens` keeps the access tokens of the people by name."""
-    name = draw.choice([name for name in _read() if name.isalpha()])
+    """Somebody does something. `tokens` keeps the access tokens of the people by name.
+
+    Only people whose log-in works act: failed log-ins would count against this machine's address.
+    """
+    names = demo.find_logins(name for name in _read() if name.isalpha())
+    if not names:
+        return
+    name = draw.choice(names)
     if name not in tokens:
         with acting(token=None, address=_ADDRESS):
-            session = accounts.log_in(email=demo.email_of(name), password=PASSWORD)
+            session = accounts.log_in(email=demo.email_of(name), password=demo.PASSWORD)
         tokens[name] = session["token"]
     [action] = draw.choices([*_ACTIONS], weights=[*_ACTIONS.values()])
     try:

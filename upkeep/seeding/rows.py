@@ -12,6 +12,7 @@ from operator import itemgetter
 
 from django.db.models import F
 
+from accounts import demo
 from accounts.models import Follow, User
 from accounts.services.follows import user_followed
 from common.ids import RANDOM_BITS, first_id_at
@@ -28,7 +29,7 @@ from tweets.entities import find_tags, load_mentions
 from tweets.events import tweet_created, tweet_reposted
 from tweets.models import Like, Tweet, TweetMedia, TweetTag
 
-PASSWORD = "password"  # noqa: S105 not secret: the commands print it
+PASSWORD = demo.PASSWORD  # also of the users of a graph
 
 
 def id_at(moment: datetime, draw: random.Random) -> int:
@@ -112,7 +113,6 @@ def add_notifications(times: Mapping[Key, datetime], draw: random.Random, *, unr
         key[:3]: Group(user_id=key.user_id, kind=key.kind, subject_id=key.subject_id)
         for key in times
     }
-    Group.objects.bulk_create(groups.values())
     inboxes: dict[int, list[int]] = {}
     rows = []
     for key, at in sorted(times.items(), key=itemgetter(1)):
@@ -124,8 +124,8 @@ def add_notifications(times: Mapping[Key, datetime], draw: random.Random, *, unr
                 id=id, group=group, actor_id=key.actor_id, user_id=key.user_id, kind=key.kind
             )
         )
+    Group.objects.bulk_create(groups.values())  # gives the rows their `group_id`
     Notification.objects.bulk_create(rows)
-    Group.objects.bulk_update(groups.values(), ["num_shown", "newest_id"])
     Inbox.objects.bulk_create(
         Inbox(
             user_id=user_id,

@@ -49,3 +49,12 @@ def test_people_talk_and_welcome_a_newcomer(empty_redis: None) -> None:
     tokens["peter"] = "expired"  # he logs in again
     while tokens.get("peter") in (None, "expired"):
         lively.act_once(draw, tokens)
+
+
+def test_nobody_acts_or_tries_a_password_on_a_site_without_the_demo(db: None) -> None:
+    UserFactory.create(username="dave", email="dave@example.com")
+    tokens: dict[str, str] = {}
+
+    lively.act_once(random.Random(1), tokens)  # a failed log-in would raise
+
+    assert not tokens

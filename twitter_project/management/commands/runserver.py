@@ -32,8 +32,8 @@ class Server:
 
 class Command(Runserver):
     help = (
-        "Serves on a developer's machine and reloads edited code. On the embedded database it "
-        "migrates and seeds first."
+        "Serves on a developer's machine and reloads edited code. It first migrates the embedded "
+        "database, and writes the demo data if that has never had an account."
     )
 
     server_cls = Server  # type: ignore[assignment]
@@ -49,7 +49,7 @@ class Command(Runserver):
         """Runs in the child process that serves, after each reload."""
         host, port = self.addr, self.port  # type: ignore[attr-defined]  # set by Django's handle()
         try:
-            prepare(host, port, migrate=settings.EMBEDDED_DATABASE, seed=settings.EMBEDDED_DATABASE)
+            prepare(host, port, migrate=settings.EMBEDDED_DATABASE, seed=None)
         except CommandError as error:
             self.stderr.write(f"CommandError: {error}")
             os._exit(1)  # an exception would end this thread alone; Django exits here as well

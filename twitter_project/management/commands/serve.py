@@ -20,6 +20,7 @@ from granian.constants import Interfaces
 from granian.http import HTTP1Settings
 from granian.log import LogLevels
 
+from accounts.demo import find_logins
 from common import command_options as types
 from common import lifecycle
 from common.addresses import is_loopback
@@ -37,15 +38,15 @@ _SignalHandler = Callable[[int, FrameType | None], Any]
 
 class Command(BaseCommand):
     help = (
-        "Serves HTTP until SIGTERM or Ctrl-C. On the embedded database it migrates and seeds "
-        "first; on any other only with --migrate and --seed."
+        "Serves HTTP until SIGTERM or Ctrl-C. It first migrates the embedded database, and writes "
+        "the demo data if that has never had an account. Any other database needs --migrate and "
+        "--seed for this."
     )
 
     # Whether live updates have the same port: an ASGI server then answers slightly slower.
     keeps_connections = bool(settings.BACKGROUND_THREADS) or not settings.REDIS_URL
 
     def add_arguments(self, parser: argparse.ArgumentParser) -> None:
-        default = settings.EMBEDDED_DATABASE
         parser.add_argument(
             "--host", default="127.0.0.1", help="the address or name to listen on (127.0.0.1)"
         )
@@ -64,10 +65,17 @@ class Command(BaseCommand):
             metavar="SECONDS",
             help="after SIGTERM, how long /ready says 503 before the server stops (0)",
         )
-        for name, text in (("migrate", "migrate first"), ("seed", "write the demo data, once")):
-            parser.add_argument(
-                f"--{name}", action=argparse.BooleanOptionalAction, default=default, help=text
-            )
+        parser.add_argument(
+            "--migrate",
+            action=argparse.BooleanOptionalAction,
+            default=settings.EMBEDDED_DATABASE,
+            help="migrate first",
+        )
+        parser.add_argument(
+            "--seed",
+            action=argparse.BooleanOptionalAction,
+            help="write the demo data once, even beside other accounts",
+        )
 
     def execute(self, *args: Any, **options: Any) -> str | None:
         with monitor.share_metrics():  # before the system checks import everything
@@ -81,6 +89,8 @@ class Command(BaseCommand):
             raise CommandError("embedded parts live in one process: set their URLs, or --workers 1")
         port = find_free_port(host, port)  # before migrating and seeding
         address = prepare(host, port, migrate=options["migrate"], seed=options["seed"])
+        greeting = greet(address, with_demo=_seeds(options["seed"]))
+        connections.close_all()  # before the fork
         request_bodies.leave_one_free(options["threads"], for_files_too=not self.keeps_connections)
 
         # Workers inherit Django and the settings. From Python 3.14 on, fork is not the default.
@@ -96,7 +106,7 @@ class Command(BaseCommand):
             log_level=LogLevels.warning,
             http1_settings=HTTP1Settings(max_buffer_size=settings.MAX_HEADER_BYTES),
         )
-        announce = partial(self._announce, address, is_seeded=options["seed"])
+        announce = partial(self._announce, greeting)
         server.on_startup(partial(_drain_before_stopping, options["drain"]))
         server.on_startup(_block_stop_signals_in_forks)
         server.on_startup(partial(_call_when_listening, host, port, announce))
@@ -109,23 +119,33 @@ class Command(BaseCommand):
             spawn = lasting_connections.serve
         server.serve(spawn, target_loader=load, wrap_loader=False)
 
-    def _announce(self, address: str, *, is_seeded: bool) -> None:
-        lines = [f"Serving on {address} (the API: {address}/docs). Ctrl-C stops."]
-        if settings.EMBEDDED_DATABASE:
-            lines.append(f"The data is in {settings.DATA_DIR.resolve()}")
-        if is_seeded:
-            lines += [
-                "Sign in as alice: e-mail alice@example.com, password password; bob and carol too.",
-                "Try this line:",
-                f"  curl -s {address}/users/login -H 'Content-Type: application/json' "
-                """-d '{"email": "alice@example.com", "password": "password"}'""",
-            ]
-        self.stdout.write("\n".join(lines))
+    def _announce(self, greeting: str) -> None:
+        self.stdout.write(greeting)
         self.stdout.flush()
 
 
-def prepare(host: str, port: int | str, *, migrate: bool, seed: bool) -> str:
-    """Readies the databases for a server that will listen there. Returns its address."""
+def greet(address: str, *, with_demo: bool) -> str:
+    """The lines that a server prints once it listens. They name only log-ins that work."""
+    lines = [f"Serving on {address} (the API: {address}/docs). Ctrl-C stops."]
+    if settings.EMBEDDED_DATABASE:
+        lines.append(f"The data is in {settings.DATA_DIR.resolve()}")
+    if with_demo and find_logins(["alice"]):
+        others = " and ".join(find_logins(["bob", "carol"]))
+        too = f"; {others} too" if others else ""
+        lines += [
+            f"Sign in as alice: e-mail alice@example.com, password password{too}.",
+            "Try this line:",
+            f"  curl -s {address}/users/login -H 'Content-Type: application/json' "
+            """-d '{"email": "alice@example.com", "password": "password"}'""",
+        ]
+    return "\n".join(lines)
+
+
+def prepare(host: str, port: int | str, *, migrate: bool, seed: bool | None) -> str:
+    """Readies the databases for a server that will listen there. Returns its address.
+
+    With `seed=None` it seeds only an embedded database that has never had an account.
+    """
     location = f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
     address, is_public = f"http://{location}", not is_loopback(location)
     settings.SITE_URL = settings.SITE_URL or address
@@ -134,14 +154,18 @@ def prepare(host: str, port: int | str, *, migrate: bool, seed: bool) -> str:
     check_databases()
     if migrate:
         call_command("migrate_databases", verbosity=0)
-    if seed:
-        embedded_database.seed(is_public=is_public)
+    if _seeds(seed):
+        embedded_database.seed(is_public=is_public, if_new=not seed)
     if is_public:
         from upkeep.seeding import demo  # declares metrics, so not before share_metrics
 
         demo.refuse_known_admin()
     connections.close_all()
     return address
+
+
+def _seeds(option: bool | None) -> bool:
+    return bool(settings.EMBEDDED_DATABASE) if option is None else option
 
 
 # Hooks of `on_startup`: granian calls them in the main process, after it has set its signal

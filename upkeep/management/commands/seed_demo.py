@@ -5,6 +5,7 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError
 from django.utils import timezone
 
+from accounts.models import User
 from upkeep.progress_bars import progress
 from upkeep.seeding import demo, seed_graph
 
@@ -32,6 +33,11 @@ class Command(BaseCommand):
         parser.add_argument(
             "--admin", action="store_true", help="make alice a superuser, who may use /admin/"
         )
+        parser.add_argument(
+            "--if-new",
+            action="store_true",
+            help="write the demo data only if the database has never had an account",
+        )
 
     def handle(self, *args: Any, **options: Any) -> None:
         if options["graph"]:
@@ -39,7 +45,9 @@ class Command(BaseCommand):
         elif options["tweets"]:
             raise CommandError("--tweets: needs the users of a --graph")
         else:
-            self._write_demo(with_admin=options["admin"], verbosity=options["verbosity"])
+            result = self._write_demo(with_admin=options["admin"], if_new=options["if_new"])
+            if options["verbosity"]:
+                self.stdout.write(result)
 
     def _write_graph(self, edges: Path, tweets: Path | None) -> None:
         graph = seed_graph.read_graph(edges)
@@ -51,12 +59,12 @@ class Command(BaseCommand):
             f"{len(contents)} tweets; relay and workers add them to feed and search"
         )
 
-    def _write_demo(self, *, with_admin: bool, verbosity: int) -> None:
-        if demo.is_there():
-            if verbosity:
-                self.stdout.write("the demo data exists already: there is a user alice")
-            return
+    def _write_demo(self, *, with_admin: bool, if_new: bool) -> str:
+        """Returns the line to print."""
+        if if_new and not demo.is_new_site():
+            return "wrote nothing: the database has or had accounts"
+        if User.objects.is_taken("alice"):
+            return "wrote nothing: there is or was a user alice"
         with progress() as bars:
             demo.write(timezone.now(), bars, with_admin=with_admin)
-        if verbosity:
-            self.stdout.write("created alice, bob, carol and others; their password is: password")
+        return "created alice, bob, carol and others; their password is: password"

@@ -1,0 +1,53 @@
+"""Lets a seeding remove what killed ones have left.
+
+No transaction covers the storage, or the databases of several services. So each seeding first
+writes its users and files to a journal in the storage.
+"""
+
+import io
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+
+import orjson
+from django.core.files.storage import default_storage
+
+from common.ids import new_id
+from common.uploads import reaching_storage
+from media import files, names
+from media.models import Media
+
+FOLDER = "seeding"
+
+
+@dataclass(frozen=True, kw_only=True)
+class _Journal:
+    user_ids: list[int]
+    file_keys: list[str]
+
+
+@contextmanager
+def recorded(user_ids: Collection[int], file_keys: Collection[str]) -> Iterator[set[int]]:
+    """The block saves these files and commits these users. It gets the users of earlier tries."""
+    earlier = {key: _read(key) for key in files.iter_keys(FOLDER)}
+    own = _Journal(user_ids=list(user_ids), file_keys=list(file_keys))
+    own_key = files.save(f"{FOLDER}/{new_id()}.json", io.BytesIO(orjson.dumps(own)))
+
+    yield {id for journal in earlier.values() for id in journal.user_ids}
+
+    for journal in earlier.values():
+        _delete_files_without_row(journal.file_keys)
+    files.delete([*earlier, own_key])
+
+
+def _read(key: str) -> _Journal:
+    """A journal that is cut off is empty: its seeding had written nothing else."""
+    with reaching_storage(), default_storage.open(key) as file, suppress(orjson.JSONDecodeError):
+        return _Journal(**orjson.loads(file.read()))
+    return _Journal(user_ids=[], file_keys=[])
+
+
+def _delete_files_without_row(keys: Collection[str]) -> None:
+    ids = {names.find_id(key.rpartition("/")[2]) or 0 for key in keys}
+    named = {key for row in Media.objects.filter(id__in=ids) for key in row.storage_keys}
+    files.delete(set(keys) - named)
