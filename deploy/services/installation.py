@@ -14,16 +14,16 @@ from deploy.services import elasticsearch_build, packages, programs, unpacking
 
 # On the disk of a minimal Debian 12. A system that has some of the dependencies needs less.
 _MEGABYTES = {
-    "postgresql": 330,
+    "postgresql": 260,
     "redis": 10,
-    "rabbitmq": 150,
-    "jdk": 280,
-    "maven": 30,
-    "elasticsearch": 50,
+    "rabbitmq": 70,
+    "jdk": 290,
+    "maven": 40,
+    "elasticsearch": 40,
     "haproxy": 10,
     "pgbouncer": 10,
-    "promtool": 200,
-    "chromium": 500,
+    "promtool": 100,
+    "chromium": 540,
     "fonts": 20,
     "curl": 10,
     "openssl": 10,
@@ -95,7 +95,7 @@ def _is_agreed(steps: Sequence[Step]) -> bool:
     for step in steps:
         print(f"  {step.name:<20} {step.megabytes:>5} MB  into {step.place}")
     print(
-        f"They take up to {sum(step.megabytes for step in steps)} MB. "
+        f"They take at most about {sum(step.megabytes for step in steps)} MB. "
         "The system's packages stay as they are, and nothing will start by itself.",
         flush=True,
     )

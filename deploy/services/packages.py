@@ -83,6 +83,8 @@ class Apt:
         for choice in map(str.split, _CHOICES[download]):
             with suppress(DeployError):
                 plan = self._run("install", "--simulate", *choice)
+                if download == "promtool":  # only Prometheus's web pages need the dependencies
+                    return choice
                 needed = re.findall(r"^Inst (\S+)", plan, re.MULTILINE)
                 return sorted({*choice, *(n for n in needed if not _LEFT_OUT.fullmatch(n))})
         raise DeployError(f"apt finds no package: see {install_log.LOG}")

@@ -57,7 +57,7 @@ def unpack(download: str, packages: Iterable[Path]) -> None:
         if download == "jdk":
             _write_trust_store(root / "etc/ssl/certs/java/cacerts")
         if download == "rabbitmq":
-            _link_erlang_libraries(root)
+            _relocate_erlang(root)
         _relocate(root)
 
         (made / "bin").mkdir()
@@ -115,8 +115,10 @@ def _configure_fonts(file: Path, root: Path, *, final_root: Path) -> None:
     )
 
 
-def _link_erlang_libraries(root: Path) -> None:
-    """apt leaves out those that the system has, but Erlang looks in one folder only."""
+def _relocate_erlang(root: Path) -> None:
+    """Debian's `erl` ignores ERL_ROOTDIR. apt leaves out the libraries that the system has."""
+    for erl in root.glob("usr/lib/erlang/**/bin/erl"):
+        erl.write_text(erl.read_text().replace("=/usr/lib/erlang\n", '="$ERL_ROOTDIR"\n'))
     for library in Path("/usr/lib/erlang/lib").glob("*"):
         link = root / library.relative_to("/")
         if not link.exists():

@@ -140,7 +140,7 @@ def test_a_certificate_turns_on_https_in_compose() -> None:
 
     def check(certificate: str) -> str:
         answer = subprocess.run(
-            [need("haproxy"), "-c", *files],
+            [need("haproxy"), "-c", "-V", *files],
             cwd=ROOT,
             env={"PROXY_ADMIN": "8404", "TLS_CERTIFICATE": certificate},
             capture_output=True,
