@@ -27,6 +27,7 @@ _MEGABYTES = {
     "fonts": 20,
     "curl": 10,
     "openssl": 10,
+    "ps": 10,
 }
 
 

@@ -48,5 +48,5 @@ OF_SERVERS = tuple(name for service in SERVICES for name in service.programs)
 # Tests start these programs themselves, also a PostgreSQL and a Redis that they may damage.
 FURTHER = (
     *("postgres", "redis-server", "redis-cli", "haproxy", "pgbouncer"),
-    *("promtool", "chromium", "fonts", "curl", "openssl"),
+    *("promtool", "chromium", "fonts", "curl", "openssl", "ps"),
 )

@@ -24,10 +24,11 @@ _CHOICES = {
     "haproxy": ["haproxy"],
     "pgbouncer": ["pgbouncer"],
     "promtool": ["promtool", "prometheus"],
-    "chromium": ["chromium-headless-shell chromium-common"],
+    "chromium": ["chromium-headless-shell chromium-common libatomic1"],  # the last for Playwright
     "fonts": ["fontconfig-config fonts-dejavu-core fonts-noto-color-emoji"],
     "curl": ["curl"],
     "openssl": ["openssl"],
+    "ps": ["procps"],
 }
 # The C library must be that of the system's loader, and Maven runs on the JDK that was found.
 _LEFT_OUT = re.compile(r"libc6|openjdk-.*")

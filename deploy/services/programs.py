@@ -36,6 +36,7 @@ DOWNLOADS = {
     "fonts": ("fonts",),
     "curl": ("curl",),
     "openssl": ("openssl",),
+    "ps": ("ps",),
 }
 DOWNLOAD_OF = {name: download for download, names in DOWNLOADS.items() for name in names}
 
@@ -91,6 +92,12 @@ def get_folder(download: str) -> Path:
     release = read_release()
     system = [release.get("ID"), release.get("VERSION_CODENAME"), platform.machine()]
     return cache / "-".join(filter(None, system)) / download
+
+
+def list_library_folders(root: Path) -> list[Path]:
+    """Those among the unpacked files of a download."""
+    patterns = ("lib/*-linux-*", "usr/lib/*-linux-*", "usr/lib/*-linux-*/pulseaudio")
+    return [folder for pattern in patterns for folder in root.glob(pattern)]
 
 
 def read_release() -> dict[str, str]:

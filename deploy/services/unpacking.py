@@ -24,7 +24,7 @@ from deploy.services import install_log, programs
 # Where packages keep programs. The first folders have those for which /usr/bin has only a script.
 _PROGRAM_FOLDERS = (
     *("usr/lib/postgresql/*/bin", "usr/lib/rabbitmq/bin", "usr/lib/jvm/*/bin", "usr/lib/chromium"),
-    *("usr/sbin", "usr/bin", "usr/share/maven/bin"),
+    *("usr/sbin", "usr/bin", "bin", "usr/share/maven/bin"),
 )
 _FILE_NAMES = {"chromium": "chromium-headless-shell"}
 
@@ -92,7 +92,7 @@ def _wrap(wrapper: Path, root: Path, *, final_root: Path) -> None:
     found = find(*(f"{folder}/{name}" for folder in _PROGRAM_FOLDERS))
     if not found:
         raise DeployError(f"the packages do not contain {name}")
-    libraries = find("lib/*-linux-*", "usr/lib/*-linux-*", "usr/lib/*-linux-*/pulseaudio")
+    libraries = [final_root / f.relative_to(root) for f in programs.list_library_folders(root)]
     lines = ["#!/bin/sh"]
     if libraries:
         lines.append(f"export LD_LIBRARY_PATH={shlex.quote(':'.join(map(str, libraries)))}")

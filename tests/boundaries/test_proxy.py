@@ -156,6 +156,8 @@ def test_a_certificate_turns_on_https_in_compose() -> None:
 def test_haproxy_accepts_the_configuration_of_one_server(tmp_path: Path) -> None:
     parts = [(ROOT / f"deploy/stack/{name}.cfg").read_text() for name in ("haproxy", "one_server")]
     joined = "".join(parts).replace("/etc/haproxy/certificates/", f"{tmp_path}/")
+    # Only a system-wide installation makes this user and this group.
+    joined = joined.replace("user haproxy", "uid 99").replace("group haproxy", "gid 99")
 
     command = [need("haproxy"), "-c", "-f", "/dev/stdin"]
     subprocess.run(command, input=joined, text=True, env={"PROXY_ADMIN": "8404"}, check=True)

@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, sync_playwright
 
 from deploy.local.readiness import wait_for_worker
+from deploy.services import programs
 from tests.conftest import is_real
 from tests.support.browsing import Visitor
 from tests.support.commands import ROOT
@@ -37,10 +38,16 @@ def browser(chromium: dict[str, Any], site: str) -> Iterator[Browser]:
     While it runs, so does Playwright's event loop in this thread: Django would refuse the
     fixtures' queries, and no asynchronous test could start its own loop.
     """
-    with sync_playwright() as playwright:
-        running = playwright.chromium.launch(**chromium)
-        yield running
-        running.close()
+    with pytest.MonkeyPatch.context() as patch:
+        # Playwright's Node.js needs libatomic, which a minimal system has only in this download.
+        for folder in programs.list_library_folders(programs.get_folder("chromium") / "root"):
+            patch.setenv("LD_LIBRARY_PATH", str(folder), prepend=":")
+        playwright = sync_playwright().start()
+    try:
+        with playwright.chromium.launch(**chromium) as running:
+            yield running
+    finally:
+        playwright.stop()
 
 
 @pytest.fixture(scope="package")
