@@ -80,7 +80,7 @@ def _ask_ps(pid: int) -> tuple[str, str]:
     """For systems without /proc, such as macOS. The time must read the same in every shell."""
     done = subprocess.run(
         ["ps", "-o", "stat=", "-o", "lstart=", "-p", str(pid)],
-        env={"PATH": os.defpath, "LC_ALL": "C", "TZ": "UTC"},
+        env={**os.environ, "LC_ALL": "C", "TZ": "UTC"},
         stdin=subprocess.DEVNULL,
         capture_output=True,
         text=True,

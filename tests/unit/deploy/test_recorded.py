@@ -15,7 +15,7 @@ def test_a_recorded_process_is_found_until_it_ends(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, has_proc: bool
 ) -> None:
     if not has_proc:
-        need("ps")
+        monkeypatch.setenv("PATH", str(need("ps").parent), prepend=":")
         monkeypatch.setattr(recorded, "PROC", tmp_path / "missing")
     record = tmp_path / "record.json"
 
