@@ -20,8 +20,13 @@ def _prepared_index() -> Iterator[None]:
 
 
 @pytest.fixture
-def empty_index(_prepared_index: None) -> None:
-    index().clear()
+def empty_index(_prepared_index: None, request: pytest.FixtureRequest) -> Iterator[None]:
+    used = index()
+    used.clear()
+    yield
+    # Tests of Elasticsearch break the index on purpose, and other folders' tests write to it.
+    if request.node.get_closest_marker("real"):
+        used.clear()
 
 
 @pytest.fixture
