@@ -1,4 +1,4 @@
-"""Makes the test data of a stored format: a database, and the answers of the code that wrote it.
+"""Makes the test data of a stored format: the data, and the responses of the code that wrote it.
 
     python -m tests.formats.make FORMAT CHECKOUT [DATABASE_URL]
 
@@ -19,12 +19,11 @@ from pathlib import Path
 
 from deploy.local import ports
 from deploy.local.probes import answers
-from tests.formats import reading, writing
+from tests.formats import reading, writing, writing_3
 from tests.formats.people import Site
 from tests.formats.stored import ANSWERS, DUMP, archive_of
 
 _SECONDS_FOR_WORKERS = 15
-_FILES = ("db.sqlite3", "search.sqlite3")
 
 
 class Checkout:
@@ -34,6 +33,10 @@ class Checkout:
         self._folder = folder
         self._environment = [f"DATA_DIR={data}", f"DATABASE_URL={url}"]
         self._environment += ["MONITOR_LISTEN=127.0.0.1:0", "RATE_LIMITS=false"]
+
+    def run_python(self, code: str) -> None:
+        if self.run("shell", "-c", code).wait():
+            sys.exit(f"the code of that format failed to run:\n{code}")
 
     def run(self, *arguments: str) -> "subprocess.Popen[bytes]":
         command = ["env", *self._environment, ".venv/bin/python", "manage.py", *arguments]
@@ -71,22 +74,32 @@ def make(format: int, folder: Path, url: str) -> None:
         with checkout.serve() as address:
             site = Site(address)
             tweets = writing.write(site, format)
+            newer = writing_3.write(site) if format >= 3 else []
         suspend = f"from accounts import services; services.suspend(user_id={site.ids['dave']})"
-        checkout.run("shell", "-c", suspend).wait()
-        with checkout.serve():  # handles the suspension
-            pass
-        with checkout.serve() as address:
-            site.address = address
-            reads = list(reading.read_all(site, format, tweets))
+        checkout.run_python(suspend)
+        if format >= 3:
+            checkout.run_python(writing_3.MODERATING)
+        with checkout.serve() as site.address:  # handles the events of these commands
+            if format >= 3:
+                writing_3.appeal(site)
+        with checkout.serve() as site.address:
+            reads = reading.read_all(site, format, tweets, newer)
         (data / ANSWERS).write_text("\n".join(map(json.dumps, reads)))
         if url:
             (data / DUMP).write_text(_dump(url))
-        for file in [] if url else _FILES:
-            with closing(sqlite3.connect(data / file)) as database:
-                database.execute("PRAGMA wal_checkpoint(TRUNCATE)")
-        with tarfile.open(archive_of(format, "postgresql" if url else "sqlite"), "w:xz") as archive:
-            for name in (ANSWERS, DUMP) if url else (ANSWERS, *_FILES):
-                archive.add(data / name, name)
+        _pack(data, archive_of(format, "postgresql" if url else "sqlite"))
+
+
+def _pack(data: Path, path: Path) -> None:
+    """Leaves out the keys, which are secrets."""
+    databases = sorted(data.glob("*.sqlite3"))
+    for file in databases:
+        with closing(sqlite3.connect(file)) as database:
+            database.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+    with tarfile.open(path, "w:xz") as archive:
+        for file in (data / ANSWERS, data / DUMP, *databases, *sorted(data.glob("media/**/*"))):
+            if file.is_file():
+                archive.add(file, file.relative_to(data))
 
 
 if __name__ == "__main__":

@@ -1,10 +1,16 @@
 """People who use a server of any version by its HTTP API."""
 
+import logging
 from typing import Any
 
 import httpx
 
+# A failure would else list hundreds of requests.
+logging.getLogger("httpx").setLevel(logging.WARNING)
+
 Answer = dict[str, Any]
+
+MODERATOR = "moira"  # from format 3 on
 
 
 def password_of(name: str) -> str:
@@ -21,17 +27,19 @@ class Site:
         self._tokens: dict[str, str] = {}
         self.ids: dict[str, str] = {}  # of people, by username
 
-    def ask(self, name: str, method: str, path: str, **body: Any) -> httpx.Response:
+    def ask(self, name: str, method: str, path: str, /, **body: Any) -> httpx.Response:
         """Sends a person's request, or an anonymous one if the name is empty."""
-        headers = {"Authorization": f"Bearer {self._tokens[name]}"} if name else {}
-        url = f"{self.address}{path}"
-        return self._client.request(method, url, headers=headers, json=body or None)
+        return self._send(name, method, path, json=body or None)
 
-    def do(self, name: str, method: str, path: str, **body: Any) -> Answer:
-        answer = self.ask(name, method, path, **body)
-        if answer.is_error:
-            raise ValueError(f"{name}: {method} {path}: {answer.status_code} {answer.text}")
-        return dict(answer.json()) if answer.content else {}
+    def _send(self, name: str, method: str, path: str, **content: Any) -> httpx.Response:
+        headers = {"Authorization": f"Bearer {self._tokens[name]}"} if name else {}
+        return self._client.request(method, f"{self.address}{path}", headers=headers, **content)
+
+    def do(self, name: str, method: str, path: str, /, **body: Any) -> Answer:
+        return _read_success(self.ask(name, method, path, **body))
+
+    def upload(self, name: str, path: str, content: bytes, **fields: str) -> Answer:
+        return _read_success(self._send(name, "POST", path, files={"file": content}, data=fields))
 
     def register(self, name: str, password: str = "") -> None:
         body = {"username": name, "password": password or password_of(name)}
@@ -40,6 +48,15 @@ class Site:
     def log_in(self, name: str) -> None:
         body = {"email": _email(name), "password": password_of(name)}
         self._keep(name, self.do("", "POST", "/users/login", **body))
+        if name == MODERATOR:
+            self._log_in_to_admin(name)
+
+    def _log_in_to_admin(self, name: str) -> None:
+        """The client keeps the session's cookie."""
+        token = self.ask("", "GET", "/admin/login/").cookies["csrftoken"]
+        form = {"username": name, "password": password_of(name), "csrfmiddlewaretoken": token}
+        response = self._send("", "POST", "/admin/login/", data=form)
+        assert response.status_code == 302, response.text
 
     def _keep(self, name: str, session: Answer) -> None:
         self._tokens[name], self.ids[name] = session["token"], session["user"]["id"]
@@ -50,6 +67,13 @@ class Site:
     def reply(self, name: str, parent: str, content: str) -> str:
         path = f"/tweet/{parent}/reply"
         return str(self.do(name, "POST", path, content=content)["tweet"]["id"])
+
+
+def _read_success(response: httpx.Response) -> Answer:
+    if response.is_error:
+        request = response.request
+        raise ValueError(f"{request.method} {request.url}: {response.status_code} {response.text}")
+    return dict(response.json()) if response.content else {}
 
 
 def _email(name: str) -> str:

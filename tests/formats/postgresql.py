@@ -4,13 +4,12 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Any
+from urllib.parse import urlsplit
 
 import psycopg2
 from django.conf import settings
 
 from tests.formats.stored import DUMP
-
-_NAME = "formats_test"
 
 # Without the order of columns: a new column is the last one of an old table.
 _SCHEMA = """
@@ -25,16 +24,19 @@ _SCHEMA = """
 
 
 @contextmanager
-def create() -> Iterator[str]:
-    """The URL of a new database."""
-    server = settings.DATABASE_URL.rsplit("/", 1)[0]
+def create(purpose: str) -> Iterator[str]:
+    """The URL of a new database. It is named after this run's own, so that no two runs share it."""
+    own = urlsplit(settings.DATABASE_URL)
+    name = f"{own.path[1:]}_formats_{purpose}"
     with closing(psycopg2.connect(settings.DATABASE_URL)) as connection:
         connection.autocommit = True
         with connection.cursor() as cursor:
-            cursor.execute(f"DROP DATABASE IF EXISTS {_NAME} WITH (FORCE)")
-            cursor.execute(f"CREATE DATABASE {_NAME}")
-            yield f"{server}/{_NAME}"
-            cursor.execute(f"DROP DATABASE {_NAME} WITH (FORCE)")
+            cursor.execute(f'DROP DATABASE IF EXISTS "{name}" WITH (FORCE)')
+            cursor.execute(f'CREATE DATABASE "{name}"')
+            try:
+                yield own._replace(path=f"/{name}").geturl()
+            finally:
+                cursor.execute(f'DROP DATABASE "{name}" WITH (FORCE)')
 
 
 def load(url: str, folder: Path) -> None:

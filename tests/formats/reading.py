@@ -1,10 +1,14 @@
 """What the people of the test data read: every answer, with the request that it answers."""
 
+import hashlib
+import json
+import re
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
-from tests.formats.people import Site
+from tests.formats.people import MODERATOR, Site
 from tests.formats.writing import DELETED, SUSPENDED
+from tests.formats.writing_3 import SPAMMER, TEXTS_FOR_MODERATORS, TRANSIENT
 
 _OWN_LISTS_OF_FORMAT_2 = {
     "bob": (
@@ -17,6 +21,13 @@ _OWN_LISTS_OF_FORMAT_2 = {
     "carol": ("notifications", "likes", "mutes"),
     "2026": ("follow-requests", "blocks"),
 }
+_OWN_LISTS_OF_FORMAT_3 = {
+    "alice": ("notifications", "conversations/unread"),
+    "bob": ("drafts", "conversations/unread", "jobs", "export"),
+    "carol": ("drafts", "filters", "conversations/unread", "jobs"),
+    SPAMMER: ("moderation", "notifications"),
+    TRANSIENT: ("scheduled", "filters", "mutes"),
+}
 
 
 class Read(NamedTuple):
@@ -27,12 +38,28 @@ class Read(NamedTuple):
 
 
 def read(site: Site, name: str, path: str) -> Read:
-    answer = site.ask(name, "GET", path)
-    return Read(name, path, answer.status_code, answer.json())
+    """A file is kept as its hash, and a page of the admin as the stored texts that it shows."""
+    response = site.ask(name, "GET", path)
+    media_type = response.headers.get("Content-Type", "").partition(";")[0]
+    if media_type == "application/json":
+        body = response.json()
+    elif media_type == "text/html":
+        body = [text for text in TEXTS_FOR_MODERATORS if text in response.text]
+    else:
+        body = {"type": media_type, "sha256": hashlib.sha256(response.content).hexdigest()}
+    return Read(name, path, response.status_code, body)
 
 
-def read_all(site: Site, format: int, tweets: Sequence[str]) -> Iterator[Read]:
-    """Logs everybody in."""
+def read_all(site: Site, format: int, tweets: Sequence[str], newer: Sequence[str]) -> list[Read]:
+    """Logs everybody in. `newer` has the tweets that use the features of format 3."""
+    reads = list(_read_formats_1_and_2(site, format, tweets))
+    if format >= 3:
+        reads += _read_format_3(site, newer)
+    files = re.findall(r'"(/media/files/[^"]+)"', json.dumps(reads))
+    return reads + [read(site, "", path) for path in dict.fromkeys(files)]
+
+
+def _read_formats_1_and_2(site: Site, format: int, tweets: Sequence[str]) -> Iterator[Read]:
     for name in [name for name in site.ids if name not in (DELETED, SUSPENDED)]:
         site.log_in(name)
         yield read(site, name, "/users/me")
@@ -64,6 +91,33 @@ def read_all(site: Site, format: int, tweets: Sequence[str]) -> Iterator[Read]:
         yield read(site, "", path)
     for kind in ("likes", "reposts", "quotes"):
         yield read(site, "", f"/tweet/{tweets[0]}/{kind}")
+
+
+def _read_format_3(site: Site, tweets: Sequence[str]) -> Iterator[Read]:
+    for tweet in tweets:
+        yield read(site, "bob", f"/tweet/{tweet}")
+    for name, kinds in _OWN_LISTS_OF_FORMAT_3.items():
+        for kind in kinds:
+            yield read(site, name, f"/users/me/{kind}")
+    for path in ("/users/carol/tweets", f"/users/{TRANSIENT}/tweets", "/search?q=has:media"):
+        yield read(site, "bob", path)
+
+    yield (lists := read(site, "bob", "/users/me/lists"))
+    for people in lists.body["lists"]:
+        yield read(site, "bob", f"/lists/{people['id']}/members")
+        yield read(site, "bob", f"/lists/{people['id']}/feed?limit=5")
+    for name in ("bob", "carol"):
+        yield (chats := read(site, name, "/users/me/conversations"))
+        for chat in chats.body["conversations"]:
+            yield read(site, name, f"/users/me/conversations/{chat['id']}")
+
+    for name in ("bob", SPAMMER):
+        case = f"/admin/moderation/case/{site.ids[name]}/change/"
+        yield read(site, MODERATOR, case)
+        page = site.ask(MODERATOR, "GET", case).text
+        for reported_file in re.findall(r'href="(/admin/[^"]+/reported/)"', page):
+            yield read(site, MODERATOR, reported_file)
+    yield read(site, MODERATOR, "/admin/moderation/logentry/")
 
 
 def _read_pages(site: Site, name: str, path: str) -> Iterator[Read]:

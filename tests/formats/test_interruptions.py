@@ -35,7 +35,7 @@ def test_a_migration_lets_requests_pass_and_continues_after_a_kill(
     tmp_path: Path, db: None
 ) -> None:
     unpack(1, "postgresql", tmp_path)
-    with postgresql.create() as url:
+    with postgresql.create("interrupted") as url:
         postgresql.load(url, tmp_path)
 
         def migrate(name: str) -> Process:

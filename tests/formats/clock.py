@@ -1,0 +1,36 @@
+"""Runs `manage.py` with a clock that starts at another time.
+
+    python -m tests.formats.clock UNIX_TIME COMMAND ...
+
+Stored data ages: polls end, and notifications are pruned. With this clock a test has the same
+result in every year. PostgreSQL's own clock stays as it is.
+"""
+
+import runpy
+import sys
+import time
+from datetime import datetime, tzinfo
+from importlib import import_module
+
+# `datetime.now` is built in and cannot be replaced, so these modules get another class.
+_READERS = ("django.utils.timezone", "jwt.api_jwt", "rest_framework_simplejwt.utils")
+
+
+class _Datetime(datetime):
+    @classmethod
+    def now(cls, tz: tzinfo | None = None) -> datetime:
+        return datetime.fromtimestamp(time.time(), tz)
+
+
+def _set_clock(start: float) -> None:
+    real_ns = time.time_ns
+    offset_ns = int(start * 1e9) - real_ns()
+    time.time_ns = lambda: real_ns() + offset_ns
+    time.time = lambda: time.time_ns() / 1e9
+    for name in _READERS:
+        import_module(name).datetime = _Datetime
+
+
+if __name__ == "__main__":
+    _set_clock(float(sys.argv.pop(1)))
+    runpy.run_path("manage.py", run_name="__main__")

@@ -1,0 +1,28 @@
+"""Starts today's code on the data of an earlier format."""
+
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from deploy.local import ports
+from deploy.local.processes import Process
+from tests.formats.people import Site
+from tests.support.serving import EMBEDDED, Server
+
+
+@contextmanager
+def serve(folder: Path, *options: str, at: float, **environment: str) -> Iterator[Site]:
+    """`manage.py serve` on the data in `folder/var`, with a clock that starts at this time."""
+    program = (sys.executable, "-m", "tests.formats.clock", str(at))
+    port, data = ports.find_free(), folder / "var"
+    environment = {**EMBEDDED, "DATA_DIR": str(data), "RATE_LIMITS": "off", **environment}
+    words = ("serve", "--port", str(port), *options)
+    process = Process(folder / "serve.log", *words, program=program, **environment)
+    server = Server(process, f"http://127.0.0.1:{port}", data)
+    try:
+        server.wait_until_it_answers()
+        yield Site(server.address)
+    finally:
+        process.terminate()
+        process.wait()
