@@ -1,0 +1,11 @@
+"""Finds the changes between two descriptions of the protos that break a client."""
+
+from collections.abc import Iterator, Mapping
+
+
+def find_breaks(old: Mapping[str, str], new: Mapping[str, str]) -> Iterator[str]:
+    for name, declaration in old.items():
+        if name not in new:
+            yield f"{name}: is gone"
+        elif new[name] != declaration:
+            yield f"{name}: was `{declaration}`, is `{new[name]}`"

@@ -1,0 +1,91 @@
+"""Describes the HTTP API: `/schema` without its prose and examples."""
+
+import re
+from typing import Any
+
+from django.test import Client
+
+Json = dict[str, Any]
+
+_PROSE = {"description", "title", "example", "examples", "deprecated"}
+
+
+def describe() -> Json:
+    return condense(Client(headers={"host": "localhost"}).get("/schema").json())
+
+
+def condense(openapi: Json) -> Json:
+    components = openapi["components"]
+    return {
+        "operations": {
+            f"{method.upper()} {path}": _operation(path, operation)
+            for path, methods in openapi["paths"].items()
+            for method, operation in methods.items()
+        },
+        "schemas": {name: _schema(schema) for name, schema in components["schemas"].items()},
+        "authentication": {
+            name: _schema(scheme) for name, scheme in components["securitySchemes"].items()
+        },
+    }
+
+
+def _operation(path: str, operation: Json) -> Json:
+    # Each entry is one way to authenticate.
+    ways = [" and ".join(sorted(way)) or "none" for way in operation.get("security") or [{}]]
+    described = {"id": operation["operationId"], "authentication": sorted(ways)}
+    if parameters := _parameters(path, operation.get("parameters", [])):
+        described["parameters"] = parameters
+    if body := operation.get("requestBody"):
+        described["body"] = {"required": body.get("required", False), "content": _content(body)}
+
+    # An error may cease to occur, so the statuses that have the usual body share one entry.
+    responses = {status: _content(response) for status, response in operation["responses"].items()}
+    errors = [content for status, content in responses.items() if status >= "400" and content]
+    usual = max(errors, key=errors.count, default=None)
+    described["responses"] = {
+        status if status < "400" or content != usual else "errors": content
+        for status, content in responses.items()
+        if status < "400" or content
+    }
+    return described
+
+
+def _parameters(path: str, parameters: list[Json]) -> Json:
+    """The schema of an object, with a property for each parameter.
+
+    Clients send neither the name of a path parameter nor the case of a header's name.
+    """
+    in_path = re.findall(r"{(\w+)}", path)
+    properties, required = {}, []
+    for parameter in parameters:
+        place, name = parameter["in"], parameter["name"]
+        if place == "path":
+            name = in_path.index(name) + 1
+        key = f"{place} {name.lower() if place == 'header' else name}"
+        properties[key] = _schema(parameter["schema"])
+        if parameter.get("required") and place != "path":
+            required.append(key)
+    if not properties:
+        return {}
+    return {"properties": properties} | ({"required": required} if required else {})
+
+
+def _content(message: Json) -> Json:
+    content = message.get("content", {})
+    return {media_type: _schema(body.get("schema", {})) for media_type, body in content.items()}
+
+
+def _schema(schema: Any) -> Any:
+    if not isinstance(schema, dict):
+        return schema
+    kept = {keyword: value for keyword, value in schema.items() if keyword not in _PROSE}
+    for keyword, value in kept.items():
+        if keyword == "properties":
+            kept[keyword] = {name: _schema(field) for name, field in value.items()}
+        elif keyword in ("allOf", "anyOf", "oneOf"):
+            kept[keyword] = [_schema(alternative) for alternative in value]
+        elif keyword in ("items", "additionalProperties"):
+            kept[keyword] = _schema(value)
+        elif keyword == "$ref":
+            kept[keyword] = value.rpartition("/")[2]
+    return kept

@@ -1,0 +1,631 @@
+# Written by `python -m tests.released.make ccb0bc92`. Do not edit.
+media_service.AttachmentsRes: message
+media_service.AttachmentsRes.attachments: string = 1
+media_service.ClaimReq: message
+media_service.ClaimReq.ids: repeated string = 1
+media_service.ClaimReq.owner_id: string = 2
+media_service.ClaimReq.purpose: string = 3
+media_service.GetAttachmentsReq: message
+media_service.GetAttachmentsReq.ids: repeated string = 1
+media_service.ImportUploadReq: message
+media_service.ImportUploadReq.alt: string = 3
+media_service.ImportUploadReq.idempotency_key: string = 4
+media_service.ImportUploadReq.owner_id: string = 2
+media_service.ImportUploadReq.upload_key: string = 1
+media_service.ImportUploadRes: message
+media_service.ImportUploadRes.id: string = 1
+media_service.ImportUploadRes.is_image: bool = 2
+media_service.ImportUploadRes.is_ready: bool = 3
+media_service.Media: service
+media_service.Media.Claim: media_service.ClaimReq -> media_service.AttachmentsRes
+media_service.Media.GetAttachments: media_service.GetAttachmentsReq -> media_service.AttachmentsRes
+media_service.Media.GetOwnData: own_data.OwnDataReq -> own_data.OwnDataRes
+media_service.Media.ImportUpload: media_service.ImportUploadReq -> media_service.ImportUploadRes
+media_service.proto: package media_service
+moderation_service.FindReportedMediaReq: message
+moderation_service.FindReportedMediaReq.media_ids: repeated string = 1
+moderation_service.FindReportedMediaRes: message
+moderation_service.FindReportedMediaRes.media_ids: repeated string = 1
+moderation_service.Moderation: service
+moderation_service.Moderation.FindReportedMedia: moderation_service.FindReportedMediaReq -> moderation_service.FindReportedMediaRes
+moderation_service.proto: package moderation_service
+notification_service.GetUnreadReq: message
+notification_service.GetUnreadReq.user_ids: repeated string = 1
+notification_service.GetUnreadRes: message
+notification_service.GetUnreadRes.unread: repeated notification_service.UnreadStruct = 1
+notification_service.Notification: service
+notification_service.Notification.GetUnread: notification_service.GetUnreadReq -> notification_service.GetUnreadRes
+notification_service.Notification.ShowNotifications: notification_service.ShowNotificationsReq -> notification_service.ShowNotificationsRes
+notification_service.ShowNotificationsReq: message
+notification_service.ShowNotificationsReq.ids: repeated string = 1
+notification_service.ShowNotificationsRes: message
+notification_service.ShowNotificationsRes.notifications: repeated notification_service.ShownNotification = 1
+notification_service.ShownNotification: message
+notification_service.ShownNotification.id: string = 1
+notification_service.ShownNotification.json: bytes = 2
+notification_service.UnreadStruct: message
+notification_service.UnreadStruct.num_unread: int64 = 2
+notification_service.UnreadStruct.user_id: string = 1
+notification_service.proto: package notification_service
+own_data.OwnDataReq: message
+own_data.OwnDataReq.after_id: string = 3
+own_data.OwnDataReq.count_only: bool = 4
+own_data.OwnDataReq.part: string = 2
+own_data.OwnDataReq.user_id: string = 1
+own_data.OwnDataRes: message
+own_data.OwnDataRes.count: int32 = 3
+own_data.OwnDataRes.next: string = 2
+own_data.OwnDataRes.rows: bytes = 1
+own_data.proto: package own_data
+people_api.Accounts: service
+people_api.Accounts.Act: people_api.ActOnUserReq -> people_api.Answer
+people_api.Accounts.ActOnTag: people_api.ActOnTagReq -> people_api.Answer
+people_api.Accounts.ChangePassword: people_api.ChangePasswordReq -> people_api.Answer
+people_api.Accounts.DeleteAccount: people_api.DeleteAccountReq -> people_api.Answer
+people_api.Accounts.EndSessions: people_api.EndSessionsReq -> people_api.Answer
+people_api.Accounts.ForgotPassword: people_api.ForgotPasswordReq -> people_api.Answer
+people_api.Accounts.GetProfile: people_api.GetProfileReq -> people_api.Answer
+people_api.Accounts.GetSuggestions: people_api.GetSuggestionsReq -> people_api.Answer
+people_api.Accounts.ListPeople: people_api.ListUsersReq -> people_api.Answer
+people_api.Accounts.ListTags: people_api.ListTagsReq -> people_api.Answer
+people_api.Accounts.LogIn: people_api.LogInReq -> people_api.Answer
+people_api.Accounts.LogOut: people_api.RefreshReq -> people_api.Answer
+people_api.Accounts.Refresh: people_api.RefreshReq -> people_api.Answer
+people_api.Accounts.Register: people_api.RegisterReq -> people_api.Answer
+people_api.Accounts.ResetPassword: people_api.ResetPasswordReq -> people_api.Answer
+people_api.Accounts.SearchPeople: people_api.SearchPeopleReq -> people_api.Answer
+people_api.Accounts.UpdateProfile: people_api.UpdateProfileReq -> people_api.Answer
+people_api.ActOnTagReq: message
+people_api.ActOnTagReq.action: string = 2
+people_api.ActOnTagReq.tag: string = 1
+people_api.ActOnUserReq: message
+people_api.ActOnUserReq.action: string = 2
+people_api.ActOnUserReq.duration: optional int64 = 3
+people_api.ActOnUserReq.name: string = 1
+people_api.ActOnUserReq.note: optional string = 5
+people_api.ActOnUserReq.notifications: optional bool = 4
+people_api.ActReq: message
+people_api.ActReq.action: string = 2
+people_api.ActReq.folder: optional string = 3
+people_api.ActReq.tweet_id: string = 1
+people_api.Answer: message
+people_api.Answer.json: bytes = 1
+people_api.ChangePasswordReq: message
+people_api.ChangePasswordReq.new_password: optional string = 2
+people_api.ChangePasswordReq.password: optional string = 1
+people_api.CountUnreadReq: message
+people_api.DeleteAccountReq: message
+people_api.DeleteAccountReq.password: optional string = 1
+people_api.DeleteNotificationReq: message
+people_api.DeleteNotificationReq.grouped: optional string = 2
+people_api.DeleteNotificationReq.notification_id: string = 1
+people_api.DeleteReq: message
+people_api.DeleteReq.tweet_id: string = 1
+people_api.EditReq: message
+people_api.EditReq.content: optional string = 2
+people_api.EditReq.content_warning: optional string = 3
+people_api.EditReq.language: optional string = 5
+people_api.EditReq.sensitive: optional bool = 4
+people_api.EditReq.tweet_id: string = 1
+people_api.EndSessionsReq: message
+people_api.Feed: service
+people_api.Feed.GetFeed: people_api.GetFeedReq -> people_api.Answer
+people_api.ForgotPasswordReq: message
+people_api.ForgotPasswordReq.email: optional string = 1
+people_api.GetFeedReq: message
+people_api.GetFeedReq.cursor: optional string = 3
+people_api.GetFeedReq.limit: optional int32 = 1
+people_api.GetFeedReq.offset: optional int32 = 2
+people_api.GetHistoryReq: message
+people_api.GetHistoryReq.cursor: optional string = 3
+people_api.GetHistoryReq.limit: optional int32 = 2
+people_api.GetHistoryReq.tweet_id: string = 1
+people_api.GetProfileReq: message
+people_api.GetProfileReq.name: string = 1
+people_api.GetSuggestionsReq: message
+people_api.GetSuggestionsReq.limit: optional int32 = 1
+people_api.GetThreadReq: message
+people_api.GetThreadReq.cursor: optional string = 4
+people_api.GetThreadReq.limit: optional int32 = 3
+people_api.GetThreadReq.sort: optional string = 2
+people_api.GetThreadReq.tweet_id: string = 1
+people_api.GetTrendsReq: message
+people_api.ListNotificationsReq: message
+people_api.ListNotificationsReq.cursor: optional string = 4
+people_api.ListNotificationsReq.grouped: optional string = 2
+people_api.ListNotificationsReq.kinds: optional string = 1
+people_api.ListNotificationsReq.limit: optional int32 = 3
+people_api.ListPeopleReq: message
+people_api.ListPeopleReq.cursor: optional string = 4
+people_api.ListPeopleReq.limit: optional int32 = 3
+people_api.ListPeopleReq.list: string = 1
+people_api.ListPeopleReq.tweet_id: string = 2
+people_api.ListReq: message
+people_api.ListReq.cursor: optional string = 5
+people_api.ListReq.folder: optional string = 3
+people_api.ListReq.limit: optional int32 = 4
+people_api.ListReq.list: string = 1
+people_api.ListReq.of: string = 2
+people_api.ListTagsReq: message
+people_api.ListUsersReq: message
+people_api.ListUsersReq.cursor: optional string = 4
+people_api.ListUsersReq.limit: optional int32 = 3
+people_api.ListUsersReq.list: string = 1
+people_api.ListUsersReq.of: string = 2
+people_api.LogInReq: message
+people_api.LogInReq.email: optional string = 1
+people_api.LogInReq.password: optional string = 2
+people_api.MarkReadReq: message
+people_api.MarkReadReq.up_to: optional string = 1
+people_api.Notifications: service
+people_api.Notifications.CountUnread: people_api.CountUnreadReq -> people_api.Answer
+people_api.Notifications.Delete: people_api.DeleteNotificationReq -> people_api.Answer
+people_api.Notifications.List: people_api.ListNotificationsReq -> people_api.Answer
+people_api.Notifications.MarkRead: people_api.MarkReadReq -> people_api.Answer
+people_api.PostReq: message
+people_api.PostReq.content: optional string = 1
+people_api.PostReq.content_warning: optional string = 2
+people_api.PostReq.idempotency_key: optional string = 8
+people_api.PostReq.language: optional string = 4
+people_api.PostReq.parent_id: string = 7
+people_api.PostReq.quote_of: optional string = 6
+people_api.PostReq.sensitive: optional bool = 3
+people_api.PostReq.visibility: optional string = 5
+people_api.ProfileField: message
+people_api.ProfileField.name: optional string = 1
+people_api.ProfileField.value: optional string = 2
+people_api.ProfileFields: message
+people_api.ProfileFields.items: repeated people_api.ProfileField = 1
+people_api.RefreshReq: message
+people_api.RefreshReq.refresh: optional string = 1
+people_api.RegisterReq: message
+people_api.RegisterReq.email: optional string = 1
+people_api.RegisterReq.password: optional string = 3
+people_api.RegisterReq.username: optional string = 2
+people_api.ResetPasswordReq: message
+people_api.ResetPasswordReq.link: optional string = 1
+people_api.ResetPasswordReq.new_password: optional string = 2
+people_api.Search: service
+people_api.Search.Search: people_api.SearchReq -> people_api.Answer
+people_api.SearchPeopleReq: message
+people_api.SearchPeopleReq.limit: optional int32 = 2
+people_api.SearchPeopleReq.q: optional string = 1
+people_api.SearchReq: message
+people_api.SearchReq.cursor: optional string = 4
+people_api.SearchReq.limit: optional int32 = 2
+people_api.SearchReq.offset: optional int32 = 3
+people_api.SearchReq.q: optional string = 1
+people_api.SearchTagsReq: message
+people_api.SearchTagsReq.limit: optional int32 = 2
+people_api.SearchTagsReq.q: optional string = 1
+people_api.Tweets: service
+people_api.Tweets.Act: people_api.ActReq -> people_api.Answer
+people_api.Tweets.Delete: people_api.DeleteReq -> people_api.Answer
+people_api.Tweets.Edit: people_api.EditReq -> people_api.Answer
+people_api.Tweets.GetHistory: people_api.GetHistoryReq -> people_api.Answer
+people_api.Tweets.GetThread: people_api.GetThreadReq -> people_api.Answer
+people_api.Tweets.GetTrends: people_api.GetTrendsReq -> people_api.Answer
+people_api.Tweets.List: people_api.ListReq -> people_api.Answer
+people_api.Tweets.ListPeople: people_api.ListPeopleReq -> people_api.Answer
+people_api.Tweets.Post: people_api.PostReq -> people_api.Answer
+people_api.Tweets.SearchTags: people_api.SearchTagsReq -> people_api.Answer
+people_api.UpdateProfileReq: message
+people_api.UpdateProfileReq.bio: optional string = 2
+people_api.UpdateProfileReq.bot: optional bool = 7
+people_api.UpdateProfileReq.display_name: optional string = 1
+people_api.UpdateProfileReq.fields: people_api.ProfileFields = 5
+people_api.UpdateProfileReq.location: optional string = 4
+people_api.UpdateProfileReq.locked: optional bool = 6
+people_api.UpdateProfileReq.website: optional string = 3
+people_api.proto: package people_api
+tweet_service.AmongIds: message
+tweet_service.AmongIds.ids: repeated string = 1
+tweet_service.EarlierVersionStruct: message
+tweet_service.EarlierVersionStruct.content: string = 3
+tweet_service.EarlierVersionStruct.content_warning: string = 4
+tweet_service.EarlierVersionStruct.number: int32 = 2
+tweet_service.EarlierVersionStruct.poll_options: repeated string = 5
+tweet_service.EarlierVersionStruct.tweet_id: string = 1
+tweet_service.EntitiesStruct: message
+tweet_service.EntitiesStruct.hashtags: repeated tweet_service.HashtagStruct = 2
+tweet_service.EntitiesStruct.mentions: repeated tweet_service.MentionStruct = 1
+tweet_service.EntitiesStruct.urls: repeated tweet_service.UrlStruct = 3
+tweet_service.EntryStruct: message
+tweet_service.EntryStruct.id: string = 1
+tweet_service.EntryStruct.tweet_id: string = 3
+tweet_service.EntryStruct.user_id: string = 2
+tweet_service.FindImportedReq: message
+tweet_service.FindImportedReq.keys: repeated string = 2
+tweet_service.FindImportedReq.user_id: string = 1
+tweet_service.FindImportedRes: message
+tweet_service.FindImportedRes.keys: repeated string = 1
+tweet_service.FindImportedRes.without_pictures: repeated string = 2
+tweet_service.FindMarksReq: message
+tweet_service.FindMarksReq.pairs: repeated tweet_service.MarksStruct = 1
+tweet_service.FindMarksRes: message
+tweet_service.FindMarksRes.marks: repeated tweet_service.MarksStruct = 1
+tweet_service.FindThreadMutesReq: message
+tweet_service.FindThreadMutesReq.pairs: repeated tweet_service.ThreadMuteStruct = 1
+tweet_service.FindThreadMutesRes: message
+tweet_service.FindThreadMutesRes.muted: repeated tweet_service.ThreadMuteStruct = 1
+tweet_service.FindUndoneReq: message
+tweet_service.FindUndoneReq.kind: string = 1
+tweet_service.FindUndoneReq.tweet_ids: repeated fixed64 = 2
+tweet_service.FindUndoneReq.user_ids: repeated fixed64 = 3
+tweet_service.FindUndoneRes: message
+tweet_service.FindUndoneRes.tweet_ids: repeated fixed64 = 1
+tweet_service.FindUndoneRes.user_ids: repeated fixed64 = 2
+tweet_service.FollowedTag: message
+tweet_service.FollowedTag.after_id: string = 2
+tweet_service.FollowedTag.tag: string = 1
+tweet_service.GetAuthorTweetsReq: message
+tweet_service.GetAuthorTweetsReq.author_ids: repeated string = 1
+tweet_service.GetAuthorTweetsReq.before_id: string = 2
+tweet_service.GetAuthorTweetsReq.limit: int32 = 3
+tweet_service.GetAuthorTweetsReq.tags: repeated tweet_service.FollowedTag = 5
+tweet_service.GetAuthorTweetsReq.viewer_id: string = 4
+tweet_service.GetAuthorTweetsRes: message
+tweet_service.GetAuthorTweetsRes.entries: repeated tweet_service.EntryStruct = 1
+tweet_service.GetBookmarkedIdsReq: message
+tweet_service.GetBookmarkedIdsReq.user_id: string = 1
+tweet_service.GetBookmarkedIdsRes: message
+tweet_service.GetBookmarkedIdsRes.tweet_ids: repeated string = 1
+tweet_service.GetEarlierVersionsReq: message
+tweet_service.GetEarlierVersionsReq.tweet_ids: repeated string = 1
+tweet_service.GetEarlierVersionsRes: message
+tweet_service.GetEarlierVersionsRes.versions: repeated tweet_service.EarlierVersionStruct = 1
+tweet_service.GetInvolvedIdsReq: message
+tweet_service.GetInvolvedIdsReq.among_ids: repeated string = 4
+tweet_service.GetInvolvedIdsReq.before_id: string = 2
+tweet_service.GetInvolvedIdsReq.limit: int32 = 3
+tweet_service.GetInvolvedIdsReq.tweet_id: string = 1
+tweet_service.GetInvolvedIdsRes: message
+tweet_service.GetInvolvedIdsRes.next_before_id: fixed64 = 2
+tweet_service.GetInvolvedIdsRes.user_ids: repeated fixed64 = 1
+tweet_service.GetTweetsByMediaReq: message
+tweet_service.GetTweetsByMediaReq.media_ids: repeated string = 1
+tweet_service.GetTweetsReq: message
+tweet_service.GetTweetsReq.tweet_ids: repeated string = 1
+tweet_service.GetTweetsReq.viewer_id: string = 2
+tweet_service.GetTweetsRes: message
+tweet_service.GetTweetsRes.tweets: repeated tweet_service.TweetStruct = 1
+tweet_service.GetVoterIdsReq: message
+tweet_service.GetVoterIdsReq.after_id: string = 2
+tweet_service.GetVoterIdsReq.tweet_id: string = 1
+tweet_service.GetVoterIdsRes: message
+tweet_service.GetVoterIdsRes.next_after_id: fixed64 = 2
+tweet_service.GetVoterIdsRes.user_ids: repeated fixed64 = 1
+tweet_service.HashtagStruct: message
+tweet_service.HashtagStruct.end: int32 = 3
+tweet_service.HashtagStruct.start: int32 = 2
+tweet_service.HashtagStruct.tag: string = 1
+tweet_service.ImportBookmarksReq: message
+tweet_service.ImportBookmarksReq.tweet_ids: repeated string = 2
+tweet_service.ImportBookmarksReq.user_id: string = 1
+tweet_service.ImportBookmarksRes: message
+tweet_service.ImportBookmarksRes.refusals: repeated string = 1
+tweet_service.ImportTweetsReq: message
+tweet_service.ImportTweetsReq.tweets: repeated tweet_service.OldTweetStruct = 2
+tweet_service.ImportTweetsReq.user_id: string = 1
+tweet_service.ImportTweetsRes: message
+tweet_service.ImportTweetsRes.RefusalsEntry: message
+tweet_service.ImportTweetsRes.RefusalsEntry.key: string = 1
+tweet_service.ImportTweetsRes.RefusalsEntry.value: string = 2
+tweet_service.ImportTweetsRes.refusals: repeated tweet_service.ImportTweetsRes.RefusalsEntry = 1
+tweet_service.ImportTweetsRes.unquoted: repeated string = 2
+tweet_service.ListTweetsReq: message
+tweet_service.ListTweetsReq.after_id: string = 1
+tweet_service.ListTweetsReq.limit: int32 = 2
+tweet_service.ListTweetsRes: message
+tweet_service.ListTweetsRes.tweets: repeated tweet_service.TweetStruct = 1
+tweet_service.MarkSensitiveReq: message
+tweet_service.MarkSensitiveReq.action_id: string = 1
+tweet_service.MarkSensitiveReq.is_lifted: bool = 3
+tweet_service.MarkSensitiveReq.tweet_ids: repeated string = 2
+tweet_service.MarkSensitiveRes: message
+tweet_service.MarksStruct: message
+tweet_service.MarksStruct.bookmarked: bool = 5
+tweet_service.MarksStruct.choices: repeated int32 = 60
+tweet_service.MarksStruct.liked: bool = 3
+tweet_service.MarksStruct.muted: bool = 7
+tweet_service.MarksStruct.pinned: bool = 6
+tweet_service.MarksStruct.reposted: bool = 4
+tweet_service.MarksStruct.tweet_id: string = 1
+tweet_service.MarksStruct.user_id: string = 2
+tweet_service.MentionStruct: message
+tweet_service.MentionStruct.end: int32 = 4
+tweet_service.MentionStruct.start: int32 = 3
+tweet_service.MentionStruct.user_id: string = 1
+tweet_service.MentionStruct.username: string = 2
+tweet_service.OldTweetStruct: message
+tweet_service.OldTweetStruct.content: string = 3
+tweet_service.OldTweetStruct.content_warning: string = 7
+tweet_service.OldTweetStruct.created_at_ms: int64 = 2
+tweet_service.OldTweetStruct.key: string = 1
+tweet_service.OldTweetStruct.language: string = 9
+tweet_service.OldTweetStruct.media_ids: repeated string = 10
+tweet_service.OldTweetStruct.parent_key: string = 5
+tweet_service.OldTweetStruct.quote_key: string = 6
+tweet_service.OldTweetStruct.sensitive: bool = 8
+tweet_service.OldTweetStruct.visibility: string = 4
+tweet_service.RemoveTweetsReq: message
+tweet_service.RemoveTweetsReq.tweet_ids: repeated string = 1
+tweet_service.RemoveTweetsRes: message
+tweet_service.ThreadMuteStruct: message
+tweet_service.ThreadMuteStruct.tweet_id: string = 1
+tweet_service.ThreadMuteStruct.user_id: string = 2
+tweet_service.Tweet: service
+tweet_service.Tweet.FindDraftedMedia: tweet_service.AmongIds -> tweet_service.AmongIds
+tweet_service.Tweet.FindFailedDrafts: tweet_service.AmongIds -> tweet_service.AmongIds
+tweet_service.Tweet.FindImported: tweet_service.FindImportedReq -> tweet_service.FindImportedRes
+tweet_service.Tweet.FindMarks: tweet_service.FindMarksReq -> tweet_service.FindMarksRes
+tweet_service.Tweet.FindThreadMutes: tweet_service.FindThreadMutesReq -> tweet_service.FindThreadMutesRes
+tweet_service.Tweet.FindUndone: tweet_service.FindUndoneReq -> tweet_service.FindUndoneRes
+tweet_service.Tweet.GetAuthorTweets: tweet_service.GetAuthorTweetsReq -> tweet_service.GetAuthorTweetsRes
+tweet_service.Tweet.GetBookmarkedIds: tweet_service.GetBookmarkedIdsReq -> tweet_service.GetBookmarkedIdsRes
+tweet_service.Tweet.GetEarlierVersions: tweet_service.GetEarlierVersionsReq -> tweet_service.GetEarlierVersionsRes
+tweet_service.Tweet.GetInvolvedIds: tweet_service.GetInvolvedIdsReq -> tweet_service.GetInvolvedIdsRes
+tweet_service.Tweet.GetOwnData: own_data.OwnDataReq -> own_data.OwnDataRes
+tweet_service.Tweet.GetTweets: tweet_service.GetTweetsReq -> tweet_service.GetTweetsRes
+tweet_service.Tweet.GetTweetsByMedia: tweet_service.GetTweetsByMediaReq -> tweet_service.GetTweetsRes
+tweet_service.Tweet.GetVoterIds: tweet_service.GetVoterIdsReq -> tweet_service.GetVoterIdsRes
+tweet_service.Tweet.ImportBookmarks: tweet_service.ImportBookmarksReq -> tweet_service.ImportBookmarksRes
+tweet_service.Tweet.ImportTweets: tweet_service.ImportTweetsReq -> tweet_service.ImportTweetsRes
+tweet_service.Tweet.ListTweets: tweet_service.ListTweetsReq -> tweet_service.ListTweetsRes
+tweet_service.Tweet.MarkSensitive: tweet_service.MarkSensitiveReq -> tweet_service.MarkSensitiveRes
+tweet_service.Tweet.RemoveTweets: tweet_service.RemoveTweetsReq -> tweet_service.RemoveTweetsRes
+tweet_service.TweetStruct: message
+tweet_service.TweetStruct.bookmarked: optional bool = 14
+tweet_service.TweetStruct.choices: repeated int32 = 61
+tweet_service.TweetStruct.content: string = 3
+tweet_service.TweetStruct.content_warning: string = 22
+tweet_service.TweetStruct.created_at_ms: int64 = 9
+tweet_service.TweetStruct.edited_at_ms: int64 = 21
+tweet_service.TweetStruct.entities: tweet_service.EntitiesStruct = 25
+tweet_service.TweetStruct.entry_id: string = 10
+tweet_service.TweetStruct.id: string = 1
+tweet_service.TweetStruct.imported: bool = 75
+tweet_service.TweetStruct.language: string = 24
+tweet_service.TweetStruct.liked: optional bool = 12
+tweet_service.TweetStruct.media: string = 28
+tweet_service.TweetStruct.muted: optional bool = 16
+tweet_service.TweetStruct.num_likes: int64 = 6
+tweet_service.TweetStruct.num_quotes: int64 = 20
+tweet_service.TweetStruct.num_replies: int64 = 7
+tweet_service.TweetStruct.num_reposts: int64 = 8
+tweet_service.TweetStruct.parent_deleted: bool = 5
+tweet_service.TweetStruct.parent_id: string = 4
+tweet_service.TweetStruct.parent_user_id: string = 18
+tweet_service.TweetStruct.pinned: optional bool = 15
+tweet_service.TweetStruct.poll: string = 60
+tweet_service.TweetStruct.quote_of: string = 19
+tweet_service.TweetStruct.quote_user_id: string = 27
+tweet_service.TweetStruct.reposted: optional bool = 13
+tweet_service.TweetStruct.reposted_by_id: string = 11
+tweet_service.TweetStruct.root_id: string = 26
+tweet_service.TweetStruct.sensitive: bool = 23
+tweet_service.TweetStruct.user_id: string = 2
+tweet_service.TweetStruct.visibility: string = 17
+tweet_service.UrlStruct: message
+tweet_service.UrlStruct.end: int32 = 3
+tweet_service.UrlStruct.start: int32 = 2
+tweet_service.UrlStruct.url: string = 1
+tweet_service.proto: package tweet_service
+user_service.CheckPasswordReq: message
+user_service.CheckPasswordReq.address: string = 3
+user_service.CheckPasswordReq.password: string = 2
+user_service.CheckPasswordReq.user_id: string = 1
+user_service.CheckPasswordRes: message
+user_service.FilterStruct: message
+user_service.FilterStruct.action: string = 6
+user_service.FilterStruct.contexts: repeated string = 5
+user_service.FilterStruct.id: string = 1
+user_service.FilterStruct.phrase: string = 3
+user_service.FilterStruct.until_ms: int64 = 7
+user_service.FilterStruct.user_id: string = 2
+user_service.FilterStruct.whole_word: bool = 4
+user_service.FindDeletedReq: message
+user_service.FindDeletedReq.user_ids: repeated string = 1
+user_service.FindDeletedRes: message
+user_service.FindDeletedRes.user_ids: repeated string = 1
+user_service.FindFollowedTagsReq: message
+user_service.FindFollowedTagsReq.tags: repeated string = 1
+user_service.FindFollowedTagsRes: message
+user_service.FindFollowedTagsRes.tags: repeated string = 1
+user_service.FindHiddenReq: message
+user_service.FindHiddenReq.user_ids: repeated string = 1
+user_service.FindHiddenReq.with_limited: bool = 45
+user_service.FindHiddenRes: message
+user_service.FindHiddenRes.as_of_us: int64 = 2
+user_service.FindHiddenRes.user_ids: repeated string = 1
+user_service.FindRelationsReq: message
+user_service.FindRelationsReq.facts: repeated string = 3
+user_service.FindRelationsReq.user_ids: repeated fixed64 = 2
+user_service.FindRelationsReq.viewer_ids: repeated fixed64 = 1
+user_service.FindRelationsRes: message
+user_service.FindRelationsRes.relations: repeated user_service.RelationStruct = 1
+user_service.FollowStruct: message
+user_service.FollowStruct.created_at_ms: int64 = 4
+user_service.FollowStruct.follower_id: string = 2
+user_service.FollowStruct.following_id: string = 3
+user_service.FollowStruct.id: string = 1
+user_service.FollowedTagStruct: message
+user_service.FollowedTagStruct.id: string = 1
+user_service.FollowedTagStruct.tag: string = 2
+user_service.FollowerIds: message
+user_service.FollowerIds.follower_ids: repeated fixed64 = 2
+user_service.FollowerIds.user_id: string = 1
+user_service.GetFiltersReq: message
+user_service.GetFiltersReq.user_ids: repeated string = 1
+user_service.GetFiltersRes: message
+user_service.GetFiltersRes.filters: repeated user_service.FilterStruct = 1
+user_service.GetFollowedTagsReq: message
+user_service.GetFollowedTagsReq.user_id: string = 1
+user_service.GetFollowedTagsRes: message
+user_service.GetFollowedTagsRes.tags: repeated user_service.FollowedTagStruct = 1
+user_service.GetFollowerIdsReq: message
+user_service.GetFollowerIdsReq.cursor: fixed64 = 2
+user_service.GetFollowerIdsReq.limit: int32 = 3
+user_service.GetFollowerIdsReq.other_user_ids: repeated string = 4
+user_service.GetFollowerIdsReq.user_id: string = 1
+user_service.GetFollowerIdsRes: message
+user_service.GetFollowerIdsRes.follower_ids: repeated fixed64 = 1
+user_service.GetFollowerIdsRes.next_cursor: fixed64 = 2
+user_service.GetFollowerIdsRes.others: repeated user_service.FollowerIds = 3
+user_service.GetFollowersReq: message
+user_service.GetFollowersReq.cursor: string = 2
+user_service.GetFollowersReq.limit: int32 = 3
+user_service.GetFollowersReq.user_id: string = 1
+user_service.GetFollowersRes: message
+user_service.GetFollowersRes.follows: repeated user_service.FollowStruct = 1
+user_service.GetFollowersRes.next_cursor: string = 2
+user_service.GetListMemberIdsReq: message
+user_service.GetListMemberIdsReq.list_id: string = 1
+user_service.GetListMemberIdsReq.user_id: string = 2
+user_service.GetListMemberIdsRes: message
+user_service.GetListMemberIdsRes.member_ids: repeated fixed64 = 1
+user_service.GetRelationsReq: message
+user_service.GetRelationsReq.user_ids: repeated string = 2
+user_service.GetRelationsReq.viewer_id: string = 1
+user_service.GetRelationsRes: message
+user_service.GetRelationsRes.relations: repeated user_service.RelationStruct = 1
+user_service.GetStandingsReq: message
+user_service.GetStandingsReq.user_ids: repeated string = 1
+user_service.GetStandingsRes: message
+user_service.GetStandingsRes.standings: repeated user_service.StandingStruct = 1
+user_service.GetTagFollowerIdsReq: message
+user_service.GetTagFollowerIdsReq.cursor: fixed64 = 3
+user_service.GetTagFollowerIdsReq.limit: int32 = 4
+user_service.GetTagFollowerIdsReq.tags: repeated string = 1
+user_service.GetTagFollowerIdsReq.tweet_id: string = 2
+user_service.GetTagFollowerIdsReq.user_ids: repeated fixed64 = 5
+user_service.GetTagFollowerIdsRes: message
+user_service.GetTagFollowerIdsRes.follow_ids: repeated fixed64 = 3
+user_service.GetTagFollowerIdsRes.follower_ids: repeated fixed64 = 1
+user_service.GetTagFollowerIdsRes.next_cursor: fixed64 = 2
+user_service.GetUserReq: message
+user_service.GetUserReq.user_id: string = 1
+user_service.GetUserReq.username: string = 2
+user_service.GetUserRes: message
+user_service.GetUserRes.user: user_service.UserStruct = 2
+user_service.GetUserRes.valid: bool = 1
+user_service.GetUsersReq: message
+user_service.GetUsersReq.user_ids: repeated string = 1
+user_service.GetUsersReq.usernames: repeated string = 2
+user_service.GetUsersRes: message
+user_service.GetUsersRes.users: repeated user_service.UserStruct = 1
+user_service.ImportPreferencesReq: message
+user_service.ImportPreferencesReq.preferences: repeated user_service.OldPreferenceStruct = 2
+user_service.ImportPreferencesReq.user_id: string = 1
+user_service.ImportPreferencesRes: message
+user_service.ImportPreferencesRes.refusals: repeated string = 1
+user_service.ImportRelationsReq: message
+user_service.ImportRelationsReq.relations: repeated user_service.OldRelationStruct = 2
+user_service.ImportRelationsReq.user_id: string = 1
+user_service.ImportRelationsRes: message
+user_service.ImportRelationsRes.refusals: repeated string = 1
+user_service.IncrementTweetsBatchReq: message
+user_service.IncrementTweetsBatchReq.increments: repeated user_service.IncrementTweetsReq = 1
+user_service.IncrementTweetsBatchRes: message
+user_service.IncrementTweetsBatchRes.unknown_user_ids: repeated string = 1
+user_service.IncrementTweetsReq: message
+user_service.IncrementTweetsReq.delta: sint64 = 2
+user_service.IncrementTweetsReq.idempotency_key: string = 3
+user_service.IncrementTweetsReq.user_id: string = 1
+user_service.IncrementTweetsRes: message
+user_service.IncrementTweetsRes.success: bool = 1
+user_service.OldPreferenceStruct: message
+user_service.OldPreferenceStruct.action: string = 5
+user_service.OldPreferenceStruct.contexts: repeated string = 4
+user_service.OldPreferenceStruct.duration: int64 = 6
+user_service.OldPreferenceStruct.kind: string = 1
+user_service.OldPreferenceStruct.text: string = 2
+user_service.OldPreferenceStruct.whole_word: bool = 3
+user_service.OldRelationStruct: message
+user_service.OldRelationStruct.duration: uint64 = 5
+user_service.OldRelationStruct.hides_notifications: bool = 3
+user_service.OldRelationStruct.kind: string = 1
+user_service.OldRelationStruct.list_name: string = 4
+user_service.OldRelationStruct.username: string = 2
+user_service.ProfileFieldStruct: message
+user_service.ProfileFieldStruct.name: string = 1
+user_service.ProfileFieldStruct.value: string = 2
+user_service.RefreshPicturesReq: message
+user_service.RefreshPicturesReq.user_ids: repeated string = 1
+user_service.RefreshPicturesRes: message
+user_service.RelationStruct: message
+user_service.RelationStruct.blocked_by: bool = 8
+user_service.RelationStruct.blocking: bool = 7
+user_service.RelationStruct.deleted: bool = 15
+user_service.RelationStruct.filtering: bool = 50
+user_service.RelationStruct.followed_by: bool = 3
+user_service.RelationStruct.following: bool = 2
+user_service.RelationStruct.ignored_by: bool = 12
+user_service.RelationStruct.ignoring: bool = 11
+user_service.RelationStruct.muted_until_ms: int64 = 10
+user_service.RelationStruct.muting: bool = 9
+user_service.RelationStruct.requested: bool = 5
+user_service.RelationStruct.requested_by: bool = 6
+user_service.RelationStruct.suspended: bool = 14
+user_service.RelationStruct.user_id: string = 1
+user_service.RelationStruct.version: int64 = 4
+user_service.RelationStruct.viewer_id: string = 13
+user_service.RemoveFollowsReq: message
+user_service.RemoveFollowsReq.user_id: string = 1
+user_service.RemoveFollowsRes: message
+user_service.RemoveFollowsRes.found: bool = 1
+user_service.RestrictReq: message
+user_service.RestrictReq.action_id: string = 1
+user_service.RestrictReq.is_lifted: bool = 4
+user_service.RestrictReq.kind: string = 3
+user_service.RestrictReq.user_id: string = 2
+user_service.RestrictRes: message
+user_service.StandingStruct: message
+user_service.StandingStruct.is_limited: bool = 5
+user_service.StandingStruct.is_staff: bool = 3
+user_service.StandingStruct.is_suspended: bool = 4
+user_service.StandingStruct.user_id: string = 1
+user_service.StandingStruct.username: string = 2
+user_service.User: service
+user_service.User.CheckPassword: user_service.CheckPasswordReq -> user_service.CheckPasswordRes
+user_service.User.FindDeleted: user_service.FindDeletedReq -> user_service.FindDeletedRes
+user_service.User.FindFollowedTags: user_service.FindFollowedTagsReq -> user_service.FindFollowedTagsRes
+user_service.User.FindHidden: user_service.FindHiddenReq -> user_service.FindHiddenRes
+user_service.User.FindRelations: user_service.FindRelationsReq -> user_service.FindRelationsRes
+user_service.User.GetFilters: user_service.GetFiltersReq -> user_service.GetFiltersRes
+user_service.User.GetFollowedTags: user_service.GetFollowedTagsReq -> user_service.GetFollowedTagsRes
+user_service.User.GetFollowerIds: user_service.GetFollowerIdsReq -> user_service.GetFollowerIdsRes
+user_service.User.GetFollowers: user_service.GetFollowersReq -> user_service.GetFollowersRes
+user_service.User.GetFollowing: user_service.GetFollowersReq -> user_service.GetFollowersRes
+user_service.User.GetListMemberIds: user_service.GetListMemberIdsReq -> user_service.GetListMemberIdsRes
+user_service.User.GetOwnData: own_data.OwnDataReq -> own_data.OwnDataRes
+user_service.User.GetRelations: user_service.GetRelationsReq -> user_service.GetRelationsRes
+user_service.User.GetStandings: user_service.GetStandingsReq -> user_service.GetStandingsRes
+user_service.User.GetTagFollowerIds: user_service.GetTagFollowerIdsReq -> user_service.GetTagFollowerIdsRes
+user_service.User.GetUser: user_service.GetUserReq -> user_service.GetUserRes
+user_service.User.GetUsers: user_service.GetUsersReq -> user_service.GetUsersRes
+user_service.User.ImportPreferences: user_service.ImportPreferencesReq -> user_service.ImportPreferencesRes
+user_service.User.ImportRelations: user_service.ImportRelationsReq -> user_service.ImportRelationsRes
+user_service.User.IncrementTweets: user_service.IncrementTweetsReq -> user_service.IncrementTweetsRes
+user_service.User.IncrementTweetsBatch: user_service.IncrementTweetsBatchReq -> user_service.IncrementTweetsBatchRes
+user_service.User.RefreshPictures: user_service.RefreshPicturesReq -> user_service.RefreshPicturesRes
+user_service.User.RemoveFollows: user_service.RemoveFollowsReq -> user_service.RemoveFollowsRes
+user_service.User.Restrict: user_service.RestrictReq -> user_service.RestrictRes
+user_service.UserStruct: message
+user_service.UserStruct.avatar: string = 14
+user_service.UserStruct.bio: string = 4
+user_service.UserStruct.bot: bool = 10
+user_service.UserStruct.created_at_ms: int64 = 8
+user_service.UserStruct.display_name: string = 3
+user_service.UserStruct.fields: repeated user_service.ProfileFieldStruct = 13
+user_service.UserStruct.header: string = 15
+user_service.UserStruct.id: string = 1
+user_service.UserStruct.limited: bool = 45
+user_service.UserStruct.location: string = 12
+user_service.UserStruct.locked: bool = 9
+user_service.UserStruct.num_followers: int64 = 6
+user_service.UserStruct.num_following: int64 = 7
+user_service.UserStruct.num_tweets: int64 = 5
+user_service.UserStruct.username: string = 2
+user_service.UserStruct.website: string = 11
+user_service.proto: package user_service

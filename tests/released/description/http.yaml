@@ -1,0 +1,3155 @@
+# Written by `python -m tests.released.make ccb0bc92`. Do not edit.
+authentication:
+  token: {bearerFormat: JWT, scheme: bearer, type: http}
+operations:
+  DELETE /follow/{following_id}:
+    authentication: [token]
+    id: unfollow
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /lists/{list_id}:
+    authentication: [token]
+    id: delete_list
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /lists/{list_id}/members/{name}:
+    authentication: [token]
+    id: remove_member
+    parameters:
+      properties:
+        path 1: {type: string}
+        path 2: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /tags/{tag}/follow:
+    authentication: [token]
+    id: unfollow_hashtag
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: Tag}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /tweet/{tweet_id}:
+    authentication: [token]
+    id: delete_tweet
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: MessageAnswer}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /tweet/{tweet_id}/bookmark:
+    authentication: [token]
+    id: remove_bookmark
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TakenBackAnswer}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /tweet/{tweet_id}/like:
+    authentication: [token]
+    id: unlike
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TakenBackAnswer}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /tweet/{tweet_id}/mute:
+    authentication: [token]
+    id: unmute_thread
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TakenBackAnswer}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /tweet/{tweet_id}/pin:
+    authentication: [token]
+    id: unpin
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TakenBackAnswer}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /tweet/{tweet_id}/repost:
+    authentication: [token]
+    id: undo_repost
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TakenBackAnswer}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/me:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: DeleteAccountBody}
+      required: true
+    id: delete_account
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/me/drafts/{draft_id}:
+    authentication: [token]
+    id: delete_draft
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: MessageAnswer}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/me/email/pending:
+    authentication: [token]
+    id: cancel_email_change
+    responses:
+      '200':
+        application/json: {$ref: EmailAnswer}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/me/filters/{filter_id}:
+    authentication: [token]
+    id: delete_filter
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/me/follow-requests/{name}:
+    authentication: [token]
+    id: refuse_follow_request
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/me/followers/{name}:
+    authentication: [token]
+    id: remove_follower
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/me/jobs/{job_id}:
+    authentication: [token]
+    id: remove_job
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/me/notifications/{notification_id}:
+    authentication: [token]
+    id: delete_notification
+    parameters:
+      properties:
+        path 1: {type: string}
+        query grouped:
+          default: 'false'
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/me/sessions:
+    authentication: [token]
+    id: end_sessions
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/{name}/block:
+    authentication: [token]
+    id: unblock
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/{name}/follow:
+    authentication: [token]
+    id: unfollow_user
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/{name}/mute:
+    authentication: [token]
+    id: unmute
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /feed:
+    authentication: [token]
+    id: read_feed
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}(\.[1-9][0-9]{0,18}){0,100}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 50, maximum: 100, minimum: 1, type: integer}
+        query offset: {format: int64, maximum: 2147483648, minimum: 0, type: integer}
+        query view:
+          enum: [conversations]
+          minLength: 1
+          type: string
+    responses:
+      '200':
+        application/json: {$ref: Feed}
+      errors:
+        application/json: {$ref: Error}
+  GET /follow:
+    authentication: [token]
+    id: list_followers
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: FollowsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /following:
+    authentication: [token]
+    id: list_following
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: FollowsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /health:
+    authentication: [none]
+    id: health
+    responses:
+      '200':
+        application/json: {$ref: Health}
+  GET /hello:
+    authentication: [token]
+    id: hello
+    responses:
+      '200':
+        application/json: {$ref: HelloAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /lists/{list_id}:
+    authentication: [token]
+    id: get_list
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: ListAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /lists/{list_id}/feed:
+    authentication: [token]
+    id: read_list_feed
+    parameters:
+      properties:
+        path 1: {type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: ListFeed}
+      errors:
+        application/json: {$ref: Error}
+  GET /lists/{list_id}/members:
+    authentication: [token]
+    id: list_members
+    parameters:
+      properties:
+        path 1: {type: string}
+        query among: {minLength: 1, pattern: '^[1-9][0-9]{0,18}(,[1-9][0-9]{0,18}){0,99}$', type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: UsersAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /live/events:
+    authentication: [token]
+    id: stream_events
+    parameters:
+      properties:
+        header last-event-id: {type: string}
+        query subscribe: {default: 'home,notifications', minLength: 1, type: string}
+        query watch: {default: '', type: string}
+    responses:
+      '200': {}
+      errors:
+        application/json: {$ref: Error}
+  GET /media/{media_id}:
+    authentication: [token]
+    id: get_media
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: MediaAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /public:
+    authentication: [none, token]
+    id: list_public_tweets
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: TweetsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /ready:
+    authentication: [none]
+    id: ready
+    responses:
+      '200':
+        application/json: {$ref: Ready}
+      errors:
+        application/json: {$ref: Ready}
+  GET /search:
+    authentication: [token]
+    id: search
+    parameters:
+      properties:
+        query cursor: {maxLength: 3900, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query offset: {default: 0, minimum: 0, type: integer}
+        query q: {maxLength: 500, minLength: 1, type: string}
+        query sort:
+          default: top
+          enum: [top, newest]
+          minLength: 1
+          type: string
+      required: [query q]
+    responses:
+      '200':
+        application/json: {$ref: Search}
+      errors:
+        application/json: {$ref: Error}
+  GET /search/tags:
+    authentication: [token]
+    id: search_hashtags
+    parameters:
+      properties:
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query q: {maxLength: 100, minLength: 1, type: string}
+      required: [query q]
+    responses:
+      '200':
+        application/json: {$ref: FoundTagsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /search/tags/names:
+    authentication: [token]
+    id: name_hashtags
+    parameters:
+      properties:
+        query q: {maxLength: 100000, minLength: 1, type: string}
+      required: [query q]
+    responses:
+      '200':
+        application/json: {$ref: TagNamesAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /search/users:
+    authentication: [token]
+    id: search_users
+    parameters:
+      properties:
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query q: {maxLength: 50, minLength: 1, type: string}
+      required: [query q]
+    responses:
+      '200':
+        application/json: {$ref: FoundUsersAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /site:
+    authentication: [none, token]
+    id: get_site
+    responses:
+      '200':
+        application/json: {$ref: SiteAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /tags/{tag}/tweets:
+    authentication: [none, token]
+    id: list_tweets_of_hashtag
+    parameters:
+      properties:
+        path 1: {type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: TweetsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /trends:
+    authentication: [none, token]
+    id: list_trends
+    responses:
+      '200':
+        application/json: {$ref: TrendsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /tweet:
+    authentication: [token]
+    id: list_own_tweets
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: OwnTweetsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /tweet/{tweet_id}:
+    authentication: [none, token]
+    id: get_tweet
+    parameters:
+      properties:
+        path 1: {type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query depth: {maximum: 3, minimum: 1, type: integer}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query sort:
+          default: oldest
+          enum: [oldest, newest, top]
+          minLength: 1
+          type: string
+    responses:
+      '200':
+        application/json: {$ref: ThreadAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /tweet/{tweet_id}/history:
+    authentication: [none, token]
+    id: list_versions
+    parameters:
+      properties:
+        path 1: {type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: VersionsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /tweet/{tweet_id}/likes:
+    authentication: [none, token]
+    id: list_likes
+    parameters:
+      properties:
+        path 1: {type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: PeopleAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /tweet/{tweet_id}/quotes:
+    authentication: [none, token]
+    id: list_quotes
+    parameters:
+      properties:
+        path 1: {type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: TweetsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /tweet/{tweet_id}/reposts:
+    authentication: [none, token]
+    id: list_reposts
+    parameters:
+      properties:
+        path 1: {type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: PeopleAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me:
+    authentication: [token]
+    id: get_account
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/blocks:
+    authentication: [token]
+    id: list_blocks
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: UsersAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/bookmarks:
+    authentication: [token]
+    id: list_bookmarks
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query folder: {maxLength: 50, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: BookmarksAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/conversations:
+    authentication: [token]
+    id: list_conversations
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: ChatsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/conversations/unread:
+    authentication: [token]
+    id: count_unread_conversations
+    responses:
+      '200':
+        application/json: {$ref: UnreadChatsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/conversations/{conversation_id}:
+    authentication: [token]
+    id: get_conversation
+    parameters:
+      properties:
+        path 1: {type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: ChatAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/drafts:
+    authentication: [token]
+    id: list_drafts
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: DraftsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/drafts/{draft_id}:
+    authentication: [token]
+    id: get_draft
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: DraftAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/email:
+    authentication: [token]
+    id: get_email
+    responses:
+      '200':
+        application/json: {$ref: EmailAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/export:
+    authentication: [token]
+    id: download_export
+    responses:
+      '200':
+        application/zip: {format: binary, type: string}
+      '206':
+        application/zip: {format: binary, type: string}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/filters:
+    authentication: [token]
+    id: list_filters
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: FiltersAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/filters/{filter_id}:
+    authentication: [token]
+    id: get_filter
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: FilterAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/follow-requests:
+    authentication: [token]
+    id: list_follow_requests
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: UsersAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/jobs:
+    authentication: [token]
+    id: list_jobs
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query kind:
+          enum: [export, import, '']
+          type: string
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: JobsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/jobs/{job_id}:
+    authentication: [token]
+    id: get_job
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: JobAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/jobs/{job_id}/problems:
+    authentication: [token]
+    id: list_problems
+    parameters:
+      properties:
+        path 1: {type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: ProblemsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/likes:
+    authentication: [token]
+    id: list_liked_tweets
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: OwnTweetsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/lists:
+    authentication: [token]
+    id: list_lists
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query member_id: {minLength: 1, pattern: '^[1-9][0-9]{0,18}$', type: string}
+    responses:
+      '200':
+        application/json: {$ref: ListsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/moderation:
+    authentication: [token]
+    id: list_actions
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: ActionsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/mutes:
+    authentication: [token]
+    id: list_mutes
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: UsersAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/notifications:
+    authentication: [token]
+    id: list_notifications
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query grouped:
+          default: 'false'
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
+        query kinds:
+          oneOf:
+          - {default: '', pattern: '^(mention|reply|quote|like|repost|follow|follow_request|follow_accepted|edited|moderation|poll|draft_failed)(,(mention|reply|quote|like|repost|follow|follow_request|follow_accepted|edited|moderation|poll|draft_failed))*$',
+            type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: NotificationsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/notifications/unread:
+    authentication: [token]
+    id: count_unread_notifications
+    responses:
+      '200':
+        application/json: {$ref: UnreadAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/scheduled:
+    authentication: [token]
+    id: list_scheduled
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: ScheduledAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/suggestions:
+    authentication: [token]
+    id: list_suggestions
+    parameters:
+      properties:
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: SuggestionsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/tags:
+    authentication: [token]
+    id: list_followed_hashtags
+    responses:
+      '200':
+        application/json: {$ref: TagsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/{name}:
+    authentication: [none, token]
+    id: get_user
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/{name}/followers:
+    authentication: [none, token]
+    id: list_followers_of_user
+    parameters:
+      properties:
+        path 1: {type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: UsersAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/{name}/following:
+    authentication: [none, token]
+    id: list_following_of_user
+    parameters:
+      properties:
+        path 1: {type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: UsersAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/{name}/tweets:
+    authentication: [none, token]
+    id: list_tweets_of_user
+    parameters:
+      properties:
+        path 1: {type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query only:
+          enum: [tweets, replies, media]
+          minLength: 1
+          type: string
+    responses:
+      '200':
+        application/json: {$ref: ProfileTweetsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  PATCH /lists/{list_id}:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: PatchedListChangesBody}
+      required: false
+    id: rename_list
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: ListAnswer}
+      errors:
+        application/json: {$ref: Error}
+  PATCH /media/{media_id}:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: PatchedMediaBody}
+      required: false
+    id: update_media
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: MediaAnswer}
+      errors:
+        application/json: {$ref: Error}
+  PATCH /tweet/{tweet_id}:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: PatchedEditBody}
+      required: false
+    id: edit_tweet
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TweetAnswer}
+      errors:
+        application/json: {$ref: Error}
+  PATCH /users/me:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: PatchedProfileBody}
+      required: false
+    id: update_profile
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  PATCH /users/me/drafts/{draft_id}:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: PatchedDraftChangesBody}
+      required: false
+    id: change_draft
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: DraftAnswer}
+      errors:
+        application/json: {$ref: Error}
+  PATCH /users/me/filters/{filter_id}:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: PatchedFilterChangesBody}
+      required: false
+    id: update_filter
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: FilterAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /follow:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: FollowBody}
+      required: true
+    id: follow
+    responses:
+      '200':
+        application/json: {$ref: FollowAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /lists/{list_id}/members/{name}:
+    authentication: [token]
+    id: add_member
+    parameters:
+      properties:
+        path 1: {type: string}
+        path 2: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /media:
+    authentication: [token]
+    body:
+      content:
+        multipart/form-data: {$ref: UploadBody}
+      required: true
+    id: upload_media
+    parameters:
+      properties:
+        header idempotency-key: {maxLength: 255, minLength: 1, pattern: '^[!-~]([ -~]*[!-~])?$', type: string}
+    responses:
+      '200':
+        application/json: {$ref: MediaAnswer}
+      '202':
+        application/json: {$ref: MediaAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /reports:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: ReportBody}
+      required: true
+    id: send_report
+    parameters:
+      properties:
+        header idempotency-key: {maxLength: 255, minLength: 1, pattern: '^[!-~]([ -~]*[!-~])?$', type: string}
+    responses:
+      '200':
+        application/json: {$ref: ReportAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /suspension/actions:
+    authentication: [none]
+    body:
+      content:
+        application/json: {$ref: SuspendedPageBody}
+      required: true
+    id: list_actions_suspended
+    responses:
+      '200':
+        application/json: {$ref: ActionsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /suspension/actions/{action_id}/answer:
+    authentication: [none]
+    body:
+      content:
+        application/json: {$ref: SuspendedAnswerBody}
+      required: true
+    id: answer_action_suspended
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: ActionAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /tags/{tag}/follow:
+    authentication: [token]
+    id: follow_hashtag
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: Tag}
+      errors:
+        application/json: {$ref: Error}
+  POST /threads:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: ThreadBody}
+      required: true
+    id: post_thread
+    parameters:
+      properties:
+        header idempotency-key: {maxLength: 255, minLength: 1, pattern: '^[!-~]([ -~]*[!-~])?$', type: string}
+    responses:
+      '200':
+        application/json: {$ref: PostedAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /tweet:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: PostBody}
+      required: true
+    id: post_tweet
+    parameters:
+      properties:
+        header idempotency-key: {maxLength: 255, minLength: 1, pattern: '^[!-~]([ -~]*[!-~])?$', type: string}
+    responses:
+      '200':
+        application/json: {$ref: TweetAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /tweet/{tweet_id}/bookmark:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: BookmarkBody}
+      required: false
+    id: bookmark
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TweetAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /tweet/{tweet_id}/like:
+    authentication: [token]
+    id: like
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TweetAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /tweet/{tweet_id}/mute:
+    authentication: [token]
+    id: mute_thread
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TweetAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /tweet/{tweet_id}/pin:
+    authentication: [token]
+    id: pin
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TweetAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /tweet/{tweet_id}/reply:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: PostBody}
+      required: true
+    id: reply
+    parameters:
+      properties:
+        header idempotency-key: {maxLength: 255, minLength: 1, pattern: '^[!-~]([ -~]*[!-~])?$', type: string}
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TweetAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /tweet/{tweet_id}/repost:
+    authentication: [token]
+    id: repost
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TweetAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /tweet/{tweet_id}/vote:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: VoteBody}
+      required: true
+    id: vote
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TweetAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/email/release:
+    authentication: [none]
+    body:
+      content:
+        application/json: {$ref: LinkBody}
+      required: true
+    id: release_email
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/forgot:
+    authentication: [none]
+    body:
+      content:
+        application/json: {$ref: ForgotBody}
+      required: true
+    id: forgot_password
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/login:
+    authentication: [none]
+    body:
+      content:
+        application/json: {$ref: LoginBody}
+      required: true
+    id: log_in
+    responses:
+      '200':
+        application/json: {$ref: SessionAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/login/suspended:
+    authentication: [none]
+    body:
+      content:
+        application/json: {$ref: LoginBody}
+      required: true
+    id: log_in_suspended
+    responses:
+      '200':
+        application/json: {$ref: SuspensionAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/logout:
+    authentication: [none]
+    body:
+      content:
+        application/json: {$ref: RefreshBody}
+      required: true
+    id: log_out
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/conversations/{conversation_id}/read:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: ReadChatBody}
+      required: false
+    id: mark_conversation_read
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: UnreadChatsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/drafts:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: ThreadBody}
+      required: true
+    id: save_draft
+    parameters:
+      properties:
+        header idempotency-key: {maxLength: 255, minLength: 1, pattern: '^[!-~]([ -~]*[!-~])?$', type: string}
+    responses:
+      '200':
+        application/json: {$ref: DraftAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/drafts/{draft_id}/publish:
+    authentication: [token]
+    id: post_draft
+    parameters:
+      properties:
+        header idempotency-key: {maxLength: 255, minLength: 1, pattern: '^[!-~]([ -~]*[!-~])?$', type: string}
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: PostedAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/email:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: EmailBody}
+      required: true
+    id: change_email
+    responses:
+      '200':
+        application/json: {$ref: EmailAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/email/confirm:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: LinkBody}
+      required: true
+    id: confirm_email
+    responses:
+      '200':
+        application/json: {$ref: SessionAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/email/resend:
+    authentication: [token]
+    id: resend_confirmation
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/export:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: ExportBody}
+      required: true
+    id: start_export
+    parameters:
+      properties:
+        header idempotency-key: {maxLength: 255, minLength: 1, pattern: '^[!-~]([ -~]*[!-~])?$', type: string}
+    responses:
+      '200':
+        application/json: {$ref: JobAnswer}
+      '202':
+        application/json: {$ref: JobAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/filters:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: FilterBody}
+      required: true
+    id: create_filter
+    parameters:
+      properties:
+        header idempotency-key: {maxLength: 255, minLength: 1, pattern: '^[!-~]([ -~]*[!-~])?$', type: string}
+    responses:
+      '200':
+        application/json: {$ref: FilterAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/follow-requests/{name}:
+    authentication: [token]
+    id: accept_follow_request
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/import:
+    authentication: [token]
+    body:
+      content:
+        multipart/form-data: {$ref: ImportBody}
+      required: true
+    id: start_import
+    parameters:
+      properties:
+        header idempotency-key: {maxLength: 255, minLength: 1, pattern: '^[!-~]([ -~]*[!-~])?$', type: string}
+    responses:
+      '200':
+        application/json: {$ref: JobAnswer}
+      '202':
+        application/json: {$ref: JobAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/lists:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: ListBody}
+      required: true
+    id: create_list
+    parameters:
+      properties:
+        header idempotency-key: {maxLength: 255, minLength: 1, pattern: '^[!-~]([ -~]*[!-~])?$', type: string}
+    responses:
+      '200':
+        application/json: {$ref: ListAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/moderation/{action_id}/answer:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: AnswerBody}
+      required: true
+    id: answer_action
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: ActionAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/notifications/read:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: ReadBody}
+      required: true
+    id: mark_notifications_read
+    responses:
+      '200':
+        application/json: {$ref: UnreadAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/notifications/read-each:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: ReadEachBody}
+      required: true
+    id: mark_each_notification_read
+    responses:
+      '200':
+        application/json: {$ref: UnreadAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/password:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: PasswordBody}
+      required: true
+    id: change_password
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/scheduled:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: ScheduleBody}
+      required: true
+    id: schedule
+    parameters:
+      properties:
+        header idempotency-key: {maxLength: 255, minLength: 1, pattern: '^[!-~]([ -~]*[!-~])?$', type: string}
+    responses:
+      '200':
+        application/json: {$ref: DraftAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/refresh:
+    authentication: [none]
+    body:
+      content:
+        application/json: {$ref: RefreshBody}
+      required: true
+    id: refresh_session
+    responses:
+      '200':
+        application/json: {$ref: TokensAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/register:
+    authentication: [none]
+    body:
+      content:
+        application/json: {$ref: RegisterBody}
+      required: true
+    id: register
+    responses:
+      '200':
+        application/json: {$ref: SessionAnswer}
+      '202':
+        application/json: {$ref: ApplicationAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/reset:
+    authentication: [none]
+    body:
+      content:
+        application/json: {$ref: ResetBody}
+      required: true
+    id: reset_password
+    responses:
+      '200':
+        application/json: {$ref: SessionAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/{name}/block:
+    authentication: [token]
+    id: block
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/{name}/follow:
+    authentication: [token]
+    id: follow_user
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/{name}/mute:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: MuteBody}
+      required: false
+    id: mute
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/{name}/note:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: NoteBody}
+      required: true
+    id: write_note
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+schemas:
+  Action:
+    properties:
+      answer: {type: string}
+      created_at: {format: date-time, type: string}
+      explanation: {type: string}
+      id: {minLength: 1, type: string}
+      kind: {minLength: 1, type: string}
+      reason: {minLength: 1, type: string}
+      tweet_ids:
+        items: {minLength: 1, type: string}
+        type: array
+      undone_at:
+        format: date-time
+        type: [string, 'null']
+      upheld_at:
+        format: date-time
+        type: [string, 'null']
+    required: [answer, created_at, explanation, id, kind, reason, tweet_ids, undone_at, upheld_at]
+    type: object
+  ActionAnswer:
+    properties:
+      action: {$ref: Action}
+    required: [action]
+    type: object
+  ActionEnum:
+    enum: [hide, warn]
+    type: string
+  ActionsAnswer:
+    properties:
+      actions:
+        items: {$ref: Action}
+        type: array
+      next:
+        minLength: 1
+        type: [string, 'null']
+    required: [actions, next]
+    type: object
+  AnswerBody:
+    additionalProperties: false
+    properties:
+      text: {maxLength: 1000, minLength: 1, type: string}
+    required: [text]
+    type: object
+  ApplicationAnswer:
+    properties:
+      awaits_approval: {type: boolean}
+    required: [awaits_approval]
+    type: object
+  Attachment:
+    properties:
+      alt: {type: string}
+      blurhash: {type: string}
+      duration:
+        format: double
+        type: [number, 'null']
+      focus:
+        allOf:
+        - {$ref: FocalPoint}
+      height: {type: integer}
+      id: {minLength: 1, type: string}
+      kind: {minLength: 1, type: string}
+      preview_url: {minLength: 1, type: string}
+      url: {minLength: 1, type: string}
+      width: {type: integer}
+    required: [alt, blurhash, duration, focus, height, id, kind, preview_url, url, width]
+    type: object
+  Author:
+    properties:
+      avatar_url:
+        minLength: 1
+        type: [string, 'null']
+      display_name: {minLength: 1, type: string}
+      id: {minLength: 1, type: string}
+      limited: {type: boolean}
+      locked: {type: boolean}
+      username: {minLength: 1, type: string}
+    required: [avatar_url, display_name, id, locked, username]
+    type: object
+  BookmarkBody:
+    additionalProperties: false
+    properties:
+      folder: {maxLength: 50, type: string}
+    type: object
+  BookmarksAnswer:
+    properties:
+      folders:
+        items: {minLength: 1, type: string}
+        type: array
+      next:
+        minLength: 1
+        type: [string, 'null']
+      tweets:
+        items: {$ref: Tweet}
+        type: array
+      unavailable:
+        items: {minLength: 1, type: string}
+        type: array
+    required: [next, tweets, unavailable]
+    type: object
+  Chat:
+    properties:
+      id: {minLength: 1, type: string}
+      last_tweet:
+        oneOf:
+        - {$ref: Tweet}
+        - {type: 'null'}
+      unread: {type: boolean}
+      users:
+        items: {$ref: Author}
+        type: array
+    required: [id, last_tweet, unread, users]
+    type: object
+  ChatAnswer:
+    properties:
+      conversation: {$ref: Chat}
+      next:
+        minLength: 1
+        type: [string, 'null']
+      tweets:
+        items: {$ref: Tweet}
+        type: array
+    required: [conversation, next, tweets]
+    type: object
+  ChatsAnswer:
+    properties:
+      conversations:
+        items: {$ref: Chat}
+        type: array
+      next:
+        minLength: 1
+        type: [string, 'null']
+    required: [conversations, next]
+    type: object
+  ContextsEnum:
+    enum: [home, notifications, threads, public]
+    type: string
+  DeleteAccountBody:
+    additionalProperties: false
+    properties:
+      password: {maxLength: 512, minLength: 1, type: string, writeOnly: true}
+    required: [password]
+    type: object
+  Download:
+    properties:
+      run: {type: integer}
+      size: {type: integer}
+      url: {minLength: 1, type: string}
+    required: [run, size, url]
+    type: object
+  Draft:
+    properties:
+      failure:
+        minLength: 1
+        type: [string, 'null']
+      id: {minLength: 1, type: string}
+      media:
+        items: {$ref: Attachment}
+        type: array
+      parts:
+        items: {$ref: PartBody}
+        type: array
+      reply_to:
+        minLength: 1
+        type: [string, 'null']
+      scheduled_at:
+        format: date-time
+        type: [string, 'null']
+      updated_at: {format: date-time, type: string}
+      visibility:
+        minLength: 1
+        type: [string, 'null']
+    required: [failure, id, media, parts, reply_to, scheduled_at, updated_at, visibility]
+    type: object
+  DraftAnswer:
+    properties:
+      draft: {$ref: Draft}
+    required: [draft]
+    type: object
+  DraftChangesBodyVisibilityEnum:
+    enum: [usual, public, unlisted, followers, mentioned]
+    type: string
+  DraftsAnswer:
+    properties:
+      drafts:
+        items: {$ref: Draft}
+        type: array
+      next:
+        minLength: 1
+        type: [string, 'null']
+    required: [drafts, next]
+    type: object
+  EmailAnswer:
+    properties:
+      email:
+        minLength: 1
+        type: [string, 'null']
+      email_state:
+        allOf:
+        - {$ref: EmailStateEnum}
+      new_email:
+        minLength: 1
+        type: [string, 'null']
+    required: [email, email_state, new_email]
+    type: object
+  EmailBody:
+    additionalProperties: false
+    properties:
+      email: {maxLength: 254, minLength: 1, type: string}
+      password: {maxLength: 512, minLength: 1, type: string, writeOnly: true}
+    required: [email, password]
+    type: object
+  EmailStateEnum:
+    enum: [confirmed, assumed, unconfirmed, released]
+    type: string
+  Entities:
+    properties:
+      hashtags:
+        items: {$ref: Hashtag}
+        type: array
+      mentions:
+        items: {$ref: Mention}
+        type: array
+      urls:
+        items: {$ref: Url}
+        type: array
+    required: [hashtags, mentions, urls]
+    type: object
+  Error:
+    properties:
+      error: {$ref: ErrorDetail}
+    required: [error]
+    type: object
+  ErrorDetail:
+    properties:
+      code: {minLength: 1, type: string}
+      fields:
+        additionalProperties:
+          items: {minLength: 1, type: string}
+          type: array
+        type: object
+      message: {minLength: 1, type: string}
+    required: [code, fields, message]
+    type: object
+  ExportBody:
+    additionalProperties: false
+    properties:
+      password: {maxLength: 512, minLength: 1, type: string, writeOnly: true}
+    required: [password]
+    type: object
+  Feed:
+    properties:
+      conversations:
+        items: {$ref: FeedConversation}
+        type: array
+      count: {type: integer}
+      limit: {type: integer}
+      next:
+        minLength: 1
+        type: [string, 'null']
+      offset: {type: integer}
+      tweets:
+        items: {$ref: Tweet}
+        type: array
+    required: [count, limit, next, offset, tweets]
+    type: object
+  FeedConversation:
+    properties:
+      gaps_after:
+        items: {minLength: 1, type: string}
+        type: array
+      tweet_ids:
+        items: {minLength: 1, type: string}
+        type: array
+    required: [gaps_after, tweet_ids]
+    type: object
+  Filter:
+    properties:
+      action: {minLength: 1, type: string}
+      contexts:
+        items: {$ref: ContextsEnum}
+        type: array
+      id: {minLength: 1, type: string}
+      phrase: {minLength: 1, type: string}
+      until:
+        format: date-time
+        type: [string, 'null']
+      whole_word: {type: boolean}
+    required: [action, contexts, id, phrase, until, whole_word]
+    type: object
+  FilterAnswer:
+    properties:
+      filter: {$ref: Filter}
+    required: [filter]
+    type: object
+  FilterBody:
+    additionalProperties: false
+    properties:
+      action:
+        allOf:
+        - {$ref: ActionEnum}
+      contexts:
+        items: {$ref: ContextsEnum}
+        maxItems: 4
+        minItems: 1
+        type: array
+      duration: {maximum: 315360000, minimum: 0, type: integer}
+      phrase: {maxLength: 100, minLength: 1, type: string}
+      whole_word: {type: boolean}
+    required: [phrase]
+    type: object
+  FiltersAnswer:
+    properties:
+      filters:
+        items: {$ref: Filter}
+        type: array
+      next:
+        minLength: 1
+        type: [string, 'null']
+    required: [filters, next]
+    type: object
+  FocalPoint:
+    properties:
+      x: {format: double, type: number}
+      y: {format: double, type: number}
+    required: [x, y]
+    type: object
+  FocusBody:
+    additionalProperties: false
+    properties:
+      x: {format: double, maximum: 1, minimum: -1, type: number}
+      y: {format: double, maximum: 1, minimum: -1, type: number}
+    required: [x, y]
+    type: object
+  Follow:
+    properties:
+      created_at: {format: date-time, type: string}
+      follower_id: {minLength: 1, type: string}
+      following_id: {minLength: 1, type: string}
+      id: {minLength: 1, type: string}
+    required: [created_at, follower_id, following_id, id]
+    type: object
+  FollowAnswer:
+    properties:
+      follow:
+        oneOf:
+        - {$ref: Follow}
+        - {type: 'null'}
+      message: {minLength: 1, type: string}
+    required: [follow, message]
+    type: object
+  FollowBody:
+    additionalProperties: false
+    properties:
+      following_id: {minLength: 1, type: string}
+    required: [following_id]
+    type: object
+  FollowOf:
+    properties:
+      created_at: {format: date-time, type: string}
+      follower_id: {minLength: 1, type: string}
+      following_id: {minLength: 1, type: string}
+      id: {minLength: 1, type: string}
+      user:
+        allOf:
+        - {$ref: User}
+    required: [created_at, follower_id, following_id, id, user]
+    type: object
+  FollowedTag:
+    properties:
+      following: {type: boolean}
+      name: {minLength: 1, type: string}
+      tag: {minLength: 1, type: string}
+    required: [following, name, tag]
+    type: object
+  FollowsAnswer:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      result:
+        items: {$ref: FollowOf}
+        type: array
+    required: [next, result]
+    type: object
+  ForgotBody:
+    additionalProperties: false
+    properties:
+      email: {maxLength: 254, minLength: 1, type: string}
+    required: [email]
+    type: object
+  FoundTagsAnswer:
+    properties:
+      names:
+        items: {minLength: 1, type: string}
+        type: array
+      tags:
+        items: {minLength: 1, type: string}
+        type: array
+    required: [names, tags]
+    type: object
+  FoundUsersAnswer:
+    properties:
+      users:
+        items: {$ref: User}
+        type: array
+    required: [users]
+    type: object
+  Hashtag:
+    properties:
+      end: {type: integer}
+      start: {type: integer}
+      tag: {minLength: 1, type: string}
+    required: [end, start, tag]
+    type: object
+  Health:
+    properties:
+      status: {$ref: HealthStatusEnum}
+    required: [status]
+    type: object
+  HealthStatusEnum:
+    enum: [ok]
+    type: string
+  HelloAnswer:
+    properties:
+      message: {minLength: 1, type: string}
+    required: [message]
+    type: object
+  ImportBody:
+    additionalProperties: false
+    properties:
+      file: {format: binary, minLength: 1, type: string}
+      file_name: {maxLength: 255, type: string}
+      kind:
+        allOf:
+        - {$ref: ImportBodyKindEnum}
+      visibility:
+        allOf:
+        - {$ref: VisibilityEnum}
+    required: [file]
+    type: object
+  ImportBodyKindEnum:
+    enum: [follows, blocks, mutes, bookmarks, tweets]
+    type: string
+  Job:
+    properties:
+      content:
+        minLength: 1
+        type: [string, 'null']
+      created_at: {format: date-time, type: string}
+      done: {type: integer}
+      download:
+        oneOf:
+        - {$ref: Download}
+        - {type: 'null'}
+      error:
+        minLength: 1
+        type: [string, 'null']
+      expires_at: {format: date-time, type: string}
+      file_name: {minLength: 1, type: string}
+      id: {minLength: 1, type: string}
+      kind: {$ref: JobKindEnum}
+      num_problems: {type: integer}
+      state: {$ref: JobStateEnum}
+      total:
+        type: [integer, 'null']
+      used: {type: integer}
+    required: [content, created_at, done, download, error, expires_at, file_name, id, kind, num_problems, state, total, used]
+    type: object
+  JobAnswer:
+    properties:
+      job: {$ref: Job}
+    required: [job]
+    type: object
+  JobKindEnum:
+    enum: [export, import]
+    type: string
+  JobStateEnum:
+    enum: [waiting, running, done, failed]
+    type: string
+  JobsAnswer:
+    properties:
+      jobs:
+        items: {$ref: Job}
+        type: array
+      next:
+        minLength: 1
+        type: [string, 'null']
+    required: [jobs, next]
+    type: object
+  LinkBody:
+    additionalProperties: false
+    properties:
+      link: {minLength: 1, type: string}
+    required: [link]
+    type: object
+  ListAnswer:
+    properties:
+      list: {$ref: PeopleList}
+    required: [list]
+    type: object
+  ListBody:
+    additionalProperties: false
+    properties:
+      name: {maxLength: 50, minLength: 1, type: string}
+    required: [name]
+    type: object
+  ListFeed:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      tweets:
+        items: {$ref: Tweet}
+        type: array
+    required: [next, tweets]
+    type: object
+  ListsAnswer:
+    properties:
+      lists:
+        items: {$ref: PeopleList}
+        type: array
+      next:
+        minLength: 1
+        type: [string, 'null']
+    required: [lists, next]
+    type: object
+  LoginBody:
+    additionalProperties: false
+    properties:
+      email: {maxLength: 254, minLength: 1, type: string}
+      password: {maxLength: 512, minLength: 1, type: string, writeOnly: true}
+    required: [email, password]
+    type: object
+  MediaAnswer:
+    properties:
+      media: {$ref: Upload}
+    required: [media]
+    type: object
+  Mention:
+    properties:
+      end: {type: integer}
+      start: {type: integer}
+      user_id: {minLength: 1, type: string}
+      username: {minLength: 1, type: string}
+    required: [end, start, user_id, username]
+    type: object
+  MessageAnswer:
+    properties:
+      message: {minLength: 1, type: string}
+    required: [message]
+    type: object
+  MuteBody:
+    additionalProperties: false
+    properties:
+      duration: {maximum: 315360000, minimum: 1, type: integer}
+      notifications: {type: boolean}
+    type: object
+  NoteBody:
+    additionalProperties: false
+    properties:
+      note: {maxLength: 2000, type: string}
+    required: [note]
+    type: object
+  Notification:
+    properties:
+      actors:
+        items: {$ref: User}
+        type: array
+      count: {type: integer}
+      created_at: {format: date-time, type: string}
+      id: {minLength: 1, type: string}
+      kind: {$ref: NotificationKindEnum}
+      read: {type: boolean}
+      tweet:
+        oneOf:
+        - {$ref: Tweet}
+        - {type: 'null'}
+    required: [actors, count, created_at, id, kind, read, tweet]
+    type: object
+  NotificationKindEnum:
+    enum: [mention, reply, quote, like, repost, follow, follow_request, follow_accepted, edited, moderation, poll, draft_failed]
+    type: string
+  NotificationsAnswer:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      notifications:
+        items: {$ref: Notification}
+        type: array
+    required: [next, notifications]
+    type: object
+  NullEnum: {type: 'null'}
+  OwnTweetsAnswer:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      tweets:
+        items: {$ref: Tweet}
+        type: array
+      unavailable:
+        items: {minLength: 1, type: string}
+        type: array
+    required: [next, tweets, unavailable]
+    type: object
+  PartBody:
+    additionalProperties: false
+    anyOf:
+    - required: [content]
+    - required: [media_ids]
+    properties:
+      content: {default: '', maxLength: 4000, type: string}
+      content_warning: {maxLength: 100, type: string}
+      language: {type: string}
+      media_ids:
+        items: {minLength: 1, type: string}
+        maxItems: 4
+        type: array
+      poll: {$ref: PollBody}
+      quote_of: {minLength: 1, type: string}
+      sensitive: {type: boolean}
+    type: object
+  PasswordBody:
+    additionalProperties: false
+    properties:
+      new_password: {maxLength: 128, minLength: 7, type: string, writeOnly: true}
+      password: {maxLength: 512, minLength: 1, type: string, writeOnly: true}
+    required: [new_password, password]
+    type: object
+  PatchedDraftChangesBody:
+    additionalProperties: false
+    properties:
+      parts:
+        items: {$ref: PartBody}
+        maxItems: 25
+        minItems: 1
+        type: array
+      reply_to: {type: string}
+      scheduled_at: {type: string}
+      visibility:
+        allOf:
+        - {$ref: DraftChangesBodyVisibilityEnum}
+    type: object
+  PatchedEditBody:
+    additionalProperties: false
+    properties:
+      content: {type: string}
+      content_warning: {maxLength: 100, type: string}
+      language: {type: string}
+      poll: {$ref: PollBody}
+      sensitive: {type: boolean}
+    type: object
+  PatchedFilterChangesBody:
+    additionalProperties: false
+    properties:
+      action:
+        allOf:
+        - {$ref: ActionEnum}
+      contexts:
+        items: {$ref: ContextsEnum}
+        maxItems: 4
+        minItems: 1
+        type: array
+      duration: {maximum: 315360000, minimum: 0, type: integer}
+      phrase: {maxLength: 100, minLength: 1, type: string}
+      whole_word: {type: boolean}
+    type: object
+  PatchedListChangesBody:
+    additionalProperties: false
+    properties:
+      name: {maxLength: 50, minLength: 1, type: string}
+    type: object
+  PatchedMediaBody:
+    additionalProperties: false
+    properties:
+      alt: {maxLength: 1500, type: string}
+      focus:
+        allOf:
+        - {$ref: FocusBody}
+    type: object
+  PatchedProfileBody:
+    additionalProperties: false
+    properties:
+      avatar_id: {type: string}
+      bio: {maxLength: 160, type: string}
+      bot: {type: boolean}
+      display_name: {maxLength: 50, type: string}
+      fields:
+        items: {$ref: ProfileFieldBody}
+        maxItems: 4
+        type: array
+      header_id: {type: string}
+      location: {maxLength: 30, type: string}
+      locked: {type: boolean}
+      website: {maxLength: 200, type: string}
+    type: object
+  PeopleAnswer:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      users:
+        items: {$ref: User}
+        type: array
+    required: [next, users]
+    type: object
+  PeopleList:
+    properties:
+      id: {minLength: 1, type: string}
+      name: {minLength: 1, type: string}
+      num_members: {type: integer}
+    required: [id, name, num_members]
+    type: object
+  Poll:
+    properties:
+      choices:
+        items: {type: integer}
+        type: array
+      ended: {type: boolean}
+      expires_at: {format: date-time, type: string}
+      hide_totals: {type: boolean}
+      multiple: {type: boolean}
+      num_voters: {type: integer}
+      options:
+        items: {$ref: PollOption}
+        type: array
+      round: {type: integer}
+    required: [choices, ended, expires_at, hide_totals, multiple, num_voters, options, round]
+    type: object
+  PollBody:
+    additionalProperties: false
+    properties:
+      expires_in: {maximum: 2592000, minimum: 1, type: integer}
+      hide_totals: {type: boolean}
+      multiple: {type: boolean}
+      options:
+        items: {maxLength: 50, minLength: 1, type: string}
+        maxItems: 4
+        minItems: 2
+        type: array
+    required: [options]
+    type: object
+  PollOption:
+    properties:
+      num_votes:
+        type: [integer, 'null']
+      text: {minLength: 1, type: string}
+    required: [num_votes, text]
+    type: object
+  PostBody:
+    additionalProperties: false
+    anyOf:
+    - required: [content]
+    - required: [media_ids]
+    properties:
+      content: {default: '', type: string}
+      content_warning: {maxLength: 100, type: string}
+      language: {type: string}
+      media_ids:
+        items: {minLength: 1, type: string}
+        maxItems: 4
+        type: array
+      poll: {$ref: PollBody}
+      quote_of: {minLength: 1, type: string}
+      sensitive: {type: boolean}
+      visibility:
+        allOf:
+        - {$ref: VisibilityEnum}
+    type: object
+  PostedAnswer:
+    properties:
+      message: {minLength: 1, type: string}
+      tweets:
+        items: {$ref: Tweet}
+        type: array
+    required: [message, tweets]
+    type: object
+  Problem:
+    properties:
+      cause: {minLength: 1, type: string}
+      text: {minLength: 1, type: string}
+      where: {minLength: 1, type: string}
+    required: [cause, text, where]
+    type: object
+  ProblemsAnswer:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      problems:
+        items: {$ref: Problem}
+        type: array
+    required: [next, problems]
+    type: object
+  ProfileField:
+    properties:
+      name: {minLength: 1, type: string}
+      value: {minLength: 1, type: string}
+    required: [name, value]
+    type: object
+  ProfileFieldBody:
+    additionalProperties: false
+    properties:
+      name: {maxLength: 50, minLength: 1, type: string}
+      value: {maxLength: 200, minLength: 1, type: string}
+    required: [name, value]
+    type: object
+  ProfileTweetsAnswer:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      pinned:
+        items: {$ref: Tweet}
+        type: array
+      tweets:
+        items: {$ref: Tweet}
+        type: array
+      unavailable:
+        items: {minLength: 1, type: string}
+        type: array
+    required: [next, tweets]
+    type: object
+  PurposeEnum:
+    enum: [tweet, avatar, header]
+    type: string
+  Quoted:
+    properties:
+      author:
+        oneOf:
+        - {$ref: Author}
+        - {type: 'null'}
+      content: {type: string}
+      content_warning: {type: string}
+      created_at: {format: date-time, type: string}
+      edited_at:
+        format: date-time
+        type: [string, 'null']
+      entities: {$ref: Entities}
+      id: {minLength: 1, type: string}
+      imported: {type: boolean}
+      language: {type: string}
+      media:
+        items: {$ref: Attachment}
+        type: array
+      num_likes: {type: integer}
+      num_quotes: {type: integer}
+      num_replies: {type: integer}
+      num_reposts: {type: integer}
+      parent_deleted: {type: boolean}
+      parent_id:
+        minLength: 1
+        type: [string, 'null']
+      parent_user_id:
+        minLength: 1
+        type: [string, 'null']
+      poll:
+        oneOf:
+        - {$ref: Poll}
+        - {type: 'null'}
+      quote_of:
+        minLength: 1
+        type: [string, 'null']
+      sensitive: {type: boolean}
+      user_id: {minLength: 1, type: string}
+      visibility: {$ref: VisibilityEnum}
+    required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id, parent_user_id,
+      poll, quote_of, sensitive, user_id, visibility]
+    type: object
+  ReadBody:
+    additionalProperties: false
+    properties:
+      up_to: {minLength: 1, type: string}
+    required: [up_to]
+    type: object
+  ReadChatBody:
+    additionalProperties: false
+    properties:
+      up_to: {minLength: 1, type: string}
+    type: object
+  ReadEachBody:
+    additionalProperties: false
+    properties:
+      ids:
+        items: {minLength: 1, type: string}
+        maxItems: 100
+        type: array
+    required: [ids]
+    type: object
+  Ready:
+    properties:
+      parts:
+        additionalProperties:
+          enum: [ok, down]
+          type: string
+        type: object
+      status: {$ref: ReadyStatusEnum}
+    required: [parts, status]
+    type: object
+  ReadyStatusEnum:
+    enum: [ok, degraded, down, stopping]
+    type: string
+  ReasonEnum:
+    enum: [spam, abuse, violence, sensitive, impersonation, illegal, other]
+    type: string
+  RefreshBody:
+    additionalProperties: false
+    properties:
+      refresh: {minLength: 1, type: string}
+    required: [refresh]
+    type: object
+  RegisterBody:
+    additionalProperties: false
+    properties:
+      email: {maxLength: 254, minLength: 1, type: string}
+      password: {maxLength: 128, minLength: 7, type: string, writeOnly: true}
+      reason: {maxLength: 500, type: string}
+      username: {maxLength: 30, minLength: 1, type: string}
+    required: [email, password, username]
+    type: object
+  RegistrationEnum:
+    enum: [open, approval, closed]
+    type: string
+  Relation:
+    properties:
+      blocking: {type: boolean}
+      followed_by: {type: boolean}
+      following: {type: boolean}
+      muted_until:
+        format: date-time
+        type: [string, 'null']
+      muting: {type: boolean}
+      note: {type: string}
+      requested: {type: boolean}
+      requested_by: {type: boolean}
+    required: [blocking, followed_by, following, muted_until, muting, requested, requested_by]
+    type: object
+  Reply:
+    properties:
+      author:
+        oneOf:
+        - {$ref: Author}
+        - {type: 'null'}
+      bookmarked: {type: boolean}
+      content: {type: string}
+      content_warning: {type: string}
+      created_at: {format: date-time, type: string}
+      edited_at:
+        format: date-time
+        type: [string, 'null']
+      entities: {$ref: Entities}
+      entry_id: {minLength: 1, type: string}
+      filtered:
+        items: {minLength: 1, type: string}
+        type: array
+      id: {minLength: 1, type: string}
+      imported: {type: boolean}
+      language: {type: string}
+      liked: {type: boolean}
+      media:
+        items: {$ref: Attachment}
+        type: array
+      more: {type: integer}
+      muted: {type: boolean}
+      num_likes: {type: integer}
+      num_quotes: {type: integer}
+      num_replies: {type: integer}
+      num_reposts: {type: integer}
+      parent_deleted: {type: boolean}
+      parent_id:
+        minLength: 1
+        type: [string, 'null']
+      parent_user_id:
+        minLength: 1
+        type: [string, 'null']
+      pinned: {type: boolean}
+      poll:
+        oneOf:
+        - {$ref: Poll}
+        - {type: 'null'}
+      quote_of:
+        minLength: 1
+        type: [string, 'null']
+      quoted:
+        oneOf:
+        - {$ref: Quoted}
+        - {type: 'null'}
+      replies:
+        items: {$ref: Reply}
+        type: array
+      reposted: {type: boolean}
+      reposted_by:
+        oneOf:
+        - {$ref: Author}
+        - {type: 'null'}
+      sensitive: {type: boolean}
+      user_id: {minLength: 1, type: string}
+      visibility: {$ref: VisibilityEnum}
+    required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id, parent_user_id,
+      poll, quote_of, sensitive, user_id, visibility]
+    type: object
+  Report:
+    properties:
+      created_at: {format: date-time, type: string}
+      id: {minLength: 1, type: string}
+      reason: {minLength: 1, type: string}
+      text: {type: string}
+    required: [created_at, id, reason, text]
+    type: object
+  ReportAnswer:
+    properties:
+      report: {$ref: Report}
+    required: [report]
+    type: object
+  ReportBody:
+    additionalProperties: false
+    anyOf:
+    - required: [user_id]
+    - required: [username]
+    properties:
+      reason: {$ref: ReasonEnum}
+      text: {maxLength: 1000, type: string}
+      tweet_ids:
+        items: {minLength: 1, type: string}
+        maxItems: 20
+        type: array
+      user_id: {minLength: 1, type: string}
+      username: {maxLength: 30, minLength: 1, type: string}
+    required: [reason]
+    type: object
+  ResetBody:
+    additionalProperties: false
+    properties:
+      link: {minLength: 1, type: string}
+      new_password: {maxLength: 128, minLength: 7, type: string, writeOnly: true}
+    required: [link, new_password]
+    type: object
+  Result:
+    properties:
+      author:
+        oneOf:
+        - {$ref: Author}
+        - {type: 'null'}
+      bookmarked: {type: boolean}
+      content:
+        type: [string, 'null']
+      content_warning:
+        type: [string, 'null']
+      created_at:
+        format: date-time
+        type: [string, 'null']
+      edited_at:
+        format: date-time
+        type: [string, 'null']
+      entities:
+        oneOf:
+        - {$ref: Entities}
+        - {type: 'null'}
+      entry_id: {minLength: 1, type: string}
+      filtered:
+        items: {minLength: 1, type: string}
+        type: array
+      id: {minLength: 1, type: string}
+      imported:
+        type: [boolean, 'null']
+      language:
+        type: [string, 'null']
+      liked: {type: boolean}
+      media:
+        items: {$ref: Attachment}
+        type: [array, 'null']
+      muted: {type: boolean}
+      num_likes:
+        type: [integer, 'null']
+      num_quotes:
+        type: [integer, 'null']
+      num_replies:
+        type: [integer, 'null']
+      num_reposts:
+        type: [integer, 'null']
+      parent_deleted:
+        type: [boolean, 'null']
+      parent_id:
+        minLength: 1
+        type: [string, 'null']
+      parent_user_id:
+        minLength: 1
+        type: [string, 'null']
+      pinned: {type: boolean}
+      poll:
+        oneOf:
+        - {$ref: Poll}
+        - {type: 'null'}
+      quote_of:
+        minLength: 1
+        type: [string, 'null']
+      quoted:
+        oneOf:
+        - {$ref: Quoted}
+        - {type: 'null'}
+      reposted: {type: boolean}
+      reposted_by:
+        oneOf:
+        - {$ref: Author}
+        - {type: 'null'}
+      score: {format: double, type: number}
+      sensitive:
+        type: [boolean, 'null']
+      user_id:
+        minLength: 1
+        type: [string, 'null']
+      visibility:
+        oneOf:
+        - {$ref: VisibilityEnum}
+        - {$ref: NullEnum}
+    required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id, parent_user_id,
+      poll, quote_of, score, sensitive, user_id, visibility]
+    type: object
+  ScheduleBody:
+    additionalProperties: false
+    properties:
+      parts:
+        items: {$ref: PartBody}
+        maxItems: 25
+        minItems: 1
+        type: array
+      reply_to: {minLength: 1, type: string}
+      scheduled_at: {minLength: 1, type: string}
+      visibility:
+        allOf:
+        - {$ref: VisibilityEnum}
+    required: [parts, scheduled_at]
+    type: object
+  ScheduledAnswer:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      scheduled:
+        items: {$ref: Draft}
+        type: array
+    required: [next, scheduled]
+    type: object
+  Search:
+    properties:
+      count: {type: integer}
+      limit: {type: integer}
+      next:
+        minLength: 1
+        type: [string, 'null']
+      offset: {type: integer}
+      query: {minLength: 1, type: string}
+      results:
+        items: {$ref: Result}
+        type: array
+      total: {type: integer}
+    required: [count, limit, next, offset, query, results, total]
+    type: object
+  SessionAnswer:
+    properties:
+      refresh: {minLength: 1, type: string}
+      token: {minLength: 1, type: string}
+      user: {$ref: User}
+    required: [refresh, token, user]
+    type: object
+  SiteAnswer:
+    properties:
+      pages:
+        additionalProperties: {minLength: 1, type: string}
+        type: object
+      registration: {$ref: RegistrationEnum}
+      sends_email: {type: boolean}
+    required: [pages, registration, sends_email]
+    type: object
+  Suggestion:
+    properties:
+      friends:
+        items: {$ref: Author}
+        type: array
+      num_friends: {type: integer}
+      user: {$ref: User}
+    required: [friends, num_friends, user]
+    type: object
+  SuggestionsAnswer:
+    properties:
+      suggestions:
+        items: {$ref: Suggestion}
+        type: array
+    required: [suggestions]
+    type: object
+  SuspendedAnswerBody:
+    additionalProperties: false
+    properties:
+      text: {maxLength: 1000, minLength: 1, type: string}
+      token: {minLength: 1, type: string}
+    required: [text, token]
+    type: object
+  SuspendedPageBody:
+    additionalProperties: false
+    properties:
+      cursor: {minLength: 1, type: string}
+      token: {minLength: 1, type: string}
+    required: [token]
+    type: object
+  SuspensionAnswer:
+    properties:
+      token: {minLength: 1, type: string}
+    required: [token]
+    type: object
+  Tag:
+    properties:
+      following: {type: boolean}
+      tag: {minLength: 1, type: string}
+    required: [following, tag]
+    type: object
+  TagNamesAnswer:
+    properties:
+      names:
+        items: {minLength: 1, type: string}
+        type: array
+    required: [names]
+    type: object
+  TagsAnswer:
+    properties:
+      tags:
+        items: {$ref: FollowedTag}
+        type: array
+    required: [tags]
+    type: object
+  TakenBackAnswer:
+    properties:
+      message: {minLength: 1, type: string}
+      tweet:
+        oneOf:
+        - {$ref: Tweet}
+        - {type: 'null'}
+    required: [message, tweet]
+    type: object
+  ThreadAnswer:
+    properties:
+      ancestors:
+        items:
+          oneOf:
+          - {$ref: Tweet}
+          - {type: 'null'}
+        type: array
+      ancestors_more: {type: boolean}
+      more: {type: integer}
+      next:
+        minLength: 1
+        type: [string, 'null']
+      replies:
+        items: {$ref: Reply}
+        type: array
+      tweet: {$ref: Tweet}
+    required: [ancestors, ancestors_more, next, replies, tweet]
+    type: object
+  ThreadBody:
+    additionalProperties: false
+    properties:
+      parts:
+        items: {$ref: PartBody}
+        maxItems: 25
+        minItems: 1
+        type: array
+      reply_to: {minLength: 1, type: string}
+      visibility:
+        allOf:
+        - {$ref: VisibilityEnum}
+    required: [parts]
+    type: object
+  TokensAnswer:
+    properties:
+      refresh: {minLength: 1, type: string}
+      token: {minLength: 1, type: string}
+    required: [refresh, token]
+    type: object
+  Trend:
+    properties:
+      name: {minLength: 1, type: string}
+      num_authors: {type: integer}
+      tag: {minLength: 1, type: string}
+    required: [name, num_authors, tag]
+    type: object
+  TrendsAnswer:
+    properties:
+      trends:
+        items: {$ref: Trend}
+        type: array
+    required: [trends]
+    type: object
+  Tweet:
+    properties:
+      author:
+        oneOf:
+        - {$ref: Author}
+        - {type: 'null'}
+      bookmarked: {type: boolean}
+      content: {type: string}
+      content_warning: {type: string}
+      created_at: {format: date-time, type: string}
+      edited_at:
+        format: date-time
+        type: [string, 'null']
+      entities: {$ref: Entities}
+      entry_id: {minLength: 1, type: string}
+      filtered:
+        items: {minLength: 1, type: string}
+        type: array
+      id: {minLength: 1, type: string}
+      imported: {type: boolean}
+      language: {type: string}
+      liked: {type: boolean}
+      media:
+        items: {$ref: Attachment}
+        type: array
+      muted: {type: boolean}
+      num_likes: {type: integer}
+      num_quotes: {type: integer}
+      num_replies: {type: integer}
+      num_reposts: {type: integer}
+      parent_deleted: {type: boolean}
+      parent_id:
+        minLength: 1
+        type: [string, 'null']
+      parent_user_id:
+        minLength: 1
+        type: [string, 'null']
+      pinned: {type: boolean}
+      poll:
+        oneOf:
+        - {$ref: Poll}
+        - {type: 'null'}
+      quote_of:
+        minLength: 1
+        type: [string, 'null']
+      quoted:
+        oneOf:
+        - {$ref: Quoted}
+        - {type: 'null'}
+      reposted: {type: boolean}
+      reposted_by:
+        oneOf:
+        - {$ref: Author}
+        - {type: 'null'}
+      sensitive: {type: boolean}
+      user_id: {minLength: 1, type: string}
+      visibility: {$ref: VisibilityEnum}
+    required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id, parent_user_id,
+      poll, quote_of, sensitive, user_id, visibility]
+    type: object
+  TweetAnswer:
+    properties:
+      message: {minLength: 1, type: string}
+      tweet: {$ref: Tweet}
+    required: [message, tweet]
+    type: object
+  TweetsAnswer:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      tweets:
+        items: {$ref: Tweet}
+        type: array
+    required: [next, tweets]
+    type: object
+  UnreadAnswer:
+    properties:
+      unread: {type: integer}
+    required: [unread]
+    type: object
+  UnreadChatsAnswer:
+    properties:
+      unread: {type: integer}
+    required: [unread]
+    type: object
+  Upload:
+    properties:
+      alt: {type: string}
+      blurhash: {type: string}
+      duration:
+        format: double
+        type: [number, 'null']
+      error:
+        minLength: 1
+        type: [string, 'null']
+      focus:
+        allOf:
+        - {$ref: FocalPoint}
+      height: {type: integer}
+      id: {minLength: 1, type: string}
+      kind: {minLength: 1, type: string}
+      preview_url:
+        minLength: 1
+        type: [string, 'null']
+      state: {$ref: UploadStateEnum}
+      url:
+        minLength: 1
+        type: [string, 'null']
+      width: {type: integer}
+    required: [alt, blurhash, duration, error, focus, height, id, kind, preview_url, state, url, width]
+    type: object
+  UploadBody:
+    additionalProperties: false
+    properties:
+      alt: {maxLength: 1500, type: string}
+      crop: {maxLength: 100, type: string}
+      file: {format: binary, minLength: 1, type: string}
+      purpose:
+        allOf:
+        - {$ref: PurposeEnum}
+    required: [file]
+    type: object
+  UploadStateEnum:
+    enum: [processing, ready, failed]
+    type: string
+  Url:
+    properties:
+      end: {type: integer}
+      start: {type: integer}
+      url: {minLength: 1, type: string}
+    required: [end, start, url]
+    type: object
+  User:
+    properties:
+      avatar_url:
+        minLength: 1
+        type: [string, 'null']
+      bio: {type: string}
+      bot: {type: boolean}
+      created_at: {format: date-time, type: string}
+      display_name: {minLength: 1, type: string}
+      email: {format: email, minLength: 1, type: string}
+      fields:
+        items: {$ref: ProfileField}
+        type: array
+      followed_by: {type: boolean}
+      following: {type: boolean}
+      header_url:
+        minLength: 1
+        type: [string, 'null']
+      id: {minLength: 1, type: string}
+      location: {type: string}
+      locked: {type: boolean}
+      moderator: {type: boolean}
+      num_followers: {type: integer}
+      num_following: {type: integer}
+      num_tweets: {type: integer}
+      relation:
+        allOf:
+        - {$ref: Relation}
+      username: {minLength: 1, type: string}
+      website: {type: string}
+    required: [avatar_url, bio, bot, created_at, display_name, fields, header_url, id, location, locked, num_followers, num_following, num_tweets, username, website]
+    type: object
+  UserAnswer:
+    properties:
+      user: {$ref: User}
+    required: [user]
+    type: object
+  UsersAnswer:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      users:
+        items: {$ref: User}
+        type: array
+    required: [next, users]
+    type: object
+  Version:
+    properties:
+      content: {type: string}
+      content_warning: {type: string}
+      entities: {$ref: Entities}
+      language: {type: string}
+      poll_options:
+        items: {minLength: 1, type: string}
+        type: array
+      sensitive: {type: boolean}
+      written_at: {format: date-time, type: string}
+    required: [content, content_warning, entities, language, poll_options, sensitive, written_at]
+    type: object
+  VersionsAnswer:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      versions:
+        items: {$ref: Version}
+        type: array
+    required: [next, versions]
+    type: object
+  VisibilityEnum:
+    enum: [public, unlisted, followers, mentioned]
+    type: string
+  VoteBody:
+    additionalProperties: false
+    properties:
+      choices:
+        items: {maximum: 3, minimum: 0, type: integer}
+        maxItems: 4
+        minItems: 1
+        type: array
+      round: {minimum: 0, type: integer}
+    required: [choices]
+    type: object

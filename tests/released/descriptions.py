@@ -1,0 +1,49 @@
+"""The four descriptions of the interface: how each is made, stored and compared."""
+
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import yaml
+
+from tests.released import (
+    compare_grpc,
+    compare_http,
+    compare_inputs,
+    describe_commands,
+    describe_grpc,
+    describe_http,
+    describe_variables,
+)
+
+
+class Interface(NamedTuple):
+    describe: Callable[[], dict[str, Any]]
+    find_breaks: Callable[[Any, Any], Iterator[str]]  # takes the released and today's description
+
+
+INTERFACES = {
+    "http": Interface(describe_http.describe, compare_http.find_breaks),
+    "grpc": Interface(describe_grpc.describe, compare_grpc.find_breaks),
+    "commands": Interface(describe_commands.describe, compare_inputs.find_breaks),
+    "variables": Interface(describe_variables.describe, compare_inputs.find_breaks),
+}
+
+
+class _Dumper(yaml.SafeDumper):
+    def ignore_aliases(self, data: Any) -> bool:
+        return True
+
+
+def write(folder: Path, *, commit: str) -> None:
+    header = f"# Written by `python -m tests.released.make {commit}`. Do not edit.\n"
+    for name, interface in INTERFACES.items():
+        # Innermost mappings take one line, but the protos' description is a single mapping.
+        style = False if name == "grpc" else None
+        text = yaml.dump(interface.describe(), Dumper=_Dumper, default_flow_style=style, width=200)
+        (folder / f"{name}.yaml").write_text(header + text)
+
+
+def read_released(name: str) -> dict[str, Any]:
+    text = (Path(__file__).parent / "description" / f"{name}.yaml").read_text()
+    return yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader))

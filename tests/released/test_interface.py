@@ -1,0 +1,24 @@
+"""A program that was written against the released interface keeps working."""
+
+import pytest
+
+from tests.released.corrections import CORRECTIONS
+from tests.released.descriptions import INTERFACES, read_released
+
+pytestmark = pytest.mark.embedded
+
+
+@pytest.mark.parametrize("name", INTERFACES)
+def test_nothing_is_gone_or_newly_required_or_accepts_less(name: str) -> None:
+    describe, find_breaks = INTERFACES[name]
+    corrections = CORRECTIONS[name]
+
+    differences = list(find_breaks(read_released(name), describe()))
+
+    breaks = [line for line in differences if line not in corrections]
+    assert not breaks, "\n".join(
+        ["the released interface changed (docs/recipes.md#change-the-interface):", *breaks]
+    )
+    unused = [line for line in corrections if line not in differences]
+    assert not unused, "\n".join(["remove these from tests/released/corrections.py:", *unused])
+    assert all(corrections.values()), "each correction needs its reason"
