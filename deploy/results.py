@@ -30,7 +30,7 @@ class Results:
 
 
 def summarise(runs: Mapping[str, Results], *, without_servers: str | None = None) -> list[str]:
-    """The lines of the summary. `without_servers` says how to get the servers that were missing."""
+    """The lines of the summary. `without_servers` says why the servers are missing."""
     skips = Counter(reason for run in runs.values() for reason in run.skips)
     failures = [f"FAILED {name}: {test}" for name, run in runs.items() for test in run.failures]
     lines = [*(f"{count} skipped: {reason}" for reason, count in skips.items()), *failures]
@@ -41,7 +41,7 @@ def summarise(runs: Mapping[str, Results], *, without_servers: str | None = None
         lines += [
             f"{missed} tests did not run, because they need PostgreSQL, Redis, RabbitMQ and "
             "Elasticsearch. The others ran on embedded backends only.",
-            f"To run all tests: {without_servers}",
+            f"Reason: {without_servers}",
         ]
     passed = sum(run.passed for run in runs.values())
     return [*lines, f"{passed} passed, {len(failures)} failed, {skipped} skipped"]

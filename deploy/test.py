@@ -17,7 +17,7 @@ from tempfile import TemporaryDirectory
 from deploy.local.errors import DeployError, ServersUnavailable
 from deploy.local.interrupts import Interrupted, raise_on_interrupts
 from deploy.results import Results, summarise
-from deploy.services import lifecycle
+from deploy.services import lifecycle, programs
 
 ROOT = Path(__file__).resolve().parents[1]
 PYTEST = [
@@ -25,6 +25,7 @@ PYTEST = [
     *("-n", "auto", "--max-worker-restart=0"),  # a new worker would have no data of its own
 ]
 COVERAGE = [sys.executable, "-m", "coverage"]
+_NEED_NO_SERVER = ["--ignore=tests/boundaries", "--ignore=tests/released"]
 REAL, EMBEDDED = "on the real servers", "on embedded backends"
 
 
@@ -33,7 +34,7 @@ def main() -> int:
     raise_on_interrupts()
     try:
         with ExitStack() as stack:
-            problem = None if arguments.no_services else _start_servers(stack)
+            problem = None if arguments.no_services else _start_servers(stack, arguments.full)
             runs = plan(is_full=arguments.full, has_servers=problem is None)
             results = test(runs, has_coverage=arguments.coverage)
     except Interrupted as error:
@@ -65,14 +66,14 @@ def _parse_arguments() -> argparse.Namespace:
     return parser.parse_args()
 
 
-def _start_servers(stack: ExitStack) -> str | None:
-    """Keeps them running until `stack` closes. If they can't be had, returns how to get them."""
+def _start_servers(stack: ExitStack, is_full: bool) -> str | None:
+    """Keeps them running until `stack` closes. If they can't be had, returns the reason."""
     try:
-        stack.enter_context(lifecycle.running())
+        stack.enter_context(lifecycle.running(is_full=is_full))
     except ServersUnavailable as error:
-        if os.environ.get("CI") == "true":
+        if programs.is_ci():
             raise
-        print(f"The servers are not available: {error}", flush=True)
+        print(f"make test: {error}", flush=True)
         return str(error)
     return None
 
@@ -84,8 +85,7 @@ def plan(*, is_full: bool, has_servers: bool) -> dict[str, list[str]]:
     if not has_servers:
         return {EMBEDDED: embedded}
     return {
-        # The processes of tests/boundaries use embedded backends in either run.
-        REAL: ["--ds", "settings.test", *full, "--ignore=tests/boundaries"],
+        REAL: ["--ds", "settings.test", *full, *_NEED_NO_SERVER],
         EMBEDDED: embedded if is_full else [*embedded, "-m", "embedded or demo"],
     }
 

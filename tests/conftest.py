@@ -1,6 +1,7 @@
 """Fixtures for all tests: the database, three accounts, and a step that runs background work."""
 
 import gc
+import logging
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -22,6 +23,7 @@ from deploy.local import claims
 from messaging.broker import broker, dead_queue
 from messaging.relay import relay_all
 from messaging.worker import workers
+from tests.support.demo_data import demo_data  # noqa: F401 fixture
 from tests.support.factories import UserFactory
 from tests.support.redis_cluster import redis_cluster  # noqa: F401 fixture, started on demand
 from tests.support.redis_server import own_redis  # noqa: F401 fixture
@@ -30,6 +32,9 @@ from tests.support.s3 import s3, s3_endpoint  # noqa: F401 fixtures
 pytest_plugins = [
     f"tests.support.{name}" for name in ("distribution", "own_data", "selection", "reporting")
 ]
+
+# The servers log each request themselves.
+logging.getLogger("httpx").setLevel(logging.WARNING)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

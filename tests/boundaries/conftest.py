@@ -1,4 +1,5 @@
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
@@ -6,9 +7,9 @@ from tests.support.serving import Server, start
 
 
 @pytest.fixture(scope="session")
-def served(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+def served(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterator[Server]:
     """The server of `make run`, once it has printed how to try it."""
-    server = start("serve", tmp_path_factory.mktemp("served"))
+    server = start("serve", tmp_path_factory.mktemp("served"), copy_of=demo_data)
     try:
         server.process.wait_until(lambda: server.process.find_in_log(r"(curl .+)\n"))
         yield server

@@ -18,9 +18,11 @@ ALICE = {"email": "alice@example.com", "password": "password"}
 
 
 @pytest.fixture(scope="module")
-def unlimited(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+def unlimited(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterator[Server]:
     """A server with the demo data and without rate limits."""
-    server = start("serve", tmp_path_factory.mktemp("contract"), RATE_LIMITS="false")
+    server = start(
+        "serve", tmp_path_factory.mktemp("contract"), copy_of=demo_data, RATE_LIMITS="false"
+    )
     try:
         server.wait_until_it_answers()
         yield server

@@ -10,8 +10,8 @@ from tests.support.serving import start
 
 
 @pytest.mark.slow
-def test_a_lively_site_talks_and_stops(tmp_path: Path) -> None:
-    server = start("serve", tmp_path, LIVELY="1")
+def test_a_lively_site_talks_and_stops(tmp_path: Path, demo_data: Path) -> None:
+    server = start("serve", tmp_path, copy_of=demo_data, LIVELY="1")
     server.wait_until_it_answers()
 
     def find_newest() -> str:

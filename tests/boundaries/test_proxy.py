@@ -32,11 +32,12 @@ NAMES = [b"X_Forwarded_For", b"X-Forwarded_For", b"X-Forwarded-For", b"Forwarded
 
 
 @pytest.fixture(scope="module")
-def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+def server(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterator[Server]:
     """Allows LIMIT reads per hour and address."""
     server = start(
         "serve",
         tmp_path_factory.mktemp("behind"),
+        copy_of=demo_data,
         NUM_PROXIES="1",
         PROXY_HEADERS="forwarded",
         READ_RATE=f"{LIMIT}/hour",

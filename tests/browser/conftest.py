@@ -51,9 +51,9 @@ def browser(chromium: dict[str, Any], site: str) -> Iterator[Browser]:
 
 
 @pytest.fixture(scope="package")
-def demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+def demo(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterator[str]:
     """The address of `make run`, with its demo data."""
-    server = start("serve", tmp_path_factory.mktemp("site"), RATE_LIMITS="false")
+    server = start("serve", tmp_path_factory.mktemp("site"), copy_of=demo_data, RATE_LIMITS="false")
     server.wait_until_it_answers()
     yield server.address
     server.process.terminate()

@@ -50,7 +50,7 @@ def test_everything_important_works_without_scripts(open_browser: OpenBrowser) -
 
 
 def test_people_and_hashtags_are_completed_while_typing(open_browser: OpenBrowser) -> None:
-    alice, bob = open_browser().sign_up(), open_browser().sign_up()
+    alice, bob = open_browser().register(), open_browser().register()
     tag = f"tag{alice.username}"
     alice.post(f"#{tag}")
     bob.page.goto("/compose")
@@ -86,7 +86,7 @@ def test_back_returns_to_the_same_tweet(open_browser: OpenBrowser) -> None:
 
 
 def test_a_like_without_a_connection_goes_back_and_says_why(open_browser: OpenBrowser) -> None:
-    alice = open_browser().sign_up()
+    alice = open_browser().register()
     like = alice.post("Like me").get_by_role("button", name="Like")
     alice.page.context.set_offline(True)
 
@@ -101,7 +101,7 @@ def test_a_like_without_a_connection_goes_back_and_says_why(open_browser: OpenBr
 
 
 def test_what_was_typed_outlives_the_session(open_browser: OpenBrowser) -> None:
-    alice = open_browser().sign_up()
+    alice = open_browser().register()
     alice.page.goto("/home")
     alice.page.get_by_label("What is happening?").fill("Half a thought")
     alice.page.context.clear_cookies(name="session")
@@ -134,7 +134,7 @@ def test_a_log_out_leaves_nothing_in_the_browser(open_browser: OpenBrowser) -> N
 
 
 def test_two_quick_presses_both_count(open_browser: OpenBrowser) -> None:
-    alice = open_browser().sign_up()
+    alice = open_browser().register()
     tweet = alice.post("Like and keep me")
     held: list[Route] = []
     alice.page.route("**/t/*/*", held.append)
@@ -153,7 +153,7 @@ def test_two_quick_presses_both_count(open_browser: OpenBrowser) -> None:
 
 
 def test_a_second_press_before_the_answer_takes_the_first_back(open_browser: OpenBrowser) -> None:
-    alice = open_browser().sign_up()
+    alice = open_browser().register()
     tweet = alice.post("Like me, or not")
     held: list[Route] = []
     alice.page.route("**/t/*/like", held.append)
@@ -172,7 +172,7 @@ def test_a_second_press_before_the_answer_takes_the_first_back(open_browser: Ope
 
 
 def test_quick_presses_on_two_buttons_end_as_pressed(open_browser: OpenBrowser) -> None:
-    alice = open_browser().sign_up()
+    alice = open_browser().register()
     tweet = alice.post("Press me")
     held: list[Route] = []
     alice.page.route("**/t/*/*", lambda it: held.append(it) if len(held) < 2 else it.continue_())
@@ -198,7 +198,7 @@ def test_quick_presses_on_two_buttons_end_as_pressed(open_browser: OpenBrowser) 
 
 
 def test_the_keyboard_is_enough(open_browser: OpenBrowser) -> None:
-    alice = open_browser().sign_up()
+    alice = open_browser().register()
     alice.post("First"), alice.post("Second")
     page = alice.page
 
@@ -275,7 +275,7 @@ def test_a_thread_opens_at_its_tweet_and_leads_back(open_browser: OpenBrowser) -
 
 
 def test_a_reply_needs_more_than_the_names_that_it_begins_with(open_browser: OpenBrowser) -> None:
-    friend, alice = open_browser().sign_up(), open_browser().sign_up()
+    friend, alice = open_browser().register(), open_browser().register()
     alice.post(f"Hello @{friend.username}").get_by_role("link", name="Reply").click()
     text = alice.page.get_by_role("dialog").get_by_label("Post your reply")
     button = alice.page.get_by_role("dialog").get_by_role("button", name="Reply")
@@ -287,7 +287,7 @@ def test_a_reply_needs_more_than_the_names_that_it_begins_with(open_browser: Ope
 
 
 def test_a_warning_is_for_one_tweet(open_browser: OpenBrowser) -> None:
-    alice = open_browser().sign_up()
+    alice = open_browser().register()
     alice.page.goto("/home")
     warning = alice.page.get_by_label("Content warning")
     alice.page.get_by_text("Warning", exact=True).click()
@@ -300,7 +300,7 @@ def test_a_warning_is_for_one_tweet(open_browser: OpenBrowser) -> None:
 
 
 def test_a_tweet_of_many_lines_leaves_room_for_others(open_browser: OpenBrowser) -> None:
-    alice = open_browser().sign_up()
+    alice = open_browser().register()
     text = "\n".join(["Top", *"x" * 80, "Bottom"])
 
     tweet = alice.post(text)
@@ -315,7 +315,7 @@ def test_a_tweet_of_many_lines_leaves_room_for_others(open_browser: OpenBrowser)
 
 
 def test_a_draft_that_was_posted_is_gone_from_the_page_too(open_browser: OpenBrowser) -> None:
-    alice = open_browser().sign_up()
+    alice = open_browser().register()
     page = alice.page
     page.goto("/home")
     text = page.get_by_role("main").get_by_label("What is happening?")
@@ -331,7 +331,7 @@ def test_a_draft_that_was_posted_is_gone_from_the_page_too(open_browser: OpenBro
 
 
 def test_numbers_follow_a_press(open_browser: OpenBrowser) -> None:
-    alice, bob = open_browser().sign_up(), open_browser().sign_up()
+    alice, bob = open_browser().register(), open_browser().register()
     alice.post("Count me").locator("a.when").click()
     alice.page.get_by_role("button", name="Like").click()
     expect(alice.page.get_by_role("link", name="1 like", exact=True)).to_be_visible()
@@ -342,7 +342,7 @@ def test_numbers_follow_a_press(open_browser: OpenBrowser) -> None:
 
 
 def test_enter_leaves_a_finished_name_as_it_is(open_browser: OpenBrowser) -> None:
-    alice = open_browser().sign_up()
+    alice = open_browser().register()
     alice.page.goto("/compose")
     text = alice.page.get_by_label("What is happening?")
 
@@ -357,7 +357,7 @@ def test_enter_leaves_a_finished_name_as_it_is(open_browser: OpenBrowser) -> Non
 def test_enter_in_a_warning_sends_no_unfinished_text(
     open_browser: OpenBrowser, has_scripts: bool
 ) -> None:
-    page = open_browser(java_script_enabled=has_scripts).sign_up().page
+    page = open_browser(java_script_enabled=has_scripts).register().page
     page.goto("/compose")
     text, warning = page.locator("main textarea"), page.get_by_label("Content warning")
 

@@ -19,12 +19,12 @@ OpenBrowser = Callable[..., Visitor]
 
 @pytest.fixture
 def alice(open_browser: OpenBrowser) -> Visitor:
-    return open_browser().sign_up()
+    return open_browser().register()
 
 
 @pytest.fixture
 def bob(open_browser: OpenBrowser, alice: Visitor) -> Visitor:
-    return follow(alice, open_browser().sign_up())
+    return follow(alice, open_browser().register())
 
 
 def follow(alice: Visitor, bob: Visitor) -> Visitor:
@@ -69,8 +69,7 @@ def test_a_follow_offers_new_tweets_only_if_it_brings_some(
     alice: Visitor, open_browser: OpenBrowser
 ) -> None:
     alice.post("An old one")
-    silent, page = open_browser().sign_up(), open_browser().sign_up().page
-    page.goto("about:blank")  # ends the earlier page's connection
+    silent, page = open_browser().register(), open_browser().register().page
     with page.expect_websocket() as opened:
         page.goto("/home")
     opened.value.wait_for_event("framereceived")
@@ -192,7 +191,6 @@ def test_a_blocked_person_disappears_from_all_pages(alice: Visitor, bob: Visitor
 def test_a_silent_connection_is_replaced(alice: Visitor) -> None:
     """As one that broke while a laptop slept: the browser would notice it after minutes."""
     page = alice.page
-    page.goto("about:blank")  # ends the connection of the page before
     page.clock.install()
     with page.expect_websocket():
         page.goto("/home")
@@ -221,7 +219,7 @@ def test_a_page_shows_once_what_it_missed_while_its_server_was_dead(
         return server
 
     server = start()
-    bob = follow(alice, open_browser(base_url=address).sign_up())
+    bob = follow(alice, open_browser(base_url=address).register())
     alice.post("Before")
     fresh = bob.page.get_by_role("button", name="new tweet")
     expect(fresh).to_have_text("1 new tweet")
@@ -243,7 +241,7 @@ def test_a_request_to_follow_is_offered(alice: Visitor, open_browser: OpenBrowse
     with alice.page.expect_navigation():
         alice.page.get_by_role("main").get_by_role("button", name="Save").first.click()
     alice.page.goto("/requests")
-    carol = open_browser().sign_up()
+    carol = open_browser().register()
     carol.page.goto(f"/@{alice.username}")
 
     carol.page.get_by_role("button", name=f"@{alice.username}").first.click()

@@ -85,7 +85,7 @@ def test_everything_is_in_reach_on_a_phone(open_browser: Open) -> None:
 
 def test_a_copied_tweet_has_whole_links(open_browser: Open) -> None:
     text = "Read https://www.example.com/news/2026/12/23/a-long-story-about-nothing/ today"
-    content = open_browser().sign_up().post(text).locator(".content")
+    content = open_browser().register().post(text).locator(".content")
 
     content.select_text()
 
@@ -93,7 +93,7 @@ def test_a_copied_tweet_has_whole_links(open_browser: Open) -> None:
 
 
 def test_each_paragraph_has_its_own_direction(open_browser: Open) -> None:
-    visitor = open_browser().sign_up()
+    visitor = open_browser().register()
     tweet = visitor.post("\n".join([f"@{visitor.username} מה שלומך?", "Fine", "שלום"]))
     sides = ["right", "left", "right"]
     assert tweet.locator(".content").evaluate(SIDES) == sides

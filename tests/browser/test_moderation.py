@@ -26,7 +26,7 @@ def test_a_report_leads_to_a_suspension_that_is_answered_and_undone(
             page.screenshot(path=shots / f"moderation-{name}-{theme}-{width}.png")
             assert page.evaluate("document.documentElement.scrollWidth") <= width, name
 
-    reporter = open_browser().sign_up()
+    reporter = open_browser().register()
     page = reporter.page
     page.goto("/@dave")
     reporter.tweet("18 km").get_by_label("More", exact=True).click()

@@ -13,7 +13,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.long]
 
 
 def test_jobs_end_without_a_reload(open_browser: Callable[..., Visitor]) -> None:
-    page = open_browser().sign_up().page
+    page = open_browser().register().page
     page.goto("/settings/data")
     page.get_by_label("Password").fill(PASSWORD)
     page.get_by_role("button", name="Make my archive").click()

@@ -21,7 +21,7 @@ def choose(tweet: Locator, action: str) -> Locator:
 
 
 def test_forms_about_a_tweet_leave_the_page_and_its_history(open_browser: OpenBrowser) -> None:
-    alice = open_browser(viewport={"width": 1280, "height": 400}).sign_up()
+    alice = open_browser(viewport={"width": 1280, "height": 400}).register()
     page, tweet = alice.page, alice.post("Teh bread")
     tweet.get_by_role("button", name="Bookmark").click()
     expect(tweet.get_by_text("Choose a folder")).to_be_attached()
@@ -62,7 +62,7 @@ def test_the_dialog_opens_before_its_form_and_back_closes_it(open_browser: OpenB
 def test_an_edit_outlives_a_log_out_elsewhere_and_a_wrong_password(
     open_browser: OpenBrowser,
 ) -> None:
-    alice = open_browser().sign_up()
+    alice = open_browser().register()
     page, account = alice.page, {"email": f"{alice.username}@example.com", "password": PASSWORD}
     choose(alice.post("Old"), "Edit").get_by_label("Text").fill("New and better")
     token = page.request.post("/users/login", data=account).json()["token"]
@@ -86,7 +86,7 @@ def test_an_edit_outlives_a_log_out_elsewhere_and_a_wrong_password(
 
 
 def test_people_are_unfollowed_with_undo_and_blocked_in_place(open_browser: OpenBrowser) -> None:
-    alice, bob = open_browser().sign_up(), open_browser().sign_up()
+    alice, bob = open_browser().register(), open_browser().register()
     alice.post("Sourdough rises")
     page, tweet = bob.page, bob.tweet("Sourdough")
     page.goto(f"/@{alice.username}")

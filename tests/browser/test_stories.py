@@ -27,8 +27,8 @@ def writer_for(visitor: Visitor) -> Callable[..., str]:
 def test_a_thread_grows_live_without_side_talk_and_back_returns_to_it(
     open_browser: Callable[..., Visitor],
 ) -> None:
-    alice, carol = open_browser().sign_up(), open_browser().sign_up()
-    bob = follow(alice, open_browser(viewport={"width": 360, "height": 400}).sign_up())
+    alice, carol = open_browser().register(), open_browser().register()
+    bob = follow(alice, open_browser(viewport={"width": 360, "height": 400}).register())
     write = writer_for(alice)
     third = write("Part 3", write("Part 2", write("Part 1")))
     load_home(bob, "Part 3")

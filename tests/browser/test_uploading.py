@@ -25,7 +25,7 @@ HAND_OVER = """(element, [how, bytes]) => {
 
 @pytest.fixture
 def alice(open_browser: Callable[..., Visitor]) -> Visitor:
-    visitor = open_browser().sign_up()
+    visitor = open_browser().register()
     visitor.page.goto("/home")
     return visitor
 
@@ -163,7 +163,7 @@ def test_the_profile_takes_the_chosen_parts_also_after_a_refusal(alice: Visitor)
 
 
 def test_pictures_need_no_scripts(open_browser: Callable[..., Visitor]) -> None:
-    alice = open_browser(java_script_enabled=False).sign_up()
+    alice = open_browser(java_script_enabled=False).register()
     page, file = alice.page, png(stripes("red", "lime", "blue"))
     page.goto("/home")
     page.locator(".files summary").click()

@@ -22,7 +22,7 @@ LENGTHS = {
 
 @pytest.fixture
 def alice(open_browser: Callable[..., Visitor]) -> Visitor:
-    return open_browser().sign_up()
+    return open_browser().register()
 
 
 def open_composer(page: Page) -> Locator:

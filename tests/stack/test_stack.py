@@ -37,8 +37,10 @@ SERVICES = (
     "archives",
 )
 CLIENTS = 2
+# A web server and the gRPC server that it calls.
+FEW_KINDS = ("web_1", "web_2", "web_tweets", "accounts_grpc")
 # Programs of each kind that a request needs. Those of other services run the same commands.
-RESTARTED = ("web_1", "web_2", "web_tweets", "accounts_grpc", "live", "relay", "feed_worker")
+EACH_KIND = (*FEW_KINDS, "live", "relay", "feed_worker")
 
 
 async def test_all_parts_are_ready_and_the_schema_has_every_call(http: httpx.AsyncClient) -> None:
@@ -117,8 +119,11 @@ async def test_the_audit_works_through_pgbouncer(stack: Stack, http: httpx.Async
         assert answer.returncode == 0, answer.stdout + answer.stderr
 
 
+@pytest.mark.parametrize(
+    "kinds", [FEW_KINDS, pytest.param(EACH_KIND, marks=pytest.mark.long)], ids=["few", "each"]
+)
 async def test_a_rolling_restart_under_load_fails_no_request(
-    stack: Stack, http: httpx.AsyncClient
+    stack: Stack, http: httpx.AsyncClient, kinds: tuple[str, ...]
 ) -> None:
     alice, bob = await register(http), await register(http)
     await follow(http, bob, alice)
@@ -146,7 +151,7 @@ async def test_a_rolling_restart_under_load_fails_no_request(
         return [line.split()[0] for line in output.decode().splitlines()]
 
     before = read_pids()
-    chosen = {name for name in before if name.startswith(RESTARTED)}
+    chosen = {name for name in before if name.startswith(kinds)}
     async with asyncio.TaskGroup() as group:
         restarted = group.create_task(restart())
         for _ in range(CLIENTS):

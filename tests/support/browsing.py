@@ -14,6 +14,18 @@ class Visitor:
     problems: list[str]  # console errors, which fail the test at its end
     username: str = ""
 
+    def register(self) -> "Visitor":
+        """Sends the form of `sign_up` without loading a page, which saves half a test's time."""
+        self.username = f"u{secrets.token_hex(5)}"
+        form = {
+            "username": self.username,
+            "email": f"{self.username}@example.com",
+            "password": PASSWORD,
+        }
+        response = self.page.request.post("/signup", form=form, max_redirects=0)
+        assert response.headers.get("location") == "/explore?welcome=1", response.text()
+        return self
+
     def sign_up(self) -> "Visitor":
         """Through the page, as a newcomer does."""
         self.username = f"u{secrets.token_hex(5)}"

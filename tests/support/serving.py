@@ -1,5 +1,6 @@
 """A server in one process on embedded parts, like that of `make run`."""
 
+import shutil
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -33,11 +34,23 @@ class Server:
         self.process.wait_until(lambda: answers(f"{self.address}/health"))
 
 
-def start(command: str, folder: Path, *options: str, cwd: str = "", **environment: str) -> Server:
-    """`manage.py <command>` on a free port, with data and log in `folder`."""
+def start(
+    command: str,
+    folder: Path,
+    *options: str,
+    cwd: str = "",
+    copy_of: Path | None = None,
+    **environment: str,
+) -> Server:
+    """`manage.py <command>` on a free port, with data and log in `folder`.
+
+    `copy_of` is a data folder to begin with, such as the fixture `demo_data`.
+    """
     port = ports.find_free()
     words = [command, "--port", str(port)] if command == "serve" else [command, str(port)]
     data = folder / "var"
+    if copy_of is not None:
+        shutil.copytree(copy_of, data)
     environment = {**EMBEDDED, "DATA_DIR": str(data), **environment}
     process = Process(folder / f"{command}.log", *words, *options, cwd=cwd, **environment)
     return Server(process, f"http://127.0.0.1:{port}", data)

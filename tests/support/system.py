@@ -4,7 +4,6 @@ They share the test database, which is empty again when they have ended. No work
 test starts the worker that it needs, so no worker takes another test's messages.
 """
 
-import logging
 import signal
 import sys
 from collections.abc import Iterator
@@ -19,9 +18,6 @@ from pytest_django import DjangoDbBlocker
 from deploy.local.processes import Process, Processes
 from deploy.local.readiness import grpc_address, wait_for_relay, web_address
 from search.index import index
-
-# The servers log each request themselves.
-logging.getLogger("httpx").setLevel(logging.WARNING)
 
 APPLICATION = "twitter-live-test"  # the processes' application_name in PostgreSQL
 ENVIRONMENT = {

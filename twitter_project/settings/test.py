@@ -41,6 +41,3 @@ INSTALLED_APPS.append("tests.support")  # its command `flush` runs after many te
 PASSWORD_HASHERS = ["accounts.hashers.FewRoundsBCrypt"]
 if not env.bool("RATE_LIMITS", False):  # tests of rates set their own
     RATES = dict.fromkeys(RATES)
-
-# Finds static files at each request; else every test client would list them all first.
-WHITENOISE_AUTOREFRESH = True

@@ -49,7 +49,7 @@ def test_the_workers_results_become_one_summary(tmp_path: Path) -> None:
         "FAILED here: test_examples.py::test_fails_at_its_end - OSError: no space left",
         "1 tests did not run, because they need PostgreSQL, Redis, RabbitMQ and Elasticsearch. "
         "The others ran on embedded backends only.",
-        "To run all tests: install Docker",
+        "Reason: install Docker",
         "1 passed, 2 failed, 2 skipped",
     ]
     assert f"({4000 - LAST_LINES} earlier lines: run this test with -v" in answer.stdout
