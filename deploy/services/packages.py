@@ -39,6 +39,7 @@ _CONFIGURATION = """\
 #clear APT::Update::Post-Invoke;
 #clear APT::Update::Post-Invoke-Success;
 #clear APT::Update::Post-Invoke-Stats;
+#clear AptCli::Hooks;
 Dir::State::Lists "{folder}/lists";
 Dir::Cache "{folder}";
 Dir::Cache::pkgcache "pkgcache.bin";
