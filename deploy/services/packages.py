@@ -89,7 +89,7 @@ class Apt:
                     return choice
                 needed = re.findall(r"^Inst (\S+)", plan, re.MULTILINE)
                 return sorted({*choice, *(n for n in needed if not _LEFT_OUT.fullmatch(n))})
-        raise DeployError(f"apt finds no package: see {install_log.LOG}")
+        raise DeployError(f"apt finds no package, or has no network: see {install_log.LOG}")
 
     def _run(self, *words: str, folder: Path | None = None) -> str:
         return install_log.run("apt-get", "-q", "-c", self._configuration, *words, folder=folder)

@@ -61,16 +61,16 @@ def get(name: str) -> Path:
 
 def describe_missing(name: str) -> str:
     """One line that names the program and says how to get it."""
+    command = "`python3 -m deploy.services install`"
     if name == "chromium":
-        return "chromium is missing: run `.venv/bin/playwright install chromium`"
-    if name == "fonts":
-        problem, remedy = "the fonts DejaVu and Noto Color Emoji are missing", "install them"
-    else:
-        problem, remedy = f"{name} is missing", "install it on PATH"
-    download = "`python3 -m deploy.services install` downloads it on Debian and Ubuntu"
+        playwright = "`.venv/bin/playwright install chromium`"
+        return f"chromium is missing: run {playwright}, or on Debian {command}"
     if name == "elasticsearch":
-        return f"{problem}: `python3 -m deploy.services install` builds it with a JDK and Maven"
-    return f"{problem}: {remedy}; {download}" if name in DOWNLOAD_OF else f"{problem}: {remedy}"
+        return f"elasticsearch is missing: {command} builds it with a JDK and Maven"
+    download = f", or on Debian and Ubuntu run {command}" if name in DOWNLOAD_OF else ""
+    if name == "fonts":
+        return f"the fonts DejaVu and Noto Color Emoji are missing: install them{download}"
+    return f"{name} is missing: install it on PATH{download}"
 
 
 def is_ci() -> bool:
