@@ -50,7 +50,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--topology",
         choices=["one", "services", "databases", "all"],
-        help="of `make stack` in tests/stack (databases; all runs the flows in each)",
+        help="of `make stack` in tests/stack (one; with --full all, which runs the flows in each)",
     )
     parser.addoption(
         "--api", action="store_true", help="also run the API's tests against `make stack`"

@@ -71,7 +71,8 @@ def running(*, is_full: bool = False) -> Iterator[None]:
     further = (*FURTHER, *OF_SERVERS) if is_full else FURTHER
     with _undoing() as undo:
         with _locked():
-            _start(services, undo, required=further if programs.is_ci() else (), optional=further)
+            required = further if programs.is_ci() else ()
+            _start(services, undo, required=required, optional=further, is_brief=True)
         yield
 
 
@@ -112,6 +113,7 @@ def _start(
     *,
     required: Sequence[str] = (),
     optional: Sequence[str] = (),
+    is_brief: bool = False,
 ) -> None:
     """Gets missing programs and starts the servers that are down. `undo` stops these again."""
     in_docker = not any(map(_find, _list_servers(SERVICES))) and is_docker_available()
@@ -137,7 +139,7 @@ def _start(
     if in_docker:
         _start_containers(services, down, undo)
     else:
-        _start_processes(_list_servers(services), undo)
+        _start_processes(_list_servers(services, is_brief=is_brief), undo)
 
 
 def _plan_pull(service: Service) -> installation.Step:
@@ -277,12 +279,13 @@ def status() -> None:
         raise DeployError(f"not ready: {', '.join(down)}")
 
 
-def _list_servers(services: Sequence[Service]) -> list[Server]:
+def _list_servers(services: Sequence[Service], *, is_brief: bool = False) -> list[Server]:
     """Their processes without Docker."""
     names = {service.name for service in services}
     if "rabbitmq" in names:
         names.add("epmd")
-    return [server for server in list_servers(DATA, clone=CLONE) if server.name in names]
+    servers = list_servers(DATA, clone=CLONE, is_brief=is_brief)
+    return [server for server in servers if server.name in names]
 
 
 def _record(server: Server) -> Path:

@@ -72,12 +72,17 @@ class Server:
     is_helper: bool = False
 
 
-def list_servers(data: Path, *, clone: Path, at: Ports = OF_TESTS) -> list[Server]:
-    """In the order in which to start them: the slowest first, but epmd before RabbitMQ."""
+def list_servers(
+    data: Path, *, clone: Path, at: Ports = OF_TESTS, is_brief: bool = False
+) -> list[Server]:
+    """In the order in which to start them: the slowest first, but epmd before RabbitMQ.
+
+    `is_brief` says that they serve one run of the tests, and no benchmark.
+    """
     return [
         _epmd(data, at),
         _rabbitmq(data, at),
-        _elasticsearch(data, at),
+        _elasticsearch(data, at, is_brief=is_brief),
         _redis(data, at),
         _postgres(data, at, clone=clone),
     ]
@@ -157,7 +162,7 @@ def _rabbitmq(data: Path, at: Ports) -> Server:
     )
 
 
-def _elasticsearch(data: Path, at: Ports) -> Server:
+def _elasticsearch(data: Path, at: Ports, *, is_brief: bool) -> Server:
     folder = data / "elasticsearch"
 
     def prepare() -> None:
@@ -184,6 +189,8 @@ def _elasticsearch(data: Path, at: Ports) -> Server:
             "-Xms512m",
             "-Xmx512m",
             "-XX:+UseSerialGC",  # a fifth less CPU at the start
+            # In a few minutes, Java's optimising compiler takes more CPU than it saves.
+            *(["-XX:TieredStopAtLevel=1"] if is_brief else []),
             "-Des.distribution.type=tar",
             f"-Dlog4j.configurationFile={home}/log4j2.properties",
             f"-Djava.io.tmpdir={folder}",

@@ -5,7 +5,7 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.test_pages import RULES, violations
+from tests.support.accessibility import RULES, violations
 from tests.support.browsing import Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow, pytest.mark.long]

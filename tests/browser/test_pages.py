@@ -4,28 +4,15 @@ kept as a picture in var/screenshots.
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import Literal
 
 import pytest
-from axe_playwright_python.base import AXE_SCRIPT
 
+from tests.support.accessibility import RULES, violations
 from tests.support.browsing import Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 
 WIDTHS = (360, 768, 1280)
-# Both themes have the same markup, so the second is examined for its colours alone.
-RULES: dict[Literal["light", "dark"], list[str]] = {
-    "light": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
-    "dark": ["color-contrast", "link-in-text-block"],
-}
-# Returns the violations alone: to pass the whole result to Python takes longer than to find it.
-VIOLATIONS = """async rules => {
-  const result = await axe.run({runOnly: rules, resultTypes: ["violations"]});
-  return result.violations.flatMap(rule => rule.nodes.slice(0, 2).map(
-    node => `${rule.id}: ${node.target[0]} ${node.failureSummary}`
-  ));
-}"""
 OPEN_TO_ALL = [
     "/", "/signup", "/login", "/forgot", "/forgot?sent=1", "/forgot?link=x", "/explore",
     "/about", "/about/design", "/tags/bread", "/@alice", "/nothing",
@@ -67,7 +54,6 @@ def test_pages_are_accessible(
     for path in paths:
         page.goto(path)
         errors = list(visitor.problems)
-        page.evaluate(f"() => {{ {AXE_SCRIPT} }}")
         for theme, rules in RULES.items():
             page.emulate_media(color_scheme=theme)
             for width in WIDTHS:
@@ -75,7 +61,7 @@ def test_pages_are_accessible(
                 if pytestconfig.getoption("--full"):
                     page.screenshot(path=shots / f"{name(path)}-{theme}-{width}.png")
                 assert page.evaluate("document.documentElement.scrollWidth") <= width, path
-            if problems := page.evaluate(VIOLATIONS, rules):
+            if problems := violations(page, rules):
                 found[f"{path} ({theme})"] = problems
         visitor.problems[:] = errors  # the examination itself adds styles, which the page forbids
     visitor.problems[:] = [one for one in visitor.problems if "/nothing" not in one]

@@ -21,7 +21,7 @@ def choose(tweet: Locator, action: str) -> Locator:
 
 
 def test_forms_about_a_tweet_leave_the_page_and_its_history(open_browser: OpenBrowser) -> None:
-    alice = open_browser(viewport={"width": 1280, "height": 400}).register()
+    alice = open_browser(viewport={"width": 1280, "height": 400}).sign_up()
     page, tweet = alice.page, alice.post("Teh bread")
     tweet.get_by_role("button", name="Bookmark").click()
     expect(tweet.get_by_text("Choose a folder")).to_be_attached()

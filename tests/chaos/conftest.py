@@ -52,7 +52,7 @@ def deployment(request: pytest.FixtureRequest) -> Iterator[Deployment]:
         folder.chmod(0o755)  # PostgreSQL's own user reads below it
         (folder / "log").mkdir()
         at = Ports(*free_ports(8))
-        servers = list_servers(folder, clone=folder, at=at)
+        servers = list_servers(folder, clone=folder, at=at, is_brief=True)
         cluster = None
         if request.config.getoption("chaos_redis") == "cluster":
             servers = [server for server in servers if server.name != "redis"]

@@ -26,7 +26,7 @@ from tests.support.programs import give_up, need
 
 PORTS = PORT, _ = 18000, 15051  # below the ephemeral ports
 NAME, REDIS_DB = "stack_test", 9
-START_SECONDS = 180.0
+START_SECONDS = 600.0  # other workers may take most of the CPU
 TOPOLOGIES = ["one", "services", "databases"]
 
 
@@ -35,12 +35,14 @@ def command(name: str = NAME, redis_db: int = REDIS_DB) -> list[str]:
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
-    """In the topology of `--topology`, by default `databases`. With `all`, tests that are marked
-    `every_topology` run in each.
+    """Runs the tests in the topology of `--topology`: by default `one`, and `all` with `--full`.
+
+    With `all`, the tests marked `every_topology` run in each, and the others in `databases`.
     """
     if "stack" not in metafunc.fixturenames:
         return
-    option = metafunc.config.getoption("--topology") or TOPOLOGIES[-1]
+    config = metafunc.config
+    option = config.getoption("--topology") or ("all" if config.getoption("--full") else "one")
     in_every_topology = metafunc.definition.get_closest_marker("every_topology") is not None
     topologies = [option]
     if option == "all":

@@ -1,7 +1,4 @@
-"""`make stack`: processes, databases, connections and a rolling restart.
-
-`--topology=one` or `services` chooses another topology than `databases`.
-"""
+"""`make stack`: processes, databases, connections and a rolling restart."""
 
 import asyncio
 from collections import Counter
@@ -70,6 +67,7 @@ def test_only_processes_that_serve_accounts_have_the_signing_key(stack: Stack) -
     assert signing == {f"{name}_{copy}" for name in (*webs, "accounts_grpc") for copy in (1, 2)}
 
 
+@pytest.mark.long
 def test_each_service_has_only_its_own_tables_in_its_database(stack: Stack) -> None:
     if stack.topology != "databases":
         return
