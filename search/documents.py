@@ -1,4 +1,4 @@
-"""The documents in Elasticsearch. django-elasticsearch-dsl imports this module at the start."""
+"""The documents in Elasticsearch, and the connection of django-elasticsearch-dsl."""
 
 from typing import Any
 
@@ -6,7 +6,7 @@ from django.conf import settings
 from django_elasticsearch_dsl import Document as DslDocument
 from django_elasticsearch_dsl import fields
 from django_elasticsearch_dsl.registries import registry
-from elasticsearch.dsl import MetaField, analyzer
+from elasticsearch.dsl import MetaField, analyzer, connections
 
 from common.ids import parse_id
 from common.text.tags import hashtags
@@ -22,6 +22,8 @@ from search.index import (
     Entry,
     Tombstone,
 )
+
+connections.configure(**settings.ELASTICSEARCH_DSL)
 
 # For foreign documents, which other programs write: ours are found by the tokens in `words`.
 folded = analyzer(

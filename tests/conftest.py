@@ -3,8 +3,10 @@
 import gc
 import logging
 from collections.abc import Callable, Iterator
+from functools import cache
 from typing import Any
 
+import httpx
 import hypothesis
 import pytest
 from django.conf import settings
@@ -35,6 +37,8 @@ pytest_plugins = [
 
 # The servers log each request themselves.
 logging.getLogger("httpx").setLevel(logging.WARNING)
+# Each client of httpx would read all of the system's certificates, which takes 40 ms.
+httpx._transports.default.create_ssl_context = cache(httpx.create_ssl_context)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

@@ -10,6 +10,7 @@ from django.core.handlers.base import reset_urlconf
 from django.core.signals import request_finished, request_started
 from django.db import close_old_connections, reset_queries
 from django.urls import get_resolver
+from django.utils.module_loading import import_string
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "twitter_project.settings.dev")
 django.setup(set_prefix=False)
@@ -31,6 +32,8 @@ request_finished.disconnect(close_caches)
 request_finished.disconnect(reset_urlconf)
 
 _ = get_resolver().url_patterns  # imports the views, which the first request would wait for
+if "search" in settings.SERVICES:
+    import_string(settings.SEARCH_INDEX["BACKEND"])  # which the first search would wait for
 # Objects loaded here live as long as the process: exempt them from garbage collection.
 gc.collect()
 gc.freeze()

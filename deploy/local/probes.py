@@ -1,16 +1,25 @@
 """One request to a server, to find out whether it answers."""
 
+from contextlib import closing
+from http import HTTPStatus
+from http.client import HTTPConnection, HTTPException
+from urllib.parse import urlsplit
+
 import grpc
-import httpx
 from grpc_health.v1 import health_pb2, health_pb2_grpc
 
 
 def answers(url: str) -> bool:
-    """Whether a GET succeeds."""
-    try:
-        return httpx.get(url, timeout=5).is_success
-    except httpx.TransportError:
-        return False
+    """Whether a GET by plain HTTP succeeds. Cheap enough to poll: it loads no certificates."""
+    parts = urlsplit(url)
+    with closing(HTTPConnection(parts.netloc, timeout=5)) as connection:
+        try:
+            connection.request("GET", parts._replace(scheme="", netloc="").geturl())
+            response = connection.getresponse()
+            response.read()
+        except (OSError, HTTPException):
+            return False
+    return HTTPStatus.OK <= response.status < HTTPStatus.MULTIPLE_CHOICES
 
 
 def is_serving(address: str, service: str = "") -> bool:

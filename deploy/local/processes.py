@@ -13,6 +13,8 @@ from typing import Any, NoReturn
 
 import psutil  # type: ignore[import-untyped]
 
+from deploy.local.conditions import choose_pause
+
 ROOT = Path(__file__).resolve().parents[2]
 
 # Imports take seconds, and several processes start at once on a machine with two cores.
@@ -68,13 +70,14 @@ class Process:
 
     def wait_until(self, find: Callable[[], Any]) -> Any:
         """Polls until `find` returns something true, and returns that."""
-        deadline = time.monotonic() + _START_SECONDS
+        begun = time.monotonic()
         while not (found := find()):
             if not self.is_running:
                 self._fail(f"ended with exit code {self._process.returncode}")
-            if time.monotonic() > deadline:
+            waited = time.monotonic() - begun
+            if waited > _START_SECONDS:
                 self._fail(f"was not ready within {_START_SECONDS:.0f} s")
-            time.sleep(0.02)
+            time.sleep(choose_pause(waited))
         return found
 
     @contextmanager

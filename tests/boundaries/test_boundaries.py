@@ -124,15 +124,23 @@ def test_production_needs_credentials_for_grpc_beyond_loopback(
     assert end in answer.stdout, answer.stderr
 
 
-def test_a_process_without_search_does_not_import_elasticsearch() -> None:
-    code = "import sys, django; django.setup(); sys.exit('elasticsearch' in sys.modules)"
+@pytest.mark.parametrize(
+    ("module", "services", "imports"),
+    [
+        ("feed.management.commands.run_feed_worker", "feed,search", False),
+        ("twitter_project.wsgi", "feed", False),
+        ("twitter_project.wsgi", "search", True),
+    ],
+)
+def test_only_a_process_that_searches_imports_elasticsearch(
+    module: str, services: str, imports: bool
+) -> None:
+    code = f"import django; django.setup(); import {module}, sys; print(*sys.modules)"
 
-    answers = [
-        run("-c", code, environment=ALL_DOWN | {"SERVICES": services})
-        for services in ("feed", "search")
-    ]
+    answer = run("-c", code, environment=ALL_DOWN | {"SERVICES": services})
 
-    assert [answer.returncode for answer in answers] == [0, 1]
+    assert answer.returncode == 0, answer.stderr
+    assert ("elasticsearch" in answer.stdout.split()) is imports
 
 
 @pytest.mark.parametrize("command", ["run_search_worker", "rebuild_search"])

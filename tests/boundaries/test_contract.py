@@ -12,7 +12,7 @@ import httpx
 import pytest
 
 from tests.support.commands import ROOT
-from tests.support.serving import Server, start
+from tests.support.serving import QUICK, Server, start
 
 ALICE = {"email": "alice@example.com", "password": "password"}
 
@@ -20,9 +20,7 @@ ALICE = {"email": "alice@example.com", "password": "password"}
 @pytest.fixture(scope="module")
 def unlimited(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterator[Server]:
     """A server with the demo data and without rate limits."""
-    server = start(
-        "serve", tmp_path_factory.mktemp("contract"), copy_of=demo_data, RATE_LIMITS="false"
-    )
+    server = start("serve", tmp_path_factory.mktemp("contract"), copy_of=demo_data, **QUICK)
     try:
         server.wait_until_it_answers()
         yield server

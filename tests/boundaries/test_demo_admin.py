@@ -1,5 +1,6 @@
 """The demo's admin has a printed password, so it is served on loopback only."""
 
+import shutil
 from pathlib import Path
 
 import pytest
@@ -44,10 +45,9 @@ def test_an_admin_with_another_password_is_accepted(db: None) -> None:
 
 
 @pytest.mark.slow
-def test_a_server_beyond_loopback_refuses_the_demo_admin(tmp_path: Path) -> None:
+def test_a_server_beyond_loopback_refuses_the_demo_admin(tmp_path: Path, demo_data: Path) -> None:
+    shutil.copytree(demo_data, tmp_path, dirs_exist_ok=True)
     environment, port = {"DATA_DIR": str(tmp_path)}, str(ports.find_free())
-    for command in (["migrate_databases"], ["seed_demo", "--admin"]):
-        assert run("manage.py", *command, environment=environment).returncode == 0
 
     for command in (
         ["serve", "--host", "0.0.0.0", "--port", port],

@@ -1,6 +1,7 @@
 """Commands report invalid arguments and settings in one line, without a traceback."""
 
 import json
+import shutil
 import sqlite3
 from contextlib import closing
 from pathlib import Path
@@ -71,8 +72,10 @@ def test_every_option_refuses_an_invalid_value(tmp_path: Path) -> None:
     assert set(ends([*REFUSED_BY_THE_PARSER], tmp_path)) == {2}
 
 
-def test_every_command_refuses_an_unknown_or_invalid_object(tmp_path: Path) -> None:
-    run("manage.py", "migrate_databases", environment={"DATA_DIR": str(tmp_path)})
+def test_every_command_refuses_an_unknown_or_invalid_object(
+    tmp_path: Path, demo_data: Path
+) -> None:
+    shutil.copytree(demo_data, tmp_path, dirs_exist_ok=True)
 
     found = ends([*REFUSED_BY_THE_COMMAND], tmp_path)
 

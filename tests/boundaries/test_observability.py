@@ -30,7 +30,7 @@ def test_metrics_and_tracing_are_not_imported_while_off(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_a_server_exports_its_spans_by_otlp(tmp_path: Path) -> None:
+def test_a_server_exports_its_spans_by_otlp(tmp_path: Path, demo_data: Path) -> None:
     received: list[str] = []
 
     class Collector(BaseHTTPRequestHandler):
@@ -47,7 +47,7 @@ def test_a_server_exports_its_spans_by_otlp(tmp_path: Path) -> None:
         server = start(
             "serve",
             tmp_path,
-            "--no-seed",
+            copy_of=demo_data,
             OTEL_EXPORTER_OTLP_ENDPOINT=f"http://127.0.0.1:{collector.server_port}",
             OTEL_EXPORTER_OTLP_COMPRESSION="none",
             OTEL_BSP_SCHEDULE_DELAY="100",

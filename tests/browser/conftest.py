@@ -13,12 +13,19 @@ from tests.conftest import is_real
 from tests.support.browsing import Visitor
 from tests.support.commands import ROOT
 from tests.support.programs import environment_with, need
-from tests.support.serving import start
+from tests.support.serving import QUICK, start
 from tests.support.system import processes, system  # noqa: F401 fixtures
 
 SHOTS = ROOT / "var" / "screenshots"
+# Threads in place of two more processes take a tenth less CPU.
+_LEAN = ["--in-process-gpu", "--enable-features=NetworkServiceInProcess2"]
 # Chromium's own calls to its maker's servers.
 _QUIET = ["--disable-background-networking", "--disable-quic", "--disable-sync", "--disable-gpu"]
+
+
+def pytest_itemcollected(item: pytest.Item) -> None:
+    """The short run drives the site of `make run`. With --full, the real servers follow."""
+    item.add_marker("long" if is_real() else "embedded")
 
 
 @pytest.fixture(scope="session")
@@ -27,7 +34,7 @@ def chromium() -> dict[str, Any]:
     return {
         "executable_path": need("chromium"),
         "env": environment_with() | {"FONTCONFIG_FILE": str(need("fonts"))},
-        "args": _QUIET,
+        "args": [*_QUIET, *_LEAN],
     }
 
 
@@ -53,7 +60,7 @@ def browser(chromium: dict[str, Any], site: str) -> Iterator[Browser]:
 @pytest.fixture(scope="package")
 def demo(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterator[str]:
     """The address of `make run`, with its demo data."""
-    server = start("serve", tmp_path_factory.mktemp("site"), copy_of=demo_data, RATE_LIMITS="false")
+    server = start("serve", tmp_path_factory.mktemp("site"), copy_of=demo_data, **QUICK)
     server.wait_until_it_answers()
     yield server.address
     server.process.terminate()

@@ -12,7 +12,6 @@ pytestmark = [pytest.mark.browser, pytest.mark.slow]
 OpenBrowser = Callable[..., Visitor]
 
 
-@pytest.mark.embedded
 def test_from_sign_up_to_a_reply_that_notifies(open_browser: OpenBrowser) -> None:
     alice, bob = open_browser().sign_up(), open_browser().sign_up()
     text = f"Hello from {alice.username}"

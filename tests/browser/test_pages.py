@@ -1,5 +1,6 @@
-"""Each page, in both themes and three widths: accessible, without console errors, and with --full
-kept as a picture in var/screenshots.
+"""Each page is accessible, fits its window and has no console errors.
+
+With --full this is checked in both themes and three widths, and var/screenshots gets the pictures.
 """
 
 from collections.abc import Callable
@@ -44,6 +45,7 @@ def test_pages_are_accessible(
     visitor = open_browser()
     page = visitor.page
     found: dict[str, list[str]] = {}
+    is_full = pytestconfig.getoption("--full")
     paths = OPEN_TO_ALL
     if is_signed_in:
         visitor.log_in("alice")
@@ -54,14 +56,14 @@ def test_pages_are_accessible(
     for path in paths:
         page.goto(path)
         errors = list(visitor.problems)
-        for theme, rules in RULES.items():
+        for theme in RULES if is_full else ["light"]:
             page.emulate_media(color_scheme=theme)
-            for width in WIDTHS:
+            for width in WIDTHS if is_full else (WIDTHS[0], WIDTHS[-1]):
                 page.set_viewport_size({"width": width, "height": 900})
-                if pytestconfig.getoption("--full"):
+                if is_full:
                     page.screenshot(path=shots / f"{name(path)}-{theme}-{width}.png")
                 assert page.evaluate("document.documentElement.scrollWidth") <= width, path
-            if problems := violations(page, rules):
+            if problems := violations(page, RULES[theme]):
                 found[f"{path} ({theme})"] = problems
         visitor.problems[:] = errors  # the examination itself adds styles, which the page forbids
     visitor.problems[:] = [one for one in visitor.problems if "/nothing" not in one]

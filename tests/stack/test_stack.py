@@ -34,10 +34,9 @@ SERVICES = (
     "archives",
 )
 CLIENTS = 2
-# A web server and the gRPC server that it calls.
-FEW_KINDS = ("web_1", "web_2", "web_tweets", "accounts_grpc")
+FEW_KINDS = ("web_1", "web_2", "web_tweets")  # the servers that take the posts
 # Programs of each kind that a request needs. Those of other services run the same commands.
-EACH_KIND = (*FEW_KINDS, "live", "relay", "feed_worker")
+EACH_KIND = (*FEW_KINDS, "accounts_grpc", "live", "relay", "feed_worker")
 
 
 async def test_all_parts_are_ready_and_the_schema_has_every_call(http: httpx.AsyncClient) -> None:

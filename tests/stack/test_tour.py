@@ -46,7 +46,7 @@ class Visitor:
             answer = expect(200, await self.api.get(path))
             return until(answer) and answer
 
-        return await eventually(ask, poll_seconds=0.2)
+        return await eventually(ask)
 
     async def read(self, path: str) -> str:
         page = await self.browser.get(path)

@@ -7,12 +7,9 @@ from xdist.scheduler import LoadScopeScheduling
 
 _GUIDE = "the guide's tests"
 # The tests of such a folder share processes, so one worker runs them all. Others go by the file.
-_TOGETHER = {
-    **{folder: folder for folder in ("browser", "chaos", "stack")},
-    **dict.fromkeys(("integration", "e2e"), _GUIDE),
-}
+_TOGETHER = {"stack": "stack", "chaos": "chaos", "integration": _GUIDE, "e2e": _GUIDE}
 # Slow tests start first, so that all workers end at about the same time.
-_SLOWEST = ("chaos", "browser", "stack", "tests/boundaries", "tests/formats")
+_SLOWEST = ("chaos", "stack", "tests/browser", "tests/boundaries", "tests/formats")
 
 
 class Scheduling(LoadScopeScheduling):

@@ -52,8 +52,8 @@ INSTALLED_APPS = [
     "grpc_services",
     "messaging",
 ]
-if ELASTICSEARCH_URL and "search" in SERVICES:  # its import takes as long as Django's
-    INSTALLED_APPS.append("django_elasticsearch_dsl")
+# django_elasticsearch_dsl is not listed, because every process would then import Elasticsearch's
+# client. search/documents.py configures it.
 
 # Pages have no session in Django's sense.
 MESSAGE_STORAGE = "django.contrib.messages.storage.cookie.CookieStorage"

@@ -29,8 +29,3 @@ ELASTICSEARCH_DSL = {
         "retry_on_timeout": False,
     }
 }
-ELASTICSEARCH_DSL_AUTOSYNC = False
-# Handles no signals. The default connects to all saves and makes Django fetch every row that a
-# deletion cascades to.
-ELASTICSEARCH_DSL_SIGNAL_PROCESSOR = "django_elasticsearch_dsl.signals.BaseSignalProcessor"
-ELASTICSEARCH_DSL_AUTO_REFRESH = False

@@ -1,0 +1,5 @@
+"""The settings of `make run`, with bcrypt at its smallest cost."""
+
+from twitter_project.settings.dev import *  # noqa: F403
+
+PASSWORD_HASHERS = ["accounts.hashers.FewRoundsBCrypt"]
