@@ -19,6 +19,7 @@ from accounts import tokens
 from accounts.models import User
 from common.http.revocation import revocations
 from common.http.throttling import local_tokens, rate_of
+from common.postgresql import deadlines
 from common.redis.buckets import token_buckets
 from common.redis.client import redis_client
 from deploy.local import claims
@@ -109,6 +110,11 @@ def pytest_collection_finish() -> None:
 
 def pytest_sessionfinish() -> None:
     broker().close()
+
+
+def pytest_runtest_setup() -> None:
+    """Importing wsgi.py or running a worker sets a deadline, which later tests must not inherit."""
+    deadlines.set_for_process(None)
 
 
 @pytest.fixture(scope="session")

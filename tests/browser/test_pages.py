@@ -1,6 +1,7 @@
 """Each page is accessible, fits its window and has no console errors.
 
-With --full this is checked in both themes and three widths, and var/screenshots gets the pictures.
+With --full this is checked in both themes, in three widths and for all tweets of a page, and
+var/screenshots gets the pictures.
 """
 
 from collections.abc import Callable
@@ -14,6 +15,10 @@ from tests.support.browsing import Visitor
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 
 WIDTHS = (360, 768, 1280)
+# Twenty tweets take axe five times as long as the rest of a page.
+KEEP_FEW_TWEETS = """() => {
+  [...document.querySelectorAll("article.tweet")].slice(4).forEach(tweet => tweet.remove());
+}"""
 OPEN_TO_ALL = [
     "/", "/signup", "/login", "/forgot", "/forgot?sent=1", "/forgot?link=x", "/explore",
     "/about", "/about/design", "/tags/bread", "/@alice", "/nothing",
@@ -63,6 +68,8 @@ def test_pages_are_accessible(
                 if is_full:
                     page.screenshot(path=shots / f"{name(path)}-{theme}-{width}.png")
                 assert page.evaluate("document.documentElement.scrollWidth") <= width, path
+            if not is_full:
+                page.evaluate(KEEP_FEW_TWEETS)
             if problems := violations(page, RULES[theme]):
                 found[f"{path} ({theme})"] = problems
         visitor.problems[:] = errors  # the examination itself adds styles, which the page forbids

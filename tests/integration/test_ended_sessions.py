@@ -13,6 +13,7 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.processes import Processes
 from deploy.local.readiness import web_address
+from deploy.services import lifecycle, programs
 from tests.support.conditions import eventually
 from tests.support.factories import PASSWORD
 from tests.support.parts import Part
@@ -43,6 +44,8 @@ class OwnRedis(Part):
 
 @pytest.fixture
 def own_redis(tmp_path: Path) -> Iterator[OwnRedis]:
+    if programs.is_ci():  # the guide's job runs pytest without `make test`, which would get it
+        lifecycle.install(["redis-server"], optional=())
     server = OwnRedis(tmp_path)
     server.start()
     yield server

@@ -1,5 +1,7 @@
 """Metrics, read as Prometheus reads them."""
 
+import re
+
 import httpx
 from prometheus_client.parser import text_string_to_metric_families
 
@@ -10,20 +12,19 @@ class Metrics:
     def __init__(self, address: str) -> None:
         answer = httpx.get(f"{address}/metrics", timeout=30)
         assert answer.status_code == 200, answer.text
-        self._samples = [
-            sample
-            for family in text_string_to_metric_families(answer.text)
-            for sample in family.samples
-        ]
+        self._lines = [line for line in answer.text.splitlines() if not line.startswith("#")]
 
     def __call__(self, name: str, **labels: str) -> float:
         """The sum of the samples with this name and at least these labels."""
+        # Late in a run, to parse all lines would take a second.
+        text = "\n".join(line for line in self._lines if line.startswith(name))
         return sum(
             sample.value
-            for sample in self._samples
+            for family in text_string_to_metric_families(text)
+            for sample in family.samples
             if sample.name == name and labels.items() <= sample.labels.items()
         )
 
     @property
     def names(self) -> set[str]:
-        return {sample.name for sample in self._samples}
+        return {re.split("[{ ]", line)[0] for line in self._lines}

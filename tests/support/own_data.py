@@ -17,7 +17,7 @@ from deploy.local import claims
 from deploy.local.errors import DeployError
 from deploy.local.readiness import find_server_problem
 
-# Of Redis's 16 databases. The others belong to `make stack`, its tests and the benchmarks.
+# Of Redis's 16 databases. `make stack`, its tests, the benchmarks and the README use others.
 REDIS_DATABASES = (2, 3, 4, 5, 6, 7, 15, 14)
 MAX_WORKERS = 8
 
@@ -28,8 +28,10 @@ _DATABASE_VARIABLES = {
 
 
 @pytest.hookimpl(optionalhook=True)
-def pytest_xdist_auto_num_workers() -> int:
+def pytest_xdist_auto_num_workers() -> int | None:
     """One more than there are cores, because tests often wait for a server or a deadline."""
+    if "PYTEST_XDIST_AUTO_NUM_WORKERS" in os.environ:  # noqa: TID251 pytest-xdist reads it
+        return None
     cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
     return min((cores or 1) + 1, _count_possible_workers())
 
