@@ -15,7 +15,7 @@ def email_of(username: str) -> str:
 
 
 def find_logins(usernames: Iterable[str]) -> list[str]:
-    """Those of the people who can log in with the demo's e-mail address and password, in order."""
+    """Returns the usernames whose demo e-mail address and password work, in the given order."""
     names = {email_of(name): name for name in usernames}
     users = User.objects.active().filter(email__in=names).only("username", "email", "password")
     working = {

@@ -5,6 +5,9 @@ import sys
 
 import django
 
+from deploy.local import site_variables
+
+site_variables.unset()
 os.environ["DJANGO_SETTINGS_MODULE"] = "benchmarks.settings"  # noqa: TID251 an entry file
 django.setup()
 

@@ -43,7 +43,7 @@ def main(arguments: Sequence[str]) -> int:
             return _profile(options.profile)
         return _measure(rows)
     except (NotReady, profile.NoProfile) as error:
-        _console.print(str(error))
+        _console.print(str(error), soft_wrap=True)
         return 1
     except _SERVER_DOWN as error:
         _console.print(f"a server went down: {' '.join(str(error).split())}")

@@ -1,8 +1,8 @@
 """Keeps tests and benchmarks from deleting data that is not theirs. Needs Django's settings.
 
-A run claims each store before it uses it. It may claim a store that is empty, that has the mark of
-an earlier run, or that is on a server of this clone's `make services`. The mark stays on the server
-until the run has emptied the store again, so the next run can follow one that was killed.
+A run claims each store before it uses it. It may claim a store that is empty, or that has the mark
+of an earlier run. The mark stays on the server until the run has emptied the store again, so the
+next run can follow one that was killed.
 """
 
 from collections.abc import Iterator, Sequence
@@ -55,11 +55,15 @@ class Store(Protocol):
 
 
 @contextmanager
-def claim(stores: Sequence[Store]) -> Iterator[None]:
-    """Raises DeployError before it changes anything if a store holds other data."""
+def claim(stores: Sequence[Store], *, are_reserved: bool = False) -> Iterator[None]:
+    """Raises DeployError before it changes anything if a store holds other data.
+
+    `are_reserved` says that nothing else uses these names on the servers of `make services`. If
+    this clone started those, their stores need no mark.
+    """
     for store in stores:
         with _explained(store):
-            if not _is_on_own_server(store) and not store.is_free():
+            if not (are_reserved and _is_on_own_server(store)) and not store.is_free():
                 raise DeployError(
                     f"{_locate(store)} holds data that this run would delete: "
                     "name an empty one, or unset the variable to use `make services`"

@@ -73,6 +73,25 @@ def test_a_server_that_is_down_ends_pytest_in_one_line() -> None:
     )
 
 
+@pytest.mark.slow
+def test_pytest_leaves_the_site_of_the_shell_alone(tmp_path: Path) -> None:
+    site = {
+        "USERS_GRPC": "127.0.0.1:1",
+        "S3_BUCKET": "contest-media",
+        "S3_ENDPOINT_URL": "http://127.0.0.1:1",
+        "ACCOUNTS_DATABASE_URL": f"sqlite:///{tmp_path}/latest.sqlite3",
+    }
+    (tmp_path / "test_settings.py").write_text(
+        "def test_it(settings):\n"
+        "    assert not settings.S3_BUCKET and not any(settings.GRPC_TARGETS.values())\n"
+        "    assert list(settings.DATABASES) == ['default']\n"
+    )
+
+    answer = run("-m", "pytest", "-c", "pytest.ini", str(tmp_path), environment=site)
+
+    assert answer.returncode == 0, answer.stdout + answer.stderr
+
+
 def test_pytest_says_why_it_selects_nothing() -> None:
     answer = run("-m", "pytest", "tests/unit/accounts/test_races.py")
 

@@ -1,6 +1,5 @@
 """The section "Run a worker" of README.md, with a port, a folder and a virtual host of its own."""
 
-import os
 import re
 import subprocess
 import sys
@@ -13,6 +12,7 @@ from django.conf import settings
 
 from deploy.local import ports
 from tests.support.commands import ROOT
+from tests.support.programs import environment_with, need_default_servers
 from tests.support.serving import EMBEDDED
 
 pytestmark = [pytest.mark.e2e, pytest.mark.slow, pytest.mark.long]
@@ -27,6 +27,8 @@ def test_a_tweet_reaches_the_feed_only_through_the_worker(
     section = README.partition("## Run a worker\n")[2].partition("\n## ")[0]
     _make, *lines = "".join(re.findall(r"```sh\n(.*?)```", section, re.DOTALL)).splitlines()
     [read_feed] = re.findall(r"`(api [^`\n]+)`", section)
+    need_default_servers()
+    environment = environment_with("bash", "curl")
     host = f"test-readme-{uuid4().hex}"
     script = "\n".join(
         [
@@ -44,7 +46,7 @@ def test_a_tweet_reaches_the_feed_only_through_the_worker(
     }.items():
         assert printed in script
         script = script.replace(printed, own)
-    inherited = {name: value for name, value in os.environ.items() if name not in EMBEDDED}  # noqa: TID251
+    inherited = {name: value for name, value in environment.items() if name not in EMBEDDED}
     path = f"{Path(sys.executable).parent}:{inherited['PATH']}"
 
     try:

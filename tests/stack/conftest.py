@@ -8,21 +8,19 @@ from collections.abc import AsyncIterator, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
-from urllib.parse import urlsplit
 
 import httpx
 import pytest
-from django.conf import settings
 
 from deploy.local import claims
 from deploy.local.conditions import wait_until
 from deploy.local.probes import answers
 from deploy.stack import lifecycle
-from deploy.stack.environment import SERVERS, redis_url
+from deploy.stack.environment import redis_url
 from tests.support.commands import ROOT
 from tests.support.mail_server import receiving_mail
 from tests.support.people import Member, expect
-from tests.support.programs import give_up, need
+from tests.support.programs import need, need_default_servers
 
 PORTS = PORT, _ = 18000, 15051  # below the ephemeral ports
 NAME, REDIS_DB = "stack_test", 9
@@ -96,9 +94,9 @@ def running(
     """Runs the stack during the block and deletes its data."""
     need("haproxy")
     need("pgbouncer")
-    _need_default_servers()
+    need_default_servers()
     store = claims.RedisDatabase(redis_url(redis_db))  # the other stores have the stack's name
-    with claims.claim([store]):
+    with claims.claim([store], are_reserved=True):
         lifecycle.Stack(name, redis_db).forget()
         store.mark()
         try:
@@ -106,18 +104,6 @@ def running(
                 yield
         finally:
             lifecycle.Stack(name, redis_db).forget()
-
-
-def _need_default_servers() -> None:
-    for variable, port in {
-        "DATABASE_URL": SERVERS.postgres,
-        "REDIS_URL": SERVERS.redis,
-        "RABBITMQ_URL": SERVERS.rabbitmq,
-        "ELASTICSEARCH_URL": SERVERS.elasticsearch,
-    }.items():
-        url = urlsplit(getattr(settings, variable))
-        if url.hostname not in ("127.0.0.1", "localhost") or url.port != port:
-            give_up(f"`make stack` runs on the servers of `make services` only: unset {variable}")
 
 
 @contextmanager

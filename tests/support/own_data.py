@@ -7,6 +7,7 @@ Each further worker has a database, a Redis database, a virtual host and an inde
 import os
 from collections.abc import Sequence
 from contextlib import ExitStack
+from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -41,6 +42,12 @@ def pytest_sessionstart(session: pytest.Session) -> None:
     config = session.config
     if hasattr(config, "workerinput"):  # the main process claims for all workers
         return
+    if not hasattr(settings, "TEST_SERVERS"):
+        raise pytest.UsageError(
+            f"{settings.SETTINGS_MODULE} is not for tests, which delete data: "
+            "unset DJANGO_SETTINGS_MODULE, or pass --ds settings.test"
+        )
+    _refuse_existing_files()
     if settings.RABBITMQ_URL and (problem := find_server_problem()):
         remedy = "start the test servers with `make services` or docker-compose.test.yml"
         raise pytest.UsageError(f"{problem}; {remedy}")
@@ -49,10 +56,22 @@ def pytest_sessionstart(session: pytest.Session) -> None:
         raise pytest.UsageError(f"-n: Redis has databases for {_count_possible_workers()} workers")
     claimed = ExitStack()
     config.add_cleanup(claimed.close)
+    stores = [store for worker in range(count) for store in list_stores(worker)]
+    has_defaults = settings.TEST_SERVERS.items() <= os.environ.items()  # noqa: TID251
     try:
-        claimed.enter_context(claims.claim([s for n in range(count) for s in list_stores(n)]))
+        claimed.enter_context(claims.claim(stores, are_reserved=has_defaults))
     except DeployError as error:
         raise pytest.UsageError(str(error)) from None
+
+
+def _refuse_existing_files() -> None:
+    """The embedded backends get a new folder for each run. A URL may name another SQLite file."""
+    for database in settings.DATABASES.values():
+        if database["ENGINE"].endswith("sqlite3") and Path(database["NAME"]).exists():
+            raise pytest.UsageError(
+                f"{database['NAME']} holds data that this run would delete: "
+                "pass --ds settings.test_embedded, which makes a new file"
+            )
 
 
 @pytest.hookimpl(optionalhook=True)
@@ -69,13 +88,14 @@ def name_data(worker: int) -> dict[str, str]:
         for name, url in os.environ.items()  # noqa: TID251 settings.test has set its defaults
         if name in _DATABASE_VARIABLES and url.startswith("postgres")
     }
+    if variables:  # the embedded database has a media folder of its own
+        variables["MEDIA_DIR"] = str(settings.MEDIA_ROOT)
+    if settings.REDIS_URL:
+        variables["REDIS_URL"] = settings.REDIS_NODES[0]
     if settings.RABBITMQ_URL:
-        variables |= {
-            "REDIS_URL": settings.REDIS_NODES[0],
-            "RABBITMQ_URL": settings.RABBITMQ_URL,
-            "ELASTICSEARCH_INDEX": settings.ELASTICSEARCH_INDEX,
-            "MEDIA_DIR": str(settings.MEDIA_ROOT),
-        }
+        variables["RABBITMQ_URL"] = settings.RABBITMQ_URL
+    if settings.ELASTICSEARCH_URL:
+        variables["ELASTICSEARCH_INDEX"] = settings.ELASTICSEARCH_INDEX
     if worker == 0:
         return variables
     return {name: _name_for_worker(name, value, worker) for name, value in variables.items()}
@@ -102,12 +122,12 @@ def list_stores(worker: int) -> list[claims.Store]:
     stores: list[claims.Store] = [
         claims.Database(url, name, is_temporary) for url, name in databases.items()
     ]
-    if settings.RABBITMQ_URL:
-        stores += [
-            claims.RedisDatabase(variables["REDIS_URL"], settings.REDIS_IS_CLUSTER),
-            claims.Queues(variables["RABBITMQ_URL"], is_temporary),
-            claims.Index(settings.ELASTICSEARCH_URL, variables["ELASTICSEARCH_INDEX"]),
-        ]
+    if url := variables.get("REDIS_URL"):
+        stores.append(claims.RedisDatabase(url, settings.REDIS_IS_CLUSTER))
+    if url := variables.get("RABBITMQ_URL"):
+        stores.append(claims.Queues(url, is_temporary))
+    if index := variables.get("ELASTICSEARCH_INDEX"):
+        stores.append(claims.Index(settings.ELASTICSEARCH_URL, index))
     return stores
 
 

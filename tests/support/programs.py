@@ -7,16 +7,24 @@ from typing import NoReturn
 import pytest
 
 from deploy.services import programs
+from deploy.services.needs import SERVICES
 
 
 def need(name: str) -> Path:
     """The program, as `deploy/services/programs.py:find` names it."""
-    return programs.find(name) or give_up(programs.describe_missing(name))
+    return programs.find(name) or _give_up(programs.describe_missing(name))
 
 
 def need_proc() -> None:
     if not Path("/proc/self/stat").exists():
-        give_up("/proc is missing: run this test on Linux")
+        _give_up("/proc is missing: run this test on Linux")
+
+
+def need_default_servers() -> None:
+    """For commands that always use the addresses of `make services`."""
+    for service in SERVICES:
+        if service.is_replaced:
+            _give_up(f"this test needs the servers of `make services`: unset {service.variable}")
 
 
 def environment_with(*names: str) -> dict[str, str]:
@@ -26,7 +34,7 @@ def environment_with(*names: str) -> dict[str, str]:
     return environment | {"PATH": os.pathsep.join([*folders, environment["PATH"]])}
 
 
-def give_up(reason: str) -> NoReturn:
+def _give_up(reason: str) -> NoReturn:
     if programs.is_ci():
         pytest.fail(f"{reason} (CI=true skips no test)", pytrace=False)
     pytest.skip(reason, allow_module_level=True)

@@ -3,13 +3,14 @@
 import os
 from pathlib import Path
 
-for _name, _url in {
+TEST_SERVERS = {
     "DATABASE_URL": "postgres://test:test@127.0.0.1:5433/test_db",
     "REDIS_URL": "redis://127.0.0.1:6380/0",
     "RABBITMQ_URL": "amqp://test:test@127.0.0.1:5673/%2F",
     "ELASTICSEARCH_URL": "http://127.0.0.1:9201",
-    "MONITOR_LISTEN": "127.0.0.1:0",
-}.items():
+    "ELASTICSEARCH_INDEX": "tweets",
+}
+for _name, _url in {**TEST_SERVERS, "MONITOR_LISTEN": "127.0.0.1:0"}.items():
     os.environ.setdefault(_name, _url)
 
 from django.core.exceptions import ImproperlyConfigured  # noqa: E402

@@ -1,4 +1,4 @@
-"""Lets a seeding remove what killed ones have left.
+"""Lets a seeding remove the files and rows of interrupted seedings.
 
 No transaction covers the storage, or the databases of several services. So each seeding first
 writes its users and files to a journal in the storage.

@@ -138,7 +138,8 @@ def test_timelines_read_indexes_without_them(alice):
     with database.cursor() as cursor:
         if database.vendor == "postgresql":  # it reads so small a table as a whole
             cursor.execute("SET LOCAL enable_seqscan = off")
-            cursor.execute("ANALYZE tweets_tweet, tweets_tweettag")  # not those of earlier tests
+            # Replaces the statistics that earlier tests have left.
+            cursor.execute("ANALYZE tweets_tweet, tweets_tweettag")
         for query in queries.captured_queries:
             cursor.execute(f"{database.ops.explain_query_prefix()} {query['sql']}")
             assert "_posted" in str(cursor.fetchall()), query

@@ -1,5 +1,7 @@
 """Scripts on a thread's own connection to Redis."""
 
+from uuid import uuid4
+
 import pytest
 from redis.exceptions import ResponseError
 
@@ -12,8 +14,8 @@ ECHO = Script("return {KEYS[1], ARGV[1]}")
 
 
 def test_a_script_unknown_to_redis_is_sent_by_source():
-    redis_client().script_flush()
-    assert ECHO(keys=["a"], args=[1]) == [b"a", b"1"]
+    new = Script(f"return {{KEYS[1], ARGV[1]}} -- {uuid4()}")
+    assert new(keys=["a"], args=[1]) == [b"a", b"1"]
 
 
 def test_a_script_error_is_raised_and_later_calls_succeed():

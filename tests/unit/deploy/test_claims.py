@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 from contextlib import closing
 from dataclasses import replace
+from pathlib import Path
 from urllib.parse import urlsplit
 
 import pika
@@ -158,9 +159,58 @@ def test_a_redis_with_other_data_ends_the_run_in_one_line(
     answer = run("-m", *command.split(), environment=environment)
 
     assert answer.returncode != 0
-    [line] = answer.stderr.strip().splitlines()
+    lines = answer.stderr.strip().splitlines()
+    [line] = [line for line in lines if not line.startswith("ndcg ")]  # without its progress bar
     assert f"(REDIS_URL) at {urlsplit(settings.REDIS_URL).netloc} holds data" in line
     assert own_redis.keys() == [b"order"]
+
+
+@pytest.mark.slow
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("module", "refusal"),
+    [("settings.test", "(REDIS_URL) at"), ("settings.dev", "settings.dev is not for tests")],
+)
+def test_a_redis_is_safe_beside_embedded_backends(
+    own_redis: redis.Redis, tmp_path: Path, module: str, refusal: str
+) -> None:
+    own_redis.set("order", 1)
+    environment = {
+        "DJANGO_SETTINGS_MODULE": module,
+        "DATABASE_URL": f"sqlite:///{tmp_path}/test.sqlite3",
+        "REDIS_URL": settings.REDIS_URL,
+        **dict.fromkeys(("RABBITMQ_URL", "ELASTICSEARCH_URL"), ""),
+    }
+
+    answer = run("-m", "pytest", "tests/unit/common/test_times.py", environment=environment)
+
+    assert refusal in answer.stderr
+    assert own_redis.keys() == [b"order"]
+
+
+@pytest.mark.slow
+@pytest.mark.long
+def test_an_existing_sqlite_file_is_refused(tmp_path: Path) -> None:
+    (file := tmp_path / "latest.sqlite3").write_text("orders")
+    environment = {"DATABASE_URL": f"sqlite:///{file}"}
+
+    answer = run("-m", "pytest", "--ds", "settings.test", environment=environment)
+
+    assert f"{file} holds data that this run would delete" in answer.stderr
+    assert file.read_text() == "orders"
+
+
+def test_other_data_on_our_own_server_is_refused() -> None:
+    """As that of `make stack`, or of the README's worker."""
+    with redis.Redis.from_url(settings.REDIS_URL) as client:
+        client.flushdb()
+        client.set("order", 1)
+
+    with (
+        pytest.raises(DeployError, match="holds data"),
+        claims.claim([claims.RedisDatabase(settings.REDIS_URL)]),
+    ):
+        pass
 
 
 def test_no_two_further_workers_share_a_store() -> None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -156,3 +157,10 @@ def test_the_greeting_names_the_others_whose_logins_work(others: list[str], endi
         demo_user(name)
 
     assert SIGN_IN + ending in greet("http://site", with_demo=True).splitlines()
+
+
+def test_a_graph_is_not_written_under_the_promise_of_if_new(db: None, tmp_path: Path) -> None:
+    (graph := tmp_path / "graph").write_text("1 2\n")
+
+    with pytest.raises(CommandError, match="--if-new: can't be used with --graph"):
+        call_command("seed_demo", graph=graph, if_new=True)

@@ -33,7 +33,7 @@ class Server:
 class Command(Runserver):
     help = (
         "Serves on a developer's machine and reloads edited code. It first migrates the embedded "
-        "database, and writes the demo data if that has never had an account."
+        "database, and writes the demo data if the database has never had an account."
     )
 
     server_cls = Server  # type: ignore[assignment]

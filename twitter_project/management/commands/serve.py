@@ -39,8 +39,8 @@ _SignalHandler = Callable[[int, FrameType | None], Any]
 class Command(BaseCommand):
     help = (
         "Serves HTTP until SIGTERM or Ctrl-C. It first migrates the embedded database, and writes "
-        "the demo data if that has never had an account. Any other database needs --migrate and "
-        "--seed for this."
+        "the demo data if the database has never had an account. Any other database needs "
+        "--migrate and --seed for this."
     )
 
     # Whether live updates have the same port: an ASGI server then answers slightly slower.

@@ -40,6 +40,8 @@ class Command(BaseCommand):
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
+        if options["graph"] and options["if_new"]:
+            raise CommandError("--if-new: can't be used with --graph, which resumes earlier runs")
         if options["graph"]:
             self._write_graph(options["graph"], options["tweets"])
         elif options["tweets"]:

@@ -1,0 +1,18 @@
+"""Keeps tests and benchmarks away from the site that a shell is set up for.
+
+The four servers' variables stay, because they may name test servers: see `claims.py`.
+"""
+
+import os
+import re
+
+# With these, a run would call that site's services, delete its files or send mail through it.
+_OF_A_SITE = re.compile(
+    r"\w+_GRPC|S3_\w+|MEDIA_DIR|DATA_DIR|EMAIL_URL|OTEL_EXPORTER_OTLP_ENDPOINT|SERVICES"
+)
+
+
+def unset() -> None:
+    """For this process and those that it starts. Call it before Django reads its settings."""
+    for name in list(filter(_OF_A_SITE.fullmatch, os.environ)):
+        del os.environ[name]
