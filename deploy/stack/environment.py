@@ -6,6 +6,7 @@ Secrets are made at the first start and kept in the stack's folder.
 from __future__ import annotations
 
 import hashlib
+import os
 import sys
 from dataclasses import dataclass
 from pathlib import Path
@@ -16,6 +17,8 @@ from deploy.stack.topology import grpc_target, name_databases
 from twitter_project.settings.local_keys import keys
 
 SERVERS = servers.OF_TESTS
+# A machine that is busy with other work needs longer deadlines.
+_INHERITED = ("DATABASE_DEADLINE_SECONDS", "GRPC_DEADLINE_SECONDS")
 
 
 @dataclass(frozen=True)
@@ -52,6 +55,7 @@ def make_environment(options: Options, chosen: dict[str, int]) -> dict[str, str]
         "PROXY_HEADERS": "forwarded",
         "RATE_LIMITS": "true" if options.has_rate_limits else "false",
     }
+    environment |= {name: os.environ[name] for name in _INHERITED if name in os.environ}
     if options.email_url:
         environment |= {"EMAIL_URL": options.email_url, "EMAIL_FROM": "microblog@localhost"}
     databases = name_databases(options.topology, options.name)

@@ -20,11 +20,13 @@ from deploy.stack.environment import redis_url
 from tests.support.commands import ROOT
 from tests.support.mail_server import receiving_mail
 from tests.support.people import Member, expect
-from tests.support.programs import need, need_default_servers
+from tests.support.programs import environment_with, need, need_default_servers
 
 PORTS = PORT, _ = 18000, 15051  # below the ephemeral ports
 NAME, REDIS_DB = "stack_test", 9
-START_SECONDS = 600.0  # other workers may take most of the CPU
+# Other workers may take most of the CPU from the stack's twenty or thirty processes.
+START_SECONDS = 600.0
+DEADLINES = {"DATABASE_DEADLINE_SECONDS": "15", "GRPC_DEADLINE_SECONDS": "15"}
 TOPOLOGIES = ["one", "services", "databases"]
 
 
@@ -116,6 +118,7 @@ def _started(
             [*stack, "start", "--topology", topology, "--port", str(port),
              "--grpc-port", str(grpc_port), "--no-services", "--no-rate-limits", *options],
             cwd=ROOT, stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT,
+            env=environment_with() | DEADLINES,
         )  # fmt: skip
     try:
         wait_until(lambda: has_ended(process) or "\nReady: " in log.read_text(), START_SECONDS)

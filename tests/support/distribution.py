@@ -7,9 +7,12 @@ from xdist.scheduler import LoadScopeScheduling
 
 _GUIDE = "the guide's tests"
 # The tests of such a folder share processes, so one worker runs them all. Others go by the file.
-_TOGETHER = {"stack": "stack", "chaos": "chaos", "integration": _GUIDE, "e2e": _GUIDE}
+_TOGETHER = {"stack": "tests/stack/", "chaos": "tests/chaos/", "integration": _GUIDE, "e2e": _GUIDE}
 # Slow tests start first, so that all workers end at about the same time.
-_SLOWEST = ("chaos", "stack", "tests/browser", "tests/boundaries", "tests/formats")
+_SLOWEST = (
+    *("tests/chaos/", "tests/stack/", "/test_properties.py", "/test_any_order.py", "/test_fuzz.py"),
+    *("tests/browser/", "tests/boundaries/", "tests/formats/"),
+)
 
 
 class Scheduling(LoadScopeScheduling):
@@ -21,7 +24,7 @@ class Scheduling(LoadScopeScheduling):
         def rank(scope: str) -> int:
             if scope == _GUIDE:  # the first worker has the guide's database, queues and index
                 return -1 if node.gateway.id == "gw0" else len(_SLOWEST) + 1
-            slow = (place for place, name in enumerate(_SLOWEST) if scope.startswith(name))
+            slow = (place for place, name in enumerate(_SLOWEST) if name in scope)
             return next(slow, len(_SLOWEST))
 
         self.workqueue.move_to_end(min(self.workqueue, key=rank), last=False)

@@ -29,6 +29,7 @@ from messaging.events import (
     Event,
     FanOutSliced,
     NotificationsSliced,
+    StaffActed,
     TweetDeleted,
     TweetImported,
 )
@@ -179,7 +180,11 @@ def readable(draw: Callable[..., Any]) -> Event:
         datetime: st.datetimes(timezones=st.just(UTC)),
     }
     event = EVENTS[draw(st.sampled_from(sorted(EVENTS)))]
-    return event(**{f.name: draw(within[f.type]) for f in fields(event)})
+    values = {field.name: draw(within[field.type]) for field in fields(event)}
+    if event is StaffActed:  # the log stores both texts; one that is too long for it is poison
+        values["moderator"] = draw(st.from_regex(r"[a-z_]{1,30}", fullmatch=True))
+        values["kind"] = draw(st.sampled_from(["suspend", "restore", "remove", "remove_media"]))
+    return event(**values)
 
 
 @given(events=st.lists(readable(), min_size=1, max_size=5))
