@@ -57,6 +57,7 @@ class Person(threading.Thread):
         self._client = httpx.Client(timeout=25)
         self._seen: list[str] = []  # ids of tweets
         self._others: list[tuple[str, str]] = []  # ids and usernames
+        self._acquaintances: list[tuple[str, str]] = []  # they always stay among the others
         self._own: list[int] = []
 
     def sign_in(self, password: str = PASSWORD) -> None:
@@ -66,6 +67,11 @@ class Person(threading.Thread):
         )
         answer.raise_for_status()
         self._client.headers["Authorization"] = f"Bearer {answer.json()['token']}"
+
+    def meet(self, name: str) -> None:
+        """Gives this person someone to follow and mention, even if the feed shows nobody else."""
+        answer = self._client.get(f"{self._webs[0]}/users/{name}")
+        self._acquaintances.append((answer.raise_for_status().json()["user"]["id"], name))
 
     def end_sessions(self) -> list[str]:
         """Changes the password and back. Returns the Authorization headers that must be refused."""
@@ -133,7 +139,7 @@ class Person(threading.Thread):
             for tweet in answer.json()["tweets"]:
                 self._see(tweet["id"])
                 other = (tweet["user_id"], tweet["author"]["username"])
-                self._others = [*self._others, other][-20:]
+                self._others = [*self._acquaintances, *self._others[-19:], other]
 
     def _see(self, tweet_id: str) -> None:
         self._seen = [*self._seen, tweet_id][-50:]

@@ -46,7 +46,8 @@ def test_no_acknowledged_write_is_lost_or_doubled(
         for number, name in enumerate(draw.sample(names, PEOPLE))
     ]
     ended: list[str] = []
-    for person in people:
+    for number, person in enumerate(people):
+        person.meet(people[number - 1].name)  # in the whole graph, none of them may be friends
         ended += person.end_sessions()
         person.sign_in()
         person.start()
