@@ -5,7 +5,6 @@ that speaks TLS. Not every node must be listed: the client asks one that answers
 """
 
 import re
-from urllib.parse import urlsplit
 
 from django.core.exceptions import ImproperlyConfigured
 
@@ -22,25 +21,18 @@ def is_cluster(url: str) -> bool:
 
 def read_nodes(name: str, url: str, authority: str | None) -> list[str]:
     """A `redis://` or `rediss://` URL for each node that the URL lists."""
-    nodes = _split(name, url) if is_cluster(url) else [url]
+    nodes = _split(url) if is_cluster(url) else [url]
     for node in nodes:
         _check(name, node, is_cluster=is_cluster(url))
     return [tls.with_authority(name, node, authority) for node in nodes]
 
 
-def _split(name: str, url: str) -> list[str]:
-    try:
-        parts = urlsplit(url)
-    except ValueError:
-        raise ImproperlyConfigured(
-            f"{name}: is not a URL; percent-encode user and password"
-        ) from None
-    user, at, hosts = parts.netloc.rpartition("@")
-    scheme = parts.scheme.removesuffix(_CLUSTER)
-    return [
-        parts._replace(scheme=scheme, netloc=f"{user}{at}{host.strip()}").geturl()
-        for host in hosts.split(",")
-    ]
+def _split(url: str) -> list[str]:
+    """Not by `urlsplit`: since a security fix, it refuses an IPv6 address among several hosts."""
+    scheme, _, rest = url.partition(f"{_CLUSTER}://")
+    location, *path = re.split(r"(?=[/?#])", rest, maxsplit=1)
+    user, at, hosts = location.rpartition("@")
+    return [f"{scheme}://{user}{at}{host.strip()}{''.join(path)}" for host in hosts.split(",")]
 
 
 def _check(name: str, url: str, *, is_cluster: bool) -> None:

@@ -1,11 +1,13 @@
 """How requests read the headers of proxies, on a WSGI server and behind an ASGI server."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from io import BytesIO
 from typing import Any
 from wsgiref.util import FileWrapper, setup_testing_defaults
 
 import pytest
+from django.core.signals import request_finished, request_started
+from django.db import close_old_connections
 from pytest_django import Settings
 
 from common.http.throttling import client_address
@@ -90,6 +92,17 @@ def test_forwarded_is_ignored_by_default(settings: Settings, read: Callable[...,
     assert client_address(request) == "1.2.3.4"
 
 
+@pytest.fixture
+def _no_connection_checks() -> Iterator[None]:
+    """As in Django's test client: a request must not examine an earlier test's connection."""
+    both = (request_started, request_finished)
+    signals = [signal for signal in both if signal.disconnect(close_old_connections)]
+    yield
+    for signal in signals:
+        signal.connect(close_old_connections)
+
+
+@pytest.mark.usefixtures("_no_connection_checks")
 def test_a_servers_own_wrapper_of_a_file_is_passed_on() -> None:
     """As under `manage.py runserver`."""
     environ: dict[str, Any] = {
