@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, BrowserContext, Page, sync_playwright
+from playwright.sync_api import Browser, BrowserContext, Page, expect, sync_playwright
 
 from deploy.local.readiness import wait_for_worker
 from deploy.services import programs
@@ -15,6 +15,10 @@ from tests.support.commands import ROOT
 from tests.support.programs import environment_with, need
 from tests.support.serving import QUICK, start
 from tests.support.system import processes, system  # noqa: F401 fixtures
+
+# For every wait, also that of an assertion: on a busy machine, a response can take many seconds.
+WAIT_MILLISECONDS = 30_000
+expect.set_options(timeout=WAIT_MILLISECONDS)
 
 SHOTS = ROOT / "var" / "screenshots"
 # Threads in place of two more processes take a tenth less CPU.
@@ -99,7 +103,7 @@ def open_browser(
 
     def open_browser(**options: object) -> Visitor:
         context = browser.new_context(**{"base_url": site, **options})
-        context.set_default_timeout(30_000)
+        context.set_default_timeout(WAIT_MILLISECONDS)
         contexts.append(context)
         page = context.new_page()
         _watch(page, problems)
