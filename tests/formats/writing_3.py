@@ -1,4 +1,4 @@
-"""What the people of the test data do with the features that format 3 added."""
+"""Writes test data with the features that format 3 added."""
 
 import io
 import json
