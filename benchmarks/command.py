@@ -4,6 +4,7 @@ import argparse
 import sys
 from collections.abc import Sequence
 
+from httpx import HTTPError
 from pika.exceptions import AMQPError
 from rich.console import Console
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
@@ -19,7 +20,7 @@ from deploy.local.readiness import find_server_problem
 
 _BY_NAME = {row.name: row for row in ROWS}
 
-_SERVER_DOWN = (Unavailable, *OUTAGES, AMQPError)
+_SERVER_DOWN = (Unavailable, *OUTAGES, AMQPError, HTTPError)
 # The same, wrong work, or a process that did not start.
 FAILURES = (CheckFailed, ProcessFailed, *_SERVER_DOWN)
 

@@ -2,14 +2,13 @@
 
 from collections.abc import Iterator
 from contextlib import closing
-from http import HTTPStatus
 
 import redis
 from django.conf import settings
 
-from benchmarks import rabbitmq
 from benchmarks.cpu import find_parent, is_process
 from benchmarks.http_load import Connection, request
+from deploy.local.rabbitmq_management import manage
 from deploy.local.readiness import connect
 
 # The names of their commands.
@@ -30,7 +29,7 @@ def _find() -> Iterator[tuple[int, str]]:
         yield find_parent(backend), POSTGRES
     with closing(redis.Redis.from_url(str(settings.REDIS_URL))) as client:
         yield client.info("server")["process_id"], REDIS
-    [node] = rabbitmq.manage("GET", "/api/nodes", HTTPStatus.OK)
+    [node] = manage(str(settings.RABBITMQ_URL), "GET", "nodes")
     yield int(node["os_pid"]), RABBITMQ
     elasticsearch = Connection(str(settings.ELASTICSEARCH_URL))
     nodes = elasticsearch.ask_for_json(request("GET", "/_nodes/process"))["nodes"]

@@ -23,6 +23,7 @@ from psycopg2 import sql
 from psycopg2.extensions import parse_dsn
 
 from deploy.local.errors import DeployError
+from deploy.local.rabbitmq_management import manage
 from deploy.services.lifecycle import is_started_here
 from messaging.broker import aside_queue, dead_queue
 from messaging.worker import workers
@@ -30,7 +31,6 @@ from messaging.worker import workers
 MARK = "microblog_tests"
 
 _LOOPBACK_NAMES = ("127.0.0.1", "localhost")
-_MANAGEMENT_OFFSET = 10_000  # RabbitMQ's management port minus its AMQP port
 _EMPTY_DATABASE = "DROP SCHEMA public CASCADE; CREATE SCHEMA public"
 _ERRORS = (psycopg2.Error, redis.RedisError, AMQPError, ApiError, httpx.HTTPError)
 
@@ -227,15 +227,7 @@ class Queues:
         return pika.BlockingConnection(pika.URLParameters(self.url))
 
     def _manage(self, method: str) -> None:
-        url = pika.URLParameters(self.url)
-        login = urlsplit(self.url)
-        httpx.request(
-            method,
-            f"http://{url.host}:{url.port + _MANAGEMENT_OFFSET}/api/vhosts/{self._quoted_name()}",
-            auth=(unquote(login.username or "guest"), unquote(login.password or "guest")),
-            timeout=60,
-            trust_env=False,
-        ).raise_for_status()
+        manage(self.url, method, f"vhosts/{self._quoted_name()}")
 
 
 def _list_queues() -> list[str]:

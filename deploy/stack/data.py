@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-import base64
-import http.client
 import json
 from collections.abc import Collection, Iterator
 from contextlib import closing, contextmanager
 
+import httpx
 import psycopg2
 import redis
 
 from deploy.local import ports
 from deploy.local.errors import DeployError
+from deploy.local.rabbitmq_management import manage
 from deploy.services import servers
-from deploy.stack.environment import SERVERS, redis_url
+from deploy.stack.environment import RABBITMQ, SERVERS, redis_url
 from deploy.stack.topology import TOPOLOGIES, name_databases
 
 
@@ -25,7 +25,7 @@ def create(stack: str, databases: Collection[str]) -> None:
         existing = {name for (name,) in cursor.fetchall()}
         for name in sorted(set(databases) - existing):
             cursor.execute(f'CREATE DATABASE "{name}"')
-    _ask_rabbitmq("PUT", f"/api/vhosts/{stack}")
+    _ask_rabbitmq("PUT", f"vhosts/{stack}")
 
 
 def drop(stack: str, redis_db: int) -> None:
@@ -36,7 +36,7 @@ def drop(stack: str, redis_db: int) -> None:
     with _postgres() as cursor:
         for name in sorted(databases):
             cursor.execute(f'DROP DATABASE IF EXISTS "{name}" WITH (FORCE)')
-    _ask_rabbitmq("DELETE", f"/api/vhosts/{stack}")
+    _ask_rabbitmq("DELETE", f"vhosts/{stack}")
     index = f"{stack}-tweets"
     found = _ask_elasticsearch(
         "GET", f"/{index},{index}-*?allow_no_indices=true&ignore_unavailable=true"
@@ -66,21 +66,24 @@ def _postgres() -> Iterator[psycopg2.extensions.cursor]:
 
 
 def _ask_rabbitmq(method: str, path: str) -> None:
-    credentials = base64.b64encode(f"{servers.USER}:{servers.PASSWORD}".encode()).decode()
-    headers = {"Authorization": f"Basic {credentials}"}
-    _ask(SERVERS.rabbitmq_management, method, path, headers)
+    with _explained("RabbitMQ"):
+        manage(RABBITMQ, method, path)
 
 
 def _ask_elasticsearch(method: str, path: str) -> bytes:
-    return _ask(SERVERS.elasticsearch, method, path, {})
+    """Deleting something that is missing is no error."""
+    url = f"http://{ports.LOOPBACK}:{SERVERS.elasticsearch}{path}"
+    with _explained("Elasticsearch"):
+        response = httpx.request(method, url, timeout=30, trust_env=False)
+        if (method, response.status_code) != ("DELETE", httpx.codes.NOT_FOUND):
+            response.raise_for_status()
+    return response.content
 
 
-def _ask(port: int, method: str, path: str, headers: dict[str, str]) -> bytes:
-    connection = http.client.HTTPConnection(ports.LOOPBACK, port, timeout=30)
-    with closing(connection):
-        connection.request(method, path, headers=headers)
-        answer = connection.getresponse()
-        body = answer.read()
-    if answer.status >= 400 and (method, answer.status) != ("DELETE", 404):
-        raise DeployError(f"{method} {path} on port {port}: {answer.status} {body.decode()[:200]}")
-    return body
+@contextmanager
+def _explained(server: str) -> Iterator[None]:
+    try:
+        yield
+    except httpx.HTTPError as error:
+        reason = str(error).partition("\n")[0]
+        raise DeployError(f"a request to {server} failed: {reason}") from error

@@ -17,6 +17,7 @@ from deploy.stack.topology import grpc_target, name_databases
 from twitter_project.settings.local_keys import keys
 
 SERVERS = servers.OF_TESTS
+RABBITMQ = f"amqp://{servers.USER}:{servers.PASSWORD}@{ports.LOOPBACK}:{SERVERS.rabbitmq}"
 # A machine that is busy with other work needs longer deadlines.
 _INHERITED = ("DATABASE_DEADLINE_SECONDS", "GRPC_DEADLINE_SECONDS")
 
@@ -33,7 +34,7 @@ class Options:
 
 def make_environment(options: Options, chosen: dict[str, int]) -> dict[str, str]:
     secrets = keys(options.folder / "keys.json")
-    user, host = f"{servers.USER}:{servers.PASSWORD}", ports.LOOPBACK
+    host = ports.LOOPBACK
     environment = {
         "PATH": f"{Path(sys.executable).parent}:/usr/local/bin:/usr/bin:/bin:/usr/sbin",
         "LANG": "C.UTF-8",
@@ -41,7 +42,7 @@ def make_environment(options: Options, chosen: dict[str, int]) -> dict[str, str]
         "DJANGO_SETTINGS_MODULE": "twitter_project.settings.prod",
         "DATA_DIR": str(options.folder),
         "REDIS_URL": redis_url(options.redis_db),
-        "RABBITMQ_URL": f"amqp://{user}@{host}:{SERVERS.rabbitmq}/{options.name}",
+        "RABBITMQ_URL": f"{RABBITMQ}/{options.name}",
         "ELASTICSEARCH_URL": f"http://{host}:{SERVERS.elasticsearch}",
         "ELASTICSEARCH_INDEX": f"{options.name}-tweets",
         "SECRET_KEY": secrets["secret_key"],

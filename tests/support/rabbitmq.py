@@ -4,19 +4,16 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from urllib.parse import urlsplit
 
-import httpx
 import pika
 from django.conf import settings
 
+from deploy.local.rabbitmq_management import manage
 from messaging.broker import aside_queue, dead_queue
 from messaging.worker import Worker
 
 # Parts of AMQP's frames.
 PUBLISH = b"\x00\x3c\x00\x28"  # the method's number
 BLOCKED = b"\x01\x00\x00\x00\x00\x00\x12\x00\x0a\x00\x3c\x0dlow on memory\xce"
-
-# The test servers' management listens so far above their AMQP port.
-_MANAGEMENT = 10_000
 
 
 def delete_queue(*names: str) -> None:
@@ -32,13 +29,10 @@ def delete_queues_of(worker: Worker) -> None:
 @contextmanager
 def policy(queue: str, definition: dict[str, int]) -> Iterator[None]:
     """Applies to the queue if it is declared inside the block."""
-    url = urlsplit(str(settings.RABBITMQ_URL))
-    port = (url.port or 5672) + _MANAGEMENT
-    path = f"http://{url.hostname}:{port}/api/policies{url.path}/{queue}"
-    auth = (url.username or "", url.password or "")
-    body = {"pattern": f"^{queue}$", "definition": definition}
-    httpx.put(path, json=body, auth=auth).raise_for_status()
+    url = str(settings.RABBITMQ_URL)
+    path = f"policies{urlsplit(url).path}/{queue}"
+    manage(url, "PUT", path, {"pattern": f"^{queue}$", "definition": definition})
     try:
         yield
     finally:
-        httpx.delete(path, auth=auth).raise_for_status()
+        manage(url, "DELETE", path)

@@ -1,0 +1,29 @@
+"""Requests to the management API of a RabbitMQ server."""
+
+from typing import Any
+from urllib.parse import unquote, urlsplit
+
+import httpx
+import pika
+
+_PORT_OFFSET = 10_000  # the management port minus the AMQP port
+
+
+def manage(amqp_url: str, method: str, path: str, body: object = None) -> Any:
+    """Returns the response's JSON, or None if it has no body. Raises `httpx.HTTPError`.
+
+    Deleting something that is missing is no error.
+    """
+    server, login = pika.URLParameters(amqp_url), urlsplit(amqp_url)
+    response = httpx.request(
+        method,
+        f"http://{server.host}:{server.port + _PORT_OFFSET}/api/{path}",
+        json=body,
+        auth=(unquote(login.username or "guest"), unquote(login.password or "guest")),
+        timeout=60,
+        trust_env=False,
+    )
+    if (method, response.status_code) == ("DELETE", httpx.codes.NOT_FOUND):
+        return None
+    response.raise_for_status()
+    return response.json() if response.content else None
