@@ -18,8 +18,6 @@ from tests.support.factories import PASSWORD
 from tests.support.responses import assert_refused
 from twitter_project.settings import base
 
-pytestmark = pytest.mark.embedded
-
 SignIn = Callable[[User], APIClient]
 Rates = Callable[..., None]
 

@@ -21,7 +21,7 @@ from tweets.handlers import WORKER as TWEETS_WORKER
 from tweets.models import Tweet
 
 # real commits, because the cache is invalidated after them
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.embedded]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

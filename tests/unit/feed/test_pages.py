@@ -12,7 +12,7 @@ from tests.support.timelines import Person, deliver_all, expected_entries
 from tweets.models import Tweet
 
 # real commits, because the cache is invalidated after them
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.embedded]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 class TestPages:

@@ -21,7 +21,7 @@ from tests.support.factories import FollowFactory, UserFactory
 
 SERVICES = (accounts.SERVICE,)
 
-pytestmark = [pytest.mark.embedded, pytest.mark.usefixtures("transport")]
+pytestmark = pytest.mark.usefixtures("transport")
 
 
 # Users

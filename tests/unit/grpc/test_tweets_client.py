@@ -18,7 +18,7 @@ from tweets.models import Tweet as Row
 
 SERVICES = (tweets.SERVICE,)
 
-pytestmark = [pytest.mark.embedded, pytest.mark.usefixtures("transport")]
+pytestmark = pytest.mark.usefixtures("transport")
 
 # Rows are written without the services, which would call accounts: it has no channel here.
 

@@ -16,7 +16,7 @@ from live.subscriber import MAX_MISSED
 from tests.support.live import Client, Closed, LiveProcess, live_process
 from tests.support.timelines import Person, deliver, deliver_again, deliver_all, pending
 
-pytestmark = [pytest.mark.embedded, pytest.mark.usefixtures("follower")]
+pytestmark = pytest.mark.usefixtures("follower")
 
 
 @pytest.fixture

@@ -16,8 +16,6 @@ from tests.support.factories import UserFactory
 from tweets import services
 from tweets.models import Tweet
 
-pytestmark = pytest.mark.embedded
-
 Notified = Callable[..., list[str]]
 
 

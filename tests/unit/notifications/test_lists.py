@@ -21,8 +21,6 @@ from tests.support.responses import assert_refused
 from tweets import services as tweets
 from tweets.models import Like, Tweet
 
-pytestmark = pytest.mark.embedded
-
 Drain = Callable[[], None]
 URL = "/users/me/notifications"
 

@@ -31,8 +31,6 @@ from tweets.models import Like, Tweet
 from upkeep.auditing import cache, counters
 from upkeep.auditing import index as index_audit
 
-pytestmark = pytest.mark.embedded
-
 WORKERS = (TWEETS, SEARCH)
 PEOPLE = 3
 person = st.integers(0, PEOPLE - 1)

@@ -13,8 +13,6 @@ from tweets.length import check_content
 from tweets.models import Like, Tweet
 from upkeep.seeding import demo, lively
 
-pytestmark = pytest.mark.embedded
-
 
 def test_every_line_is_a_valid_tweet_of_the_demos_people() -> None:
     people = {person.username for person in demo.read()[0]}

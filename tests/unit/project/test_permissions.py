@@ -307,7 +307,6 @@ def revoke() -> None:
     revocations.forget()
 
 
-@pytest.mark.embedded
 def test_the_api_answers_as_the_table_says(scenario: Scenario) -> None:
     assert answers(API, scenario.ask) == API
 

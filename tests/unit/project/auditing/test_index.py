@@ -9,8 +9,6 @@ from search.index import Document, Tombstone, index
 from tests.support.audit import Audit, Scenario
 from tweets.models import Tweet
 
-pytestmark = pytest.mark.embedded
-
 
 def test_a_missing_document_is_found_and_repaired(scenario: Scenario, audit: Audit) -> None:
     index().clear()

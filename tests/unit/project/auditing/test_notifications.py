@@ -14,8 +14,6 @@ from tests.support.audit import Audit, Scenario
 from tweets.models import Like
 from upkeep.auditing.notifications import CHECK
 
-pytestmark = pytest.mark.embedded
-
 
 def describe(notification: Notification, problem: str) -> str:
     """The line of a finding."""
