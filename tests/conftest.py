@@ -36,6 +36,7 @@ pytest_plugins = [
     f"tests.support.{name}" for name in ("distribution", "own_data", "selection", "reporting")
 ]
 
+gc.set_threshold(10_000)  # as in manage.py
 # The servers log each request themselves.
 logging.getLogger("httpx").setLevel(logging.WARNING)
 # Each client of httpx would read all of the system's certificates, which takes 40 ms.

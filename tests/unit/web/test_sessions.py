@@ -1,6 +1,7 @@
 """Browsers stay signed in by a cookie over the tokens of accounts."""
 
 import re
+from base64 import urlsafe_b64decode
 from collections.abc import Callable
 from datetime import timedelta
 from io import BytesIO
@@ -42,7 +43,9 @@ def test_the_cookie_is_out_of_reach_and_its_secret_is_not_stored(alice: User, vi
     assert cookie["samesite"] == "Lax"
     assert cookie["max-age"] > 2 * LIFETIME.total_seconds()  # a session in use goes on
     assert cookie.value not in f"{stored.key} {bytes(stored.tokens)!r}"
-    assert b"eyJ" not in bytes(stored.tokens)  # as every token begins
+    for token in read_tokens(cookie.value, stored):
+        assert token.encode() not in bytes(stored.tokens)
+        assert token.encode() not in urlsafe_b64decode(bytes(stored.tokens))
 
 
 def test_over_https_the_cookie_belongs_to_this_host_alone(alice: User) -> None:
