@@ -2,7 +2,7 @@
 
 During an upgrade from a version without blocks, locked accounts and tweets for some readers, old
 processes still show everything. `PRIVACY=false` refuses to create any of these until they are gone:
-see docs/operations/running.md.
+see docs/operations/upgrading.md.
 """
 
 from django.conf import settings

@@ -2,7 +2,7 @@
 
 `wake` never waits and never fails. If a wake-up is lost, the relay's timer finds the event.
 A `NOTIFY` inside the writing transaction would make all commits queue on one lock, which costs two
-thirds of the write throughput (docs/decisions/0002-outbox-and-its-wakeup.md). So a thread sends it
+thirds of the write throughput (docs/decisions/outbox.md). So a thread sends it
 after the commit, at most once in 20 ms. Each `NOTIFY` costs as much CPU as a tenth of a post.
 """
 

@@ -17,7 +17,7 @@ from search.query import Query
 # Only so many hits of a query are counted and can be paged through.
 WINDOW = 10_000
 
-# Versions (docs/decisions/0005-search-versions.md): the index keeps the entry with the highest.
+# Versions (docs/decisions/search-versions.md): the index keeps the entry with the highest.
 # Hiding or showing a tweet has a time in microseconds as its version, which lies in between.
 CREATED = 1
 DELETED = 2**62

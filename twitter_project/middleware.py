@@ -1,6 +1,7 @@
 """The middleware of every request: one layer, whose steps are in the modules of their subjects.
 
-Django calls each layer through an exception handler, at each request. Decision 18 has the rest.
+Django calls each layer through an exception handler, at each request.
+See docs/decisions/README.md#api-views-use-the-plain-django-request.
 """
 
 from typing import Any, cast

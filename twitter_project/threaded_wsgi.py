@@ -1,7 +1,7 @@
 """Runs the WSGI application behind an ASGI server, each request in a thread of a pool.
 
 Long-lived connections need an ASGI server, and HTTP is many times faster by WSGI than by Django's
-ASGI handler (decision 7). So a process that serves both hands its HTTP requests to the WSGI
+ASGI handler. So a process that serves both hands its HTTP requests to the WSGI
 application, which reads bodies and streams answers as on a WSGI server.
 
 Uploads have a pool of their own, and a client that reads slowly occupies no thread.

@@ -1,11 +1,13 @@
 """The base classes of the API's views.
 
-Most views are `APIView`s. Views of the routes with the most traffic are `PlainView`s, because DRF's
-own request costs CPU: it wraps Django's, whose attributes it then looks up one by one, and it is
-made with a parser, a renderer and a version that these routes have no choice of. DRF still
-dispatches, checks permissions and throttles, calls the exception handler and finalizes: a
-`PlainView` replaces only the steps that make the request. So both kinds answer the same bytes, and
-`tests/unit/common/test_plain_views.py` compares them.
+Every operation is served by a `PlainView`, and so are the downloads of files. Only the health
+checks and the live updates use `APIView` directly.
+
+A `PlainView` skips DRF's request, which costs CPU: it wraps Django's request, looks up its
+attributes one by one, and negotiates a parser, a renderer and a version although the API has one of
+each. DRF still dispatches, checks permissions and throttles, calls the exception handler and
+finalizes the response. Both kinds of view send the same bytes, which
+`tests/unit/common/test_plain_views.py` checks.
 """
 
 from typing import Any, NoReturn
