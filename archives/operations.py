@@ -10,7 +10,7 @@ from archives.services import starting
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
 from common.idempotency import key_header
 from common.ids import created_at, require_id
-from operations.declaring import Json, Person, operation
+from operations.declaring import Json, SignedIn, operation
 
 _KEY = key_header("starts no second job and gets the first one, as long as that exists")
 _MOVE_SECONDS = 600  # S3 copies the upload
@@ -34,24 +34,24 @@ def _is_unfinished(answer: Json) -> bool:
     rate="login",
     headers=[_KEY],
     body=shapes.ExportBody,
-    answer=shapes.JobAnswer,
+    response=shapes.JobAnswer,
     is_unfinished=_is_unfinished,
     errors=[403, 409],
-    asks={"password": "pass123"},
-    shows=_example(**_EXPORT),
-    shows_named={"repeated": _example(**_EXPORT, **_DONE)},
+    request_example={"password": "pass123"},
+    response_example=_example(**_EXPORT),
+    response_examples={"repeated": _example(**_EXPORT, **_DONE)},
 )
-def start_export(person: Person, password: str, idempotency_key: str | None = None) -> Json:
+def start_export(caller: SignedIn, password: str, idempotency_key: str | None = None) -> Json:
     """Export my data.
 
     Starts a job that replaces the earlier export. Ask for the job until it is done, then download
     the ZIP within a week. A wrong password is a 403.
     """
     job = starting.start_export(
-        user_id=person.viewer_id,
-        username=person.username,
+        user_id=caller.viewer_id,
+        username=caller.username,
         password=password,
-        address=person.address,
+        address=caller.address,
         key=idempotency_key,
     )
     return {"job": show_job(job)}
@@ -66,16 +66,16 @@ def send_export(request: HttpRequest) -> HttpResponseBase:
     "POST /users/me/import",
     headers=[_KEY],
     body=shapes.ImportBody,
-    answer=shapes.JobAnswer,
+    response=shapes.JobAnswer,
     is_unfinished=_is_unfinished,
     extra_seconds=_MOVE_SECONDS,
     errors=[409],
-    asks={"file": "(the bytes of following_accounts.csv)"},
-    shows=_example(**_IMPORT),
-    shows_named={"repeated": _example(**_IMPORT, **_DONE)},
+    request_example={"file": "(the bytes of following_accounts.csv)"},
+    response_example=_example(**_IMPORT),
+    response_examples={"repeated": _example(**_IMPORT, **_DONE)},
 )
 def start_import(
-    person: Person,
+    caller: SignedIn,
     file: str,
     file_name: str = "",
     kind: reading.Kind | None = None,
@@ -88,7 +88,7 @@ def start_import(
     """
     job = starting.start_import(
         file,
-        user_id=person.viewer_id,
+        user_id=caller.viewer_id,
         file_name=file_name,
         kind=kind,
         visibility=visibility,
@@ -100,59 +100,61 @@ def start_import(
 @operation(
     "GET /users/me/jobs",
     query=shapes.JobsQuery,
-    answer=shapes.JobsAnswer,
-    shows={"jobs": [_example(**_EXPORT, **_DONE)["job"]], "next": None},
+    response=shapes.JobsAnswer,
+    response_example={"jobs": [_example(**_EXPORT, **_DONE)["job"]], "next": None},
 )
 def list_jobs(
-    person: Person, kind: str | None = None, cursor: str | None = None, limit: int = DEFAULT_LIMIT
+    caller: SignedIn, kind: str | None = None, cursor: str | None = None, limit: int = DEFAULT_LIMIT
 ) -> Json:
     """My exports and imports.
 
     Those of the last week, newest first.
     """
     page = selectors.list_jobs(
-        user_id=person.viewer_id, kind=kind, cursor=read_cursor(cursor), limit=limit
+        user_id=caller.viewer_id, kind=kind, cursor=read_cursor(cursor), limit=limit
     )
     return {"jobs": [show_job(job) for job in page.items], "next": format_cursor(page.next)}
 
 
 @operation(
-    "GET /users/me/jobs/{job_id}", answer=shapes.JobAnswer, shows=_example(**_EXPORT, **_DONE)
+    "GET /users/me/jobs/{job_id}",
+    response=shapes.JobAnswer,
+    response_example=_example(**_EXPORT, **_DONE),
 )
-def get_job(person: Person, job_id: str) -> Json:
+def get_job(caller: SignedIn, job_id: str) -> Json:
     """An export or import.
 
     `done` of `total` is its progress.
     """
-    return {"job": show_job(selectors.get_own(require_id(job_id, "job"), user_id=person.viewer_id))}
+    return {"job": show_job(selectors.get_own(require_id(job_id, "job"), user_id=caller.viewer_id))}
 
 
 @operation("DELETE /users/me/jobs/{job_id}")
-def remove_job(person: Person, job_id: str) -> None:
+def remove_job(caller: SignedIn, job_id: str) -> None:
     """Stop and remove an export or import.
 
     Deletes its file. Records that were imported stay.
     """
-    starting.remove_own(require_id(job_id, "job"), user_id=person.viewer_id)
+    starting.remove_own(require_id(job_id, "job"), user_id=caller.viewer_id)
 
 
 @operation(
     "GET /users/me/jobs/{job_id}/problems",
     query=PageQuery,
-    answer=shapes.ProblemsAnswer,
-    shows={
+    response=shapes.ProblemsAnswer,
+    response_example={
         "problems": [{"where": "line 7", "text": "zoe", "cause": "there is no such user"}],
         "next": None,
     },
 )
 def list_problems(
-    person: Person, job_id: str, cursor: str | None = None, limit: int = DEFAULT_LIMIT
+    caller: SignedIn, job_id: str, cursor: str | None = None, limit: int = DEFAULT_LIMIT
 ) -> Json:
     """The lines that an import could not use.
 
     The first 5,000, each with its cause.
     """
-    job = selectors.get_own(require_id(job_id, "job"), user_id=person.viewer_id)
+    job = selectors.get_own(require_id(job_id, "job"), user_id=caller.viewer_id)
     page = selectors.list_problems(job, cursor=read_cursor(cursor), limit=limit)
     problems = [{"where": one.where, "text": one.text, "cause": one.cause} for one in page.items]
     return {"problems": problems, "next": format_cursor(page.next)}

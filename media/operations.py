@@ -8,7 +8,7 @@ from media import selectors
 from media import serializers as shapes
 from media.models import Media, State
 from media.services import changes, uploading
-from operations.declaring import Json, Person, operation
+from operations.declaring import Json, SignedIn, operation
 
 _PHOTO = Attachment(
     id=905226700000000009,
@@ -30,15 +30,15 @@ _WAITING = {"kind": "video", "state": "processing", "url": None, "preview_url": 
     id="upload_media",
     headers=[key_header("makes no second upload and gets the first one, as long as that exists")],
     body=shapes.UploadBody,
-    answer=shapes.MediaAnswer,
+    response=shapes.MediaAnswer,
     extra_seconds=limits.DECODER_WAIT_SECONDS + limits.DECODER_IMAGE_SECONDS,
     is_unfinished=lambda answer: answer["media"]["state"] == State.PROCESSING,
-    asks={"file": "(the bytes of a photo)", "alt": _PHOTO.alt},
-    shows=_EXAMPLE,
-    shows_named={"video": {"media": _EXAMPLE["media"] | _WAITING}},
+    request_example={"file": "(the bytes of a photo)", "alt": _PHOTO.alt},
+    response_example=_EXAMPLE,
+    response_examples={"video": {"media": _EXAMPLE["media"] | _WAITING}},
 )
 def upload(
-    person: Person,
+    caller: SignedIn,
     file: str,
     alt: str = "",
     purpose: str = "tweet",
@@ -51,37 +51,39 @@ def upload(
     until it is ready. An upload that no tweet or profile uses is deleted after a day.
     """
     media = uploading.upload(
-        file, user_id=person.viewer_id, alt=alt, purpose=purpose, crop=crop, key=idempotency_key
+        file, user_id=caller.viewer_id, alt=alt, purpose=purpose, crop=crop, key=idempotency_key
     )
     return _show(media)
 
 
-@operation("GET /media/{media_id}", scope="read", answer=shapes.MediaAnswer, shows=_EXAMPLE)
-def get_media(person: Person, media_id: str) -> Json:
+@operation(
+    "GET /media/{media_id}", scope="read", response=shapes.MediaAnswer, response_example=_EXAMPLE
+)
+def get_media(caller: SignedIn, media_id: str) -> Json:
     """One's own upload.
 
     Its `state` tells whether it can be posted.
     """
-    return _show(selectors.get_own(require_id(media_id, "upload"), user_id=person.viewer_id))
+    return _show(selectors.get_own(require_id(media_id, "upload"), user_id=caller.viewer_id))
 
 
 @operation(
     "PATCH /media/{media_id}",
     scope="write",
     body=shapes.MediaBody,
-    answer=shapes.MediaAnswer,
-    asks={"alt": _PHOTO.alt},
-    shows=_EXAMPLE,
+    response=shapes.MediaAnswer,
+    request_example={"alt": _PHOTO.alt},
+    response_example=_EXAMPLE,
 )
 def update_media(
-    person: Person, media_id: str, alt: str | None = None, focus: dict[str, float] | None = None
+    caller: SignedIn, media_id: str, alt: str | None = None, focus: dict[str, float] | None = None
 ) -> Json:
     """Describe an upload.
 
     A tweet that has the picture shows the change a moment later.
     """
     id = require_id(media_id, "upload")
-    return _show(changes.describe(media_id=id, user_id=person.viewer_id, alt=alt, focus=focus))
+    return _show(changes.describe(media_id=id, user_id=caller.viewer_id, alt=alt, focus=focus))
 
 
 def _show(media: Media) -> Json:

@@ -11,7 +11,7 @@ from moderation import selectors
 from moderation import serializers as shapes
 from moderation.models import Reason
 from moderation.services import deciding, reporting
-from operations.declaring import Person, Stranger, operation
+from operations.declaring import NoToken, SignedIn, operation
 
 # The words for each reason, for gateways.
 REASONS = dict(Reason.choices)
@@ -28,13 +28,17 @@ _TOKEN = {"token": "OTEy…"}
     id="send_report",
     body=shapes.ReportBody,
     headers=[key_header("sends no second report")],
-    answer=shapes.ReportAnswer,
+    response=shapes.ReportAnswer,
     errors=[404],
-    asks={"user_id": AUTHOR_EXAMPLE["id"], "reason": "spam", "tweet_ids": [TWEET_EXAMPLE["id"]]},
-    shows={"report": example(shapes.REPORT)},
+    request_example={
+        "user_id": AUTHOR_EXAMPLE["id"],
+        "reason": "spam",
+        "tweet_ids": [TWEET_EXAMPLE["id"]],
+    },
+    response_example={"report": example(shapes.REPORT)},
 )
 def report(
-    person: Person,
+    caller: SignedIn,
     reason: str,
     user_id: str | None = None,
     username: str = "",
@@ -48,7 +52,7 @@ def report(
     blocks you can be reported, too, but without tweets.
     """
     sent = reporting.report(
-        reporter_id=person.viewer_id,
+        reporter_id=caller.viewer_id,
         user_id=int(user_id) if user_id else reporting.get_user_id(username),
         reason=reason,
         tweet_ids=list(map(int, tweet_ids)),
@@ -62,43 +66,43 @@ def report(
     "GET /users/me/moderation",
     scope="read",
     query=PageQuery,
-    answer=shapes.ActionsAnswer,
-    shows=_ACTIONS,
+    response=shapes.ActionsAnswer,
+    response_example=_ACTIONS,
 )
-def list_actions(person: Person, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
+def list_actions(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
     """Moderators' actions that concern me.
 
     Newest first.
     """
-    return _list(person.viewer_id, cursor, limit)
+    return _list(caller.viewer_id, cursor, limit)
 
 
 @operation(
     "POST /users/me/moderation/{action_id}/answer",
     scope="write",
     body=shapes.AnswerBody,
-    answer=shapes.ActionAnswer,
+    response=shapes.ActionAnswer,
     errors=[409],
-    asks=_ANSWER,
-    shows=_ANSWERED,
+    request_example=_ANSWER,
+    response_example=_ANSWERED,
 )
-def answer_action(person: Person, action_id: str, text: str) -> Json:
+def answer_action(caller: SignedIn, action_id: str, text: str) -> Json:
     """Answer a moderator's action.
 
     Each action takes one answer. Repeating the same text is no error.
     """
-    return _answer(person.viewer_id, action_id, text)
+    return _answer(caller.viewer_id, action_id, text)
 
 
 @operation(
     "POST /suspension/actions",
     body=shapes.SuspendedPageBody,
-    answer=shapes.ActionsAnswer,
+    response=shapes.ActionsAnswer,
     errors=[401],
-    asks=_TOKEN,
-    shows=_ACTIONS,
+    request_example=_TOKEN,
+    response_example=_ACTIONS,
 )
-def list_actions_suspended(stranger: Stranger, token: str, cursor: str | None = None) -> Json:
+def list_actions_suspended(caller: NoToken, token: str, cursor: str | None = None) -> Json:
     """Moderators' actions that concern me, while I am suspended."""
     return _list(read_token(token), cursor, DEFAULT_LIMIT)
 
@@ -106,12 +110,12 @@ def list_actions_suspended(stranger: Stranger, token: str, cursor: str | None = 
 @operation(
     "POST /suspension/actions/{action_id}/answer",
     body=shapes.SuspendedAnswerBody,
-    answer=shapes.ActionAnswer,
+    response=shapes.ActionAnswer,
     errors=[401, 409],
-    asks=_TOKEN | _ANSWER,
-    shows=_ANSWERED,
+    request_example=_TOKEN | _ANSWER,
+    response_example=_ANSWERED,
 )
-def answer_action_suspended(stranger: Stranger, action_id: str, token: str, text: str) -> Json:
+def answer_action_suspended(caller: NoToken, action_id: str, token: str, text: str) -> Json:
     """Answer a moderator's action, while I am suspended."""
     return _answer(read_token(token), action_id, text)
 

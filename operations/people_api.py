@@ -118,7 +118,7 @@ def _answer(service: str, find: str | _Find) -> Callable[[Any, Any, Any], pb.Ans
         field = _IN_PATH.get(type(request).__name__)
         arguments = {name: getattr(request, field or name) for name in one.in_path}
         arguments |= read_fields(one.accepted, request)
-        shown = one.answer(dict(context.invocation_metadata()), arguments)
+        shown = one.respond(dict(context.invocation_metadata()), arguments)
         if shown is None:
             return pb.Answer()
         return pb.Answer(json=shown if isinstance(shown, bytes) else orjson.dumps(shown))

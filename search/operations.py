@@ -5,7 +5,7 @@ import orjson
 from common.errors import Invalid
 from common.http.pagination import DEFAULT_LIMIT
 from hydration.shapes import TWEET_EXAMPLE
-from operations.declaring import Person, operation
+from operations.declaring import SignedIn, operation
 from search import selectors
 from search.index import WINDOW
 from search.serializers import SearchQuery, SearchSerializer
@@ -16,9 +16,9 @@ from search.serializers import SearchQuery, SearchSerializer
     scope="read",
     rate="search",
     query=SearchQuery,
-    answer=SearchSerializer,
+    response=SearchSerializer,
     errors=[422],
-    shows_named={
+    response_examples={
         "a page": {
             "query": "snow",
             "results": [{**TWEET_EXAMPLE, "score": 3.25}],
@@ -31,7 +31,7 @@ from search.serializers import SearchQuery, SearchSerializer
     },
 )
 def search(
-    person: Person,
+    caller: SignedIn,
     q: str,
     limit: int = DEFAULT_LIMIT,
     offset: int = 0,
@@ -47,7 +47,7 @@ def search(
     if offset + limit > WINDOW:
         message = f"offset + limit must be {WINDOW} at most; use cursor instead"
         raise Invalid.of_field("offset", message)
-    viewer_id = person.viewer_id
+    viewer_id = caller.viewer_id
     page = selectors.search(
         q, limit=limit, offset=offset, cursor=cursor, viewer_id=viewer_id, newest=sort == "newest"
     )

@@ -7,7 +7,7 @@ from accounts.presentation import show_person, show_suggestion, show_tag
 from common.http.pagination import DEFAULT_LIMIT
 from common.text.tags import require_hashtag
 from hydration.shapes import AUTHOR_EXAMPLE, Json
-from operations.declaring import Person, operation
+from operations.declaring import SignedIn, operation
 
 _TAG = {"tag": "snow", "following": True}
 
@@ -18,16 +18,18 @@ _TAG = {"tag": "snow", "following": True}
     tag="people",
     scope="read",
     query=shapes.SuggestionsQuery,
-    answer=shapes.SuggestionsAnswer,
-    shows={"suggestions": [{"user": related(), "friends": [AUTHOR_EXAMPLE], "num_friends": 1}]},
+    response=shapes.SuggestionsAnswer,
+    response_example={
+        "suggestions": [{"user": related(), "friends": [AUTHOR_EXAMPLE], "num_friends": 1}]
+    },
 )
-def suggest(person: Person, limit: int = DEFAULT_LIMIT) -> Json:
+def suggest(caller: SignedIn, limit: int = DEFAULT_LIMIT) -> Json:
     """Whom I may want to follow.
 
     Users whom those follow whom you follow. Leaves out whom you block, mute, follow or ask to
     follow.
     """
-    found = selectors.suggest(person.viewer_id, limit=limit)
+    found = selectors.suggest(caller.viewer_id, limit=limit)
     return {"suggestions": list(map(show_suggestion, found))}
 
 
@@ -37,16 +39,16 @@ def suggest(person: Person, limit: int = DEFAULT_LIMIT) -> Json:
     tag="people",
     scope="read",
     query=shapes.PeopleQuery,
-    answer=shapes.FoundUsersAnswer,
-    shows={"users": [related(following=True)]},
+    response=shapes.FoundUsersAnswer,
+    response_example={"users": [related(following=True)]},
 )
-def search_people(person: Person, q: str, limit: int = DEFAULT_LIMIT) -> Json:
+def search_people(caller: SignedIn, q: str, limit: int = DEFAULT_LIMIT) -> Json:
     """Find users by their names.
 
     For suggestions while one types. Users whom you follow come first. Names with one letter wrong
     come after those that fit.
     """
-    found = selectors.find_people(q, viewer_id=person.viewer_id, limit=limit)
+    found = selectors.find_people(q, viewer_id=caller.viewer_id, limit=limit)
     return {"users": list(map(show_person, found))}
 
 
@@ -55,18 +57,18 @@ def search_people(person: Person, q: str, limit: int = DEFAULT_LIMIT) -> Json:
     id="follow_hashtag",
     tag="follows",
     scope="follow",
-    answer=shapes.TagSerializer,
+    response=shapes.TagSerializer,
     errors=[422],
-    shows=_TAG,
+    response_example=_TAG,
 )
-def follow_tag(person: Person, tag: str) -> Json:
+def follow_tag(caller: SignedIn, tag: str) -> Json:
     """Follow a hashtag.
 
     Its public tweets, old and new, come into your feed. Case and accents do not matter. You can
     follow 100 hashtags.
     """
     folded = require_hashtag(tag)
-    services.follow_tag(user_id=person.viewer_id, tag=folded, name=tag)
+    services.follow_tag(user_id=caller.viewer_id, tag=folded, name=tag)
     return show_tag(folded, following=True)
 
 
@@ -75,13 +77,13 @@ def follow_tag(person: Person, tag: str) -> Json:
     id="unfollow_hashtag",
     tag="follows",
     scope="follow",
-    answer=shapes.TagSerializer,
-    shows=_TAG | {"following": False},
+    response=shapes.TagSerializer,
+    response_example=_TAG | {"following": False},
 )
-def unfollow_tag(person: Person, tag: str) -> Json:
+def unfollow_tag(caller: SignedIn, tag: str) -> Json:
     """Unfollow a hashtag."""
     folded = require_hashtag(tag)
-    services.unfollow_tag(user_id=person.viewer_id, tag=folded)
+    services.unfollow_tag(user_id=caller.viewer_id, tag=folded)
     return show_tag(folded, following=False)
 
 
@@ -90,13 +92,13 @@ def unfollow_tag(person: Person, tag: str) -> Json:
     id="list_followed_hashtags",
     tag="follows",
     scope="read",
-    answer=shapes.TagsAnswer,
-    shows={"tags": [_TAG | {"name": "Snow"}]},
+    response=shapes.TagsAnswer,
+    response_example={"tags": [_TAG | {"name": "Snow"}]},
 )
-def list_tags(person: Person) -> Json:
+def list_tags(caller: SignedIn) -> Json:
     """List the hashtags I follow.
 
     The last one first.
     """
-    names = selectors.get_tag_names(person.viewer_id)
+    names = selectors.get_tag_names(caller.viewer_id)
     return {"tags": [show_tag(tag) | {"name": name} for tag, name in names.items()]}

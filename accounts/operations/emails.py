@@ -5,16 +5,16 @@ from accounts import serializers as shapes
 from accounts.examples import ACCOUNT, TOKENS
 from accounts.presentation import show_account, show_email, show_tokens
 from hydration.shapes import Json
-from operations.declaring import Person, Stranger, operation
+from operations.declaring import NoToken, SignedIn, operation
 
 _EMAIL = {"email": "alice@example.com", "email_state": "confirmed", "new_email": None}
 _LINK = {"link": "WzkwNzMxMy…"}
 
 
-@operation("GET /users/me/email", tag="users", answer=shapes.EmailAnswer, shows=_EMAIL)
-def get_email(person: Person) -> Json:
+@operation("GET /users/me/email", tag="users", response=shapes.EmailAnswer, response_example=_EMAIL)
+def get_email(caller: SignedIn) -> Json:
     """Get my e-mail address."""
-    return show_email(selectors.get_account(person.viewer_id))
+    return show_email(selectors.get_account(caller.viewer_id))
 
 
 @operation(
@@ -22,36 +22,41 @@ def get_email(person: Person) -> Json:
     tag="users",
     rate="login",
     body=shapes.EmailBody,
-    answer=shapes.EmailAnswer,
+    response=shapes.EmailAnswer,
     errors=[403],
-    asks={"email": "alice@example.org", "password": "pass123"},
-    shows=_EMAIL | {"new_email": "alice@example.org"},
+    request_example={"email": "alice@example.org", "password": "pass123"},
+    response_example=_EMAIL | {"new_email": "alice@example.org"},
 )
-def change_email(person: Person, email: str, password: str) -> Json:
+def change_email(caller: SignedIn, email: str, password: str) -> Json:
     """Change my e-mail address.
 
     The new address gets a link, and the old one stays until that is confirmed. A wrong `password`
     is a 403.
     """
     user = services.change_email(
-        user_id=person.viewer_id, email=email, password=password, address=person.address
+        user_id=caller.viewer_id, email=email, password=password, address=caller.address
     )
     return show_email(user)
 
 
-@operation("DELETE /users/me/email/pending", tag="users", answer=shapes.EmailAnswer, shows=_EMAIL)
-def cancel_email_change(person: Person) -> Json:
+@operation(
+    "DELETE /users/me/email/pending",
+    tag="users",
+    response=shapes.EmailAnswer,
+    response_example=_EMAIL,
+)
+def cancel_email_change(caller: SignedIn) -> Json:
     """Cancel the change of my e-mail address."""
-    return show_email(services.cancel_email_change(user_id=person.viewer_id))
+    return show_email(services.cancel_email_change(user_id=caller.viewer_id))
 
 
 @operation("POST /users/me/email/resend", tag="users")
-def resend_confirmation(person: Person) -> None:
+def resend_confirmation(caller: SignedIn) -> None:
     """Get a link that confirms my e-mail address.
 
     It goes to the new address if a change is pending.
     """
-    services.resend_confirmation(user_id=person.viewer_id, address=person.address)
+    services.resend_confirmation(user_id=caller.viewer_id, address=caller.address)
 
 
 @operation(
@@ -59,22 +64,28 @@ def resend_confirmation(person: Person) -> None:
     tag="users",
     rate="login",
     body=shapes.LinkBody,
-    answer=shapes.SessionAnswer,
+    response=shapes.SessionAnswer,
     errors=[403, 409],
-    asks=_LINK,
-    shows={"user": ACCOUNT, **TOKENS},
+    request_example=_LINK,
+    response_example={"user": ACCOUNT, **TOKENS},
 )
-def confirm_email(person: Person, link: str) -> Json:
+def confirm_email(caller: SignedIn, link: str) -> Json:
     """Confirm my e-mail address by the mailed link.
 
     Starts a new session. If the address changes, all other sessions end.
     """
-    session = services.confirm_email(user_id=person.viewer_id, link=link)
+    session = services.confirm_email(user_id=caller.viewer_id, link=link)
     return {"user": show_account(session.user), **show_tokens(session.tokens)}
 
 
-@operation("POST /users/email/release", tag="users", rate="login", body=shapes.LinkBody, asks=_LINK)
-def release_email(stranger: Stranger, link: str) -> None:
+@operation(
+    "POST /users/email/release",
+    tag="users",
+    rate="login",
+    body=shapes.LinkBody,
+    request_example=_LINK,
+)
+def release_email(caller: NoToken, link: str) -> None:
     """Take my e-mail address off somebody else's account.
 
     Works while that account has not confirmed it. `POST /users/forgot` mails the link.

@@ -10,7 +10,7 @@ from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read
 from common.idempotency import key_header
 from common.ids import require_id
 from hydration.shapes import Json, example, show
-from operations.declaring import Person, operation
+from operations.declaring import SignedIn, operation
 
 _FILTER = example(shapes.FILTER)
 
@@ -19,15 +19,15 @@ _FILTER = example(shapes.FILTER)
     "GET /users/me/filters",
     scope="read",
     query=PageQuery,
-    answer=shapes.FiltersAnswer,
-    shows={"filters": [_FILTER], "next": None},
+    response=shapes.FiltersAnswer,
+    response_example={"filters": [_FILTER], "next": None},
 )
-def list_filters(person: Person, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
+def list_filters(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
     """List my muted words.
 
     The newest first, without those whose time is up.
     """
-    page = selectors.list_filters(person.viewer_id, cursor=read_cursor(cursor), limit=limit)
+    page = selectors.list_filters(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
     filters = [show(shapes.FILTER, one) for one in page.items]
     return {"filters": filters, "next": format_cursor(page.next)}
 
@@ -37,58 +37,58 @@ def list_filters(person: Person, cursor: str | None = None, limit: int = DEFAULT
     scope="write",
     body=shapes.FilterBody,
     headers=[key_header("answers with the same filter, as long as that exists")],
-    answer=shapes.FilterAnswer,
+    response=shapes.FilterAnswer,
     errors=[409],
-    asks={"phrase": "world cup", "action": "warn"},
-    shows={"filter": _FILTER},
+    request_example={"phrase": "world cup", "action": "warn"},
+    response_example={"filter": _FILTER},
 )
 def create_filter(
-    person: Person, idempotency_key: str | None = None, **fields: Unpack[FilterFields]
+    caller: SignedIn, idempotency_key: str | None = None, **fields: Unpack[FilterFields]
 ) -> Json:
     """Mute a word or phrase.
 
     It is looked for in the text, the warning, the alt texts and the poll of a tweet and of the
     tweet that it quotes. Your own tweets are never filtered. You can mute 200.
     """
-    return _show(services.create_filter(user_id=person.viewer_id, key=idempotency_key, **fields))
+    return _show(services.create_filter(user_id=caller.viewer_id, key=idempotency_key, **fields))
 
 
 @operation(
     "GET /users/me/filters/{filter_id}",
     scope="read",
-    answer=shapes.FilterAnswer,
-    shows={"filter": _FILTER},
+    response=shapes.FilterAnswer,
+    response_example={"filter": _FILTER},
 )
-def get_filter(person: Person, filter_id: str) -> Json:
+def get_filter(caller: SignedIn, filter_id: str) -> Json:
     """One of my muted words."""
-    return _show(selectors.get_filter(require_id(filter_id, "filter"), user_id=person.viewer_id))
+    return _show(selectors.get_filter(require_id(filter_id, "filter"), user_id=caller.viewer_id))
 
 
 @operation(
     "PATCH /users/me/filters/{filter_id}",
     scope="write",
     body=shapes.FilterChangesBody,
-    answer=shapes.FilterAnswer,
+    response=shapes.FilterAnswer,
     errors=[409],
-    asks={"duration": 0},
-    shows={"filter": _FILTER},
+    request_example={"duration": 0},
+    response_example={"filter": _FILTER},
 )
-def update_filter(person: Person, filter_id: str, **fields: Unpack[FilterFields]) -> Json:
+def update_filter(caller: SignedIn, filter_id: str, **fields: Unpack[FilterFields]) -> Json:
     """Change a muted word.
 
     Fields that are left out stay as they are.
     """
     id = require_id(filter_id, "filter")
-    return _show(services.update_filter(user_id=person.viewer_id, filter_id=id, **fields))
+    return _show(services.update_filter(user_id=caller.viewer_id, filter_id=id, **fields))
 
 
 @operation("DELETE /users/me/filters/{filter_id}", scope="write")
-def delete_filter(person: Person, filter_id: str) -> None:
+def delete_filter(caller: SignedIn, filter_id: str) -> None:
     """Unmute a word.
 
     The tweets and notifications that it hid are shown again.
     """
-    services.delete_filter(user_id=person.viewer_id, filter_id=require_id(filter_id, "filter"))
+    services.delete_filter(user_id=caller.viewer_id, filter_id=require_id(filter_id, "filter"))
 
 
 def _show(row: Filter) -> Json:

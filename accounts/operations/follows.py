@@ -11,7 +11,7 @@ from common.errors import NotFound
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, read_cursor
 from common.ids import require_id
 from hydration.shapes import USER_EXAMPLE, Json, example
-from operations.declaring import Person, Visitor, operation
+from operations.declaring import OptionalAuth, SignedIn, operation
 
 _FOLLOW = example(shapes.FOLLOW)
 
@@ -21,13 +21,13 @@ _FOLLOW = example(shapes.FOLLOW)
     tag="follows",
     scope="follow",
     body=shapes.FollowBody,
-    answer=shapes.FollowAnswer,
+    response=shapes.FollowAnswer,
     errors=[403, 404],
-    asks={"following_id": USER_EXAMPLE["id"]},
-    shows={"message": "following", "follow": _FOLLOW},
-    shows_named={"locked": {"message": "requested", "follow": None}},
+    request_example={"following_id": USER_EXAMPLE["id"]},
+    response_example={"message": "following", "follow": _FOLLOW},
+    response_examples={"locked": {"message": "requested", "follow": None}},
 )
-def follow(person: Person, following_id: str) -> Json:
+def follow(caller: SignedIn, following_id: str) -> Json:
     """Follow a user.
 
     Idempotent. A locked account must accept the request first: then `message` is `requested` and
@@ -35,39 +35,39 @@ def follow(person: Person, following_id: str) -> Json:
     changes it); beyond that, the response is a 422.
     """
     target_id = require_id(following_id, "user")
-    made = services.follow(follower_id=person.viewer_id, following_id=target_id)
+    made = services.follow(follower_id=caller.viewer_id, following_id=target_id)
     if made is None:
         return {"message": "requested", "follow": None}
     return {"message": "following", "follow": show_follow(selectors.as_follow(made))}
 
 
 @operation("DELETE /follow/{following_id}", tag="follows", scope="follow")
-def unfollow(person: Person, following_id: str) -> None:
+def unfollow(caller: SignedIn, following_id: str) -> None:
     """Unfollow a user.
 
     Also withdraws a request.
     """
     target_id = require_id(following_id, "user")
-    services.unfollow(follower_id=person.viewer_id, following_id=target_id)
+    services.unfollow(follower_id=caller.viewer_id, following_id=target_id)
 
 
 @changes_person(
     "POST /users/{name}/follow", related(following=True), tag="follows", errors=[400, 403, 422]
 )
-def follow_user(person: Person, name: str) -> Json:
+def follow_user(caller: SignedIn, name: str) -> Json:
     """Follow a user, and get the user.
 
     By id or username. Of a locked account, `relation.requested` is true until it accepts.
     """
     return act(
         lambda user_id, target_id: services.follow(follower_id=user_id, following_id=target_id),
-        person,
+        caller,
         name,
     )
 
 
 @changes_person("DELETE /users/{name}/follow", related(), tag="follows")
-def unfollow_user(person: Person, name: str) -> Json:
+def unfollow_user(caller: SignedIn, name: str) -> Json:
     """Unfollow a user, and get the user.
 
     By id or username. Also withdraws a request. Unfollowing twice is the same as once.
@@ -77,7 +77,7 @@ def unfollow_user(person: Person, name: str) -> Json:
         with suppress(NotFound):
             services.unfollow(follower_id=user_id, following_id=target_id)
 
-    return act(write, person, name)
+    return act(write, caller, name)
 
 
 @operation(
@@ -85,15 +85,15 @@ def unfollow_user(person: Person, name: str) -> Json:
     tag="follows",
     scope="read",
     query=PageQuery,
-    answer=shapes.FollowsAnswer,
-    shows={"result": [_FOLLOW | {"user": PERSON}], "next": None},
+    response=shapes.FollowsAnswer,
+    response_example={"result": [_FOLLOW | {"user": PERSON}], "next": None},
 )
-def list_followers(person: Person, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
+def list_followers(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
     """List my followers.
 
     Newest follow first, each with its user.
     """
-    return _list_own("follower_id", person, cursor, limit)
+    return _list_own("follower_id", caller, cursor, limit)
 
 
 @operation(
@@ -101,19 +101,19 @@ def list_followers(person: Person, cursor: str | None = None, limit: int = DEFAU
     tag="follows",
     scope="read",
     query=PageQuery,
-    answer=shapes.FollowsAnswer,
-    shows={"result": [_FOLLOW | {"user": PERSON}], "next": None},
+    response=shapes.FollowsAnswer,
+    response_example={"result": [_FOLLOW | {"user": PERSON}], "next": None},
 )
-def list_following(person: Person, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
+def list_following(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
     """List the users I follow.
 
     Newest follow first, each with its user.
     """
-    return _list_own("following_id", person, cursor, limit)
+    return _list_own("following_id", caller, cursor, limit)
 
 
-def _list_own(listed: selectors.Side, person: Person, cursor: str | None, limit: int) -> Json:
-    me = person.viewer_id
+def _list_own(listed: selectors.Side, caller: SignedIn, cursor: str | None, limit: int) -> Json:
+    me = caller.viewer_id
     last = read_cursor(cursor)
     return show_follows(
         selectors.list_follows(me, listed=listed, viewer_id=me, cursor=last, limit=limit)
@@ -122,30 +122,30 @@ def _list_own(listed: selectors.Side, person: Person, cursor: str | None, limit:
 
 @lists_people("GET /users/{name}/followers", PERSON, id="list_followers_of_user", tag="follows")
 def list_followers_of(
-    visitor: Visitor, name: str, cursor: str | None = None, limit: int = DEFAULT_LIMIT
+    caller: OptionalAuth, name: str, cursor: str | None = None, limit: int = DEFAULT_LIMIT
 ) -> Json:
     """List a user's followers.
 
     Newest follow first.
     """
-    return _list_of("follower_id", visitor, name, cursor, limit)
+    return _list_of("follower_id", caller, name, cursor, limit)
 
 
 @lists_people("GET /users/{name}/following", PERSON, id="list_following_of_user", tag="follows")
 def list_following_of(
-    visitor: Visitor, name: str, cursor: str | None = None, limit: int = DEFAULT_LIMIT
+    caller: OptionalAuth, name: str, cursor: str | None = None, limit: int = DEFAULT_LIMIT
 ) -> Json:
     """List the users that a user follows.
 
     Newest follow first.
     """
-    return _list_of("following_id", visitor, name, cursor, limit)
+    return _list_of("following_id", caller, name, cursor, limit)
 
 
 def _list_of(
-    listed: selectors.Side, visitor: Visitor, name: str, cursor: str | None, limit: int
+    listed: selectors.Side, caller: OptionalAuth, name: str, cursor: str | None, limit: int
 ) -> Json:
-    viewer_id = visitor.viewer_id
+    viewer_id = caller.viewer_id
     user = selectors.get_person(name, viewer_id=viewer_id).user
     last = read_cursor(cursor)
     return show_users(

@@ -12,7 +12,7 @@ from common.http.pagination import DEFAULT_LIMIT, format_cursor, read_cursor
 from common.idempotency import key_header
 from common.ids import parse_id, require_id
 from hydration.shapes import Json, example
-from operations.declaring import Person, operation
+from operations.declaring import SignedIn, operation
 
 _LIST = example(shapes.LIST)
 
@@ -22,11 +22,11 @@ _LIST = example(shapes.LIST)
     tag="people",
     scope="read",
     query=shapes.ListsQuery,
-    answer=shapes.ListsAnswer,
-    shows={"lists": [_LIST], "next": None},
+    response=shapes.ListsAnswer,
+    response_example={"lists": [_LIST], "next": None},
 )
 def list_lists(
-    person: Person,
+    caller: SignedIn,
     member_id: str | None = None,
     cursor: str | None = None,
     limit: int = DEFAULT_LIMIT,
@@ -36,7 +36,7 @@ def list_lists(
     The newest first.
     """
     page = selectors.list_lists(
-        person.viewer_id,
+        caller.viewer_id,
         member_id=None if member_id is None else parse_id(member_id) or 0,
         cursor=read_cursor(cursor),
         limit=limit,
@@ -50,29 +50,29 @@ def list_lists(
     scope="write",
     body=shapes.ListBody,
     headers=[key_header("answers with the same list, as long as that exists")],
-    answer=shapes.ListAnswer,
+    response=shapes.ListAnswer,
     errors=[409],
-    asks={"name": _LIST["name"]},
-    shows={"list": _LIST},
+    request_example={"name": _LIST["name"]},
+    response_example={"list": _LIST},
 )
-def create_list(person: Person, name: str, idempotency_key: str | None = None) -> Json:
+def create_list(caller: SignedIn, name: str, idempotency_key: str | None = None) -> Json:
     """Make a list of people.
 
     Only you see it. You can have 50.
     """
-    return _show(services.create_list(user_id=person.viewer_id, name=name, key=idempotency_key))
+    return _show(services.create_list(user_id=caller.viewer_id, name=name, key=idempotency_key))
 
 
 @operation(
     "GET /lists/{list_id}",
     tag="people",
     scope="read",
-    answer=shapes.ListAnswer,
-    shows={"list": _LIST},
+    response=shapes.ListAnswer,
+    response_example={"list": _LIST},
 )
-def get_list(person: Person, list_id: str) -> Json:
+def get_list(caller: SignedIn, list_id: str) -> Json:
     """One of my lists."""
-    return _show(selectors.get_list(require_id(list_id, "list"), user_id=person.viewer_id))
+    return _show(selectors.get_list(require_id(list_id, "list"), user_id=caller.viewer_id))
 
 
 @operation(
@@ -80,28 +80,28 @@ def get_list(person: Person, list_id: str) -> Json:
     tag="people",
     scope="write",
     body=shapes.ListChangesBody,
-    answer=shapes.ListAnswer,
+    response=shapes.ListAnswer,
     errors=[409],
-    asks={"name": _LIST["name"]},
-    shows={"list": _LIST},
+    request_example={"name": _LIST["name"]},
+    response_example={"list": _LIST},
 )
-def rename_list(person: Person, list_id: str, name: str | None = None) -> Json:
+def rename_list(caller: SignedIn, list_id: str, name: str | None = None) -> Json:
     """Rename a list."""
     id = require_id(list_id, "list")
     if name is None:
-        return _show(selectors.get_list(id, user_id=person.viewer_id))
-    return _show(services.rename_list(user_id=person.viewer_id, list_id=id, name=name))
+        return _show(selectors.get_list(id, user_id=caller.viewer_id))
+    return _show(services.rename_list(user_id=caller.viewer_id, list_id=id, name=name))
 
 
 @operation("DELETE /lists/{list_id}", tag="people", scope="write")
-def delete_list(person: Person, list_id: str) -> None:
+def delete_list(caller: SignedIn, list_id: str) -> None:
     """Delete a list."""
-    services.delete_list(user_id=person.viewer_id, list_id=require_id(list_id, "list"))
+    services.delete_list(user_id=caller.viewer_id, list_id=require_id(list_id, "list"))
 
 
 @lists_people("GET /lists/{list_id}/members", related(), query=shapes.MembersQuery)
 def list_members(
-    person: Person,
+    caller: SignedIn,
     list_id: str,
     among: str | None = None,
     cursor: str | None = None,
@@ -113,7 +113,7 @@ def list_members(
     """
     page = selectors.list_members(
         require_id(list_id, "list"),
-        user_id=person.viewer_id,
+        user_id=caller.viewer_id,
         among=None if among is None else [parse_id(id) or 0 for id in among.split(",")],
         cursor=read_cursor(cursor),
         limit=limit,
@@ -122,22 +122,22 @@ def list_members(
 
 
 @changes_person("POST /lists/{list_id}/members/{name}", related(), scope="write", errors=[403, 422])
-def add_member(person: Person, list_id: str, name: str) -> Json:
+def add_member(caller: SignedIn, list_id: str, name: str) -> Json:
     """Add a user to a list.
 
     By id or username, followed or not. The user is not told. A list holds 500 people. A block takes
     both users off each other's lists.
     """
-    return act(services.add_member, person, name, list_id=require_id(list_id, "list"))
+    return act(services.add_member, caller, name, list_id=require_id(list_id, "list"))
 
 
 @changes_person("DELETE /lists/{list_id}/members/{name}", related(), scope="write")
-def remove_member(person: Person, list_id: str, name: str) -> Json:
+def remove_member(caller: SignedIn, list_id: str, name: str) -> Json:
     """Take a user off a list.
 
     A user who is not on it is no error.
     """
-    return act(services.remove_member, person, name, list_id=require_id(list_id, "list"))
+    return act(services.remove_member, caller, name, list_id=require_id(list_id, "list"))
 
 
 def _show(row: PeopleList) -> Json:

@@ -9,36 +9,36 @@ from accounts.operations.shared import act, changes_person, defend, lists_people
 from accounts.presentation import show_people
 from common.http.pagination import DEFAULT_LIMIT, Page, read_cursor
 from hydration.shapes import Json
-from operations.declaring import Person
+from operations.declaring import SignedIn
 
 
 @changes_person("POST /users/{name}/block", related(blocking=True), errors=[400])
-def block(person: Person, name: str) -> Json:
+def block(caller: SignedIn, name: str) -> Json:
     """Block a user.
 
     By id or username. Neither of you sees the other then, and you no longer follow each other. The
     user is not told.
     """
-    return defend(services.block, person, name)
+    return defend(services.block, caller, name)
 
 
 @changes_person("DELETE /users/{name}/block", related(), errors=[400])
-def unblock(person: Person, name: str) -> Json:
+def unblock(caller: SignedIn, name: str) -> Json:
     """Unblock a user.
 
     You do not follow each other again.
     """
-    return defend(services.unblock, person, name)
+    return defend(services.unblock, caller, name)
 
 
 @changes_person(
     "POST /users/{name}/mute",
     related(muting=True, muted_until="2026-11-24T07:30:00.000Z"),
     body=shapes.MuteBody,
-    asks={"duration": 86400, "notifications": False},
+    request_example={"duration": 86400, "notifications": False},
 )
 def mute(
-    person: Person, name: str, duration: int | None = None, notifications: bool | None = None
+    caller: SignedIn, name: str, duration: int | None = None, notifications: bool | None = None
 ) -> Json:
     """Mute a user.
 
@@ -47,13 +47,13 @@ def mute(
     """
     given = {"duration": duration, "notifications": notifications}
     options = {option: value for option, value in given.items() if value is not None}
-    return defend(services.mute, person, name, **options)
+    return defend(services.mute, caller, name, **options)
 
 
 @changes_person("DELETE /users/{name}/mute", related(), errors=[400])
-def unmute(person: Person, name: str) -> Json:
+def unmute(caller: SignedIn, name: str) -> Json:
     """Unmute a user."""
-    return defend(services.unmute, person, name)
+    return defend(services.unmute, caller, name)
 
 
 @changes_person(
@@ -61,23 +61,23 @@ def unmute(person: Person, name: str) -> Json:
     related(note="met in Oslo"),
     scope="write",
     body=shapes.NoteBody,
-    asks={"note": "met in Oslo"},
+    request_example={"note": "met in Oslo"},
 )
-def write_note(person: Person, name: str, note: str) -> Json:
+def write_note(caller: SignedIn, name: str, note: str) -> Json:
     """Write a note about a user.
 
     By id or username. Only you can read it, in the user's `relation`.
     """
-    return defend(services.write_note, person, name, note=note)
+    return defend(services.write_note, caller, name, note=note)
 
 
 @changes_person("DELETE /users/me/followers/{name}", related(), errors=[400])
-def remove_follower(person: Person, name: str) -> Json:
+def remove_follower(caller: SignedIn, name: str) -> Json:
     """Remove a follower.
 
     By id or username. The user is not told, and may follow you again.
     """
-    return act(services.remove_follower, person, name)
+    return act(services.remove_follower, caller, name)
 
 
 @changes_person(
@@ -86,55 +86,55 @@ def remove_follower(person: Person, name: str) -> Json:
     id="accept_follow_request",
     errors=[400],
 )
-def accept_request(person: Person, name: str) -> Json:
+def accept_request(caller: SignedIn, name: str) -> Json:
     """Accept a request to follow me.
 
     By id or username. A 404 if the user does not ask to follow you.
     """
-    return act(services.accept_request, person, name)
+    return act(services.accept_request, caller, name)
 
 
 @changes_person(
     "DELETE /users/me/follow-requests/{name}", related(), id="refuse_follow_request", errors=[400]
 )
-def refuse_request(person: Person, name: str) -> Json:
+def refuse_request(caller: SignedIn, name: str) -> Json:
     """Refuse a request to follow me.
 
     By id or username. The user may ask again.
     """
-    return act(services.refuse_request, person, name)
+    return act(services.refuse_request, caller, name)
 
 
 @lists_people("GET /users/me/blocks", related(blocking=True))
-def list_blocks(person: Person, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
+def list_blocks(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
     """List the users I block.
 
     The last one first. Only you can read the list.
     """
-    return _list(selectors.list_blocked, person, cursor, limit)
+    return _list(selectors.list_blocked, caller, cursor, limit)
 
 
 @lists_people("GET /users/me/mutes", related(muting=True))
-def list_mutes(person: Person, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
+def list_mutes(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
     """List the users I mute.
 
     The last one first. Only you can read the list.
     """
-    return _list(selectors.list_muted, person, cursor, limit)
+    return _list(selectors.list_muted, caller, cursor, limit)
 
 
 @lists_people("GET /users/me/follow-requests", related(requested_by=True))
 def list_follow_requests(
-    person: Person, cursor: str | None = None, limit: int = DEFAULT_LIMIT
+    caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT
 ) -> Json:
     """List the users who ask to follow me.
 
     The last one first. Only you can read the list.
     """
-    return _list(selectors.list_requesters, person, cursor, limit)
+    return _list(selectors.list_requesters, caller, cursor, limit)
 
 
 def _list(
-    find: Callable[..., Page[selectors.Person]], person: Person, cursor: str | None, limit: int
+    find: Callable[..., Page[selectors.Person]], caller: SignedIn, cursor: str | None, limit: int
 ) -> Json:
-    return show_people(find(person.viewer_id, cursor=read_cursor(cursor), limit=limit))
+    return show_people(find(caller.viewer_id, cursor=read_cursor(cursor), limit=limit))

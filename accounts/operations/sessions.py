@@ -6,7 +6,7 @@ from accounts.examples import ACCOUNT, TOKENS
 from accounts.presentation import show_account, show_tokens
 from accounts.services.sessions import Session
 from hydration.shapes import Json
-from operations.declaring import Person, Stranger, operation
+from operations.declaring import NoToken, SignedIn, operation
 
 _CREDENTIALS = {"email": "alice@example.com", "password": "pass123"}
 
@@ -22,24 +22,22 @@ def _find_session(body: Json) -> str | None:
     tag="sessions",
     rate="register",
     body=shapes.RegisterBody,
-    answer=shapes.SessionAnswer,
+    response=shapes.SessionAnswer,
     is_unfinished=lambda answer: "awaits_approval" in answer,
-    unfinished_answer=shapes.ApplicationAnswer,
+    unfinished_response=shapes.ApplicationAnswer,
     errors=[403, 409],
-    asks={"email": "alice@example.com", "username": "alice", "password": "pass123"},
-    shows={"user": ACCOUNT, **TOKENS},
-    shows_named={"application": {"awaits_approval": True}},
+    request_example={"email": "alice@example.com", "username": "alice", "password": "pass123"},
+    response_example={"user": ACCOUNT, **TOKENS},
+    response_examples={"application": {"awaits_approval": True}},
 )
-def register(
-    stranger: Stranger, email: str, username: str, password: str, reason: str = ""
-) -> Json:
+def register(caller: NoToken, email: str, username: str, password: str, reason: str = "") -> Json:
     """Register.
 
     Where registration is by approval, the answer is a 202 without tokens. Where it is closed, the
     answer is a 403. `GET /site` says which it is.
     """
     session = services.register(
-        email=email, username=username, password=password, reason=reason, address=stranger.address
+        email=email, username=username, password=password, reason=reason, address=caller.address
     )
     return _show(session) if session else {"awaits_approval": True}
 
@@ -49,14 +47,14 @@ def register(
     tag="sessions",
     rate="login",
     body=shapes.LoginBody,
-    answer=shapes.SessionAnswer,
+    response=shapes.SessionAnswer,
     errors=[401],
-    asks=_CREDENTIALS,
-    shows={"user": ACCOUNT, **TOKENS},
+    request_example=_CREDENTIALS,
+    response_example={"user": ACCOUNT, **TOKENS},
 )
-def log_in(stranger: Stranger, email: str, password: str) -> Json:
+def log_in(caller: NoToken, email: str, password: str) -> Json:
     """Log in."""
-    return _show(services.log_in(email=email, password=password, address=stranger.address))
+    return _show(services.log_in(email=email, password=password, address=caller.address))
 
 
 @operation(
@@ -64,17 +62,17 @@ def log_in(stranger: Stranger, email: str, password: str) -> Json:
     tag="moderation",
     rate="login",
     body=shapes.LoginBody,
-    answer=shapes.SuspensionAnswer,
+    response=shapes.SuspensionAnswer,
     errors=[401],
-    asks=_CREDENTIALS,
-    shows={"token": "OTEy…"},
+    request_example=_CREDENTIALS,
+    response_example={"token": "OTEy…"},
 )
-def log_in_suspended(stranger: Stranger, email: str, password: str) -> Json:
+def log_in_suspended(caller: NoToken, email: str, password: str) -> Json:
     """Log in while suspended.
 
     The token only reads and answers moderators' actions.
     """
-    token = services.log_in_suspended(email=email, password=password, address=stranger.address)
+    token = services.log_in_suspended(email=email, password=password, address=caller.address)
     return {"token": token}
 
 
@@ -83,12 +81,12 @@ def log_in_suspended(stranger: Stranger, email: str, password: str) -> Json:
     tag="sessions",
     counts_for=_find_session,
     body=shapes.RefreshBody,
-    answer=shapes.TokensAnswer,
+    response=shapes.TokensAnswer,
     errors=[401],
-    asks={"refresh": TOKENS["refresh"]},
-    shows=TOKENS,
+    request_example={"refresh": TOKENS["refresh"]},
+    response_example=TOKENS,
 )
-def refresh_session(stranger: Stranger, refresh: str) -> Json:
+def refresh_session(caller: NoToken, refresh: str) -> Json:
     """Get a new pair of tokens.
 
     Spends the refresh token. The same request within 30 seconds gets the same successor, while that
@@ -103,9 +101,9 @@ def refresh_session(stranger: Stranger, refresh: str) -> Json:
     counts_for=_find_session,
     body=shapes.RefreshBody,
     errors=[401],
-    asks={"refresh": TOKENS["refresh"]},
+    request_example={"refresh": TOKENS["refresh"]},
 )
-def log_out(stranger: Stranger, refresh: str) -> None:
+def log_out(caller: NoToken, refresh: str) -> None:
     """Log out.
 
     Ends the session of the refresh token, with its access tokens.
@@ -117,12 +115,12 @@ def log_out(stranger: Stranger, refresh: str) -> None:
     "GET /hello",
     tag="sessions",
     scope="read",
-    answer=shapes.HelloAnswer,
-    shows={"message": "Hello, alice"},
+    response=shapes.HelloAnswer,
+    response_example={"message": "Hello, alice"},
 )
-def hello(person: Person) -> Json:
+def hello(caller: SignedIn) -> Json:
     """Try a token."""
-    return {"message": f"Hello, {person.username}"}
+    return {"message": f"Hello, {caller.username}"}
 
 
 @operation(
@@ -131,18 +129,18 @@ def hello(person: Person) -> Json:
     rate="login",
     body=shapes.PasswordBody,
     errors=[403],
-    asks={"password": "pass123", "new_password": "correct horse"},
+    request_example={"password": "pass123", "new_password": "correct horse"},
 )
-def change_password(person: Person, password: str, new_password: str) -> None:
+def change_password(caller: SignedIn, password: str, new_password: str) -> None:
     """Change the password.
 
     Ends all sessions, the current one included. A wrong `password` is a 403.
     """
     services.change_password(
-        user_id=person.viewer_id,
+        user_id=caller.viewer_id,
         password=password,
         new_password=new_password,
-        address=person.address,
+        address=caller.address,
     )
 
 
@@ -151,9 +149,9 @@ def change_password(person: Person, password: str, new_password: str) -> None:
     tag="sessions",
     rate="forgot",
     body=shapes.ForgotBody,
-    asks={"email": "alice@example.com"},
+    request_example={"email": "alice@example.com"},
 )
-def forgot_password(stranger: Stranger, email: str) -> None:
+def forgot_password(caller: NoToken, email: str) -> None:
     """Get a link for a forgotten password.
 
     By e-mail. The answer does not say whether the address has an account.
@@ -166,11 +164,11 @@ def forgot_password(stranger: Stranger, email: str) -> None:
     tag="sessions",
     rate="login",
     body=shapes.ResetBody,
-    answer=shapes.SessionAnswer,
-    asks={"link": "WzkwNzMxMy…", "new_password": "correct horse"},
-    shows={"user": ACCOUNT, **TOKENS},
+    response=shapes.SessionAnswer,
+    request_example={"link": "WzkwNzMxMy…", "new_password": "correct horse"},
+    response_example={"user": ACCOUNT, **TOKENS},
 )
-def reset_password(stranger: Stranger, link: str, new_password: str) -> Json:
+def reset_password(caller: NoToken, link: str, new_password: str) -> Json:
     """Choose a new password by the mailed link.
 
     Ends all sessions and starts a new one. The link works once, within an hour, unless the password
@@ -180,12 +178,12 @@ def reset_password(stranger: Stranger, link: str, new_password: str) -> Json:
 
 
 @operation("DELETE /users/me/sessions", tag="sessions")
-def end_sessions(person: Person) -> None:
+def end_sessions(caller: SignedIn) -> None:
     """Log out everywhere.
 
     Ends all sessions, the current one included.
     """
-    services.end_sessions(user_id=person.viewer_id)
+    services.end_sessions(user_id=caller.viewer_id)
 
 
 def _show(session: Session) -> Json:

@@ -8,7 +8,7 @@ from accounts import serializers as shapes
 from accounts.presentation import show_person
 from common.http.pagination import PageQuery
 from hydration.shapes import Json
-from operations.declaring import Declare, Options, Person, operation
+from operations.declaring import Declare, Options, SignedIn, operation
 
 
 def changes_person(route: str, shown: Json, **options: Unpack[Options]) -> Declare:
@@ -16,8 +16,8 @@ def changes_person(route: str, shown: Json, **options: Unpack[Options]) -> Decla
     shared: Options = {
         "tag": "people",
         "scope": "follow",
-        "answer": shapes.UserAnswer,
-        "shows": {"user": shown},
+        "response": shapes.UserAnswer,
+        "response_example": {"user": shown},
     }
     return operation(route, **(shared | options))
 
@@ -28,26 +28,26 @@ def lists_people(route: str, shown: Json, **options: Unpack[Options]) -> Declare
         "tag": "people",
         "scope": "read",
         "query": PageQuery,
-        "answer": shapes.UsersAnswer,
-        "shows": {"users": [shown], "next": None},
+        "response": shapes.UsersAnswer,
+        "response_example": {"users": [shown], "next": None},
     }
     return operation(route, **(shared | options))
 
 
 def act(
     write: Callable[..., object],
-    person: Person,
+    caller: SignedIn,
     name: str,
     *,
     was_defence: bool = False,
     **options: Any,
 ) -> Json:
     target_id = selectors.get_user(name).id
-    write(user_id=person.viewer_id, target_id=target_id, **options)
-    found = selectors.get_profile(name, viewer_id=person.viewer_id, was_defence=was_defence)
+    write(user_id=caller.viewer_id, target_id=target_id, **options)
+    found = selectors.get_profile(name, viewer_id=caller.viewer_id, was_defence=was_defence)
     return {"user": show_person(found)}
 
 
-def defend(write: Callable[..., object], person: Person, name: str, **options: Any) -> Json:
+def defend(write: Callable[..., object], caller: SignedIn, name: str, **options: Any) -> Json:
     """Blocked users may do this to those who block them, too: defence, and what only they see."""
-    return act(write, person, name, was_defence=True, **options)
+    return act(write, caller, name, was_defence=True, **options)

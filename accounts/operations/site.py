@@ -5,22 +5,22 @@ from django.conf import settings
 from accounts import demo, mails, selectors
 from accounts import serializers as shapes
 from hydration.shapes import Json
-from operations.declaring import Visitor, operation
+from operations.declaring import OptionalAuth, operation
 
 
 @operation(
     "GET /site",
     tag="sessions",
     scope="read",
-    answer=shapes.SiteAnswer,
-    shows={
+    response=shapes.SiteAnswer,
+    response_example={
         "registration": "open",
         "sends_email": True,
         "pages": {"rules": "Be kind."},
         "is_demo": False,
     },
 )
-def get_site(visitor: Visitor) -> Json:
+def get_site(caller: OptionalAuth) -> Json:
     """Get the site's rules, and how to register."""
     return {
         "registration": settings.REGISTRATION,

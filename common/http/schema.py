@@ -106,7 +106,7 @@ def request_example(value: object, media_type: str | None = None) -> OpenApiExam
     return OpenApiExample("request", value=value, request_only=True, media_type=media_type)
 
 
-def answer_example(value: object, name: str = "answer", status: int = 200) -> OpenApiExample:
+def response_example(value: object, name: str = "answer", status: int = 200) -> OpenApiExample:
     return OpenApiExample(name, value=value, response_only=True, status_codes=[str(status)])
 
 

@@ -11,7 +11,7 @@ from common.ids import parse_id, require_id
 from common.times import format_time, parse_time
 from grpc_services.clients import media
 from hydration.shapes import TWEET_EXAMPLE, Json
-from operations.declaring import Person, operation
+from operations.declaring import SignedIn, operation
 from tweets import draft_serializers as shapes
 from tweets import examples
 from tweets.models import Draft
@@ -51,13 +51,13 @@ class Given(TypedDict, total=False):
     scope="write",
     headers=[_POSTS_ONCE],
     body=shapes.ThreadBody,
-    answer=shapes.PostedAnswer,
+    response=shapes.PostedAnswer,
     errors=[403, 404],
-    asks=_PARTS,
-    shows=_POSTED,
+    request_example=_PARTS,
+    response_example=_POSTED,
 )
 def post_thread(
-    person: Person,
+    caller: SignedIn,
     parts: list[Json],
     reply_to: str | None = None,
     visibility: str | None = None,
@@ -68,13 +68,13 @@ def post_thread(
     Each part answers the one before it, and counts for the rate of tweets.
     """
     ids = threads.post_thread(
-        user_id=person.viewer_id,
+        user_id=caller.viewer_id,
         parts=parts,
         reply_to=parse_id(reply_to or ""),
         visibility=visibility or "",
         idempotency_key=idempotency_key,
     )
-    return show_posted(ids, viewer_id=person.viewer_id)
+    return show_posted(ids, viewer_id=caller.viewer_id)
 
 
 @operation(
@@ -82,17 +82,19 @@ def post_thread(
     scope="write",
     headers=[_SAVES_ONCE],
     body=shapes.ThreadBody,
-    answer=shapes.DraftAnswer,
+    response=shapes.DraftAnswer,
     errors=[404],
-    asks=_PARTS,
-    shows={"draft": _DRAFT},
+    request_example=_PARTS,
+    response_example={"draft": _DRAFT},
 )
-def save_draft(person: Person, idempotency_key: str | None = None, **given: Unpack[Given]) -> Json:
+def save_draft(
+    caller: SignedIn, idempotency_key: str | None = None, **given: Unpack[Given]
+) -> Json:
     """Save a tweet or a thread as a draft.
 
     Its uploads are kept as long as the draft.
     """
-    return _save(person, idempotency_key, given)
+    return _save(caller, idempotency_key, given)
 
 
 @operation(
@@ -100,31 +102,31 @@ def save_draft(person: Person, idempotency_key: str | None = None, **given: Unpa
     scope="write",
     headers=[_SAVES_ONCE],
     body=shapes.ScheduleBody,
-    answer=shapes.DraftAnswer,
+    response=shapes.DraftAnswer,
     errors=[403, 404],
-    asks=_PARTS | _TIME,
-    shows={"draft": _DRAFT | _TIME},
+    request_example=_PARTS | _TIME,
+    response_example={"draft": _DRAFT | _TIME},
 )
-def schedule(person: Person, idempotency_key: str | None = None, **given: Unpack[Given]) -> Json:
+def schedule(caller: SignedIn, idempotency_key: str | None = None, **given: Unpack[Given]) -> Json:
     """Schedule a tweet or a thread.
 
     It is a draft with a time: `/users/me/drafts/{draft_id}` changes and deletes it. A poll begins
     when it is posted. If it is refused then, it stays a draft with a `failure`, and you get the
     notification `draft_failed`.
     """
-    return _save(person, idempotency_key, given)
+    return _save(caller, idempotency_key, given)
 
 
 @operation(
     "GET /users/me/drafts",
     scope="read",
     query=PageQuery,
-    answer=shapes.DraftsAnswer,
-    shows={"drafts": [_DRAFT], "next": None},
+    response=shapes.DraftsAnswer,
+    response_example={"drafts": [_DRAFT], "next": None},
 )
-def list_drafts(person: Person, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> Json:
+def list_drafts(caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> Json:
     """One's drafts without a time, the last changed first."""
-    page = selectors.list_unscheduled(person.viewer_id, cursor=read_cursor(cursor), limit=limit)
+    page = selectors.list_unscheduled(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
     return {"drafts": _show(page.items), "next": format_cursor(page.next)}
 
 
@@ -132,51 +134,51 @@ def list_drafts(person: Person, cursor: Cursor = None, limit: int = DEFAULT_LIMI
     "GET /users/me/scheduled",
     scope="read",
     query=PageQuery,
-    answer=shapes.ScheduledAnswer,
-    shows={"scheduled": [_DRAFT | _TIME], "next": None},
+    response=shapes.ScheduledAnswer,
+    response_example={"scheduled": [_DRAFT | _TIME], "next": None},
 )
-def list_scheduled(person: Person, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> Json:
+def list_scheduled(caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> Json:
     """One's scheduled drafts, the soonest first."""
-    page = selectors.list_scheduled(person.viewer_id, cursor=read_cursor(cursor), limit=limit)
+    page = selectors.list_scheduled(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
     return {"scheduled": _show(page.items), "next": format_cursor(page.next)}
 
 
 @operation(
     "GET /users/me/drafts/{draft_id}",
     scope="read",
-    answer=shapes.DraftAnswer,
-    shows={"draft": _DRAFT},
+    response=shapes.DraftAnswer,
+    response_example={"draft": _DRAFT},
 )
-def get_draft(person: Person, draft_id: str) -> Json:
+def get_draft(caller: SignedIn, draft_id: str) -> Json:
     """One's draft, scheduled or not."""
-    return _show_one(selectors.get_own(require_id(draft_id, "draft"), user_id=person.viewer_id))
+    return _show_one(selectors.get_own(require_id(draft_id, "draft"), user_id=caller.viewer_id))
 
 
 @operation(
     "PATCH /users/me/drafts/{draft_id}",
     scope="write",
     body=shapes.DraftChangesBody,
-    answer=shapes.DraftAnswer,
+    response=shapes.DraftAnswer,
     errors=[403, 409],
-    asks=_TIME,
-    shows={"draft": _DRAFT | _TIME},
+    request_example=_TIME,
+    response_example={"draft": _DRAFT | _TIME},
 )
-def change_draft(person: Person, draft_id: str, **given: Unpack[Given]) -> Json:
+def change_draft(caller: SignedIn, draft_id: str, **given: Unpack[Given]) -> Json:
     """Change one's draft, or set, move or cancel its time."""
     id = require_id(draft_id, "draft")
-    return _show_one(drafts.change_draft(draft_id=id, user_id=person.viewer_id, **_read(given)))
+    return _show_one(drafts.change_draft(draft_id=id, user_id=caller.viewer_id, **_read(given)))
 
 
 @operation(
     "DELETE /users/me/drafts/{draft_id}",
     scope="write",
-    answer=MessageAnswer,
+    response=MessageAnswer,
     errors=[409],
-    shows={"message": "draft deleted"},
+    response_example={"message": "draft deleted"},
 )
-def delete_draft(person: Person, draft_id: str) -> Json:
+def delete_draft(caller: SignedIn, draft_id: str) -> Json:
     """Delete one's draft, scheduled or not."""
-    drafts.delete_draft(draft_id=require_id(draft_id, "draft"), user_id=person.viewer_id)
+    drafts.delete_draft(draft_id=require_id(draft_id, "draft"), user_id=caller.viewer_id)
     return {"message": "draft deleted"}
 
 
@@ -184,19 +186,19 @@ def delete_draft(person: Person, draft_id: str) -> Json:
     "POST /users/me/drafts/{draft_id}/publish",
     scope="write",
     headers=[_POSTS_ONCE],
-    answer=shapes.PostedAnswer,
+    response=shapes.PostedAnswer,
     errors=[403, 409, 422],
-    shows=_POSTED,
+    response_example=_POSTED,
 )
-def post_draft(person: Person, draft_id: str, idempotency_key: str | None = None) -> bytes:
+def post_draft(caller: SignedIn, draft_id: str, idempotency_key: str | None = None) -> bytes:
     """Post one's draft now, which deletes it."""
-    id, viewer_id = require_id(draft_id, "draft"), person.viewer_id
+    id, viewer_id = require_id(draft_id, "draft"), caller.viewer_id
     ids = drafts.post_draft(draft_id=id, user_id=viewer_id, idempotency_key=idempotency_key)
     return show_posted(ids, viewer_id=viewer_id)
 
 
-def _save(person: Person, key: str | None, given: Given) -> Json:
-    draft = drafts.save_draft(user_id=person.viewer_id, idempotency_key=key, **_read(given))
+def _save(caller: SignedIn, key: str | None, given: Given) -> Json:
+    draft = drafts.save_draft(user_id=caller.viewer_id, idempotency_key=key, **_read(given))
     return _show_one(draft)
 
 

@@ -11,7 +11,7 @@ from common.text.tags import require_hashtag
 from grpc_services.clients import accounts
 from hydration.read import load_people
 from hydration.shapes import TWEET_EXAMPLE, Json
-from operations.declaring import Person, Visitor, operation
+from operations.declaring import OptionalAuth, SignedIn, operation
 from tweets import examples, selectors, trends
 from tweets import serializers as shapes
 from tweets.operations.shared import Cursor, lists_tweets
@@ -26,17 +26,18 @@ from tweets.selectors.spellings import find_spellings
     "GET /users/me/bookmarks",
     scope="read",
     query=shapes.BookmarksQuery,
-    answer=shapes.BookmarksAnswer,
-    shows=examples.own_page(TWEET_EXAMPLE | {"bookmarked": True}) | {"folders": ["recipes"]},
+    response=shapes.BookmarksAnswer,
+    response_example=examples.own_page(TWEET_EXAMPLE | {"bookmarked": True})
+    | {"folders": ["recipes"]},
 )
 def list_bookmarks(
-    person: Person, folder: str | None = None, cursor: Cursor = None, limit: int = DEFAULT_LIMIT
+    caller: SignedIn, folder: str | None = None, cursor: Cursor = None, limit: int = DEFAULT_LIMIT
 ) -> bytes:
     """My bookmarks.
 
     The last marked first. The first page has the names of your folders.
     """
-    viewer_id = person.viewer_id
+    viewer_id = caller.viewer_id
     find = partial(lists.bookmarked_by, viewer_id, folder=folder)
     page = read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit)
     if cursor is not None:
@@ -47,27 +48,27 @@ def list_bookmarks(
 @lists_tweets(
     "GET /users/me/likes",
     id="list_liked_tweets",
-    answer=shapes.OwnTweetsAnswer,
-    shows=examples.own_page(TWEET_EXAMPLE | {"liked": True}),
+    response=shapes.OwnTweetsAnswer,
+    response_example=examples.own_page(TWEET_EXAMPLE | {"liked": True}),
 )
-def list_liked(person: Person, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> bytes:
+def list_liked(caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> bytes:
     """The tweets that I like.
 
     The last liked first.
     """
-    find = partial(lists.liked_by, person.viewer_id)
-    return show_own_page(read_page(find, viewer_id=person.viewer_id, cursor=cursor, limit=limit))
+    find = partial(lists.liked_by, caller.viewer_id)
+    return show_own_page(read_page(find, viewer_id=caller.viewer_id, cursor=cursor, limit=limit))
 
 
 @lists_tweets(
     "GET /users/{name}/tweets",
     id="list_tweets_of_user",
     query=shapes.ProfileQuery,
-    answer=shapes.ProfileTweetsAnswer,
-    shows=examples.page(examples.REPOSTED, TWEET_EXAMPLE) | {"pinned": []},
+    response=shapes.ProfileTweetsAnswer,
+    response_example=examples.page(examples.REPOSTED, TWEET_EXAMPLE) | {"pinned": []},
 )
 def list_of_user(
-    visitor: Visitor,
+    caller: OptionalAuth,
     name: str,
     cursor: Cursor = None,
     limit: int = DEFAULT_LIMIT,
@@ -78,7 +79,7 @@ def list_of_user(
     By id or username. Includes replies and reposts, newest first. The first page has the pinned
     tweets.
     """
-    viewer_id = visitor.viewer_id
+    viewer_id = caller.viewer_id
     author_id = selectors.get_author_id(name)
     people = load_people([author_id], viewer_id=viewer_id)
     if not people.may_see(None, author_id=author_id):
@@ -111,13 +112,13 @@ def _is_blocking(viewer_id: int, user_id: int) -> bool:
 
 @lists_tweets("GET /tags/{tag}/tweets", id="list_tweets_of_hashtag")
 def list_of_hashtag(
-    visitor: Visitor, tag: str, cursor: Cursor = None, limit: int = DEFAULT_LIMIT
+    caller: OptionalAuth, tag: str, cursor: Cursor = None, limit: int = DEFAULT_LIMIT
 ) -> bytes:
     """The tweets with a hashtag.
 
     The newest first. Case and accents do not matter.
     """
-    find, viewer_id = partial(lists.tagged, require_hashtag(tag)), visitor.viewer_id
+    find, viewer_id = partial(lists.tagged, require_hashtag(tag)), caller.viewer_id
     return show_page(
         read_page(
             find,
@@ -135,19 +136,19 @@ def list_of_hashtag(
     scope="read",
     id="search_hashtags",
     query=shapes.TagsQuery,
-    answer=shapes.FoundTagsAnswer,
-    shows={"tags": ["snow", "snowboard"], "names": ["snow", "SnowBoard"]},
+    response=shapes.FoundTagsAnswer,
+    response_example={"tags": ["snow", "snowboard"], "names": ["snow", "SnowBoard"]},
 )
-def search_tags(person: Person, q: str, limit: int = DEFAULT_LIMIT) -> Json:
+def search_tags(caller: SignedIn, q: str, limit: int = DEFAULT_LIMIT) -> Json:
     """Find hashtags by their beginning.
 
     For suggestions while one types. Those that many people use now come first.
     """
     prefix = fold(q.removeprefix("#"))
     popular = [trend.tag for trend in trends.read().values() if trend.tag.startswith(prefix)]
-    found = selectors.find_tags(prefix, viewer_id=person.viewer_id)
+    found = selectors.find_tags(prefix, viewer_id=caller.viewer_id)
     tags = list(dict.fromkeys([*popular, *found]))[:limit]
-    names = find_spellings(tags, viewer_id=person.viewer_id)
+    names = find_spellings(tags, viewer_id=caller.viewer_id)
     return {"tags": tags, "names": [names.get(tag, tag) for tag in tags]}
 
 
@@ -156,26 +157,26 @@ def search_tags(person: Person, q: str, limit: int = DEFAULT_LIMIT) -> Json:
     scope="read",
     id="name_hashtags",
     query=shapes.TagNamesQuery,
-    answer=shapes.TagNamesAnswer,
-    shows={"names": ["SnowBoard"]},
+    response=shapes.TagNamesAnswer,
+    response_example={"names": ["SnowBoard"]},
 )
-def name_tags(person: Person, q: str) -> Json:
+def name_tags(caller: SignedIn, q: str) -> Json:
     """Spell hashtags as most people write them.
 
     In the order of `q`. A hashtag that nobody uses stays as it is given.
     """
     given = q.split()[: accounts.MAX_TAGS]
-    names = find_spellings(set(map(fold, given)), viewer_id=person.viewer_id)
+    names = find_spellings(set(map(fold, given)), viewer_id=caller.viewer_id)
     return {"names": [names.get(fold(tag), tag) for tag in given]}
 
 
 @operation(
     "GET /trends",
     scope="read",
-    answer=shapes.TrendsAnswer,
-    shows={"trends": [{"tag": "snow", "name": "Snow", "num_authors": 12}]},
+    response=shapes.TrendsAnswer,
+    response_example={"trends": [{"tag": "snow", "name": "Snow", "num_authors": 12}]},
 )
-def list_trends(visitor: Visitor) -> Json:
+def list_trends(caller: OptionalAuth) -> Json:
     """The hashtags that most people use now.
 
     Counts authors, not tweets. Leaves out sensitive tweets.
@@ -189,12 +190,12 @@ def list_trends(visitor: Visitor) -> Json:
 
 
 @lists_tweets("GET /public", id="list_public_tweets")
-def list_public(visitor: Visitor, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> bytes:
+def list_public(caller: OptionalAuth, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> bytes:
     """The newest tweets of all.
 
     Without replies and reposts.
     """
-    viewer_id = visitor.viewer_id
+    viewer_id = caller.viewer_id
     return show_page(
         read_page(
             lists.public,

@@ -6,7 +6,7 @@ from typing import Any, Unpack
 from common.ids import require_id
 from grpc_services.clients.tweets import Tweet
 from hydration.shapes import Json
-from operations.declaring import Declare, Options, Person, operation
+from operations.declaring import Declare, Options, SignedIn, operation
 from tweets import examples, services
 from tweets import serializers as shapes
 from tweets.presentation import show_one
@@ -16,28 +16,28 @@ def _marks(route: str, shown: Json, **options: Unpack[Options]) -> Declare:
     """An operation that marks a tweet, or takes the mark back. `shown` is an example answer."""
     shared: Options = {
         "scope": "write",
-        "answer": shapes.TakenBackAnswer if route.startswith("DELETE") else shapes.TweetAnswer,
-        "shows": shown,
+        "response": shapes.TakenBackAnswer if route.startswith("DELETE") else shapes.TweetAnswer,
+        "response_example": shown,
     }
     return operation(route, **(shared | options))
 
 
 @_marks("POST /tweet/{tweet_id}/like", examples.one("tweet liked", liked=True))
-def like(person: Person, tweet_id: str) -> bytes:
+def like(caller: SignedIn, tweet_id: str) -> bytes:
     """Like a tweet.
 
     Liking a tweet twice is the same as liking it once.
     """
-    return _act(services.like, "tweet liked", person, tweet_id)
+    return _act(services.like, "tweet liked", caller, tweet_id)
 
 
 @_marks("DELETE /tweet/{tweet_id}/like", examples.one("like taken back"))
-def unlike(person: Person, tweet_id: str) -> bytes:
+def unlike(caller: SignedIn, tweet_id: str) -> bytes:
     """Unlike a tweet.
 
     Unliking a tweet that one does not like is no error.
     """
-    return _act(services.unlike, "like taken back", person, tweet_id)
+    return _act(services.unlike, "like taken back", caller, tweet_id)
 
 
 @_marks(
@@ -45,22 +45,22 @@ def unlike(person: Person, tweet_id: str) -> bytes:
     examples.one("tweet reposted", num_reposts=1, reposted=True),
     errors=[403],
 )
-def repost(person: Person, tweet_id: str) -> bytes:
+def repost(caller: SignedIn, tweet_id: str) -> bytes:
     """Repost a tweet.
 
     Reposting a tweet twice is the same as reposting it once. A tweet that is not for everyone is
     refused (403), but you may repost yours to your followers.
     """
-    return _act(services.repost, "tweet reposted", person, tweet_id)
+    return _act(services.repost, "tweet reposted", caller, tweet_id)
 
 
 @_marks("DELETE /tweet/{tweet_id}/repost", examples.one("repost taken back"))
-def undo_repost(person: Person, tweet_id: str) -> bytes:
+def undo_repost(caller: SignedIn, tweet_id: str) -> bytes:
     """Undo a repost.
 
     Undoing a repost that does not exist is no error.
     """
-    return _act(services.undo_repost, "repost taken back", person, tweet_id)
+    return _act(services.undo_repost, "repost taken back", caller, tweet_id)
 
 
 @_marks(
@@ -68,62 +68,62 @@ def undo_repost(person: Person, tweet_id: str) -> bytes:
     examples.one("tweet bookmarked", bookmarked=True),
     body=shapes.BookmarkBody,
     may_lack_body=True,
-    asks={"folder": "recipes"},
+    request_example={"folder": "recipes"},
 )
-def bookmark(person: Person, tweet_id: str, folder: str | None = None) -> bytes:
+def bookmark(caller: SignedIn, tweet_id: str, folder: str | None = None) -> bytes:
     """Bookmark a tweet.
 
     Only you know of it. Bookmarking again moves it to the folder.
     """
-    return _act(services.bookmark, "tweet bookmarked", person, tweet_id, folder=folder)
+    return _act(services.bookmark, "tweet bookmarked", caller, tweet_id, folder=folder)
 
 
 @_marks("DELETE /tweet/{tweet_id}/bookmark", examples.one("bookmark removed"))
-def remove_bookmark(person: Person, tweet_id: str) -> bytes:
+def remove_bookmark(caller: SignedIn, tweet_id: str) -> bytes:
     """Remove a bookmark."""
-    return _act(services.remove_bookmark, "bookmark removed", person, tweet_id)
+    return _act(services.remove_bookmark, "bookmark removed", caller, tweet_id)
 
 
 @_marks("POST /tweet/{tweet_id}/pin", examples.one("tweet pinned", pinned=True), errors=[403, 422])
-def pin(person: Person, tweet_id: str) -> bytes:
+def pin(caller: SignedIn, tweet_id: str) -> bytes:
     """Pin one's tweet.
 
     Shows it on top of your profile. Five tweets can be pinned.
     """
-    return _act(services.pin, "tweet pinned", person, tweet_id)
+    return _act(services.pin, "tweet pinned", caller, tweet_id)
 
 
 @_marks("DELETE /tweet/{tweet_id}/pin", examples.one("tweet unpinned"))
-def unpin(person: Person, tweet_id: str) -> bytes:
+def unpin(caller: SignedIn, tweet_id: str) -> bytes:
     """Unpin one's tweet."""
-    return _act(services.unpin, "tweet unpinned", person, tweet_id)
+    return _act(services.unpin, "tweet unpinned", caller, tweet_id)
 
 
 @_marks("POST /tweet/{tweet_id}/mute", examples.one("thread muted", muted=True))
-def mute_thread(person: Person, tweet_id: str) -> bytes:
+def mute_thread(caller: SignedIn, tweet_id: str) -> bytes:
     """Mute a thread.
 
     You get no more notifications from the tweet's whole thread.
     """
-    return _act(services.mute_thread, "thread muted", person, tweet_id)
+    return _act(services.mute_thread, "thread muted", caller, tweet_id)
 
 
 @_marks("DELETE /tweet/{tweet_id}/mute", examples.one("thread unmuted"))
-def unmute_thread(person: Person, tweet_id: str) -> bytes:
+def unmute_thread(caller: SignedIn, tweet_id: str) -> bytes:
     """Unmute a thread."""
-    return _act(services.unmute_thread, "thread unmuted", person, tweet_id)
+    return _act(services.unmute_thread, "thread unmuted", caller, tweet_id)
 
 
 def _act(
     write: Callable[..., Tweet | None],
     message: str,
-    person: Person,
+    caller: SignedIn,
     tweet_id: str,
     **options: Any,
 ) -> bytes:
     """Users take back their marks of any tweet. The answer says nothing about one that they may not
     see, not even whether it exists.
     """
-    viewer_id = person.viewer_id
+    viewer_id = caller.viewer_id
     tweet = write(tweet_id=require_id(tweet_id, "tweet"), user_id=viewer_id, **options)
     return show_one(message, tweet, viewer_id=viewer_id)

@@ -1,7 +1,7 @@
 """Votes. Polls are posted and edited with their tweets."""
 
 from common.ids import require_id
-from operations.declaring import Person, operation
+from operations.declaring import SignedIn, operation
 from tweets import examples, services
 from tweets import serializers as shapes
 from tweets.presentation import show_one
@@ -22,18 +22,18 @@ _EXAMPLE = {
     "POST /tweet/{tweet_id}/vote",
     scope="write",
     body=shapes.VoteBody,
-    answer=shapes.TweetAnswer,
+    response=shapes.TweetAnswer,
     errors=[403, 409],
-    asks={"choices": [0]},
-    shows=examples.one("vote counted", poll=_EXAMPLE),
+    request_example={"choices": [0]},
+    response_example=examples.one("vote counted", poll=_EXAMPLE),
 )
-def vote(person: Person, tweet_id: str, choices: list[int], round: int | None = None) -> bytes:
+def vote(caller: SignedIn, tweet_id: str, choices: list[int], round: int | None = None) -> bytes:
     """Vote in a poll.
 
     Sending the same vote twice counts it once. Another vote, or one after the end, is refused
     (409). The author cannot vote (403). Nobody is shown who voted.
     """
-    viewer_id = person.viewer_id
+    viewer_id = caller.viewer_id
     tweet = services.vote(
         tweet_id=require_id(tweet_id, "tweet"), user_id=viewer_id, choices=choices, round=round
     )

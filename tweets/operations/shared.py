@@ -16,7 +16,7 @@ def lists_tweets(route: str, **options: Unpack[Options]) -> Declare:
     shared: Options = {
         "scope": "read",
         "query": PageQuery,
-        "answer": shapes.TweetsAnswer,
-        "shows": examples.page(TWEET_EXAMPLE),
+        "response": shapes.TweetsAnswer,
+        "response_example": examples.page(TWEET_EXAMPLE),
     }
     return operation(route, **(shared | options))
