@@ -4,33 +4,33 @@ from collections.abc import Sequence
 
 from grpc_services.clients.tweets import FOLLOWERS
 from media.models import Media
-from media.services import changes, narrowing
+from media.services import changes, url_rotation
 from messaging import events
 from messaging.worker import Handler, Worker
 
 
 def release_from_tweets(batch: Sequence[events.TweetDeleted]) -> None:
-    narrowing.release_from_tweets(
+    url_rotation.release_from_tweets(
         {event.id: event.user_id for event in batch},
         moderated=[event.id for event in batch if event.deleted_by == "moderator"],
     )
 
 
 def rename_after_edits(batch: Sequence[events.TweetEdited]) -> None:
-    narrowing.rename_in_tweets({one.id: one.user_id for one in batch if one.unmentioned_ids})
+    url_rotation.rename_in_tweets({one.id: one.user_id for one in batch if one.unmentioned_ids})
 
 
 def rename_after_unfollows(batch: Sequence[events.UserUnfollowed]) -> None:
-    narrowing.rename_of_authors({event.following_id for event in batch}, [FOLLOWERS])
+    url_rotation.rename_of_authors({event.following_id for event in batch}, [FOLLOWERS])
 
 
 def rename_after_blocks(batch: Sequence[events.UserBlocked]) -> None:
     both = {id for event in batch for id in (event.user_id, event.blocked_id)}
-    narrowing.rename_of_authors(both, narrowing.RESTRICTED)
+    url_rotation.rename_of_authors(both, url_rotation.RESTRICTED)
 
 
 def release_from_profiles(batch: Sequence[events.UserUpdated]) -> None:
-    narrowing.release_from_profiles({event.id for event in batch})
+    url_rotation.release_from_profiles({event.id for event in batch})
 
 
 def apply_suspensions(batch: Sequence[events.UserSuspended | events.UserRestored]) -> None:

@@ -14,9 +14,9 @@ from grpc_services.clients.tweets import Tweet
 from hydration.filters import apply_filters
 from hydration.shapes import Json
 from tweets.pages import read_entries, read_page
-from tweets.selectors import conversations, lists
+from tweets.selectors import conversations, listings
 from tweets.selectors.conversations import Gaps, Reply
-from tweets.selectors.lists import Listed
+from tweets.selectors.listings import Listed
 
 Sort = Literal["oldest", "newest", "top"]
 
@@ -68,7 +68,7 @@ def _find_replies(
 ) -> list[Listed]:
     asked = limit + len(without)
     if sort == "top":
-        rows = lists.top_replies_to(parent_ids, key, asked)
+        rows = listings.top_replies_to(parent_ids, key, asked)
     else:
         replies = conversations.list_replies(
             parent_ids, each=asked, key=key, newest_first=sort == "newest"

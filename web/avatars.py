@@ -1,4 +1,4 @@
-"""The addresses of people's faces. Without a picture, face and banner are drawn from the id."""
+"""The addresses of people's avatars. Without a picture, avatar and banner are drawn from the id."""
 
 import random
 from functools import lru_cache
@@ -8,7 +8,7 @@ from django.utils.safestring import SafeString
 
 from hydration.shapes import Json
 
-# Browsers keep a drawn face for a year. Raise this number when the drawing changes.
+# Browsers keep a drawn avatar for a year. Raise this number when the drawing changes.
 VERSION = 2
 
 _BANNER = """<svg class="banner" viewBox="0 0 600 128" preserveAspectRatio="xMidYMid slice"
@@ -27,12 +27,12 @@ _SVG = """<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 48 48" width="96"
 </g></svg>"""
 
 
-def face_of(user: Json) -> str:
+def avatar_of(user: Json) -> str:
     """JSON that an older process has cached lacks the field."""
-    return user.get("avatar_url") or drawn_face_of(user["id"])
+    return user.get("avatar_url") or drawn_avatar_of(user["id"])
 
 
-def drawn_face_of(user_id: int | str) -> str:
+def drawn_avatar_of(user_id: int | str) -> str:
     return f"/avatars/{user_id}.svg?v={VERSION}"
 
 
@@ -63,7 +63,7 @@ def draw(user_id: int) -> str:
 
 
 def draw_banner(user_id: int) -> SafeString:
-    """An SVG element in the colours of the face."""
+    """An SVG element in the colours of the avatar."""
     pick = random.Random(user_id)  # noqa: S311 a drawing
     back, body = _colours(user_id)
     return format_html(

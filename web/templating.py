@@ -15,7 +15,7 @@ from common import media_limits
 from common.times import parse_time
 from hydration.shapes import Json
 from web import pictures
-from web.avatars import draw_banner, drawn_face_of, face_of
+from web.avatars import avatar_of, draw_banner, drawn_avatar_of
 from web.content import external_link, show_content, show_text, show_unlinked
 
 _AUDIENCES = {
@@ -50,8 +50,8 @@ def environment(**options: Any) -> Environment:
         "capfirst": capfirst,
         "card_source": pictures.card_source,
         "content": show_content,
-        "drawn_face": drawn_face_of,
-        "face": face_of,
+        "drawn_avatar": drawn_avatar_of,
+        "avatar": avatar_of,
         "focus_classes": pictures.focus_classes,
         "frame_ratio": pictures.frame_ratio,
         "icon": icon,

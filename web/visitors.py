@@ -35,8 +35,8 @@ from web.models import Session
 LIFETIME: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
 # Browsers keep no cookie longer. The session ends earlier, unless it is used.
 COOKIE_LIFETIME = timedelta(days=400)
-# How long a browser remembers where `own_face` leads.
-FACE_SECONDS = 300
+# How long a browser remembers where `own_avatar_url` leads.
+AVATAR_SECONDS = 300
 # See `web.recent_searches`.
 SEARCHES_COOKIE, SEARCHES_PATH = "searches", "/explore"
 _EARLY = timedelta(seconds=60)
@@ -145,15 +145,15 @@ def was_moderator(request: Request) -> bool:
     return request.COOKIES.get("moderator") == str(request.viewer_id)
 
 
-def own_face(request: Request) -> str:
+def own_avatar_url(request: Request) -> str:
     """An address that leads to the visitor's picture, so a page needs no query for it."""
     return f"/avatars/me?v={request.viewer_id}.{request.COOKIES.get('face', '')}"
 
 
-def renew_face(response: HttpResponse) -> None:
-    """Changes `own_face`, so this browser shows a new picture at once."""
+def renew_avatar(response: HttpResponse) -> None:
+    """Changes `own_avatar_url`, so this browser shows a new picture at once."""
     response.set_cookie(
-        "face", secrets.token_hex(4), max_age=FACE_SECONDS, httponly=True, samesite="Lax"
+        "face", secrets.token_hex(4), max_age=AVATAR_SECONDS, httponly=True, samesite="Lax"
     )
 
 

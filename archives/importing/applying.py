@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from django.utils import timezone
 
-from archives.importing import lists, preferences, tweets
+from archives.importing import preferences, relations, tweets
 from archives.importing.outcomes import Outcome
 from archives.reading.records import Listed, Preference, Problem, Record, Tweet, problem
 from common.errors import no_such
@@ -51,7 +51,7 @@ def apply(batch: Sequence[Record], *, user_id: int, visibility: str | None = Non
     outcome = Outcome(problems=[one for one in batch if isinstance(one, Problem)])
     # A list of people must exist before its members.
     preferences.apply([one for one in batch if isinstance(one, Preference)], user_id, outcome)
-    lists.apply([one for one in batch if isinstance(one, Listed)], user_id, outcome)
+    relations.apply([one for one in batch if isinstance(one, Listed)], user_id, outcome)
     tweets.apply([one for one in batch if isinstance(one, Tweet)], user, visibility, outcome)
     positions = {record.where: position for position, record in enumerate(batch)}
     outcome.problems.sort(key=lambda one: positions[one.where])

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import IO, NamedTuple
 
-from archives.reading import lists, own_archives, x_archives, x_tweets
+from archives.reading import csv_files, own_archives, x_archives, x_tweets
 from archives.reading.decoding import as_text
 from archives.reading.json_records import START, read_objects
 from archives.reading.records import Kind, Record, Unreadable
@@ -39,7 +39,7 @@ def recognise(
     """
     archive = _find_archive(file)
     if archive is None:
-        return lists.recognise(file, name=name, kind=kind)
+        return csv_files.recognise(file, name=name, kind=kind)
     if kind not in (None, "tweets"):
         raise Unreadable(f"is {kind}, but the file has tweets", field="kind")
     if not (visibility or archive.tells_visibility):
@@ -54,7 +54,7 @@ def recognise(
 def read(file: IO[bytes], kind: Kind) -> Iterator[Record]:
     """The records, always in the same order. Raises `Unreadable`."""
     archive = _find_archive(file)
-    return archive.records if archive else lists.read(file, kind)
+    return archive.records if archive else csv_files.read(file, kind)
 
 
 def count(file: IO[bytes], kind: Kind) -> int:
@@ -72,7 +72,7 @@ def _find_archive(file: IO[bytes]) -> _Archive | None:
     with as_text(file) as text:
         beginning = text.read(_HEAD_LENGTH)
     if _BINARY.search(beginning):
-        raise Unreadable(f"{lists.UNKNOWN}; it is no text")
+        raise Unreadable(f"{csv_files.UNKNOWN}; it is no text")
     start = START.match(beginning)
     if start is None:
         return None
@@ -83,7 +83,7 @@ def _find_archive(file: IO[bytes]) -> _Archive | None:
         return _Archive(own_archives.read_tweets(read_objects(file)), tells_visibility=True)
     if any(map(x_tweets.is_tweet, head)):
         return _Archive(x_archives.read_alone(read_objects(file)), tells_visibility=False)
-    raise Unreadable(lists.UNKNOWN if head else "has no tweets")
+    raise Unreadable(csv_files.UNKNOWN if head else "has no tweets")
 
 
 def _open_zip(zip: Zip) -> _Archive:

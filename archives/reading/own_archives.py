@@ -5,7 +5,7 @@ from contextlib import suppress
 from dataclasses import replace
 from itertools import islice
 
-from archives.reading import lists, own_preferences
+from archives.reading import csv_files, own_preferences
 from archives.reading.decoding import has_code_page
 from archives.reading.json_records import MISSHAPEN, Json, id_of, is_true, text_of, word_of
 from archives.reading.records import (
@@ -58,7 +58,7 @@ def read_zip(zip: Zip, folder: str) -> Iterator[Record]:
     for name, kind in _LISTS.items():
         for path in zip.find(name, folder):
             with zip.open_text(path) as file:
-                lines = lists.read(file, kind, name)
+                lines = csv_files.read(file, kind, name)
                 yield from _with_ends(lines, zip, folder) if kind == "mutes" else lines
     yield from own_preferences.read(zip, folder, _read_manifest(zip, folder))
     for name in (r"tweets\.jsonl", r"messages\.jsonl"):

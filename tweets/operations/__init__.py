@@ -18,7 +18,7 @@ from tweets.operations.drafts import (
     save_draft,
     schedule,
 )
-from tweets.operations.lists import (
+from tweets.operations.listings import (
     list_bookmarks,
     list_liked,
     list_of_hashtag,

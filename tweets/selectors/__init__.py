@@ -9,7 +9,7 @@ from tweets.selectors.drift import (
     hashtag_drift,
     thread_drift,
 )
-from tweets.selectors.lists import (
+from tweets.selectors.listings import (
     find_ids_by_media,
     get_author_id,
     list_bookmarked_ids,

@@ -11,7 +11,7 @@ from common.ids import MAX_ID
 from grpc_services.clients.tweets import MENTIONED
 from tweets.entities import load_mentions
 from tweets.models import ChatMember, ChatTweet, Tweet
-from tweets.selectors.lists import Listed
+from tweets.selectors.listings import Listed
 
 
 def members_of(tweet: Tweet) -> set[int]:

@@ -193,7 +193,7 @@ def _users(people: Iterable[Person], since: datetime, draw: random.Random) -> di
     users: dict[str, User] = {}
     for person in people:
         since += timedelta(minutes=draw.uniform(5, 600))
-        # A drawn face has the hue `id % 360`. The golden angle keeps the demo's faces apart.
+        # A drawn avatar has the hue `id % 360`. The golden angle keeps the demo's avatars apart.
         hue = len(users) * 137 % 360
         users[person.username] = User(
             id=id_at(since, draw) // 360 * 360 + hue,

@@ -9,7 +9,7 @@ from django.http import HttpResponse
 
 from common.errors import NotFound
 from hydration.shapes import AUTHOR_EXAMPLE, RELATION, TWEET_EXAMPLE, USER_EXAMPLE, Json, example
-from web.avatars import drawn_face_of
+from web.avatars import drawn_avatar_of
 from web.cards import show_cards
 from web.composer import composer
 from web.pages import page, show
@@ -31,7 +31,7 @@ def design(request: Request) -> HttpResponse:
         colours=_find("base.css", r"--([\w-]+): light-dark"),
         icons=_find("icons.css", r"^\.i\.(\w+)"),
         someone=_SOMEONE,
-        own_face=drawn_face_of(_SOMEONE.id),
+        own_avatar_url=drawn_avatar_of(_SOMEONE.id),
         person=_PERSON,
         **composer(request),
     )

@@ -13,7 +13,7 @@ from hydration.shapes import Json
 from web.pages import back, page, show, signed_in, submit
 from web.unsent import form_page
 from web.uploading import find_preview, upload_file
-from web.visitors import Request, remember_locked, renew_face, sign_out
+from web.visitors import Request, remember_locked, renew_avatar, sign_out
 
 _THEMES = {"": "Those of the device", "light": "Light", "dark": "Dark"}
 _TEXTS = ("display_name", "bio", "website", "location")
@@ -49,7 +49,7 @@ def profile(request: Request) -> HttpResponse:
         accounts.update_profile(**{name: user[name] for name in names} | pictures)
         messages.success(request, "Your profile is saved.")
         response = redirect(f"/@{user['username']}")
-        renew_face(response)
+        renew_avatar(response)
         return response
 
     empty = range(_MAX_FIELDS - len(user["fields"]))

@@ -3,9 +3,9 @@
 import pytest
 
 from feed import reads, rebuilding, writes
-from feed.lists import SLACK
 from feed.reads import Timeline
-from tests.support.lists import insert, push, put, raw
+from feed.redis_lists import SLACK
+from tests.support.redis_lists import insert, push, put, raw
 
 pytestmark = pytest.mark.embedded
 

@@ -16,7 +16,7 @@ from messaging.events import FanOutSliced
 from messaging.models import OutboxEvent
 from messaging.worker import Delivery
 from tests.support.factories import UserFactory
-from tests.support.lists import push, raw
+from tests.support.redis_lists import push, raw
 from tests.support.timelines import Person, deliver, deliver_again, deliver_all, pending
 
 # real commits, because the cache is invalidated after them

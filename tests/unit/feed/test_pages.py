@@ -7,7 +7,7 @@ from common.redis.client import redis_client
 from feed import keys, pages, reads, timeline, writes
 from feed.serializers import MAX_OFFSET
 from hydration.assembly import HydratedTweet
-from tests.support.lists import raw
+from tests.support.redis_lists import raw
 from tests.support.timelines import Person, deliver_all, expected_entries
 from tweets.models import Tweet
 

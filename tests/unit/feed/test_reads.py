@@ -5,7 +5,7 @@ import pytest
 from common.redis.client import redis_client
 from feed import keys, pages, reads
 from feed.reads import Timeline
-from tests.support.lists import put
+from tests.support.redis_lists import put
 
 pytestmark = pytest.mark.embedded
 

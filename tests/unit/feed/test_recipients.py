@@ -8,7 +8,7 @@ from accounts import services
 from common.db import alias
 from feed import writes
 from feed.differences import compare
-from tests.support.lists import raw
+from tests.support.redis_lists import raw
 from tests.support.timelines import Person, deliver, deliver_all, expected_entries, pending
 
 # real commits, because the cache is invalidated after them

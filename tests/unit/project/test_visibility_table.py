@@ -21,8 +21,8 @@ from search.index import index
 from search.rebuild import rebuild
 from tests.support.drafts import refer_to
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
-from tests.support.lists import put
 from tests.support.moderation import report_tweet
+from tests.support.redis_lists import put
 from tests.support.uploads import make_picture
 from tests.unit.project.rollback import rolled_back
 from tests.unit.project.visibility_table import TABLE

@@ -94,9 +94,9 @@ def test_only_a_tweet_with_pictures_may_lose_its_text(
 
 def test_cached_copies_follow_changes(as_alice: APIClient, alice: User, drain: Drain) -> None:
     kept, removed = make_picture(alice.id), make_picture(alice.id)
-    face = make_picture(alice.id, purpose="avatar")
+    avatar = make_picture(alice.id, purpose="avatar")
     post(as_alice, kept, removed)
-    as_alice.patch("/users/me", {"avatar_id": str(face.id)})
+    as_alice.patch("/users/me", {"avatar_id": str(avatar.id)})
     drain()
     assert listed(as_alice)[0]["author"]["avatar_url"]
 

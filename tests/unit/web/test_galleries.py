@@ -48,10 +48,10 @@ def test_other_sites_get_only_open_pictures(alice: User, hiding: dict[str, Any])
     assert (f'<img src="{address}"' in unescape(Client().get("/@alice/rss").text)) is is_open
 
 
-def test_a_picture_replaces_the_drawn_face(
+def test_a_picture_replaces_the_drawn_avatar(
     alice: User, visit: Visit, drain: Callable[[], None]
 ) -> None:
-    client, drawn = visit(alice), avatars.drawn_face_of(alice.id)
+    client, drawn = visit(alice), avatars.drawn_avatar_of(alice.id)
     post(alice)
     assert client.get("/avatars/me")["Location"] == drawn
 
@@ -68,7 +68,7 @@ def test_a_card_takes_the_json_of_an_older_process() -> None:
 
     card = show_card(old | {"quote_of": "1", "quoted": old}, viewer_id=None)
 
-    assert avatars.drawn_face_of(old["user_id"]) in card
+    assert avatars.drawn_avatar_of(old["user_id"]) in card
 
 
 def test_a_new_drawing_needs_a_new_version() -> None:

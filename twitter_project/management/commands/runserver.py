@@ -7,7 +7,7 @@ from django.contrib.staticfiles.management.commands.runserver import Command as 
 from django.core.management.base import CommandError
 
 from common.command_options import MAX_PORT, has_port
-from twitter_project import lasting_connections
+from twitter_project import asgi_server
 from twitter_project.asgi_handler import Handler
 from twitter_project.management.commands.serve import find_free_port, prepare
 
@@ -27,7 +27,7 @@ class Server:
 
     def serve_forever(self) -> None:
         listener = socket.create_server(self._address, family=self._family)
-        lasting_connections.run(self._application, [listener])
+        asgi_server.run(self._application, [listener])
 
 
 class Command(Runserver):

@@ -114,9 +114,9 @@ class Command(BaseCommand):
         load = partial(_load_application, options["threads"] if self.keeps_connections else None)
         spawn = None
         if self.keeps_connections:
-            from twitter_project import lasting_connections  # others need no uvicorn
+            from twitter_project import asgi_server  # others need no uvicorn
 
-            spawn = lasting_connections.serve
+            spawn = asgi_server.serve
         server.serve(spawn, target_loader=load, wrap_loader=False)
 
     def _announce(self, greeting: str) -> None:

@@ -17,8 +17,8 @@ from tweets import serializers as shapes
 from tweets.operations.shared import Cursor, lists_tweets
 from tweets.pages import read_entries, read_page
 from tweets.presentation import join, show_own_page, show_page
-from tweets.selectors import lists
-from tweets.selectors.lists import Listed
+from tweets.selectors import listings
+from tweets.selectors.listings import Listed
 from tweets.selectors.spellings import find_spellings
 
 
@@ -38,11 +38,11 @@ def list_bookmarks(
     The last marked first. The first page has the names of your folders.
     """
     viewer_id = caller.viewer_id
-    find = partial(lists.bookmarked_by, viewer_id, folder=folder)
+    find = partial(listings.bookmarked_by, viewer_id, folder=folder)
     page = read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit)
     if cursor is not None:
         return show_own_page(page)
-    return show_own_page(page, folders=orjson.dumps(lists.list_folders(viewer_id)))
+    return show_own_page(page, folders=orjson.dumps(listings.list_folders(viewer_id)))
 
 
 @lists_tweets(
@@ -56,7 +56,7 @@ def list_liked(caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIM
 
     The last liked first.
     """
-    find = partial(lists.liked_by, caller.viewer_id)
+    find = partial(listings.liked_by, caller.viewer_id)
     return show_own_page(read_page(find, viewer_id=caller.viewer_id, cursor=cursor, limit=limit))
 
 
@@ -72,7 +72,7 @@ def list_of_user(
     name: str,
     cursor: Cursor = None,
     limit: int = DEFAULT_LIMIT,
-    only: lists.Only | None = None,
+    only: listings.Only | None = None,
 ) -> bytes:
     """A user's tweets.
 
@@ -89,7 +89,7 @@ def list_of_user(
         return show_page(Page([], None), pinned=join([]))
     author = orjson.loads(people.show(author_id))  # None while accounts is down
     find = partial(
-        lists.of_author,
+        listings.of_author,
         author_id,
         viewer_id=viewer_id,
         follows=people.follows(author_id),
@@ -118,7 +118,7 @@ def list_of_hashtag(
 
     The newest first. Case and accents do not matter.
     """
-    find, viewer_id = partial(lists.tagged, require_hashtag(tag)), caller.viewer_id
+    find, viewer_id = partial(listings.tagged, require_hashtag(tag)), caller.viewer_id
     return show_page(
         read_page(
             find,
@@ -198,7 +198,7 @@ def list_public(caller: OptionalAuth, cursor: Cursor = None, limit: int = DEFAUL
     viewer_id = caller.viewer_id
     return show_page(
         read_page(
-            lists.public,
+            listings.public,
             viewer_id=viewer_id,
             is_timeline=True,
             context="public",
