@@ -1,6 +1,6 @@
 # The system of docker-compose.yml on a Redis Cluster of three masters and three replicas:
 # docker compose -f docker-compose.yml -f docker-compose.cluster.yml up --wait
-# On one machine it shows how the parts fit; docs/operations/data.md says how to run a real one.
+# On one machine it shows how the parts fit; docs/operations/redis-cluster.md says how to run a real one.
 x-app: &app
   environment:
     REDIS_URL: redis+cluster://:${REDIS_PASSWORD:?}@redis:6379,redis-2:6379,redis-3:6379

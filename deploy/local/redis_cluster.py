@@ -1,6 +1,6 @@
 """A Redis Cluster on this machine, for tests and benchmarks: redis-server processes on loopback.
 
-`redis-cli --cluster` forms and changes it, as an operator does: docs/operations/outages.md.
+`redis-cli --cluster` forms and changes it, as an operator does: docs/operations/redis-cluster.md.
 """
 
 from __future__ import annotations

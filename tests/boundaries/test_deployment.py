@@ -200,7 +200,7 @@ def test_each_cluster_runs_with_the_documented_options() -> None:
     compose = yaml.safe_load((ROOT / "docker-compose.cluster.yml").read_text())["services"]
     [kubernetes] = [doc for doc in PODS if doc["metadata"]["name"] == "redis"]
     [container] = kubernetes["spec"]["template"]["spec"]["containers"]
-    documented = (ROOT / "docs/operations/data.md").read_text()
+    documented = (ROOT / "docs/operations/redis-cluster.md").read_text()
 
     for option in ("--cluster-node-timeout 5000", "--cluster-require-full-coverage no"):
         assert option in documented
