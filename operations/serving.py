@@ -1,0 +1,42 @@
+"""Serves a service's operations over gRPC, at the paths that `operations.remote` calls."""
+
+from typing import Any
+
+import grpc
+import orjson
+from google.protobuf.message import DecodeError
+
+from operations.declaring import Json, Operation, operations_of
+
+
+def add_operations(service: str, server: Any) -> None:
+    """Registers the service's operations with a gRPC server."""
+    for kind in ("Reads", "Writes"):
+        handlers = {
+            operation.name: _make_handler(operation)
+            for operation in operations_of(service)
+            if operation.kind == kind
+        }
+        server.add_generic_rpc_handlers(
+            (grpc.method_handlers_generic_handler(f"{service}.{kind}", handlers),)
+        )
+
+
+def _make_handler(operation: Operation[Any]) -> "grpc.RpcMethodHandler[Any, Any]":
+    def respond(arguments: Json, context: Any) -> bytes:
+        body = operation.respond(dict(context.invocation_metadata()), arguments)
+        if body is None:
+            return b""
+        return body if isinstance(body, bytes) else orjson.dumps(body)
+
+    return grpc.unary_unary_rpc_method_handler(respond, _read_arguments)
+
+
+def _read_arguments(body: bytes) -> Json:
+    try:
+        arguments = orjson.loads(body)
+    except orjson.JSONDecodeError as error:
+        raise DecodeError from error
+    if not isinstance(arguments, dict):
+        raise DecodeError
+    return arguments
