@@ -1,4 +1,4 @@
-"""The parts that the commands of the workers and the relay share."""
+"""The code that the commands of the workers and the relay share."""
 
 import signal
 import threading
@@ -33,17 +33,25 @@ def require_broker() -> None:
         )
 
 
-def with_guests(worker: Worker) -> tuple[Worker, ...]:
-    """A service's worker, and those of the services that run in its processes."""
-    guests = (guest for guest, host in settings.SERVICE_HOSTS.items() if host == worker.queue)
-    return (worker, *(import_string(settings.WORKERS[guest]) for guest in guests))
+def list_hosted_workers(service: str) -> list[Worker]:
+    """The workers of the other services that run in this service's processes."""
+    return [
+        import_string(path)
+        for name, path in settings.WORKERS.items()
+        if settings.SERVICE_HOSTS.get(name.partition(".")[0]) == service
+    ]
 
 
 class WorkerCommand(BaseCommand):
-    """Runs `workers`, each in a thread of its own."""
+    """Runs `workers` and those of the services that its app hosts, each in a thread of its own."""
 
     workers: tuple[Worker, ...]
     requires_system_checks = ()  # they import the modules of the web process
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        hosted = list_hosted_workers(type(self).__module__.partition(".")[0])
+        self.workers = (*self.workers, *(worker for worker in hosted if worker not in self.workers))
 
     def handle(self, *args: Any, **options: Any) -> None:
         require_broker()

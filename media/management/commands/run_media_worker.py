@@ -1,5 +1,5 @@
 from media.handlers import WORKER
-from messaging.worker_command import WorkerCommand, with_guests
+from messaging.worker_command import WorkerCommand
 
 
 class Command(WorkerCommand):
@@ -7,4 +7,4 @@ class Command(WorkerCommand):
         "Runs media's worker until SIGTERM or Ctrl-C: it takes the pictures of deleted tweets out "
         "of reach, encodes videos, and deletes unused uploads. It runs exports and imports, too."
     )
-    workers = with_guests(WORKER)
+    workers = (WORKER,)

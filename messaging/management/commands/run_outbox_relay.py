@@ -13,8 +13,9 @@ from messaging.worker_command import require_broker, stop_on_signals
 class Command(BaseCommand):
     requires_system_checks = ()  # they import the modules of the web process
     help = (
-        "Publishes the events of the outbox to RabbitMQ until SIGTERM or Ctrl-C. "
-        "Several relays share the work."
+        "Publishes the events of the outbox to RabbitMQ until SIGTERM or Ctrl-C. It also runs the "
+        "periodic jobs, which post scheduled tweets, end polls and mutes, send mail and delete old "
+        "rows. Several relays share the work."
     )
 
     def handle(self, *args: Any, **options: Any) -> None:

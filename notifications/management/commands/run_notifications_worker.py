@@ -1,4 +1,4 @@
-from messaging.worker_command import WorkerCommand, with_guests
+from messaging.worker_command import WorkerCommand
 from notifications.handlers import WORKER
 
 
@@ -7,4 +7,4 @@ class Command(WorkerCommand):
         "Runs notifications' worker until SIGTERM or Ctrl-C: it notifies users of what others do, "
         "and deletes the notifications of what was undone. It runs moderation's worker, too."
     )
-    workers = with_guests(WORKER)
+    workers = (WORKER,)
