@@ -10,6 +10,7 @@ from accounts.passwords import LONGEST_TO_COMPOSE, compose
 from accounts.passwords import MAX_LENGTH as MAX_PASSWORD_LENGTH
 from accounts.passwords import MIN_LENGTH as MIN_PASSWORD_LENGTH
 from accounts.usernames import MAX_LENGTH, PLACEHOLDER_DOMAIN, is_reserved, is_username
+from common.http.lookups import CommaListField, IdsField
 from common.http.pagination import LimitField
 from common.http.serializers import (
     CountField,
@@ -21,6 +22,7 @@ from common.http.serializers import (
 )
 from common.ids import MAX_USERNAME_DIGITS
 from grpc_services.clients.accounts import ProfileField
+from grpc_services.words import USERNAME
 from hydration.shapes import (
     ID,
     TIME,
@@ -261,6 +263,17 @@ class PeopleQuery(serializers.Serializer[Any]):
 
 class FoundUsersAnswer(serializers.Serializer[Any]):
     users = UserSerializer(many=True)
+
+
+class UserLookupQuery(serializers.Serializer[Any]):
+    ids = IdsField(required=False, help_text="up to 100, separated by commas")
+    usernames = CommaListField(
+        USERNAME, "usernames", required=False, help_text="up to 100 in any case, between commas"
+    )
+
+
+class UserLookupAnswer(serializers.Serializer[Any]):
+    users = AuthorSerializer(many=True)
 
 
 class SuggestionSerializer(serializers.Serializer[Any]):

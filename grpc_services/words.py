@@ -1,10 +1,16 @@
-"""Words of the contracts that models use, too.
+"""Words and limits of the contracts, which models and gateways use, too.
 
 This module imports no client: a client's import declares metrics, and models are imported before
 `manage.py serve` decides where its processes count.
 """
 
 from typing import Literal, get_args
+
+# Every username matches it. Accounts has the exact rule.
+USERNAME = r"[A-Za-z0-9_.-]{1,30}"
+MAX_LISTS = 50  # of a user
+MIN_POLL_OPTIONS = 2
+MAX_POLL_OPTIONS = 4
 
 Visibility = Literal["public", "unlisted", "followers", "mentioned"]
 PUBLIC: Visibility = "public"

@@ -135,9 +135,11 @@ def is_visible(tweet: Tweet, *, viewer_id: int | None) -> bool:
     return people.may_see(audience_of(tweet), author_id=tweet.user_id, reposter_id=reposter_id)
 
 
-def load_people(user_ids: Collection[int], *, viewer_id: int | None) -> People:
-    """Leaves out those who aren't cached while accounts is down."""
-    reader = _Reader(viewer_id)
+def load_people(
+    user_ids: Collection[int], *, viewer_id: int | None, needs_all: bool = False
+) -> People:
+    """While accounts is down, leaves out those who aren't cached, or with `needs_all` raises."""
+    reader = _Reader(viewer_id, needs_people=needs_all)
     reader.read_people(user_ids)
     return reader.parts.people
 
@@ -275,6 +277,8 @@ class _Reader:
         try:
             found = accounts.get_relations(viewer_id=self._viewer_id, user_ids=missing)
         except Unavailable:
+            if self._needs_people:
+                raise
             return  # see `hydration.visibility`
         self.parts.people.relations.update(found)
         fill(lease, {}, {own.name: {id: encode_relation(found[id]) for id in missing}})

@@ -1,6 +1,6 @@
 """The HTML of tweets. A tweet's card depends on its JSON alone, so processes remember it."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from typing import Literal
 
@@ -9,8 +9,8 @@ from django.template.loader import get_template
 from markupsafe import Markup
 
 from hydration.messages import is_in_chat
-from hydration.read import load_people
 from hydration.shapes import Json
+from web.lookups import find_users
 
 Undo = Literal["unlike", "undo_repost", "remove_bookmark"]
 _UNDO: dict[Undo, str] = {
@@ -25,7 +25,7 @@ _MEMOIZED = 4096
 def show_cards(tweets: Iterable[Json | None], *, viewer_id: int | None, **options: str) -> Markup:
     """With the options of `show_card`."""
     shown = list(tweets)
-    names = {} if options.get("among") else find_answered(shown, viewer_id)
+    names = {} if options.get("among") else find_parent_authors(shown)
     cards = [
         show_card(
             tweet,
@@ -38,14 +38,12 @@ def show_cards(tweets: Iterable[Json | None], *, viewer_id: int | None, **option
     return Markup("".join(cards))  # noqa: S704 cards are HTML
 
 
-def find_answered(tweets: Iterable[Json | None], viewer_id: int | None) -> dict[str, str]:
-    """The usernames of those whom the tweets reply to, by id."""
-    ids = {int(id) for tweet in tweets if tweet and (id := tweet["parent_user_id"])}
-    if not ids:
-        return {}
-    people = load_people(ids, viewer_id=viewer_id)
-    authors = [orjson.loads(people.show(id)) for id in ids if people.may_see(None, author_id=id)]
-    return {author["id"]: author["username"] for author in authors if author}
+def find_parent_authors(tweets: Sequence[Json | None]) -> dict[str, str]:
+    """The usernames of those whom the tweets reply to, by id. Most are authors on the page."""
+    shown = list(filter(None, tweets))
+    names = {tweet["user_id"]: tweet["author"]["username"] for tweet in shown if tweet["author"]}
+    others = {tweet["parent_user_id"] for tweet in shown} - {None, *names}
+    return names | {id: user["username"] for id, user in find_users(others).items()}
 
 
 def show_card(

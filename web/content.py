@@ -10,8 +10,8 @@ from django.utils.safestring import SafeString, mark_safe
 from common.text.hashtags import find_hashtags
 from common.text.links import find_links
 from common.text.mentions import find_mentions
-from grpc_services.clients.accounts import get_users_named
 from hydration.shapes import Json
+from web.lookups import get_users_named
 
 _SHOWN_URL = 34  # characters
 _URL_START = re.compile(r"(https?://)?(www\.)?", re.IGNORECASE)
@@ -41,10 +41,10 @@ def show_unlinked(text: str) -> SafeString:
 
 
 def find_mentioned(user: Json) -> Collection[str]:
-    """The existing usernames that a profile mentions, in lower case."""
+    """The usernames in lower case of those whom a profile mentions and the visitor may see."""
     texts = [user["bio"], *(field["value"] for field in user["fields"])]
     names = {text[start + 1 : end].lower() for text in texts for start, end in find_mentions(text)}
-    return get_users_named(names).keys() if names else ()
+    return get_users_named(names).keys()
 
 
 def _find_entities(text: str) -> Json:

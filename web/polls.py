@@ -4,10 +4,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from common.errors import Invalid
-from grpc_services.clients.polls import MAX_OPTIONS, MIN_OPTIONS
+from grpc_services.words import MAX_POLL_OPTIONS, MIN_POLL_OPTIONS
 from hydration.shapes import Json
 
-_OPTIONS = tuple(f"poll_{place}" for place in range(1, MAX_OPTIONS + 1))
+_OPTIONS = tuple(f"poll_{place}" for place in range(1, MAX_POLL_OPTIONS + 1))
 _FLAGS = ("multiple", "hide_totals")
 
 
@@ -24,8 +24,8 @@ def read_poll(form: Mapping[str, Any]) -> Json | None:
 
 def check_poll(poll: Json | None) -> None:
     """Names the two usual mistakes in the form's words."""
-    if poll and len(poll["options"]) < MIN_OPTIONS:
-        raise Invalid.of_field("poll", f"a poll needs at least {MIN_OPTIONS} options")
+    if poll and len(poll["options"]) < MIN_POLL_OPTIONS:
+        raise Invalid.of_field("poll", f"a poll needs at least {MIN_POLL_OPTIONS} options")
     if poll and len(set(poll["options"])) < len(poll["options"]):
         raise Invalid.of_field("poll", "the options of a poll must differ")
 

@@ -9,8 +9,8 @@ from collections.abc import Collection
 
 from common.errors import Invalid
 from common.text.mentions import find_mentions
-from grpc_services.clients.accounts import get_users_named
 from hydration.shapes import Json
+from web.lookups import get_users_named
 from web.visitors import Request
 
 FIELD = "readers"
@@ -50,4 +50,4 @@ def _find_named(text: str) -> dict[str, str]:
     meanings = [[run[: end.start()] for end in _NAME_END.finditer(run)] for run in runs]
     users = get_users_named({name for names in meanings for name in names})
     existing = ([users[name] for name in names if name in users] for names in meanings)
-    return {str(found[-1].id): found[-1].username for found in existing if found}
+    return {found[-1]["id"]: found[-1]["username"] for found in existing if found}

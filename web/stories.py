@@ -5,7 +5,7 @@ from collections.abc import Collection, Mapping, Sequence
 from markupsafe import Markup
 
 from hydration.shapes import Json
-from web.cards import find_answered, show_card
+from web.cards import find_parent_authors, show_card
 
 _GAP = Markup('<a class="rest" href="/t/{}">Show this thread</a>')
 
@@ -13,7 +13,7 @@ _GAP = Markup('<a class="rest" href="/t/{}">Show this thread</a>')
 def show_stories(feed: Json, *, viewer_id: int | None) -> Markup:
     """Takes an answer of `GET /feed?view=conversations`."""
     tweets = {tweet["id"]: tweet for tweet in feed["tweets"]}
-    names = _find_names(feed["tweets"], viewer_id)
+    names = find_parent_authors(feed["tweets"])
     # During an upgrade, an older feed service ignores the view.
     conversations = feed.get("conversations") or [
         {"tweet_ids": [id], "gaps_after": []} for id in tweets
@@ -23,13 +23,6 @@ def show_stories(feed: Json, *, viewer_id: int | None) -> Markup:
         for one in conversations
     ]
     return Markup("".join(stories))  # noqa: S704 cards are HTML
-
-
-def _find_names(tweets: Sequence[Json], viewer_id: int | None) -> dict[str, str]:
-    """The usernames of those who are answered, by id. Most are authors on the page."""
-    names = {tweet["user_id"]: tweet["author"]["username"] for tweet in tweets if tweet["author"]}
-    others = [tweet for tweet in tweets if tweet["parent_user_id"] not in names]
-    return names | find_answered(others, viewer_id)
 
 
 def _show_story(

@@ -68,4 +68,10 @@ from accounts.operations.sessions import (
     reset_password,
 )
 from accounts.operations.site import get_site
-from accounts.operations.users import delete_account, get_account, get_user, update_profile
+from accounts.operations.users import (
+    delete_account,
+    get_account,
+    get_user,
+    look_up_users,
+    update_profile,
+)

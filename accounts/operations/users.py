@@ -7,7 +7,9 @@ from accounts import serializers as shapes
 from accounts.examples import ACCOUNT, PERSON
 from accounts.presentation import show_account, show_person
 from accounts.profiles import Profile
-from hydration.shapes import Json
+from common.http.lookups import read_ids
+from hydration.read import load_people
+from hydration.shapes import AUTHOR_EXAMPLE, Json
 from operations.declaring import OptionalAuth, SignedIn, operation
 
 
@@ -70,3 +72,32 @@ def get_user(caller: OptionalAuth, name: str) -> Json:
     By id or by username, ignoring case.
     """
     return {"user": show_person(selectors.get_profile(name, viewer_id=caller.viewer_id))}
+
+
+@operation(
+    "GET /users",
+    tag="users",
+    scope="read",
+    query=shapes.UserLookupQuery,
+    response=shapes.UserLookupAnswer,
+    response_example={"users": [AUTHOR_EXAMPLE]},
+)
+def look_up_users(caller: OptionalAuth, ids: str = "", usernames: str = "") -> bytes:
+    """Look up several users.
+
+    Returns each user once, in the short form of a tweet's author: first those of `ids`, then those
+    of `usernames`, in the order given. Leaves out unknown and suspended users, those whom you
+    block, and those who block you.
+    """
+    user_ids = list(dict.fromkeys([*read_ids(ids), *_find_ids(usernames)]))
+    people = load_people(user_ids, viewer_id=caller.viewer_id, needs_all=True)
+    visible = (people.show(id) for id in user_ids if people.may_see(None, author_id=id))
+    return b'{"users":[%b]}' % b",".join(visible)
+
+
+def _find_ids(usernames: str) -> list[int]:
+    if not usernames:
+        return []
+    names = usernames.lower().split(",")
+    ids = {user.username.lower(): user.id for user in selectors.get_users_named(names)}
+    return [ids[name] for name in names if name in ids]

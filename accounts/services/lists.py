@@ -9,7 +9,8 @@ from accounts.services.owned import create_once, locked_owner
 from accounts.services.pairs import locked_pair
 from common.db import with_new_id
 from common.errors import Conflict
-from grpc_services.clients.lists import MAX_LISTS, MAX_MEMBERS
+from grpc_services.clients.lists import MAX_MEMBERS
+from grpc_services.words import MAX_LISTS
 
 
 def create_list(*, user_id: int, name: str, key: str | None = None) -> PeopleList:

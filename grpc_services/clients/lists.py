@@ -6,7 +6,6 @@ from grpc_services.clients.accounts import SERVICE, stub
 from grpc_services.clients.calls import call
 from grpc_services.generated import user_service_pb2 as pb
 
-MAX_LISTS = 50  # of a user
 MAX_MEMBERS = 500  # of a list
 
 

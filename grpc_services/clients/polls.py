@@ -5,8 +5,6 @@ from datetime import datetime
 
 import orjson
 
-MIN_OPTIONS = 2
-MAX_OPTIONS = 4
 MAX_OPTION_LENGTH = 50
 USUAL_SECONDS = 24 * 3600
 MAX_SECONDS = 30 * 24 * 3600

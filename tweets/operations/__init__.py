@@ -24,7 +24,9 @@ from tweets.operations.listings import (
     list_of_hashtag,
     list_of_user,
     list_public,
+    list_public_of_user,
     list_trends,
+    look_up_tweets,
     name_tags,
     search_tags,
 )

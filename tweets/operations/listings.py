@@ -5,11 +5,12 @@ from functools import partial
 import orjson
 
 from common.errors import no_such
+from common.http.lookups import read_ids
 from common.http.pagination import DEFAULT_LIMIT, Page
 from common.text.folding import fold
 from common.text.tags import require_hashtag
 from grpc_services.clients import accounts
-from hydration.read import load_people
+from hydration.read import load, load_people
 from hydration.shapes import TWEET_EXAMPLE, Json
 from operations.declaring import OptionalAuth, SignedIn, operation
 from tweets import examples, selectors, trends
@@ -103,6 +104,22 @@ def list_of_user(
     pinned = [Listed(id, id) for id in selectors.pinned_by(author_id)]
     shown = [tweet.json for tweet in read_entries(pinned, viewer_id) if tweet.is_visible]
     return show(tweets, pinned=join(shown))
+
+
+@lists_tweets("GET /users/{name}/tweets/public", id="list_public_tweets_of_user")
+def list_public_of_user(
+    caller: OptionalAuth, name: str, cursor: Cursor = None, limit: int = DEFAULT_LIMIT
+) -> bytes:
+    """A user's public tweets.
+
+    By id or username, newest first. Includes replies, but neither reposts nor imported tweets. The
+    user's RSS feed shows the first page.
+    """
+    viewer_id, author_id = caller.viewer_id, selectors.get_author_id(name)
+    if not load_people([author_id], viewer_id=viewer_id).may_see(None, author_id=author_id):
+        raise no_such("user")
+    find = partial(listings.public_of_author, author_id)
+    return show_page(read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit))
 
 
 def _is_blocking(viewer_id: int, user_id: int) -> bool:
@@ -206,3 +223,20 @@ def list_public(caller: OptionalAuth, cursor: Cursor = None, limit: int = DEFAUL
             limit=limit,
         )
     )
+
+
+@operation(
+    "GET /tweets",
+    scope="read",
+    query=shapes.TweetLookupQuery,
+    response=shapes.TweetLookupAnswer,
+    response_example={"tweets": [TWEET_EXAMPLE]},
+)
+def look_up_tweets(caller: OptionalAuth, ids: str) -> bytes:
+    """Look up several tweets.
+
+    In the order given, without those that do not exist or that you may not see. The id of a repost
+    gives the reposted tweet with `reposted_by`.
+    """
+    found = load(read_ids(ids), viewer_id=caller.viewer_id)
+    return b'{"tweets":%b}' % join([tweet.json for tweet in found if tweet.is_visible])

@@ -134,6 +134,12 @@ def public(key: int | None, limit: int) -> list[Listed]:
     )
 
 
+def public_of_author(author_id: int, key: int | None, limit: int) -> list[Listed]:
+    """The author's tweets and replies for everyone, without reposts and imported ones."""
+    own = Tweet.objects.tweets().filter(user_id=author_id, visibility=PUBLIC, imported=False)
+    return _newest(own, key, limit)
+
+
 def tagged(tag: str, key: int | None, limit: int) -> list[Listed]:
     ids = _tagged(FollowedTag(tag=tag, after_id=0), key).values_list("tweet_id", flat=True)
     return [Listed(id, id) for id in ids[:limit]]

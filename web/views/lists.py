@@ -6,7 +6,7 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from feed import operations as feed
-from grpc_services.clients.lists import MAX_LISTS
+from grpc_services.words import MAX_LISTS
 from hydration.shapes import Json
 from web.pages import back, is_part, show, show_list, signed_in, submit
 from web.unsent import form_page

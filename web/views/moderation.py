@@ -14,10 +14,11 @@ from common import suspension
 from common.errors import NotFound, Unauthenticated
 from common.ids import EPOCH, created_at
 from common.times import format_time
+from grpc_services.words import USERNAME
 from hydration.shapes import Json
 from moderation import operations as moderation
 from tweets import operations as tweets
-from web.pages import USERNAME, find_origin, is_part, page, show, signed_in, submit
+from web.pages import find_origin, is_part, page, show, signed_in, submit
 from web.unsent import form_page
 from web.visitors import Request, remember_moderator
 

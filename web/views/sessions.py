@@ -13,12 +13,11 @@ from common.errors import ServiceError, Unavailable
 from common.http.throttling import client_address
 from common.suspension import SUSPENDED
 from grpc_services.people import acting
+from grpc_services.words import USERNAME
 from hydration.shapes import Json
 from web.pages import back, page, problems, show
 from web.views.moderation import enter_suspended
 from web.visitors import Request, sign_in, sign_out
-
-_USERNAME = re.compile(r"[A-Za-z0-9_.-]{1,30}")
 
 
 @page
@@ -111,7 +110,7 @@ def _enter(
 def _read_purpose(request: Request) -> dict[str, str]:
     """The page that comes `next`, and the person to `follow`, if the request names them."""
     said = {name: request.POST.get(name) or request.GET.get(name) for name in ("next", "follow")}
-    if not _USERNAME.fullmatch(said["follow"] or ""):
+    if not re.fullmatch(USERNAME, said["follow"] or ""):
         del said["follow"]
     return {name: value for name, value in said.items() if value}
 

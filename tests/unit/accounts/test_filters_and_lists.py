@@ -11,7 +11,8 @@ from accounts import services
 from accounts.models import Filter, ListMember, PeopleList, User
 from common.ids import new_ids
 from grpc_services.clients.filters import CONTEXTS, MAX_FILTERS
-from grpc_services.clients.lists import MAX_LISTS, MAX_MEMBERS
+from grpc_services.clients.lists import MAX_MEMBERS
+from grpc_services.words import MAX_LISTS
 from tests.support.factories import UserFactory
 from tests.support.races import at_once
 from tests.support.responses import assert_refused, published

@@ -39,7 +39,10 @@ POST    /users/email/release                                422     422    422  
 GET     /site                                               200     200    200    401        200
 POST    /users/me/password                                  401     204    204    401        204
 GET     /users/<name>                                       200     200    200    401        200
+GET     /users                                              200     200    200    401        200
+GET     /tweets                                             200     200    200    401        200
 GET     /users/<name>/tweets                                200     200    200    401        200
+GET     /users/<name>/tweets/public                         200     200    200    401        200
 GET     /users/<name>/followers                             200     200    200    401        200
 GET     /users/<name>/following                             200     200    200    401        200
 GET     /users/me/blocks                                    401     200    200    401        200

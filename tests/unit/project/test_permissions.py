@@ -202,6 +202,8 @@ class Scenario:
         )
 
     def _address(self, route: str) -> str:
+        if route == "/tweets":
+            return self.fill("/tweets?ids=<tweet_id>")
         return f"{route}?q=hello" if route.startswith("/search") else self.fill(route)
 
     def fill(self, route: str) -> str:

@@ -206,6 +206,10 @@ SHOWN: dict[str, tuple[Callable[..., Made], str]] = {
     ),
     "GET /tweet/<tweet_id>/likes: users": (react_to_topic, "/tweet/{topic}/likes"),
     "GET /tweet/<tweet_id>/reposts: users": (react_to_topic, "/tweet/{topic}/reposts"),
+    "GET /tweets": (nothing, "/tweets?ids={tweet}"),
+    "GET /tweets: by the ids of reposts": (react("repost_of_id"), "/tweets?ids={made}"),
+    "GET /users: users": (nothing, "/users?ids={author}"),
+    "GET /users/<name>/tweets/public": (nothing, "/users/{author}/tweets/public"),
     "GET /users/<name>/tweets": (nothing, "/users/{author}/tweets"),
     "GET /users/<name>/tweets: media": (nothing, "/users/{author}/tweets?only=media"),
     "GET /users/<name>/tweets: pinned": (pin, "/users/{author}/tweets?limit=1"),
@@ -289,7 +293,7 @@ def look(scenario: Scenario, row: str, api: APIClient, tweets: Sequence[Tweet]) 
     signs = []
     for tweet in tweets:
         named = {"author": tweet.user_id, "made": made.get(tweet.id), "topic": scenario.topic.id}
-        answer, shown = read(path.format(**named))
+        answer, shown = read(path.format(**named, tweet=tweet.id))
         if row.endswith(": users"):
             signs.append("yes" if str(tweet.user_id) in shown else "no")
         elif str(made.get(tweet.id, tweet.id)) in answer.json().get("unavailable", ()):

@@ -32,6 +32,8 @@ pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----   
     GET    /tweet/<tweet_id>/reposts
     GET    /tweet/<tweet_id>/quotes
     GET    /tweet/<tweet_id>/quotes: of another tweet
+    GET    /tweets
+    GET    /tweets: by the ids of reposts
     GET    /users/<name>/tweets
     GET    /users/<name>/tweets: pinned
     GET    /users/<name>/tweets: reposts
@@ -90,6 +92,8 @@ pufm puf-     pu--      pu--     puf-      puf-  puf-   ----    ----     ----   
 # Only public tweets are found by people who do not know the author.
 p--- p---     p---      p---     p---      p---  p---   ----    ----     ----      401
     GET    /search
+p--- p---     p---      p---     p---      p---  p---   ----    ----     ----      p---
+    GET    /users/<name>/tweets/public
 p--- p---     p---      p---     p---      p---  ----   ----    ----     ----      p---
     GET    /public
     GET    /tags/<tag>/tweets
@@ -117,4 +121,5 @@ pufm puf-     puf-      puf-     pufm      pufm  pufm   pufm    pufm     pufm   
 yes  yes      yes       yes      yes       yes   yes    no      no       no        yes
     GET    /tweet/<tweet_id>/likes: users
     GET    /tweet/<tweet_id>/reposts: users
+    GET    /users: users
 """

@@ -1,0 +1,37 @@
+"""Query parameters that name several objects, such as `ids=1,2,3`."""
+
+import re
+from typing import Any
+
+from django.core.validators import RegexValidator
+from rest_framework import serializers
+
+from common.http.pagination import MAX_LIMIT
+from common.ids import PATTERN, parse_id
+
+
+class CommaListField(serializers.CharField):
+    """Accepts up to `MAX_LIMIT` items between commas, and leaves them one string."""
+
+    default_error_messages = {"required": "is required", "blank": "must not be empty"}  # noqa: RUF012
+
+    def __init__(self, item_pattern: str, noun: str, **kwargs: Any) -> None:
+        super().__init__(trim_whitespace=False, **kwargs)
+        pattern = f"^{item_pattern}(,{item_pattern}){{0,{MAX_LIMIT - 1}}}$"
+        self._message = f"must be 1 to {MAX_LIMIT} {noun}, separated by commas"
+        self.validators.append(RegexValidator(re.compile(pattern), self._message))
+
+    def to_internal_value(self, data: Any) -> str:
+        if not isinstance(data, str) or data.endswith("\n"):  # `$` would accept that line break
+            raise serializers.ValidationError(self._message)
+        return data
+
+
+class IdsField(CommaListField):
+    def __init__(self, **kwargs: Any) -> None:
+        super().__init__(PATTERN, "ids", **kwargs)
+
+
+def read_ids(ids: str) -> list[int]:
+    """The ids of an `IdsField`, each once. Leaves out numbers that are too large for any row."""
+    return list(dict.fromkeys(filter(None, map(parse_id, ids.split(",")))))

@@ -1,0 +1,37 @@
+"""Looks up users and tweets for a page, in one call for each hundred."""
+
+import re
+from collections.abc import Iterable, Iterator
+
+from accounts import operations as accounts
+from common.batches import batched
+from common.errors import TooMany, Unavailable
+from common.http.pagination import MAX_LIMIT
+from grpc_services.words import USERNAME
+from hydration.shapes import Json
+from tweets import operations as tweets
+
+
+def find_users(ids: Iterable[str]) -> dict[str, Json]:
+    """By id. Empty while accounts is down or refuses more calls: no page depends on them."""
+    try:
+        responses = [accounts.look_up_users(ids=batch) for batch in _join(ids)]
+    except (Unavailable, TooMany):
+        return {}
+    return {user["id"]: user for response in responses for user in response["users"]}
+
+
+def get_users_named(names: Iterable[str]) -> dict[str, Json]:
+    """By username in lower case, without those whom the visitor may not see."""
+    possible = (name for name in names if re.fullmatch(USERNAME, name))
+    responses = [accounts.look_up_users(usernames=batch) for batch in _join(possible)]
+    return {user["username"].lower(): user for response in responses for user in response["users"]}
+
+
+def get_tweets(ids: Iterable[str]) -> list[Json]:
+    """In the order given, without those that the visitor may not see."""
+    return [tweet for batch in _join(ids) for tweet in tweets.look_up_tweets(batch)["tweets"]]
+
+
+def _join(items: Iterable[str]) -> Iterator[str]:
+    return map(",".join, batched(items, MAX_LIMIT))
