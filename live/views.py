@@ -67,7 +67,7 @@ class EventsView(ConnectionView):
         operation_id="stream_events",
         summary="Live updates as server-sent events",
         description=(
-            "`GET /live` sends the same events over a WebSocket. docs/api.md describes them."
+            "`GET /live` sends the same events over a WebSocket. docs/api/live.md describes them."
         ),
         tags=["live"],
         auth=[{"token": []}],  # type: ignore[list-item]  # the stubs lack the form of OpenAPI

@@ -1,4 +1,4 @@
-"""The commands, output and calls in README.md and docs/api.md, checked against the system."""
+"""The commands, output and routes in README.md and the API guide, checked against the system."""
 
 import re
 
@@ -6,7 +6,7 @@ import pytest
 from django.conf import settings
 from django.test import Client
 
-from tests.support.readme_session import API, answer, run, run_session
+from tests.support.readme_session import answer, run, run_session
 from tests.support.serving import Server
 
 README = (settings.BASE_DIR / "README.md").read_text()
@@ -33,9 +33,22 @@ def test_the_readme_shows_what_the_server_prints_and_answers(served: Server) -> 
     assert example[2] in run(command).stdout
 
 
-def test_the_api_page_names_every_call_of_the_schema() -> None:
-    named = set(re.findall(r"/[a-z]+", API))
+def test_the_api_guide_lists_every_route_with_its_need_for_a_token() -> None:
+    docs = settings.BASE_DIR / "docs"
+    guide = "".join(page.read_text() for page in [docs / "api.md", *docs.glob("api/*.md")])
+    listed = dict(re.findall(r"^\| `([A-Z]+ /\S+)` \| (\w+) \|", guide, re.MULTILINE))
 
-    paths = Client().get("/schema").json()["paths"]
-    words = {f"/{word}" for path in paths for word in re.findall(r"/([a-z]+)", path)}
-    assert words <= named
+    described = {
+        f"{method.upper()} {path}": need_for_a_token(operation.get("security", []))
+        for path, operations in Client().get("/schema").json()["paths"].items()
+        for method, operation in operations.items()
+    }
+    outside_the_schema = {"GET /docs": "no", "GET /schema": "no", "GET /live": "required"}
+    assert listed == described | outside_the_schema
+
+
+def need_for_a_token(security: list[dict[str, list[str]]]) -> str:
+    """In OpenAPI, an empty requirement allows a request without credentials."""
+    if not any(security):
+        return "no"
+    return "required" if all(security) else "optional"

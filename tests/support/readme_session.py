@@ -1,4 +1,4 @@
-"""Runs the session of docs/api.md with curl, line by line."""
+"""Runs the first steps of docs/api.md with curl, line by line."""
 
 import json
 import re
@@ -15,7 +15,8 @@ API = (settings.BASE_DIR / "docs/api.md").read_text()
 
 def run_session(address: str) -> None:
     """Sends the session's commands to the server at `address`, which has the demo data."""
-    session = re.findall(r"```sh\n(.*?)```", API, re.DOTALL)
+    first_steps = API.split("\n## First steps\n")[1].split("\n## ")[0]
+    session = re.findall(r"```sh\n(.*?)```", first_steps, re.DOTALL)
     register, post, follow, feed, search = (
         block.replace("http://127.0.0.1:8000", address) for block in session
     )
