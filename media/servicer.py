@@ -6,6 +6,7 @@ from common import uploads
 from common.errors import Invalid
 from common.ids import parse_id, require_id
 from common.media_limits import MAX_ALT_LENGTH
+from grpc_services.clients.imports import UPLOAD, Upload
 from grpc_services.clients.media import dump
 from grpc_services.generated import media_service_pb2 as pb
 from grpc_services.generated.media_service_pb2_grpc import MediaServicer as Base
@@ -42,9 +43,8 @@ class MediaServicer(Base):
         )
         if media.state not in (State.PROCESSING, State.READY):
             raise Invalid(media.error or "it was removed")
-        return pb.ImportUploadRes(
-            id=str(media.id), is_image=media.kind == "image", is_ready=media.state == State.READY
-        )
+        is_ready = media.state == State.READY
+        return UPLOAD.to_proto(Upload(media.id, is_image=media.kind == "image", is_ready=is_ready))
 
     def GetOwnData(self, request: OwnDataReq, context: grpc.ServicerContext) -> OwnDataRes:
         return answer_own_data(request, OWN_DATA)

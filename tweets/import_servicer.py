@@ -8,14 +8,17 @@ import grpc
 from common.errors import Malformed, NotFound
 from common.ids import require_id
 from common.times import from_ms
+from grpc_services.attributes import Attributes, attributes_of
 from grpc_services.clients.imports import MAX_LINES, OldTweet
 from grpc_services.generated import tweet_service_pb2 as pb
+from grpc_services.mapping import Mapper
 from grpc_services.requests import check_size, read_ids, read_option
 from grpc_services.words import Visibility
 from tweets.services import importing, marks
 
 _KEY = re.compile(r"[a-z0-9:+]{0,40}")
 _LATEST_MS = 2**43  # far in the future, and still a date on every system
+_ATTRIBUTES = Mapper(Attributes, pb.OldTweetStruct)
 
 
 class ImportServicer:
@@ -71,8 +74,6 @@ def _read_tweet(tweet: pb.OldTweetStruct) -> OldTweet:
         visibility=read_option("visibility", tweet.visibility, get_args(Visibility)),
         parent_key=_read_key(tweet.parent_key),
         quote_key=_read_key(tweet.quote_key),
-        content_warning=tweet.content_warning,
-        sensitive=tweet.sensitive,
-        language=tweet.language,
         media_ids=read_ids("media_ids", tweet.media_ids),
+        **attributes_of(_ATTRIBUTES.from_proto(tweet)),
     )

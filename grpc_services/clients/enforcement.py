@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.calls import call, call_batches
 from grpc_services.generated import tweet_service_pb2, user_service_pb2
+from grpc_services.mapping import Mapper
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -22,6 +23,9 @@ class Standing:
     is_limited: bool
 
 
+STANDING = Mapper(Standing, user_service_pb2.StandingStruct)
+
+
 def get_standings(user_ids: Collection[int]) -> dict[int, Standing]:
     """By id, without deleted accounts."""
     answers = call_batches(
@@ -31,14 +35,7 @@ def get_standings(user_ids: Collection[int]) -> dict[int, Standing]:
         accounts.SERVICE,
     )
     return {
-        int(one.user_id): Standing(
-            username=one.username,
-            is_staff=one.is_staff,
-            is_suspended=one.is_suspended,
-            is_limited=one.is_limited,
-        )
-        for answer in answers
-        for one in answer.standings
+        int(one.user_id): STANDING.from_proto(one) for answer in answers for one in answer.standings
     }
 
 

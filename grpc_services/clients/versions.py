@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from grpc_services.clients import tweets
 from grpc_services.clients.calls import call_batches
 from grpc_services.generated import tweet_service_pb2 as pb
+from grpc_services.mapping import Mapper
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -14,6 +15,9 @@ class EarlierVersion:
     content: str
     content_warning: str
     poll_options: tuple[str, ...]
+
+
+EARLIER_VERSION = Mapper(EarlierVersion, pb.EarlierVersionStruct)
 
 
 def get_earlier_versions(tweet_ids: Collection[int]) -> dict[int, list[EarlierVersion]]:
@@ -27,11 +31,5 @@ def get_earlier_versions(tweet_ids: Collection[int]) -> dict[int, list[EarlierVe
     found: dict[int, list[EarlierVersion]] = {}
     for answer in answers:
         for one in answer.versions:
-            version = EarlierVersion(
-                number=one.number,
-                content=one.content,
-                content_warning=one.content_warning,
-                poll_options=tuple(one.poll_options),
-            )
-            found.setdefault(int(one.tweet_id), []).append(version)
+            found.setdefault(int(one.tweet_id), []).append(EARLIER_VERSION.from_proto(one))
     return found

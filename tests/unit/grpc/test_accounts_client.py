@@ -1,6 +1,7 @@
 """Each function of the accounts client, over both transports."""
 
 from collections.abc import Callable
+from dataclasses import fields, replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -15,7 +16,8 @@ from accounts.models import User as UserRow
 from accounts.selectors import find_hidden
 from common.db import alias, now_us
 from grpc_services.clients import accounts
-from grpc_services.clients.accounts import Follow, Relation, User
+from grpc_services.clients.accounts import Follow, ProfileField, Relation, User
+from grpc_services.clients.media import Attachment, dump_one
 from grpc_services.generated import user_service_pb2 as pb
 from tests.support.factories import FollowFactory, UserFactory
 
@@ -43,6 +45,26 @@ def test_find_user_by_id(alice: UserRow) -> None:
         num_following=1,
         created_at=when,
     )
+
+
+def test_find_user_returns_every_field(alice: UserRow) -> None:
+    columns: dict[str, Any] = {
+        "display_name": "Alice", "bio": "Writes.", "num_tweets": 3, "num_followers": 2,
+        "num_following": 1, "created_at": datetime(2026, 11, 20, tzinfo=UTC), "locked": True,
+        "bot": True, "limited": True, "website": "https://example.com", "location": "Reykjavik",
+    }  # fmt: skip
+    avatar = Attachment(id=7, kind="image", url="/a.jpg", preview_url="/b.jpg", width=4, height=3)
+    header = replace(avatar, id=8)
+    UserRow.objects.update(
+        **columns, fields='[["pronouns", "she"]]', avatar=dump_one(avatar), header=dump_one(header)
+    )
+
+    user = accounts.find_user(user_id=alice.id)
+
+    assert {field.name: getattr(user, field.name) for field in fields(User)} == columns | {
+        "id": alice.id, "username": "alice", "fields": (ProfileField("pronouns", "she"),),
+        "avatar": avatar, "header": header,
+    }  # fmt: skip
 
 
 def test_find_user_by_name_ignores_case(alice: UserRow) -> None:

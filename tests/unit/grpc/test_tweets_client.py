@@ -1,19 +1,33 @@
 """Each function of the tweets client, over both transports."""
 
 from dataclasses import fields
-from datetime import UTC, datetime
-from typing import get_args
+from datetime import UTC, datetime, timedelta
+from typing import Any, get_args
 
 import pytest
 
 from accounts.models import User
 from common.ids import MAX_ID, new_id
-from grpc_services.clients import tweets
-from grpc_services.clients.tweets import Entry, Marked, Marks, ReactionKind, Tweet
+from grpc_services.clients import media, polls, tweets
+from grpc_services.clients.media import Attachment
+from grpc_services.clients.polls import Poll
+from grpc_services.clients.tweets import (
+    Entities,
+    Entry,
+    Hashtag,
+    Marked,
+    Marks,
+    Mention,
+    ReactionKind,
+    Tweet,
+    Url,
+)
 from grpc_services.generated import tweet_service_pb2 as pb
+from tests.support.attributes import SAMPLES
 from tests.support.factories import TweetFactory
 from tests.support.tweets import write
-from tweets.models import Like, ThreadMute
+from tweets.entities import dump_mentions
+from tweets.models import Bookmark, Like, Pin, ThreadMute, Vote
 from tweets.models import Tweet as Row
 
 SERVICES = (tweets.SERVICE,)
@@ -38,6 +52,47 @@ def repost(tweet: Row, user: User) -> Row:
 
 
 def test_get_tweets_returns_every_field(alice: User, bob: User) -> None:
+    """Bob reads his own repost of his reply, in which no field is empty or has its default."""
+    when = datetime(2026, 11, 20, 9, 30, 0, 123_000, tzinfo=UTC)
+    columns: dict[str, Any] = {
+        "user_id": bob.id, "content": "@alice #kůň 🐎 https://example.com", "created_at": when,
+        "edited_at": when + timedelta(minutes=1), "visibility": "unlisted", "imported": True,
+        "parent_id": 11, "parent_user_id": 12, "root_id": 13, "quote_of": 14, "quote_user_id": 15,
+        "num_likes": 1, "num_replies": 2, "num_reposts": 3, "num_quotes": 4, **SAMPLES,
+    }  # fmt: skip
+    poll = Poll(options=("yes", "no"), votes=(0, 1), expires_at=when)
+    image = Attachment(id=16, kind="image", url="/a.jpg", preview_url="/b.jpg", width=4, height=3)
+    mention = Mention(user_id=alice.id, username="alice", start=0, end=6)
+    tweet = TweetFactory.create(
+        **columns,
+        poll=polls.dump(poll),
+        media=media.dump([image]),
+        mentions=dump_mentions([mention]),
+    )
+    entry = write(bob, content="", repost_of=tweet)
+    Like.objects.create(tweet=tweet, user_id=bob.id)
+    Bookmark.objects.create(id=new_id(), tweet_id=tweet.id, user_id=bob.id)
+    Pin.objects.create(id=new_id(), tweet_id=tweet.id, user_id=bob.id)
+    ThreadMute.objects.create(id=new_id(), tweet_id=tweet.root_id, user_id=bob.id)
+    Vote.objects.create(tweet_id=tweet.id, user_id=bob.id, choices="1", round=0)
+    expected = columns | {
+        "id": tweet.id, "entry_id": entry.id, "reposted_by_id": bob.id, "parent_deleted": True,
+        "liked": True, "reposted": True, "bookmarked": True, "pinned": True, "muted": True,
+        "poll": poll, "choices": (1,), "media": (image,),
+        "entities": Entities(
+            mentions=(mention,),
+            hashtags=(Hashtag(tag="kůň", start=7, end=11),),
+            urls=(Url(url="https://example.com", start=14, end=33),),
+        ),
+    }  # fmt: skip
+
+    [found] = tweets.get_tweets([entry.id], viewer_id=bob.id)
+
+    assert {field.name: getattr(found, field.name) for field in fields(Tweet)} == expected
+    assert [field.name for field in fields(Tweet) if expected[field.name] == field.default] == []
+
+
+def test_get_tweets_returns_the_defaults_of_a_plain_reply(alice: User, bob: User) -> None:
     when = datetime(2026, 11, 20, 9, 30, 0, 123_000, tzinfo=UTC)
     parent = write(alice)
     tweet = TweetFactory.create(
