@@ -12,6 +12,7 @@ from typing import Any, ClassVar, NamedTuple, TypeAlias, get_args
 from rest_framework import serializers
 
 from common.times import format_time
+from grpc_services.attributes import ATTRIBUTES
 from grpc_services.clients.accounts import Relation, User
 from grpc_services.clients.tweets import PUBLIC, Tweet, Visibility
 
@@ -266,6 +267,8 @@ FACTS = (
     Field("language", TEXT_OR_EMPTY, "en", "an ISO 639 code, or empty"),
     Field("media", _ATTACHMENTS, []),
 )
+# The facts that an author sets and can edit, by name.
+ATTRIBUTE_FIELDS = {fact.name: fact for fact in FACTS if fact.name in ATTRIBUTES}
 MARKS = tuple(
     Field(name, FLAG, False, help_text=_SIGNED_IN, is_optional=True)
     for name in ("liked", "reposted", "bookmarked", "pinned", "muted")

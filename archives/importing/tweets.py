@@ -2,12 +2,14 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from typing import Any
 
 from archives.importing.outcomes import Outcome
 from archives.importing.pictures import upload_all
 from archives.reading.records import Tweet
 from common.errors import TooMany
 from common.text.storable import storable
+from grpc_services.attributes import attributes_of
 from grpc_services.clients import imports
 from grpc_services.clients.accounts import User
 from grpc_services.clients.imports import MAX_CONTENT, OldTweet
@@ -41,10 +43,8 @@ def apply(tweets: Sequence[Tweet], user: User, visibility: str | None, outcome: 
             visibility=_narrowest(tweet.visibility, visibility, user),
             parent_key=tweet.parent_key,
             quote_key=tweet.quote_key,
-            content_warning=storable(tweet.content_warning),
-            sensitive=tweet.sensitive,
-            language=storable(tweet.language),
             media_ids=[upload.id for upload in uploads],
+            **_storable_attributes(tweet),
         )
         parts += [whole] if tweet.key in known else _split(whole)
     if not is_ready:
@@ -57,6 +57,13 @@ def apply(tweets: Sequence[Tweet], user: User, visibility: str | None, outcome: 
             outcome.report(tweet, cause)
         if tweet.key in answers.unquoted:
             outcome.report(tweet, "the quoted tweet is left out: it is not among yours")
+
+
+def _storable_attributes(tweet: Tweet) -> dict[str, Any]:
+    return {
+        name: storable(value) if isinstance(value, str) else value
+        for name, value in attributes_of(tweet).items()
+    }
 
 
 def _narrowest(archived: str | None, chosen: str | None, user: User) -> str:

@@ -1,6 +1,6 @@
 """Reads the archives that this program exports, on any site."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from itertools import islice
@@ -21,6 +21,7 @@ from archives.reading.records import (
 )
 from archives.reading.zips import Zip, folder_of
 from common.times import parse_time
+from grpc_services.attributes import ATTRIBUTES
 
 _FORMAT = "microblog-archive"
 _VERSION = 1
@@ -32,6 +33,11 @@ _LISTS: dict[str, Kind] = {
     "following_accounts.csv": "follows",
     "bookmarks.csv": "bookmarks",
 }
+# The function that reads each attribute of a tweet.
+_READERS: Mapping[str, Callable[[object], object]] = {
+    name: is_true if isinstance(default, bool) else text_of for name, default in ATTRIBUTES.items()
+} | {"language": word_of}
+_TEXTS = [name for name, read in _READERS.items() if read is text_of]
 
 
 def find_folder(zip: Zip) -> str | None:
@@ -84,7 +90,7 @@ def read_tweets(
         except MISSHAPEN:
             yield problem(where, "", "this tweet has no readable id, created_at or content")
             continue
-        if has_code_page(tweet.text + tweet.content_warning):
+        if has_code_page(tweet.text + "".join(getattr(tweet, name) for name in _TEXTS)):
             yield problem(where, tweet.text, "this text has an unknown encoding; save it as UTF-8")
         else:
             yield tweet
@@ -108,9 +114,14 @@ def _read_tweet(entry: Json, zip: Zip | None, folder: str) -> Tweet:
         visibility=word_of(entry.get("visibility")) or "mentioned",
         parent_key=str(id_of(entry.get("parent_id")) or ""),
         quote_key=str(id_of(entry.get("quote_of")) or ""),
-        content_warning=text_of(entry.get("content_warning")),
-        sensitive=is_true(entry.get("sensitive")),
-        language=word_of(entry.get("language")),
         pictures=tuple(filter(None, pictures)),
         losses=tuple(cause for cause, applies in losses.items() if applies),
+        **_read_attributes(entry),
     )
+
+
+def _read_attributes(entry: Json) -> Json:
+    """An archive that is older than an attribute lacks it, and the tweet gets the default."""
+    return {
+        name: read(entry[name]) for name, read in _READERS.items() if entry.get(name) is not None
+    }

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import IO, Literal, TypeAlias, get_args
 
 from common.media_limits import MAX_ARCHIVE_BYTES, MEGABYTE
+from grpc_services.attributes import Attributes
 
 Kind: TypeAlias = Literal["follows", "blocks", "mutes", "bookmarks", "tweets"]
 KINDS: tuple[Kind, ...] = get_args(Kind)
@@ -85,7 +86,7 @@ class Picture:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Tweet:
+class Tweet(Attributes):
     """A tweet. Its keys are those of `grpc_services.clients.imports.OldTweet`."""
 
     where: str
@@ -95,9 +96,6 @@ class Tweet:
     visibility: str | None  # None if the archive does not say
     parent_key: str = ""
     quote_key: str = ""
-    content_warning: str = ""
-    sensitive: bool = False
-    language: str = ""
     pictures: tuple[Picture, ...] = ()
     losses: tuple[str, ...] = ()  # a cause for each part that can't be imported
 

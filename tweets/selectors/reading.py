@@ -159,6 +159,8 @@ _STORED = (
     "mentions",
 )
 _SELECTED = (*_STORED, *_COMPUTED)
+# SQLite may return these as numbers.
+_FLAGS = tuple({*_COMPUTED, *(field.name for field in fields(ShownTweet) if field.type is bool)})
 # Written by hand: the ORM takes 15 times as long to compile this statement as the database takes to
 # execute it.
 _COLUMNS = ", ".join(["repost_of_id", *_STORED, *_COMPUTED.values()])
@@ -176,15 +178,13 @@ def _read(condition: str, values: Sequence[int], viewer_id: int | None) -> list[
 
 def _row(selected: Sequence[Any], repost_of_id: int | None, viewer_id: int | None) -> _Row:
     values = dict(zip(_SELECTED, selected, strict=True))
-    for name in _COMPUTED:
+    for name in _FLAGS:
         values[name] = bool(values[name])
     if viewer_id is None:
         values |= dict.fromkeys(_MARKS)
     for name in ("created_at", "edited_at"):
         if values[name] is not None:
             values[name] = values[name].replace(tzinfo=UTC)  # SQLite omits it
-    values["sensitive"] = bool(values["sensitive"])
-    values["imported"] = bool(values["imported"])
     values["media"] = media.load(values["media"])
     values["poll"] = polls.load(values["poll"])
     entities = entities_of(values["content"], load_mentions(values.pop("mentions")))

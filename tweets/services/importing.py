@@ -8,6 +8,7 @@ import random
 import re
 from collections.abc import Collection, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
+from typing import Any
 
 from django.db import IntegrityError
 from django.utils import timezone
@@ -18,6 +19,7 @@ from common.errors import Invalid, Unavailable
 from common.ids import EPOCH, first_id_at, parse_id
 from common.text.invisible import is_invisible
 from common.text.storable import storable
+from grpc_services.attributes import attributes_of
 from grpc_services.clients import media
 from grpc_services.clients.imports import MAX_CONTENT, Imported, OldTweet
 from grpc_services.clients.tweets import PUBLIC
@@ -36,7 +38,7 @@ _IDS_PER_OLD_MS = 800
 _SPREADS = (2**9, 2**13, 2**17, 2**20, 2**22)
 _TAKEN = ("tweets_tweet_pkey", "tweets_tweet.id", "tweets_origin_pkey", "tweets_origin.id")
 _LANGUAGE = re.compile("[a-z]{2,3}")
-_WARNING_LENGTH = 100
+_MAX_LENGTHS = {column.name: column.max_length for column in Tweet._meta.fields}
 _COUNTERS = ("num_replies", "last_reply_id", "num_quotes")
 
 
@@ -151,11 +153,20 @@ def _row(old: OldTweet, id: int, user_id: int, copies: str) -> Tweet:
         created_at=old.created_at,
         content=storable(old.content),
         visibility=old.visibility,
-        content_warning=storable(old.content_warning)[:_WARNING_LENGTH],
-        sensitive=old.sensitive,
-        language=old.language if _LANGUAGE.fullmatch(old.language) else "",
         media=copies,
+        **_storable_attributes(old),
     )
+
+
+def _storable_attributes(tweet: OldTweet) -> dict[str, Any]:
+    """An archive's values have passed no serializer, so this cuts each text to fit its column."""
+    values = attributes_of(tweet)
+    if not _LANGUAGE.fullmatch(tweet.language):
+        values["language"] = ""
+    return {
+        name: storable(value)[: _MAX_LENGTHS[name]] if isinstance(value, str) else value
+        for name, value in values.items()
+    }
 
 
 def _link(row: Tweet, *, parent: Tweet | None, quoted: Tweet | None) -> None:
