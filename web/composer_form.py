@@ -1,17 +1,19 @@
 """Reads the form of composer.html, and fills it in again."""
 
 from collections.abc import Mapping
+from contextlib import suppress
 from hashlib import sha256
 from typing import Any
 from urllib.parse import urlencode
 
+import orjson
 from django.http import QueryDict
 
 from accounts import operations as accounts
-from common.errors import OUTAGES, NotFound, ServiceError, Unauthenticated
-from hydration.shapes import Json
+from common.errors import OUTAGES, Malformed, NotFound, ServiceError, Unauthenticated
+from hydration.shapes import ATTRIBUTE_FIELDS, Json
 from tweets import operations as tweets
-from web import uploading
+from web import languages, uploading
 from web.composer import TYPED, composer
 from web.polls import check_poll, read_poll
 from web.readers import check_readers, find_addressed, readers_of
@@ -37,7 +39,25 @@ def read_part(request: Request, attached: list[Json]) -> Json:
     if said.get("visibility") == "mentioned":
         parent = _find_tweet(said.get("reply"), may_be_gone=True)
         check_readers(request, content, readers_of(parent) if parent else find_addressed(content))
-    return {"content": content} | {name: value for name, value in options.items() if value}
+    unshown = _read_unshown(said)
+    if attached:  # the form shows the checkbox now
+        unshown.pop("sensitive", None)
+    chosen = {name: value for name, value in options.items() if value}
+    return {"content": content} | unshown | chosen
+
+
+def dump_unshown(request: Request, part: Json) -> str:
+    """The attributes of a draft's part that the form cannot show, for its hidden field `unshown`.
+
+    The form carries them, so they also survive if the draft is changed or deleted elsewhere.
+    """
+    shown = {name for name in TYPED if name in part}
+    if not part.get("media_ids"):
+        shown.discard("sensitive")  # its checkbox appears only beside attachments
+    if languages.choose(request, part.get("language", "")) != part.get("language"):
+        shown.discard("language")  # the menu lacks it, and shows "Other"
+    unshown = {name: part[name] for name in ATTRIBUTE_FIELDS if name in part and name not in shown}
+    return orjson.dumps(unshown).decode() if unshown else ""
 
 
 def find_key(said: QueryDict, part: Json) -> str | None:
@@ -72,7 +92,7 @@ def fill_again(
     context = fill(request, said, is_locked=is_locked) | uploading.show_again(said, attached)
     if request.method == "POST" and "key" in said:
         context["key"] = said["key"]
-    return context | {"poll": read_poll(said)}
+    return context | {"poll": read_poll(said), "unshown": said.get("unshown", "")}
 
 
 def ask_locked(request: Request) -> bool:
@@ -82,6 +102,14 @@ def ask_locked(request: Request) -> bool:
         raise
     except (ServiceError, *OUTAGES):  # people can write while accounts is down
         return was_locked(request)
+
+
+def _read_unshown(said: QueryDict) -> Json:
+    """Reads the result of `dump_unshown`. The operation validates the values."""
+    with suppress(orjson.JSONDecodeError):
+        if isinstance(values := orjson.loads(said.get("unshown") or "{}"), dict):
+            return {name: value for name, value in values.items() if name in ATTRIBUTE_FIELDS}
+    raise Malformed.of_field("unshown", "must be a JSON object")
 
 
 def _find_tweet(tweet_id: str | None, may_be_gone: bool) -> Json | None:

@@ -20,7 +20,7 @@ from hydration.shapes import Json
 from media import operations as media
 from tweets import operations as tweets
 from web import uploading, zones
-from web.composer_form import ask_locked, fill, fill_again, find_key, read_part
+from web.composer_form import ask_locked, dump_unshown, fill, fill_again, find_key, read_part
 from web.drafts import explaining, list_of, page_of, present
 from web.pages import is_part, problems, show
 from web.unsent import form_page
@@ -143,6 +143,7 @@ def _open(request: Request, draft: Json) -> HttpResponse:
     context |= {
         "attached": [_find_picture(draft, id) for id in part.get("media_ids", ())],
         "poll": part.get("poll"),
+        "unshown": dump_unshown(request, part),
         "opening": _name_readers(request, previous, context["reply_to"]) if has_readers else "",
         "lost_quote": said["quote"] and not context["quoted"],
         "is_stored": True,
