@@ -9,7 +9,7 @@ from common.errors import Malformed, NotFound
 from common.ids import require_id
 from common.times import from_ms
 from grpc_services.attributes import Attributes, attributes_of
-from grpc_services.clients.imports import MAX_LINES, OldTweet
+from grpc_services.clients.imports import MAX_LINES, ImportedTweet
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.mapping import Mapper
 from grpc_services.requests import check_size, read_ids, read_option
@@ -64,10 +64,10 @@ def _read_key(key: str) -> str:
     return key
 
 
-def _read_tweet(tweet: pb.OldTweetStruct) -> OldTweet:
+def _read_tweet(tweet: pb.OldTweetStruct) -> ImportedTweet:
     if not tweet.key:
         raise Malformed("key: must not be empty")
-    return OldTweet(
+    return ImportedTweet(
         key=_read_key(tweet.key),
         created_at=from_ms(min(max(tweet.created_at_ms, 0), _LATEST_MS)),
         content=tweet.content,

@@ -12,7 +12,7 @@ from common.text.storable import storable
 from grpc_services.attributes import attributes_of
 from grpc_services.clients import imports
 from grpc_services.clients.accounts import User
-from grpc_services.clients.imports import MAX_CONTENT, OldTweet
+from grpc_services.clients.imports import MAX_CONTENT, ImportedTweet
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC
 from grpc_services.words import WIDEST_FIRST
 
@@ -25,7 +25,7 @@ def apply(tweets: Sequence[Tweet], user: User, visibility: str | None, outcome: 
         one.key for one in tweets if one.pictures or one.losses or len(one.text) > MAX_CONTENT
     ]
     known, without_pictures = imports.find_known(unusual, user_id=user.id)
-    parts: list[OldTweet] = []
+    parts: list[ImportedTweet] = []
     losses: dict[str, list[str]] = {}
     is_ready = True
     for tweet in tweets:
@@ -36,7 +36,7 @@ def apply(tweets: Sequence[Tweet], user: User, visibility: str | None, outcome: 
         elif tweet.pictures and tweet.key in without_pictures:
             losses[tweet.key] = [_TOO_LATE]
         is_ready &= all(upload.is_ready for upload in uploads)
-        whole = OldTweet(
+        whole = ImportedTweet(
             key=tweet.key,
             created_at=tweet.created_at,
             content=storable(tweet.text).strip(),
@@ -73,7 +73,7 @@ def _narrowest(archived: str | None, chosen: str | None, user: User) -> str:
     return max(both, key=WIDEST_FIRST.index)
 
 
-def _split(tweet: OldTweet) -> Iterator[OldTweet]:
+def _split(tweet: ImportedTweet) -> Iterator[ImportedTweet]:
     """A text that is longer than any tweet can be goes on in replies."""
     part, rest, number = tweet, tweet.content, 1
     while len(rest) > MAX_CONTENT:

@@ -87,7 +87,7 @@ class Picture:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tweet(Attributes):
-    """A tweet. Its keys are those of `grpc_services.clients.imports.OldTweet`."""
+    """A tweet. Its keys are those of `grpc_services.clients.imports.ImportedTweet`."""
 
     where: str
     text: str

@@ -952,7 +952,7 @@ Global___RemoveTweetsRes: _TypeAlias = RemoveTweetsRes  # noqa: Y015
 
 @_typing.final
 class OldTweetStruct(_message.Message):
-    """See OldTweet in grpc_services/clients/imports.py."""
+    """See ImportedTweet in grpc_services/clients/imports.py."""
 
     DESCRIPTOR: _descriptor.Descriptor
 

@@ -14,7 +14,7 @@ class Origin(models.Model):
     id = models.BigIntegerField(primary_key=True)
     # accounts' id
     user_id = models.BigIntegerField()
-    # the tweet's name in the archive: see `grpc_services.clients.imports.OldTweet`
+    # the tweet's name in the archive: see `grpc_services.clients.imports.ImportedTweet`
     key = models.CharField(max_length=40)
     # counts the user's imports from 1, so checking the limit reads one row; 0 for a posted tweet
     number = models.IntegerField()

@@ -323,7 +323,7 @@ class IdempotencyKey(models.Model):
 
 
 class Completion(models.Model):
-    """Which tweets of earlier versions are complete: see `tweets.services.completion`."""
+    """The progress of the backfill: see `tweets.services.backfill`."""
 
     # of what tweets store; a new version begins anew
     version = models.IntegerField(primary_key=True)

@@ -100,10 +100,10 @@ def post_draft(*, draft_id: int, user_id: int, idempotency_key: str | None = Non
 
     def create(record: Record) -> list[int]:
         draft = get_own(draft_id, user_id=user_id)
-        unwritten = prepare(draft)
+        unsaved = prepare(draft)
         threads.count_parts(user_id, draft.parts)
         with atomic("tweets"):
-            ids = replace_by_tweets(draft, unwritten)
+            ids = replace_by_tweets(draft, unsaved)
             record(ids)
         return ids
 
@@ -123,10 +123,10 @@ def prepare(draft: Draft, author: People | None = None) -> list[Tweet]:
     return tweets
 
 
-def replace_by_tweets(draft: Draft, unwritten: Sequence[Tweet]) -> list[int]:
+def replace_by_tweets(draft: Draft, unsaved: Sequence[Tweet]) -> list[int]:
     """Needs a transaction. Raises `Conflict` if the draft has changed since it was read."""
     _remove(draft)
-    return threads.write(unwritten)
+    return threads.write(unsaved)
 
 
 def remove_drafts_of(user_id: int) -> bool:
@@ -154,8 +154,8 @@ def _check_parts(draft: Draft) -> None:
     Both claim new uploads, so that media prunes none before the draft is written.
     """
     if draft.scheduled_at:
-        unwritten = prepare(draft)
-        draft.meanings, visibility = _find_meanings(unwritten), unwritten[0].visibility
+        unsaved = prepare(draft)
+        draft.meanings, visibility = _find_meanings(unsaved), unsaved[0].visibility
         if visibility != PUBLIC:  # unlocking the account meanwhile must not widen it
             draft.visibility = visibility
         return

@@ -21,7 +21,7 @@ from common.text.invisible import is_invisible
 from common.text.storable import storable
 from grpc_services.attributes import attributes_of
 from grpc_services.clients import media
-from grpc_services.clients.imports import MAX_CONTENT, Imported, OldTweet
+from grpc_services.clients.imports import MAX_CONTENT, Imported, ImportedTweet
 from grpc_services.clients.tweets import PUBLIC
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import TweetImported
@@ -59,7 +59,7 @@ def find_without_pictures(known: Mapping[str, int]) -> list[str]:
     return [key for key, id in known.items() if id in ids]
 
 
-def import_tweets(tweets: Sequence[OldTweet], *, user_id: int) -> Imported:
+def import_tweets(tweets: Sequence[ImportedTweet], *, user_id: int) -> Imported:
     """Writes the new ones in one transaction. Takes the oldest first."""
     if any(tweet.visibility != PUBLIC for tweet in tweets):
         privacy.check_known_everywhere()
@@ -75,7 +75,7 @@ def import_tweets(tweets: Sequence[OldTweet], *, user_id: int) -> Imported:
     raise Unavailable("the tweets' ids were taken: try again")
 
 
-def _claim(tweet: OldTweet, user_id: int) -> str | None:
+def _claim(tweet: ImportedTweet, user_id: int) -> str | None:
     """The copies of the pictures, or None if one was removed or used since its upload."""
     if TweetMedia.objects.filter(media_id__in=tweet.media_ids).exists():
         return None
@@ -86,7 +86,7 @@ def _claim(tweet: OldTweet, user_id: int) -> str | None:
 
 
 def _write(
-    tweets: Sequence[OldTweet], pictures: Mapping[str, str | None], user_id: int, spread: int
+    tweets: Sequence[ImportedTweet], pictures: Mapping[str, str | None], user_id: int, spread: int
 ) -> Imported:
     keys = {key for one in tweets for key in (one.key, one.parent_key, one.quote_key) if key}
     known = find_known(keys, user_id=user_id)
@@ -98,38 +98,40 @@ def _write(
 
     imported = Imported({}, set())
     origins: list[Origin] = []
-    for old in tweets:
-        if old.key in rows:
+    for tweet in tweets:
+        if tweet.key in rows:
             continue
-        copies = pictures.get(old.key, "")
-        if refusal := _find_refusal(old, copies, number, is_deleted=old.key in known):
-            imported.refusals[old.key] = refusal
+        copies = pictures.get(tweet.key, "")
+        if refusal := _find_refusal(tweet, copies, number, is_deleted=tweet.key in known):
+            imported.refusals[tweet.key] = refusal
             continue
-        row = _row(old, _draw_id(old.created_at, previous, spread), user_id, copies or "")
-        _link(row, parent=rows.get(old.parent_key), quoted=rows.get(old.quote_key))
-        if old.quote_key and not row.quote_of:
-            imported.unquoted.add(old.key)
-        rows[old.key] = previous = row
+        row = _row(tweet, _draw_id(tweet.created_at, previous, spread), user_id, copies or "")
+        _link(row, parent=rows.get(tweet.parent_key), quoted=rows.get(tweet.quote_key))
+        if tweet.quote_key and not row.quote_of:
+            imported.unquoted.add(tweet.key)
+        rows[tweet.key] = previous = row
         number += 1
-        origins.append(Origin(id=row.id, user_id=user_id, key=old.key, number=number))
+        origins.append(Origin(id=row.id, user_id=user_id, key=tweet.key, number=number))
     if origins:
         Origin.objects.bulk_create(origins)
         _insert([rows[origin.key] for origin in origins], existing, user_id)
     return imported
 
 
-def _find_refusal(old: OldTweet, copies: str | None, number: int, *, is_deleted: bool) -> str:
+def _find_refusal(
+    tweet: ImportedTweet, copies: str | None, number: int, *, is_deleted: bool
+) -> str:
     if is_deleted:
         return "this tweet was on this site before, and was deleted"
     if number >= MAX_IMPORTED:
         return f"you can import at most {MAX_IMPORTED:,} tweets"
-    if not OLDEST <= old.created_at <= timezone.now():
+    if not OLDEST <= tweet.created_at <= timezone.now():
         return f"the date is before {OLDEST.year} or in the future"
     if copies is None:
         return "a picture of this tweet was removed, or another tweet has it"
-    if len(old.content) > MAX_CONTENT:
+    if len(tweet.content) > MAX_CONTENT:
         return f"the text is longer than {MAX_CONTENT:,} characters"
-    if not copies and (not old.content or is_invisible(old.content)):
+    if not copies and (not tweet.content or is_invisible(tweet.content)):
         return "this tweet has neither text nor picture"
     return ""
 
@@ -145,20 +147,20 @@ def _draw_id(moment: datetime, previous: Tweet | None, spread: int) -> int:
     return first + random.randint(1, spread)  # noqa: S311 ids are not secret
 
 
-def _row(old: OldTweet, id: int, user_id: int, copies: str) -> Tweet:
+def _row(tweet: ImportedTweet, id: int, user_id: int, copies: str) -> Tweet:
     return Tweet(
         id=id,
         user_id=user_id,
         imported=True,
-        created_at=old.created_at,
-        content=storable(old.content),
-        visibility=old.visibility,
+        created_at=tweet.created_at,
+        content=storable(tweet.content),
+        visibility=tweet.visibility,
         media=copies,
-        **_storable_attributes(old),
+        **_storable_attributes(tweet),
     )
 
 
-def _storable_attributes(tweet: OldTweet) -> dict[str, Any]:
+def _storable_attributes(tweet: ImportedTweet) -> dict[str, Any]:
     """An archive's values have passed no serializer, so this cuts each text to fit its column."""
     values = attributes_of(tweet)
     if not _LANGUAGE.fullmatch(tweet.language):

@@ -78,14 +78,14 @@ def _is_plain(draft: Draft) -> bool:
 def _post_together(plain: Sequence[Draft], authors: People) -> bool:
     """Uses one transaction, because many people choose the full hour. Returns False if it fails."""
     try:
-        unwritten = {draft.id: drafts.prepare(draft, authors) for draft in plain}
+        unsaved = {draft.id: drafts.prepare(draft, authors) for draft in plain}
         with atomic("tweets"):
-            rows = Draft.objects.filter(id__in=unwritten).order_by("id").select_for_update()
+            rows = Draft.objects.filter(id__in=unsaved).order_by("id").select_for_update()
             current = set(rows.values_list("id", "updated_at"))
             ids = [draft.id for draft in plain if (draft.id, draft.updated_at) in current]
             Draft.objects.filter(id__in=ids).delete()
             for id in ids:
-                threads.write(unwritten[id])
+                threads.write(unsaved[id])
     except Exception as error:  # `_post` finds the draft that caused it
         log.info("posting %d drafts one by one: %r", len(plain), error)
         return False
@@ -94,9 +94,9 @@ def _post_together(plain: Sequence[Draft], authors: People) -> bool:
 
 def _post(draft: Draft, authors: People) -> None:
     try:
-        unwritten = drafts.prepare(draft, authors)
+        unsaved = drafts.prepare(draft, authors)
         with atomic("tweets"):
-            drafts.replace_by_tweets(draft, unwritten)
+            drafts.replace_by_tweets(draft, unsaved)
     except Conflict:
         return  # its author or another relay was first
     except (Invalid, Forbidden, NotFound) as refusal:

@@ -19,7 +19,7 @@ from tweets.length import check_content
 from tweets.models import Tweet
 from tweets.services.posting import ONE_USE, used_upload, write_tweet
 from tweets.services.repeats import Record, create_once
-from tweets.services.unwritten import Options, complete, unwritten_of, with_id
+from tweets.services.unsaved import Options, complete, unsaved_of, with_id
 
 
 def post_thread(
@@ -33,10 +33,10 @@ def post_thread(
     """Returns the ids of the tweets. Each part is a validated `PartBody`."""
 
     def create(record: Record) -> list[int]:
-        unwritten = prepare(user_id, parts, reply_to, visibility)
+        unsaved = prepare(user_id, parts, reply_to, visibility)
         count_parts(user_id, parts)
         with atomic("tweets"):
-            ids = write(unwritten)
+            ids = write(unsaved)
             record(ids)
         return ids
 
@@ -62,22 +62,22 @@ def prepare(
             selectors.get_visible_tweet(reply_to, viewer_id=user_id)
         except NotFound:
             raise _unavailable("reply_to", "the tweet to answer") from None
-    unwritten: list[ShownTweet] = []
+    unsaved: list[ShownTweet] = []
     for index, part in enumerate(parts):
         with naming_part(index):
-            options = _options_of(part, unwritten[0].visibility if index else visibility)
+            options = _options_of(part, unsaved[0].visibility if index else visibility)
             content = check_content(part["content"], has_media=bool(part.get("media_ids")))
-            asked = unwritten_of(user_id, content, None if index else reply_to, options)
-            unwritten.append(complete(asked, options, author))
-    return unwritten
+            asked = unsaved_of(user_id, content, None if index else reply_to, options)
+            unsaved.append(complete(asked, options, author))
+    return unsaved
 
 
-def write(unwritten: Sequence[ShownTweet]) -> list[int]:
+def write(unsaved: Sequence[ShownTweet]) -> list[int]:
     """Writes the result of `prepare` in the caller's transaction. Returns the ids."""
-    if counting := {id for one in unwritten for id in (one.parent_id, one.quote_of) if id}:
+    if counting := {id for one in unsaved for id in (one.parent_id, one.quote_of) if id}:
         Tweet.objects.lock(counting)  # all at once, to keep the order of locks
     written: list[ShownTweet] = []
-    for index, tweet in enumerate(unwritten):
+    for index, tweet in enumerate(unsaved):
         with naming_part(index):
             written.append(_write_part(_below(written[-1], tweet) if written else tweet))
     return [tweet.id for tweet in written]

@@ -31,7 +31,7 @@ def _check(
         count=lambda: Tweet.objects.tweets().count(),
         find=find,
         recheck=lambda findings: compare(list(Tweet.objects.filter(id__in=_ids(findings)))),
-        repair=lambda findings: tweets.services.complete(tweet_ids=_ids(findings)),
+        repair=lambda findings: tweets.services.backfill_tweets(tweet_ids=_ids(findings)),
         waits_for=lambda _: [],
     )
 

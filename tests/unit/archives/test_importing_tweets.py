@@ -112,7 +112,7 @@ def test_they_are_found_and_counted_and_reach_nobody(
     import_file(alice, recent("@bob #snow"))
     author.edit(stored("id")[-1], "@bob #snow #rain")
     author.delete(stored("id")[1])
-    services.complete(tweet_ids=stored("id"))
+    services.backfill_tweets(tweet_ids=stored("id"))
     drain()
     events = OutboxEvent.objects.filter(routing_key="tweet.imported")
     handlers.count_imported([decode(one.routing_key, one.body.encode()) for one in events])

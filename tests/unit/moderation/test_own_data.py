@@ -6,7 +6,7 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from accounts.models import User
-from grpc_services.clients.imports import OldTweet
+from grpc_services.clients.imports import ImportedTweet
 from tests.support.jobs import run_jobs, start_export, start_import
 from tests.support.uploads import make_picture, post_picture
 from tweets.models import Tweet
@@ -14,7 +14,7 @@ from tweets.services.importing import OLDEST, import_tweets
 
 
 def test_an_import_does_not_restore_removed_tweets(author, desk):
-    old = OldTweet(key="x", created_at=OLDEST, content="old pills", visibility="public")
+    old = ImportedTweet(key="x", created_at=OLDEST, content="old pills", visibility="public")
     import_tweets([old], user_id=author.id)
     imported, posted, deleted = Tweet.objects.get().id, author.post("pills"), author.post("fine")
     start_export(author.client)

@@ -7,7 +7,7 @@ from django.test import Client
 from accounts import services as accounts
 from accounts.models import User
 from common.ids import new_id
-from grpc_services.clients.imports import OldTweet
+from grpc_services.clients.imports import ImportedTweet
 from moderation.models import Snapshot
 from notifications.expected import Key, expected_states
 from tests.support.factories import PASSWORD
@@ -53,7 +53,7 @@ def test_a_warning_names_no_message_because_its_reader_reported_it(author, repor
 
 
 def test_an_imported_tweet_is_not_dated_by_its_id(alice, author, reporter, desk):
-    old = OldTweet(key="x:1", created_at=OLDEST, content="pills", visibility="public")
+    old = ImportedTweet(key="x:1", created_at=OLDEST, content="pills", visibility="public")
     import_tweets([old], user_id=alice.id)
     tweets = Tweet.objects.get().id, author.post()
     report(reporter, author, *tweets)

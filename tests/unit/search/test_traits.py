@@ -22,7 +22,7 @@ from tests.support.factories import TweetFactory
 from tests.support.search import document
 from tests.support.uploads import make_picture
 from tweets.events import tweet_created
-from tweets.services.completion import complete
+from tweets.services.backfill import backfill_tweets
 
 pytestmark = pytest.mark.embedded
 
@@ -69,7 +69,7 @@ def test_documents_and_events_of_earlier_versions_get_traits(count: Count, alice
     rewrite_outdated()
     assert (count("lang:de"), count("@bob")) == (2, 0)
 
-    complete(tweet_ids=[tweet.id])
+    backfill_tweets(tweet_ids=[tweet.id])
     assert count("@bob") == 1
 
 

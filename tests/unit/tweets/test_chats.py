@@ -14,7 +14,7 @@ from tests.support.factories import PASSWORD
 from tests.support.races import at_once
 from tests.support.timelines import Person
 from tweets.models import ChatMember, ChatTweet, Completion
-from tweets.services import complete_old_tweets, completion
+from tweets.services import backfill, complete_old_tweets
 
 PATH = "/users/me/conversations"
 People = list[Person]
@@ -127,7 +127,7 @@ def test_a_deleted_account_leaves_its_chats(people: People, drain: Drain) -> Non
 def test_tweets_of_earlier_versions_are_filed(
     people: People, by: str, drain: Drain, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(completion, "VISIBLE", timedelta(0))
+    monkeypatch.setattr(backfill, "VISIBLE", timedelta(0))
     now = timezone.now()
     Completion.objects.create(version=1, started_at=now, claimed_until=now, first_id=0, next_id=0)
     alice, bob, _ = people

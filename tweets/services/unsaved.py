@@ -1,4 +1,4 @@
-"""Unwritten tweets: new tweets before they have an id and a row."""
+"""Unsaved tweets: new tweets before they have an id and a row."""
 
 from dataclasses import replace
 from typing import Any
@@ -24,7 +24,7 @@ class Options(AttributeArguments, total=False):
     poll: AskedPoll | None
 
 
-def unwritten_of(user_id: int, content: str, parent_id: int | None, options: Options) -> Tweet:
+def unsaved_of(user_id: int, content: str, parent_id: int | None, options: Options) -> Tweet:
     """The new tweet as its author sees it, without an id, and as far as the request tells."""
     attributes: dict[str, Any] = {
         name: value for name, value in options.items() if name in ATTRIBUTES
@@ -53,39 +53,37 @@ def unwritten_of(user_id: int, content: str, parent_id: int | None, options: Opt
     )
 
 
-def with_id(unwritten: Tweet, id: int) -> Tweet:
-    return replace(unwritten, id=id, entry_id=id, created_at=created_at(id))
+def with_id(unsaved: Tweet, id: int) -> Tweet:
+    return replace(unsaved, id=id, entry_id=id, created_at=created_at(id))
 
 
-def complete(unwritten: Tweet, options: Options, author: People | None) -> Tweet:
+def complete(unsaved: Tweet, options: Options, author: People | None) -> Tweet:
     """The tweet with what other tweets, accounts and media add."""
-    user_id, parent = unwritten.user_id, None
-    if unwritten.parent_id is not None:
-        parent = selectors.get_visible_tweet(unwritten.parent_id, viewer_id=user_id)
-        unwritten = replace(
-            unwritten,
+    user_id, parent = unsaved.user_id, None
+    if unsaved.parent_id is not None:
+        parent = selectors.get_visible_tweet(unsaved.parent_id, viewer_id=user_id)
+        unsaved = replace(
+            unsaved,
             parent_id=parent.id,
             parent_user_id=parent.user_id,
             root_id=parent.root_id or parent.id,
             muted=bool(parent.muted),
         )
-    if unwritten.quote_of is not None:
-        quoted = selectors.get_visible_tweet(unwritten.quote_of, viewer_id=user_id)
+    if unsaved.quote_of is not None:
+        quoted = selectors.get_visible_tweet(unsaved.quote_of, viewer_id=user_id)
         permissions.share_tweet.check(
             user_id=user_id, author_id=quoted.user_id, visibility=quoted.visibility
         )
-        unwritten = replace(unwritten, quote_of=quoted.id, quote_user_id=quoted.user_id)
+        unsaved = replace(unsaved, quote_of=quoted.id, quote_user_id=quoted.user_id)
     visibility = options.get("visibility") or usual_visibility(
         user_id, parent=parent, author=author
     )
     if visibility != PUBLIC:
         privacy.check_known_everywhere()
-    mentions = resolve_mentions(unwritten.content, author_id=user_id)
-    entities = entities_of(unwritten.content, mentions)
+    mentions = resolve_mentions(unsaved.content, author_id=user_id)
+    entities = entities_of(unsaved.content, mentions)
     if media_ids := options.get("media_ids"):
-        unwritten = replace(
-            unwritten, media=media.claim(media_ids, owner_id=user_id, purpose="tweet")
-        )
-    if visibility == unwritten.visibility and entities == unwritten.entities:
-        return unwritten  # as most tweets are
-    return replace(unwritten, visibility=visibility, entities=entities)
+        unsaved = replace(unsaved, media=media.claim(media_ids, owner_id=user_id, purpose="tweet"))
+    if visibility == unsaved.visibility and entities == unsaved.entities:
+        return unsaved  # as most tweets are
+    return replace(unsaved, visibility=visibility, entities=entities)

@@ -1,8 +1,8 @@
-"""Completes tweets of earlier versions, which stored no hashtags, mentions, threads and chats.
+"""Backfills the hashtags, mentions, threads and chats that earlier versions did not store.
 
 The relay calls `complete_old_tweets`, which goes through all tweets once, and `manage.py audit
---repair` calls `complete` for those that differ. Only search gets an event: nobody is notified of
-an old tweet.
+--repair` calls `backfill_tweets` for those that differ. Only search gets an event: nobody is
+notified of an old tweet.
 """
 
 import time
@@ -51,14 +51,17 @@ WHERE id IN (SELECT id FROM facts)
 """
 
 
-def complete(*, tweet_ids: Collection[int]) -> None:
+def backfill_tweets(*, tweet_ids: Collection[int]) -> None:
     """Writes what the tweets lack, and the replies above them. Idempotent."""
     for batch in batched(tweet_ids, PAGE):
-        _complete(list(Tweet.objects.tweets().filter(id__in=batch)))
+        _backfill(list(Tweet.objects.tweets().filter(id__in=batch)))
 
 
 def complete_old_tweets() -> None:
-    """Completes some pages of tweets, unless another process does. A crash repeats one page."""
+    """Backfills some pages of tweets, unless another process does. A crash repeats one page.
+
+    The function's name is public: it labels this loop in the relay's metrics and alerts.
+    """
     now = timezone.now()
     rows = Completion.objects.filter(version=VERSION)
     if _next_page(rows.first() or _start(now)) is None:
@@ -70,7 +73,7 @@ def complete_old_tweets() -> None:
     ends_at = time.monotonic() + SECONDS
     try:
         while (progress := ours.first()) and (page := _next_page(progress)):
-            complete(tweet_ids=page.tweet_ids)
+            backfill_tweets(tweet_ids=page.tweet_ids)
             ours.update(first_id=page.first_id, next_id=page.next_id)
             if time.monotonic() > ends_at:
                 break
@@ -116,7 +119,7 @@ class _Facts:
     parent_user_ids: Mapping[int, int]
 
 
-def _complete(tweets: Sequence[Tweet]) -> None:
+def _backfill(tweets: Sequence[Tweet]) -> None:
     facts = _Facts(
         contents={tweet.id: tweet.content for tweet in tweets},
         # earlier versions had public tweets only

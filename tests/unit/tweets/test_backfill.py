@@ -11,7 +11,7 @@ from tests.support.factories import UserFactory
 from tests.support.responses import published
 from tests.support.tweets import write
 from tweets.models import Completion, ThreadMute, Tweet, TweetTag
-from tweets.services import complete_old_tweets, completion
+from tweets.services import backfill, complete_old_tweets
 
 pytestmark = pytest.mark.embedded
 
@@ -19,9 +19,9 @@ pytestmark = pytest.mark.embedded
 @pytest.fixture(autouse=True)
 def _one_page_a_call(monkeypatch: pytest.MonkeyPatch) -> None:
     """Pages of two tweets, which are visible at once."""
-    monkeypatch.setattr(completion, "PAGE", 2)
-    monkeypatch.setattr(completion, "SECONDS", 0)
-    monkeypatch.setattr(completion, "VISIBLE", timedelta(0))
+    monkeypatch.setattr(backfill, "PAGE", 2)
+    monkeypatch.setattr(backfill, "SECONDS", 0)
+    monkeypatch.setattr(backfill, "VISIBLE", timedelta(0))
 
 
 def tags() -> dict[str, int]:
@@ -67,10 +67,10 @@ def test_the_newest_tweets_come_first_and_a_killed_process_loses_one_page(
     assert tags() == {"tag4": ids[4], "tag3": ids[3]}
 
     with monkeypatch.context() as patch:
-        patch.setattr(completion, "replace_tags", _be_killed)
+        patch.setattr(backfill, "replace_tags", _be_killed)
         with pytest.raises(KeyboardInterrupt):
             complete_old_tweets()
-    Completion.objects.update(claimed_until=timezone.now() + completion.CLAIM)
+    Completion.objects.update(claimed_until=timezone.now() + backfill.CLAIM)
     complete_old_tweets()
     assert len(tags()) == 2  # the killed process might still work
 
@@ -90,7 +90,7 @@ def test_tweets_of_old_processes_are_completed_for_a_day(alice: User) -> None:
     complete_old_tweets()
     assert list(tags()) == ["during"]
 
-    Completion.objects.update(started_at=timezone.now() - completion.UPGRADE)
+    Completion.objects.update(started_at=timezone.now() - backfill.UPGRADE)
     write(alice, "#after it")
     complete_old_tweets()
     assert list(tags()) == ["during"]
