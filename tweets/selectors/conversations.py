@@ -9,7 +9,7 @@ from django.db.models import F
 
 from common.db import alias
 from common.ids import MAX_ID
-from grpc_services.clients.tweets import Tweet as ShownTweet
+from grpc_services.clients.tweets import Tweet as TweetRecord
 from tweets.models import Gap, Tweet
 from tweets.selectors.threads import MAX_ANCESTORS, Ancestors
 
@@ -63,13 +63,13 @@ class Gaps:
         return [*tweet_ids, *(id for id in self.parents if self.skip(id) in tweet_ids)]
 
 
-def find_gaps(tweet: ShownTweet) -> Gaps:
+def find_gaps(tweet: TweetRecord) -> Gaps:
     """The first gaps of the tweet's thread that are newer than the tweet."""
     rows = Gap.objects.filter(root_id=tweet.root_id or tweet.id, id__gt=tweet.id).order_by("id")
     return Gaps(dict(rows.values_list("id", "parent_id")[:_MAX_GAPS]))
 
 
-def find_ancestors_with_gaps(tweet: ShownTweet) -> Ancestors:
+def find_ancestors_with_gaps(tweet: TweetRecord) -> Ancestors:
     """The tweets that this one answers, deleted ones included."""
     if tweet.parent_id is None:
         return Ancestors([], has_more=False)
@@ -81,7 +81,7 @@ def find_ancestors_with_gaps(tweet: ShownTweet) -> Ancestors:
     return Ancestors(ids[-MAX_ANCESTORS:], len(ids) > MAX_ANCESTORS)
 
 
-def find_parts(tweet: ShownTweet, gaps: Gaps) -> list[int]:
+def find_parts(tweet: TweetRecord, gaps: Gaps) -> list[int]:
     """The author's replies to the tweet, to those replies, and so on, oldest first."""
     continuations = Tweet.objects.filter(
         root_id=tweet.root_id or tweet.id,

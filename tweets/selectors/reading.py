@@ -11,7 +11,7 @@ from common.db import alias
 from common.errors import no_such
 from grpc_services.clients import media, polls
 from grpc_services.clients.tweets import Marked, Marks
-from grpc_services.clients.tweets import Tweet as ShownTweet
+from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.read import check_visible, is_visible
 from tweets.entities import entities_of, load_mentions
 from tweets.selectors.polls import find_choices
@@ -20,10 +20,10 @@ from tweets.selectors.polls import find_choices
 class MarkedTweet(NamedTuple):
     id: int
     root_id: int  # the first tweet of its thread
-    shown: ShownTweet | None  # None if the viewer may not see it, or it does not exist
+    shown: TweetRecord | None  # None if the viewer may not see it, or it does not exist
 
 
-def get_tweets(entry_ids: Collection[int], *, viewer_id: int | None = None) -> list[ShownTweet]:
+def get_tweets(entry_ids: Collection[int], *, viewer_id: int | None = None) -> list[TweetRecord]:
     """The existing entries in the order of their ids. A repost's id gives its original.
 
     Takes one query, another for the originals of reposts that are not among the ids, and one for
@@ -47,18 +47,18 @@ def get_tweets(entry_ids: Collection[int], *, viewer_id: int | None = None) -> l
     return shown
 
 
-def get_tweet(entry_id: int, *, viewer_id: int | None = None) -> ShownTweet:
+def get_tweet(entry_id: int, *, viewer_id: int | None = None) -> TweetRecord:
     tweet = find_tweet(entry_id, viewer_id=viewer_id)
     if tweet is None:
         raise no_such("tweet")
     return tweet
 
 
-def find_tweet(entry_id: int, *, viewer_id: int | None = None) -> ShownTweet | None:
+def find_tweet(entry_id: int, *, viewer_id: int | None = None) -> TweetRecord | None:
     return next(iter(get_tweets([entry_id], viewer_id=viewer_id)), None)
 
 
-def get_visible_tweet(entry_id: int, *, viewer_id: int | None = None) -> ShownTweet:
+def get_visible_tweet(entry_id: int, *, viewer_id: int | None = None) -> TweetRecord:
     """Raises `NotFound` if the viewer may not see the tweet."""
     tweet = get_tweet(entry_id, viewer_id=viewer_id)
     check_visible(tweet, viewer_id=viewer_id)
@@ -78,7 +78,7 @@ def find_marked(entry_id: int, *, viewer_id: int) -> MarkedTweet:
     )
 
 
-def list_tweets(*, after_id: int | None = None, limit: int) -> list[ShownTweet]:
+def list_tweets(*, after_id: int | None = None, limit: int) -> list[TweetRecord]:
     """The tweets (no reposts) above `after_id` in order of id."""
     rows = _read(
         "repost_of_id IS NULL AND id > %s ORDER BY id LIMIT %s", [after_id or 0, limit], None
@@ -114,7 +114,7 @@ def find_marks(pairs: Collection[Marked]) -> dict[Marked, Marks]:
 
 
 class _Row(NamedTuple):
-    tweet: ShownTweet
+    tweet: TweetRecord
     repost_of_id: int | None  # set in a repost, whose user is the reposter
 
 
@@ -153,14 +153,14 @@ _COMPUTED = {
 _STORED = (
     *(
         field.name
-        for field in fields(ShownTweet)
+        for field in fields(TweetRecord)
         if field.name not in {*_COMPUTED, "entry_id", "reposted_by_id", "entities", "choices"}
     ),
     "mentions",
 )
 _SELECTED = (*_STORED, *_COMPUTED)
 # SQLite may return these as numbers.
-_FLAGS = tuple({*_COMPUTED, *(field.name for field in fields(ShownTweet) if field.type is bool)})
+_FLAGS = tuple({*_COMPUTED, *(field.name for field in fields(TweetRecord) if field.type is bool)})
 # Written by hand: the ORM takes 15 times as long to compile this statement as the database takes to
 # execute it.
 _COLUMNS = ", ".join(["repost_of_id", *_STORED, *_COMPUTED.values()])
@@ -188,5 +188,5 @@ def _row(selected: Sequence[Any], repost_of_id: int | None, viewer_id: int | Non
     values["media"] = media.load(values["media"])
     values["poll"] = polls.load(values["poll"])
     entities = entities_of(values["content"], load_mentions(values.pop("mentions")))
-    tweet = ShownTweet(**values, entities=entities, entry_id=values["id"], reposted_by_id=None)
+    tweet = TweetRecord(**values, entities=entities, entry_id=values["id"], reposted_by_id=None)
     return _Row(tweet, repost_of_id)

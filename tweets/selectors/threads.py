@@ -10,7 +10,7 @@ from common.db import alias, execute_with_values
 from common.http.pagination import Page, cut
 from common.ids import MAX_ID
 from grpc_services.clients.tweets import ReactionKind, ThreadMute
-from grpc_services.clients.tweets import Tweet as ShownTweet
+from grpc_services.clients.tweets import Tweet as TweetRecord
 from tweets import models
 from tweets.models import Tweet
 
@@ -55,7 +55,7 @@ class Ancestors(NamedTuple):
     has_more: bool
 
 
-def find_ancestors(tweet: ShownTweet) -> Ancestors:
+def find_ancestors(tweet: TweetRecord) -> Ancestors:
     """The tweets that this one answers, in one query at most. A deleted tweet ends them."""
     if tweet.parent_id is None:
         return Ancestors([], has_more=False)

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from common.db import atomic, violated
 from common.postgresql.statements import Row
-from grpc_services.clients.tweets import Tweet as ShownTweet
+from grpc_services.clients.tweets import Tweet as TweetRecord
 from messaging.events import TweetLiked, TweetUnliked
 from messaging.outbox import publish
 from tweets import selectors
@@ -16,7 +16,7 @@ from tweets.models import Like, Tweet
 from tweets.services.counters import uncount, write_and_count
 
 
-def like(*, tweet_id: int, user_id: int) -> ShownTweet:
+def like(*, tweet_id: int, user_id: int) -> TweetRecord:
     """Returns the tweet as it is afterwards, without another query. A repost's id means its
     original.
     """
@@ -39,7 +39,7 @@ def like(*, tweet_id: int, user_id: int) -> ShownTweet:
     return replace(tweet, liked=True, num_likes=num_likes)
 
 
-def unlike(*, tweet_id: int, user_id: int) -> ShownTweet | None:
+def unlike(*, tweet_id: int, user_id: int) -> TweetRecord | None:
     """Returns the same tweet as `like`, or None if the user may not see it."""
     marked = selectors.find_marked(tweet_id, viewer_id=user_id)
     with atomic("tweets"):

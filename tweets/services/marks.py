@@ -14,7 +14,7 @@ from django.utils import timezone
 
 from common.db import atomic, lock, with_new_id
 from common.errors import no_such
-from grpc_services.clients.tweets import Tweet as ShownTweet
+from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import MarksChanged
 from messaging.outbox import publish
@@ -24,20 +24,20 @@ from tweets.models import Bookmark, Pin, ThreadMute, Tweet
 MAX_PINNED = 5
 
 
-def bookmark(*, tweet_id: int, user_id: int, folder: str | None = None) -> ShownTweet:
+def bookmark(*, tweet_id: int, user_id: int, folder: str | None = None) -> TweetRecord:
     """Marking again moves the bookmark to the folder, if one is given. An empty name is none."""
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     _mark(Bookmark, tweet.id, user_id, {} if folder is None else {"folder": folder})
     return replace(tweet, bookmarked=True)
 
 
-def remove_bookmark(*, tweet_id: int, user_id: int) -> ShownTweet | None:
+def remove_bookmark(*, tweet_id: int, user_id: int) -> TweetRecord | None:
     marked = selectors.find_marked(tweet_id, viewer_id=user_id)
     _unmark(Bookmark, marked.id, user_id)
     return marked.shown and replace(marked.shown, bookmarked=False)
 
 
-def pin(*, tweet_id: int, user_id: int) -> ShownTweet:
+def pin(*, tweet_id: int, user_id: int) -> TweetRecord:
     """Shows the user's own tweet on top of the profile, with `MAX_PINNED` at most."""
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     permissions.pin_tweet.check(user_id=user_id, author_id=tweet.user_id)
@@ -45,20 +45,20 @@ def pin(*, tweet_id: int, user_id: int) -> ShownTweet:
     return replace(tweet, pinned=True)
 
 
-def unpin(*, tweet_id: int, user_id: int) -> ShownTweet | None:
+def unpin(*, tweet_id: int, user_id: int) -> TweetRecord | None:
     marked = selectors.find_marked(tweet_id, viewer_id=user_id)
     _unmark(Pin, marked.id, user_id)
     return marked.shown and replace(marked.shown, pinned=False)
 
 
-def mute_thread(*, tweet_id: int, user_id: int) -> ShownTweet:
+def mute_thread(*, tweet_id: int, user_id: int) -> TweetRecord:
     """Ends the notifications that the user gets from the tweet's whole thread."""
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     _mark(ThreadMute, tweet.root_id or tweet.id, user_id)
     return replace(tweet, muted=True)
 
 
-def unmute_thread(*, tweet_id: int, user_id: int) -> ShownTweet | None:
+def unmute_thread(*, tweet_id: int, user_id: int) -> TweetRecord | None:
     marked = selectors.find_marked(tweet_id, viewer_id=user_id)
     _unmark(ThreadMute, marked.root_id, user_id)
     return marked.shown and replace(marked.shown, muted=False)

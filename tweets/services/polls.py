@@ -13,7 +13,7 @@ from common.errors import Conflict, no_such
 from common.observability.metrics import POLL_END_LAG
 from grpc_services.clients import polls
 from grpc_services.clients.polls import Poll
-from grpc_services.clients.tweets import Tweet as ShownTweet
+from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import PollEnded, PollVoted
 from messaging.outbox import publish
@@ -34,7 +34,7 @@ UPDATE tweets_tweet SET poll = change.poll FROM change WHERE tweets_tweet.id = c
 
 def vote(
     *, tweet_id: int, user_id: int, choices: Collection[int], round: int | None = None
-) -> ShownTweet:
+) -> TweetRecord:
     """Returns the tweet as it is afterwards. The same vote again is no error; another one is.
 
     `round` is the one whose options the voter has read. A repost's id means its original.

@@ -10,7 +10,7 @@ from django.utils import timezone
 from common.db import atomic, violated, with_new_id
 from common.ids import created_at
 from common.postgresql.statements import Row
-from grpc_services.clients.tweets import Tweet as ShownTweet
+from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import TweetUnreposted
 from messaging.outbox import publish
@@ -20,7 +20,7 @@ from tweets.models import Tweet
 from tweets.services.counters import uncount, write_and_count
 
 
-def repost(*, tweet_id: int, user_id: int) -> ShownTweet:
+def repost(*, tweet_id: int, user_id: int) -> TweetRecord:
     """Returns the tweet as it is afterwards, as `like` does."""
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     if tweet.reposted:
@@ -52,7 +52,7 @@ def repost(*, tweet_id: int, user_id: int) -> ShownTweet:
     return replace(tweet, reposted=True, num_reposts=num_reposts)
 
 
-def undo_repost(*, tweet_id: int, user_id: int) -> ShownTweet | None:
+def undo_repost(*, tweet_id: int, user_id: int) -> TweetRecord | None:
     """Returns the same tweet as `repost`, or None if the user may not see it."""
     marked = selectors.find_marked(tweet_id, viewer_id=user_id)
     with atomic("tweets"):

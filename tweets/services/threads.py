@@ -11,7 +11,7 @@ from common.db import atomic, violated, with_new_id
 from common.errors import Forbidden, Invalid, NotFound
 from common.http.throttling import count_several
 from common.ids import new_id, require_id
-from grpc_services.clients.tweets import Tweet as ShownTweet
+from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.shapes import Json
 from hydration.visibility import People
 from tweets import selectors
@@ -55,14 +55,14 @@ def prepare(
     reply_to: int | None,
     visibility: str,
     author: People | None = None,
-) -> list[ShownTweet]:
+) -> list[TweetRecord]:
     """Checks the parts and asks the other services, so that `write` need not."""
     if reply_to is not None:
         try:
             selectors.get_visible_tweet(reply_to, viewer_id=user_id)
         except NotFound:
             raise _unavailable("reply_to", "the tweet to answer") from None
-    unsaved: list[ShownTweet] = []
+    unsaved: list[TweetRecord] = []
     for index, part in enumerate(parts):
         with naming_part(index):
             options = _options_of(part, unsaved[0].visibility if index else visibility)
@@ -72,11 +72,11 @@ def prepare(
     return unsaved
 
 
-def write(unsaved: Sequence[ShownTweet]) -> list[int]:
+def write(unsaved: Sequence[TweetRecord]) -> list[int]:
     """Writes the result of `prepare` in the caller's transaction. Returns the ids."""
     if counting := {id for one in unsaved for id in (one.parent_id, one.quote_of) if id}:
         Tweet.objects.lock(counting)  # all at once, to keep the order of locks
-    written: list[ShownTweet] = []
+    written: list[TweetRecord] = []
     for index, tweet in enumerate(unsaved):
         with naming_part(index):
             written.append(_write_part(_below(written[-1], tweet) if written else tweet))
@@ -111,13 +111,13 @@ def _options_of(part: Json, visibility: str) -> Options:
     return cast(Options, options)
 
 
-def _below(parent: ShownTweet, tweet: ShownTweet) -> ShownTweet:
+def _below(parent: TweetRecord, tweet: TweetRecord) -> TweetRecord:
     root_id = parent.root_id or parent.id
     return replace(tweet, parent_id=parent.id, parent_user_id=parent.user_id, root_id=root_id)
 
 
-def _write_part(tweet: ShownTweet) -> ShownTweet:
-    def attempt(id: int) -> ShownTweet:
+def _write_part(tweet: TweetRecord) -> TweetRecord:
+    def attempt(id: int) -> TweetRecord:
         after = tweet.parent_id or 0  # which may come from a clock that is ahead
         return write_tweet(with_id(tweet, id if id > after else new_id(after=after)))
 

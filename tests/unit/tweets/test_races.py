@@ -11,7 +11,7 @@ import pytest
 
 from accounts.models import User
 from common.errors import Invalid, NotFound
-from grpc_services.clients.tweets import Tweet as ShownTweet
+from grpc_services.clients.tweets import Tweet as TweetRecord
 from tests.support.factories import TweetFactory, UserFactory
 from tests.support.races import at_once, kinds
 from tests.support.responses import published
@@ -124,7 +124,7 @@ def test_a_deletion_during_likes_reposts_and_replies_leaves_no_likes_or_reposts(
     ]
     outcomes = at_once([*jobs[:15], does("delete_tweet", tweet, alice), *jobs[15:]])
 
-    assert {type(outcome) for outcome in outcomes} <= {ShownTweet, NotFound, type(None)}
+    assert {type(outcome) for outcome in outcomes} <= {TweetRecord, NotFound, type(None)}
     assert not Tweet.objects.filter(id=tweet.id).exists()
     assert not Like.objects.exists()
     assert not Tweet.objects.reposts().exists()
@@ -169,7 +169,7 @@ def test_an_edit_during_a_deletion_leaves_nothing(alice: User) -> None:
         edit = partial(services.edit_tweet, tweet_id=tweet.id, user_id=alice.id, content="#ice")
         jobs += [edit, partial(services.delete_tweet, tweet_id=tweet.id, user_id=alice.id)]
     outcomes = at_once(jobs)
-    assert {type(outcome) for outcome in outcomes} <= {ShownTweet, NotFound, type(None)}
+    assert {type(outcome) for outcome in outcomes} <= {TweetRecord, NotFound, type(None)}
     for model in (Tweet, TweetTag, TweetVersion):
         assert not model._base_manager.exists()
 
@@ -222,7 +222,7 @@ def test_removing_users_during_likes_leaves_exact_counters(alice: User) -> None:
     random.Random(7).shuffle(jobs)
     outcomes = at_once(jobs)
 
-    assert {type(outcome) for outcome in outcomes} <= {ShownTweet, NotFound, type(None)}
+    assert {type(outcome) for outcome in outcomes} <= {TweetRecord, NotFound, type(None)}
     gone = [user.id for user in users[:2]]
     assert not Tweet.objects.filter(user_id__in=gone).exists()
     assert not Like.objects.filter(user_id__in=gone).exists()
@@ -259,10 +259,10 @@ def test_one_key_with_two_contents_makes_one_tweet(alice: User) -> None:
             for n in range(10)
         ]
     )
-    made = [outcome for outcome in outcomes if isinstance(outcome, ShownTweet)]
+    made = [outcome for outcome in outcomes if isinstance(outcome, TweetRecord)]
     assert len(made) == 5
     assert len({tweet.id for tweet in made}) == 1
-    assert all(isinstance(outcome, ShownTweet | Invalid) for outcome in outcomes)
+    assert all(isinstance(outcome, TweetRecord | Invalid) for outcome in outcomes)
     assert Tweet.objects.count() == 1
 
 
