@@ -15,6 +15,7 @@ DURATION ?= 30s
 PROTOC = PATH="$(CURDIR)/$(BIN):$$PATH" $(BIN)/python -m grpc_tools.protoc \
 	-Igrpc_services/generated=grpc_services/protos grpc_services/protos/*.proto
 EXPORT = $(BIN)/python -m uv export --quiet --locked --no-header --no-emit-project
+DJHTML = git ls-files -z '*.html' | xargs -0 $(BIN)/python -m djhtml --tabwidth 2
 
 NEW_ENOUGH = { $(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || { \
 	echo "$(PYTHON) is missing or older than Python 3.11: install it or name another: make PYTHON=python3.12 ..." >&2; exit 1; }; }
@@ -22,7 +23,7 @@ NEW_ENOUGH = { $(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2
 CHECKS = check-format check-lint check-types check-imports check-migrations check-secrets check-protos
 
 .PHONY: help run test chaos fuzz pictures services services-stop stack stack-stop stack-restart stack-status stack-logs \
-	check $(CHECKS) audit-deps protos requirements load bench bench-peers profile
+	format check $(CHECKS) audit-deps protos requirements load bench bench-peers profile
 .DEFAULT_GOAL := help
 
 help: ## list the targets
@@ -69,10 +70,16 @@ pictures: .venv/dev ## take the README's pictures of the pages, in Chromium
 	@$(BIN)/python -m pytest --ds settings.test_embedded -q --full tests/browser/test_pictures.py
 	@cp var/screenshots/home.jpg var/screenshots/thread.jpg var/screenshots/phone.jpg docs/pictures/
 
+format: .venv/dev ## format the Python code, and indent the templates
+	$(BIN)/python -m ruff format .
+	$(DJHTML)
+
 check: $(CHECKS) ## everything but the tests: format, lint, types, imports, migrations, secrets, protos
 
 check-format: .venv/dev
 	$(BIN)/python -m ruff format --check .
+	$(DJHTML) --check
+	@! git --no-pager grep -nE '.{121}' -- '*.html' || { echo "break these lines: they have over 120 characters" >&2; exit 1; }
 
 check-lint: .venv/dev
 	$(BIN)/python -m ruff check .

@@ -1,5 +1,7 @@
 """The environment of the pages' templates, which are in `jinja2/web/`, and its filters."""
 
+import re
+from collections.abc import Iterator
 from datetime import datetime
 from functools import cache, partial
 from typing import Any
@@ -10,6 +12,8 @@ from django.templatetags.static import static
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from jinja2 import ChainableUndefined, Environment
+from jinja2.ext import Extension
+from jinja2.lexer import TOKEN_DATA, Token, TokenStream
 
 from common import media_limits
 from common.times import parse_time
@@ -33,13 +37,27 @@ class _Environment(Environment):
         return super().getattr(obj, attribute)
 
 
+class _JoinLines(Extension):
+    """Compiles each line break of a template, with its indentation, to one space.
+
+    Browsers show both alike, and pages are smaller. Values keep their line breaks.
+    """
+
+    def filter_stream(self, stream: TokenStream) -> Iterator[Token]:
+        for token in stream:
+            if token.type == TOKEN_DATA:
+                yield token._replace(value=re.sub(r"\n[\n ]*", " ", token.value))
+            else:
+                yield token
+
+
 def environment(**options: Any) -> Environment:
     """Called once in a process, by Django's backend, which turns escaping on.
 
     A field that a tweet or a person lacks is shown as nothing. Jinja2 applies filters to constants
     when it compiles a template, so the names of static files and most icons cost a page nothing.
     """
-    made = _Environment(**options | {"undefined": ChainableUndefined})
+    made = _Environment(**options | {"undefined": ChainableUndefined, "extensions": [_JoinLines]})
     made.filters |= {
         "address": address,
         "audience": audience,

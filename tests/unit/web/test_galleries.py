@@ -31,7 +31,7 @@ def test_the_tab_shows_pictures_around_their_focus(alice: User) -> None:
 
     html = Client().get("/@alice/media").text
 
-    assert f'<a href="{picture.url}" data-view><img class="x10 y0"' in html
+    assert f'<a href="{picture.url}" data-view> <img class="x10 y0"' in html
     assert "only words" not in html
     assert "<u>" not in html
 

@@ -156,7 +156,7 @@ def test_a_mute_may_end_by_itself_and_spare_notifications(
     for_a_day = mute(duration="86400")
     assert for_a_day.until is not None
     assert not for_a_day.hides_notifications
-    assert "You mute @bob until" in read(client.get("/@bob"))
+    assert re.search(r"You mute @bob +until", read(client.get("/@bob")))
     for_ever = mute()  # the button of the profile
     assert for_ever.until is None
     assert for_ever.hides_notifications

@@ -51,3 +51,12 @@ def test_other_sites_describe_a_profile_by_its_bio(alice: User) -> None:
     for bio, description in {"Bakes bread.": "Bakes bread.", "": "On Microblog"}.items():
         User.objects.filter(id=alice.id).update(bio=bio)
         assert f'"og:description" content="{description}"' in read(Client().get("/@alice"))
+
+
+def test_a_page_has_the_line_breaks_of_its_values_and_not_of_its_templates(alice: User) -> None:
+    User.objects.filter(id=alice.id).update(bio="Bakes\n  bread.")
+
+    page = read(Client().get("/@alice"))
+
+    assert '<p class="content" dir="auto">Bakes\n  bread.</p>' in page
+    assert "<head> <meta" in page

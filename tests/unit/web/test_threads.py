@@ -14,7 +14,8 @@ from tweets import services
 def texts(address: str, client: Client | None = None) -> list[str]:
     """Of tweets, gaps, and links to more replies."""
     page = (client or Client()).get(address).text
-    return re.findall(r'class="(?:content|gap|more-replies)"[^>]*>(?:<[^>]+>)*([^<]+)', page)
+    found = re.findall(r'class="(?:content|gap|more-replies)"[^>]*>(?:<[^>]+>)*([^<]+)', page)
+    return [text.strip() for text in found]
 
 
 def test_all_parts_stand_before_the_answers(alice: User, bob: User) -> None:
@@ -48,7 +49,7 @@ def test_a_link_leads_to_further_replies(alice: User, bob: User) -> None:
         say(bob, root, str(number))
 
     page = Client().get(f"/@alice/{root}").text
-    [link] = re.findall(r'href="([^"]+)"[^>]*>Show 2 more replies', page)
+    [link] = re.findall(r'href="([^"]+)"[^>]*> Show 2 more replies', page)
 
     assert texts(link) == ["root", "12", "13"]
 
