@@ -17,13 +17,13 @@ from common.errors import Conflict, Forbidden, Invalid, NotFound, Unauthenticate
 from common.http.exceptions import to_service_error
 from common.http.serializers import validate
 from common.text.tags import require_hashtag
-from grpc_services.clients.imports import OldPreference, OldRelation
+from grpc_services.clients.imports import ImportedPreference, ImportedRelation
 
 KINDS = ("follows", "blocks", "mutes", "members")
 PREFERENCES = ("lists", "muted_words", "hashtags")
 
 
-def import_relations(relations: Sequence[OldRelation], *, user_id: int) -> list[str]:
+def import_relations(relations: Sequence[ImportedRelation], *, user_id: int) -> list[str]:
     """Returns for each the reason of its refusal, or an empty text."""
     named = selectors.get_users_named([one.username for one in relations])
     ids = {user.username.lower(): user.id for user in named}
@@ -32,7 +32,7 @@ def import_relations(relations: Sequence[OldRelation], *, user_id: int) -> list[
 
 
 def _add(
-    relation: OldRelation, user_id: int, target_id: int | None, lists: Mapping[str, int]
+    relation: ImportedRelation, user_id: int, target_id: int | None, lists: Mapping[str, int]
 ) -> str:
     if target_id is None:
         return no_such("user").message
@@ -61,7 +61,7 @@ def _add(
     return ""
 
 
-def import_preference(preference: OldPreference, *, user_id: int) -> str:
+def import_preference(preference: ImportedPreference, *, user_id: int) -> str:
     """Returns the reason of its refusal, or an empty text."""
     fields = preference._asdict()
     kind, text = fields.pop("kind"), fields.pop("text")

@@ -13,7 +13,7 @@ from grpc_services.clients import imports
 
 def apply(preferences: Sequence[Preference], user_id: int, outcome: Outcome) -> None:
     asked = [
-        imports.OldPreference(
+        imports.ImportedPreference(
             one.kind, one.text, one.whole_word, one.contexts, one.action, duration_to(one.until)
         )
         for one in preferences

@@ -21,7 +21,7 @@ def apply(lines: Sequence[Listed], user_id: int, outcome: Outcome) -> None:
         else:
             people.append(line)
     relations = [
-        imports.OldRelation(
+        imports.ImportedRelation(
             one.kind, one.name, one.hides_notifications, one.list_name, duration_to(one.until)
         )
         for one in people

@@ -274,6 +274,6 @@ def test_another_method_is_refused(
     assert_refused(getattr(as_alice, method)(address.format(tweet.id)), 405)
 
 
-@pytest.mark.parametrize("address", ["/tweet/", "/tweet/1/", "/tweet/1/liked", "/tweets"])
+@pytest.mark.parametrize("address", ["/tweet/", "/tweet/1/", "/tweet/1/liked", "/twit"])
 def test_an_unknown_path_is_not_found(as_alice: APIClient, address: str) -> None:
     assert_refused(as_alice.get(address), 404)
