@@ -38,7 +38,7 @@ def test_a_page_has_no_inline_script_or_style(path: str, db: None) -> None:
     ("method", "path", "status", "code"),
     [
         ("GET", "/nowhere", 404, "not_found"),
-        ("GET", "/users", 404, "not_found"),
+        ("GET", "/user", 404, "not_found"),
         ("GET", "/tweet/", 404, "not_found"),
         ("GET", "/feed/", 404, "not_found"),
         ("GET", "/users/", 404, "not_found"),
