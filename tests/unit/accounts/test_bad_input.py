@@ -101,7 +101,7 @@ def test_a_body_of_10_megabytes_is_refused(client: APIClient, method: str, addre
 
 
 @pytest.mark.parametrize(
-    "address", ["/users", "/users/", "/users/alice/", "/follow/", "/users/a/b"]
+    "address", ["/user", "/users/", "/users/alice/", "/follow/", "/users/a/b"]
 )
 def test_an_unknown_address_is_not_found(client: APIClient, address: str) -> None:
     assert_refused(client.get(address), 404)
