@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 
 from accounts import operations as accounts
 from common.batches import batched
-from common.errors import TooMany, Unavailable
+from common.errors import TooMany, Unauthenticated, Unavailable
 from common.http.pagination import MAX_LIMIT
 from grpc_services.words import USERNAME
 from hydration.shapes import Json
@@ -13,10 +13,10 @@ from tweets import operations as tweets
 
 
 def find_users(ids: Iterable[str]) -> dict[str, Json]:
-    """By id. Empty while accounts is down or refuses more calls: no page depends on them."""
+    """By id. Empty while accounts is down or refuses the visitor: no page depends on them."""
     try:
         responses = [accounts.look_up_users(ids=batch) for batch in _join(ids)]
-    except (Unavailable, TooMany):
+    except (Unavailable, TooMany, Unauthenticated):
         return {}
     return {user["id"]: user for response in responses for user in response["users"]}
 

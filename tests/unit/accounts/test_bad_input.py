@@ -100,8 +100,6 @@ def test_a_body_of_10_megabytes_is_refused(client: APIClient, method: str, addre
     assert_refused(send(client, method, address, raw, "application/json"), 413)
 
 
-@pytest.mark.parametrize(
-    "address", ["/user", "/users/", "/users/alice/", "/follow/", "/users/a/b"]
-)
+@pytest.mark.parametrize("address", ["/user", "/users/", "/users/alice/", "/follow/", "/users/a/b"])
 def test_an_unknown_address_is_not_found(client: APIClient, address: str) -> None:
     assert_refused(client.get(address), 404)

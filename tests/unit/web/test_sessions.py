@@ -5,6 +5,7 @@ from base64 import urlsafe_b64decode
 from collections.abc import Callable
 from datetime import timedelta
 from io import BytesIO
+from typing import Any
 
 from django.core import mail
 from django.core.cache import caches
@@ -19,6 +20,7 @@ from tests.support.channels import outage_of
 from tests.support.factories import PASSWORD, TweetFactory
 from tests.support.uploading import AFTER_FILE, BEFORE_FILE, CONTENT_TYPE
 from tests.unit.web.conftest import Visit
+from web.avatars import drawn_avatar_of
 from web.models import Session
 from web.visitors import LIFETIME, prune_sessions, read_tokens
 
@@ -225,3 +227,14 @@ def test_a_wrong_password_is_named(alice: User) -> None:
     answer = Client().post("/login", {"email": alice.email, "password": "pass1234"})
 
     assert "there is no account with this e-mail" in answer.content.decode().lower()
+
+
+def test_the_own_avatar_is_shown_after_the_session_ended_elsewhere(
+    alice: User, visit: Visit, django_capture_on_commit_callbacks: Callable[..., Any]
+) -> None:
+    client = visit(alice)
+    with django_capture_on_commit_callbacks(execute=True):
+        visit(alice).post("/settings/sessions")
+    revocations.forget()
+
+    assert client.get("/avatars/me")["Location"] == drawn_avatar_of(alice.id)
