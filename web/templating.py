@@ -89,6 +89,7 @@ def environment(**options: Any) -> Environment:
     }
     # Importing a macro in each template would take a fiftieth of a page's time.
     made.globals["fresh"] = vars(made.get_template("web/fresh.html").module)["fresh"]
+    made.globals["next_link"] = vars(made.get_template("web/next_link.html").module)["next_link"]
     made.globals["gallery"] = vars(made.get_template("web/gallery.html").module)["gallery"]
     poll_fields = vars(made.get_template("web/poll_fields.html").module)["poll_fields"]
     made.globals |= {"poll_fields": poll_fields, "no_poll_fields": poll_fields()}
