@@ -4,12 +4,11 @@ from collections.abc import Callable, Mapping
 from functools import cache
 from typing import Any, TypeAlias
 
-import orjson
-
 from grpc_services.generated import people_api_pb2 as pb
 from grpc_services.generated import people_api_pb2_grpc as people_api
 from grpc_services.requests import read_fields, read_option
 from operations.declaring import Operation, operations_of
+from operations.serving import respond
 
 # The name of the operation that answers a request.
 _Find: TypeAlias = Callable[[Any], str]
@@ -118,10 +117,7 @@ def _answer(service: str, find: str | _Find) -> Callable[[Any, Any, Any], pb.Ans
         field = _IN_PATH.get(type(request).__name__)
         arguments = {name: getattr(request, field or name) for name in one.in_path}
         arguments |= read_fields(one.accepted, request)
-        shown = one.respond(dict(context.invocation_metadata()), arguments)
-        if shown is None:
-            return pb.Answer()
-        return pb.Answer(json=shown if isinstance(shown, bytes) else orjson.dumps(shown))
+        return pb.Answer(json=respond(one, arguments, context))
 
     return answer
 

@@ -1,5 +1,6 @@
 """Serves a service's operations over gRPC, at the paths that `operations.remote` calls."""
 
+from functools import partial
 from typing import Any
 
 import grpc
@@ -22,14 +23,16 @@ def add_operations(service: str, server: Any) -> None:
         )
 
 
-def _make_handler(operation: Operation[Any]) -> "grpc.RpcMethodHandler[Any, Any]":
-    def respond(arguments: Json, context: Any) -> bytes:
-        body = operation.respond(dict(context.invocation_metadata()), arguments)
-        if body is None:
-            return b""
-        return body if isinstance(body, bytes) else orjson.dumps(body)
+def respond(operation: Operation[Any], arguments: Json, context: Any) -> bytes:
+    """The JSON of the response to a gRPC call. It is empty for a 204."""
+    body = operation.respond(dict(context.invocation_metadata()), arguments)
+    if body is None:
+        return b""
+    return body if isinstance(body, bytes) else orjson.dumps(body)
 
-    return grpc.unary_unary_rpc_method_handler(respond, _read_arguments)
+
+def _make_handler(operation: Operation[Any]) -> "grpc.RpcMethodHandler[Any, Any]":
+    return grpc.unary_unary_rpc_method_handler(partial(respond, operation), _read_arguments)
 
 
 def _read_arguments(body: bytes) -> Json:
