@@ -6,11 +6,11 @@ import sys
 from pathlib import Path
 from uuid import uuid4
 
-import httpx
 import pytest
 from django.conf import settings
 
 from deploy.local import ports
+from deploy.local.rabbitmq_management import manage
 from tests.support.commands import ROOT
 from tests.support.programs import environment_with, need_default_servers
 from tests.support.serving import EMBEDDED
@@ -56,7 +56,7 @@ def test_a_tweet_reaches_the_feed_only_through_the_worker(
             capture_output=True, text=True, check=False,
         )  # fmt: skip
     finally:
-        httpx.delete(f"http://127.0.0.1:15673/api/vhosts/{host}", auth=("test", "test"))
+        manage(str(settings.RABBITMQ_URL), "DELETE", f"vhosts/{host}")
 
     assert done.returncode == 0, done.stderr
     feeds = re.findall(r'\{"tweets":.*', done.stdout)
