@@ -16,7 +16,7 @@ from operations.declaring import OptionalAuth, SignedIn, operation
 from tweets import examples, selectors, trends
 from tweets import serializers as shapes
 from tweets.operations.shared import Cursor, lists_tweets
-from tweets.pages import read_entries, read_page
+from tweets.pages import Find, read_entries, read_page
 from tweets.presentation import join, show_own_page, show_page
 from tweets.selectors import listings
 from tweets.selectors.listings import Listed
@@ -112,8 +112,8 @@ def list_public_of_user(
 ) -> bytes:
     """A user's public tweets.
 
-    By id or username, newest first. Includes replies, but neither reposts nor imported tweets. The
-    user's RSS feed shows the first page.
+    By id or username, newest first. Includes replies, but neither reposts nor imported tweets. It
+    covers the user's newest 10,000 tweets and reposts. The user's RSS feed shows the first page.
     """
     viewer_id, author_id = caller.viewer_id, selectors.get_author_id(name)
     if not load_people([author_id], viewer_id=viewer_id).may_see(None, author_id=author_id):
@@ -135,11 +135,15 @@ def list_of_hashtag(
 
     The newest first. Case and accents do not matter.
     """
-    find, viewer_id = partial(listings.tagged, require_hashtag(tag)), caller.viewer_id
+    return _show_timeline(partial(listings.tagged, require_hashtag(tag)), caller, cursor, limit)
+
+
+def _show_timeline(find: Find, caller: OptionalAuth, cursor: Cursor, limit: int) -> bytes:
+    """A public timeline, to which the caller's mutes and muted words apply."""
     return show_page(
         read_page(
             find,
-            viewer_id=viewer_id,
+            viewer_id=caller.viewer_id,
             is_timeline=True,
             context="public",
             cursor=cursor,
@@ -212,17 +216,7 @@ def list_public(caller: OptionalAuth, cursor: Cursor = None, limit: int = DEFAUL
 
     Without replies and reposts.
     """
-    viewer_id = caller.viewer_id
-    return show_page(
-        read_page(
-            listings.public,
-            viewer_id=viewer_id,
-            is_timeline=True,
-            context="public",
-            cursor=cursor,
-            limit=limit,
-        )
-    )
+    return _show_timeline(listings.public, caller, cursor, limit)
 
 
 @operation(

@@ -17,6 +17,7 @@ from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Entry, Fo
 from tweets.models import Bookmark, ChatTweet, Like, Pin, Tweet, TweetMedia, TweetTag
 
 MAX_FOLDERS = 100
+PUBLIC_DEPTH = 10_000  # the newest entries of an author, among which public tweets are sought
 
 # The tabs of a profile. Tweets include reposts. No tab has messages.
 Only = Literal["tweets", "replies", "media"]
@@ -136,7 +137,8 @@ def public(key: int | None, limit: int) -> list[Listed]:
 
 def public_of_author(author_id: int, key: int | None, limit: int) -> list[Listed]:
     """The author's tweets and replies for everyone, without reposts and imported ones."""
-    own = Tweet.objects.tweets().filter(user_id=author_id, visibility=PUBLIC, imported=False)
+    posted = Tweet.objects.filter(user_id=author_id, imported=False).order_by("-id")
+    own = Tweet.objects.tweets().filter(id__in=posted[:PUBLIC_DEPTH], visibility=PUBLIC)
     return _newest(own, key, limit)
 
 

@@ -11,6 +11,7 @@ from accounts.models import User
 from common.ids import new_id
 from tests.support.factories import TweetFactory, UserFactory
 from tests.support.tweets import write
+from tweets.selectors import listings
 
 BEYOND_ALL_IDS = "9" * 19
 
@@ -93,3 +94,14 @@ def test_a_users_public_tweets_have_replies_but_no_reposts_or_imports(
 
     assert (contents(first), contents(rest)) == (["reply"], ["own"])
     assert api.get("/users/nobody/tweets/public").status_code == 404
+
+
+def test_public_tweets_are_sought_among_the_newest_entries_only(
+    api: APIClient, alice: User, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(listings, "PUBLIC_DEPTH", 2)
+    write(alice, "too deep")
+    write(alice, "found")
+    write(alice, "unlisted", visibility="unlisted")
+
+    assert contents(api.get("/users/alice/tweets/public")) == ["found"]
