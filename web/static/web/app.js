@@ -1,5 +1,5 @@
 // The page works without scripts. These modules make it quicker and livelier.
-import { startComposers } from "./composer.js";
+import { startAutosaves } from "./autosave.js";
 import { startDialog } from "./dialog.js";
 import { startForms } from "./forms.js";
 import { startGalleries } from "./gallery.js";
@@ -11,7 +11,7 @@ import { startThreads } from "./threads.js";
 import { startTimes } from "./times.js";
 import { toast } from "./toast.js";
 
-const parts = [startAfresh, startRestoring, startTimes, startMarks, startComposers, startDialog, startForms, startMenus, startPlaces, startThreads, startGalleries, startOnDemand, startKeys, startLive];
+const parts = [startAfresh, startRestoring, startTimes, startMarks, startAutosaves, startDialog, startForms, startMenus, startPlaces, startThreads, startGalleries, startOnDemand, startKeys, startLive];
 
 for (const start of parts) {
   try {

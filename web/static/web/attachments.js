@@ -48,7 +48,7 @@ function addFiles(form, files) {
   for (const file of files) {
     const others = uploadsOf(form);
     if (others.length >= limits.most || others.some(isMoving) || (others.length && isVideo(file))) {
-      toast(`A tweet has up to ${limits.most} pictures, or one video or GIF`);
+      toast(`You can attach up to ${limits.most} pictures, or one video or GIF`);
       continue;
     }
     const upload = new Upload();
@@ -165,14 +165,14 @@ export function startAttaching(form) {
   });
 }
 
-// A file may be dropped anywhere on a page with a composer.
-export function startDropping() {
+// A file may be dropped anywhere on a page that has a form with this selector.
+export function startDropping(selector) {
   let isFromPage = false; // a tweet's picture that is dragged by mistake counts as a file, too
   document.addEventListener("dragstart", () => (isFromPage = true));
   document.addEventListener("dragend", () => (isFromPage = false));
   for (const name of ["dragover", "dragleave", "drop"]) {
     document.addEventListener(name, (event) => {
-      const form = (document.querySelector("dialog[open]") || document.querySelector("main")).querySelector(".composer");
+      const form = (document.querySelector("dialog[open]") || document.querySelector("main")).querySelector(selector);
       if (!form || isFromPage || !event.dataTransfer.types.includes("Files")) return;
       event.preventDefault();
       form.classList.toggle("dropping", name === "dragover");

@@ -2,7 +2,7 @@
 import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf } from "./attachments.js";
 import { startCompleting } from "./complete.js";
 import { closeDialog } from "./dialog.js";
-import { dropAutosave, readAutosave, writeAutosave, startAutosaves } from "./autosave.js";
+import { dropAutosave, readAutosave, writeAutosave } from "./autosave.js";
 import { askLengths, measure } from "./length.js";
 import { fillPoll, readPoll } from "./poll_fields.js";
 import { showOwnReply } from "./threads.js";
@@ -230,9 +230,7 @@ function prepareAll(root) {
   }
 }
 
-export function startComposers() {
-  startAutosaves();
-  startDropping();
-  prepareAll(document);
-  document.addEventListener("htmx:load", (event) => prepareAll(event.target.parentElement || document));
-}
+// A form's template loads this module, and dialog.js does so for a form in the dialog.
+startDropping(".composer");
+prepareAll(document);
+document.addEventListener("htmx:load", (event) => prepareAll(event.target.parentElement || document));

@@ -38,10 +38,12 @@ async function openDialog(address) {
   dialog.setAttribute("aria-busy", "true");
   dialog.focus(); // on the close button, a space that is typed early would press it
 
+  const composer = import("./composer.js").catch(() => {}); // pages without a composer don't load it
   const answer = await fetch(address, { headers: { "HX-Request": "true" }, signal }).catch(() => {});
   const html = await answer?.text().catch(() => {});
+  const isReady = !html?.includes('class="counter"') || (await composer);
   if (signal.aborted) return;
-  if (html && answer.ok && !answer.redirected) return fill(html);
+  if (html && isReady && answer.ok && !answer.redirected) return fill(html);
   await closeDialog();
   if (html === undefined) toast("You seem to be offline. Try again.");
   else location.assign(address); // the page says what is wrong
