@@ -7,6 +7,7 @@ tweet is written, so the row stores them, as JSON.
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict
+from typing import TypeAlias
 
 import orjson
 
@@ -16,7 +17,15 @@ from common.text.mentions import find_mentions
 from common.text.spans import Span
 from common.text.tags import hashtags
 from grpc_services.clients import accounts
-from grpc_services.clients.tweets import NO_ENTITIES, PUBLIC, Entities, Hashtag, Mention, Url
+from grpc_services.clients.tweets import (
+    NO_ENTITIES,
+    PUBLIC,
+    UNLISTED,
+    Entities,
+    Hashtag,
+    Mention,
+    Url,
+)
 from hydration.read import load_people
 from tweets.models import Tweet
 
@@ -26,6 +35,9 @@ MAX_MENTIONS = 50
 _SIGN = re.compile(r"[#＃]|\.\w")  # noqa: RUF001 a sign of East Asian keyboards
 _DOT = re.compile(r"\.\w")
 _NAME_END = re.compile(r"[.-]+")
+
+# An account's id and username. None is an account that can't be mentioned.
+_Link: TypeAlias = tuple[int, str] | None
 
 
 def entities_of(content: str, mentions: tuple[Mention, ...]) -> Entities:
@@ -53,27 +65,33 @@ def find_tags(content: str, visibility: str) -> list[str]:
 
 
 def resolve_mentions(
-    content: str, *, author_id: int, earlier: Sequence[Mention] = ()
+    content: str, *, author_id: int, visibility: str = PUBLIC, earlier: Sequence[Mention] = ()
 ) -> tuple[Mention, ...]:
     """The mentions of accounts that exist and neither block the author nor are blocked.
 
-    A mention is the longest run by the grammar of usernames that names an account: `@dr.no.` names
-    `dr.no`, or `dr` if only that exists. A name among the `earlier` mentions still means the same
-    account, even one that is renamed, blocked or deleted: nobody who took over its name may see the
-    tweet.
+    In a tweet for everyone, `@dr.no` names `dr` if no account has ever been `dr.no`. In other
+    tweets a mention makes a reader, so only the whole name counts.
+
+    A name among the `earlier` mentions still means the same account, even one that is renamed,
+    blocked or deleted: nobody who took over its name may see the tweet.
     """
     spans = _find_spans(content)
     if not spans:
         return ()
-    named = accounts.get_users_named(_names_in(content, spans))
-    people = load_people({user.id for user in named.values()}, viewer_id=author_id)
-    linked = {
-        name: (user.id, user.username)
-        for name, user in named.items()
-        if people.may_see(None, author_id=user.id)
+    owners = accounts.find_owners(_names_in(content, spans))
+    people = load_people({user.id for user in owners.values() if user}, viewer_id=author_id)
+    linked: dict[str, _Link] = {
+        name: (user.id, user.username) if user and people.may_see(None, author_id=user.id) else None
+        for name, user in owners.items()
     }
     linked |= {one.username.lower(): (one.user_id, one.username) for one in earlier}
-    return _link(content, spans, linked)
+    return _link(content, spans, linked, may_shorten=visibility in (PUBLIC, UNLISTED))
+
+
+def names_an_account(content: str) -> bool:
+    """Whether a whole name in the content is somebody's, even if it can't be mentioned."""
+    names = {content[start + 1 : end] for start, end in _find_spans(content)}
+    return bool(accounts.find_owners(names))
 
 
 def find_names(content: str) -> list[str]:
@@ -89,18 +107,21 @@ def resolve_late(written: Collection[Tweet]) -> dict[int, tuple[Mention, ...]]:
     """
     spans = {tweet.id: _find_spans(tweet.content) for tweet in written}
     names = {tweet.id: _names_in(tweet.content, spans[tweet.id]) for tweet in written}
-    named = accounts.get_users_named(set().union(*names.values()))
-    meant = {tweet: [named[name] for name in names[tweet.id] if name in named] for tweet in written}
+    owners = accounts.find_owners(set().union(*names.values()))
+    meant = {
+        tweet: [user for name in names[tweet.id] if (user := owners.get(name))] for tweet in written
+    }
     pairs = {(tweet.user_id, user.id) for tweet, users in meant.items() for user in users}
     blocked = accounts.find_relations(pairs, facts=["blocking", "blocked_by"])
     found = {}
     for tweet, users in meant.items():
-        linked = {
-            user.username.lower(): (user.id, user.username)
-            for user in users
-            if user.id < tweet.id and (tweet.user_id, user.id) not in blocked
-        }
-        if mentions := _link(tweet.content, spans[tweet.id], linked):
+        withheld = (name for name in names[tweet.id] if name in owners and not owners[name])
+        linked: dict[str, _Link] = dict.fromkeys(withheld)
+        for user in users:
+            if user.id < tweet.id:
+                is_blocked = (tweet.user_id, user.id) in blocked
+                linked[user.username.lower()] = None if is_blocked else (user.id, user.username)
+        if mentions := _link(tweet.content, spans[tweet.id], linked, may_shorten=True):
             found[tweet.id] = mentions
     return found
 
@@ -117,17 +138,17 @@ def _names_in(content: str, spans: Iterable[Span]) -> set[str]:
 
 
 def _link(
-    content: str, spans: Iterable[Span], linked: Mapping[str, tuple[int, str]]
+    content: str, spans: Iterable[Span], linked: Mapping[str, _Link], *, may_shorten: bool
 ) -> tuple[Mention, ...]:
-    """The mentions of the `linked` accounts: ids and usernames, by name in lower case."""
+    """The mentions of the `linked` accounts, which are by name in lower case."""
     found = []
     for start, end in spans:
-        for name in _names(content[start + 1 : end]):
-            if link := linked.get(name.lower()):
-                user_id, username = link
-                end = start + 1 + len(name)
-                found.append(Mention(user_id=user_id, username=username, start=start, end=end))
-                break
+        run = content[start + 1 : end].lower()
+        name = next((name for name in _names(run) if name in linked), run) if may_shorten else run
+        if link := linked.get(name):
+            user_id, username = link
+            end = start + 1 + len(name)
+            found.append(Mention(user_id=user_id, username=username, start=start, end=end))
     return tuple(found)
 
 

@@ -43,6 +43,7 @@ from accounts.selectors.users import (
     find_hidden,
     find_user,
     find_user_named,
+    find_withheld,
     get_account,
     get_accounts,
     get_user,

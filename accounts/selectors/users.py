@@ -7,6 +7,7 @@ from typing import Any
 from django.db.models.functions import Lower
 
 from accounts import models, permissions
+from accounts.models import FormerUsername
 from accounts.profiles import load_fields
 from accounts.usernames import is_username
 from common.db import now_us
@@ -73,6 +74,15 @@ def get_users_named(usernames: Collection[str]) -> list[User]:
     names = {name.lower() for name in usernames if is_username(name)}
     rows = models.User.objects.active().alias(lower_username=Lower("username"))
     return [_shown(row) for row in rows.filter(lower_username__in=names).values_list(*_PUBLIC)]
+
+
+def find_withheld(usernames: Collection[str]) -> set[str]:
+    """Those of the names in lower case that a suspended account has, or a deleted one had."""
+    by_hash = {FormerUsername.of(name).hash: name for name in usernames if is_username(name)}
+    former = FormerUsername.objects.filter(hash__in=by_hash).values_list("hash", flat=True)
+    rows = models.User.objects.exclude(suspended_at=None).annotate(lower_username=Lower("username"))
+    suspended = rows.filter(lower_username__in=by_hash.values())
+    return {*(by_hash[one] for one in former), *suspended.values_list("lower_username", flat=True)}
 
 
 def find_deleted(user_ids: Collection[int]) -> set[int]:

@@ -185,16 +185,22 @@ class GetUsersRes(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 
     USERS_FIELD_NUMBER: _builtins.int
+    WITHHELD_USERNAMES_FIELD_NUMBER: _builtins.int
     @_builtins.property
     def users(self) -> _containers.RepeatedCompositeFieldContainer[Global___UserStruct]: ...
+    @_builtins.property
+    def withheld_usernames(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
+        """Those of the usernames, in lower case, that a suspended account has or a deleted one had."""
+
     def __init__(
         self,
         *,
         users: _abc.Iterable[Global___UserStruct] | None = ...,
+        withheld_usernames: _abc.Iterable[_builtins.str] | None = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["users", b"users"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["users", b"users", "withheld_usernames", b"withheld_usernames"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

@@ -80,7 +80,7 @@ def complete(unsaved: Tweet, options: Options, author: People | None) -> Tweet:
     )
     if visibility != PUBLIC:
         privacy.check_known_everywhere()
-    mentions = resolve_mentions(unsaved.content, author_id=user_id)
+    mentions = resolve_mentions(unsaved.content, author_id=user_id, visibility=visibility)
     entities = entities_of(unsaved.content, mentions)
     if media_ids := options.get("media_ids"):
         unsaved = replace(unsaved, media=media.claim(media_ids, owner_id=user_id, purpose="tweet"))
