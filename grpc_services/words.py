@@ -16,6 +16,12 @@ Visibility = Literal["public", "unlisted", "followers", "mentioned"]
 PUBLIC: Visibility = "public"
 WIDEST_FIRST: tuple[Visibility, ...] = get_args(Visibility)
 
+
+def narrowest(*visibilities: str) -> Visibility:
+    """Skips empty ones. Without any, it is public."""
+    return next((one for one in reversed(WIDEST_FIRST) if one in visibilities), PUBLIC)
+
+
 # Somebody mentions, answers or quotes the recipient; likes or reposts a tweet of the recipient;
 # follows, asks to follow, or accepts to be followed; edits a tweet that the recipient reposted,
 # quoted or answered. A poll that the recipient wrote or voted in has ended.

@@ -4,7 +4,7 @@ import orjson
 
 from common.errors import Unavailable
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, Tweet, Visibility
-from grpc_services.words import WIDEST_FIRST
+from grpc_services.words import narrowest
 from hydration.read import load_people
 from hydration.visibility import People
 
@@ -22,4 +22,4 @@ def usual_visibility(
         raise Unavailable("accounts is down: name the tweet's visibility, or try again later")
     json = users[user_id]  # None for an account that was just deleted
     own = PUBLIC if json and not orjson.loads(json)["locked"] else FOLLOWERS
-    return max(own, parent.visibility, key=WIDEST_FIRST.index) if parent else own
+    return narrowest(own, parent.visibility) if parent else own

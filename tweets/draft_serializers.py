@@ -86,7 +86,7 @@ class DraftChangesBody(ThreadBody):
     visibility = OptionField(
         ["usual", *get_args(Visibility)],
         required=False,
-        help_text=f"{_VISIBILITY}; `usual` restores the default",
+        help_text=f"{_VISIBILITY}; `usual` takes back a choice",
     )
     scheduled_at = TimeField(required=False, allow_blank=True, help_text=f"{_TIME}; empty for none")
 
@@ -96,6 +96,10 @@ class DraftSerializer(serializers.Serializer[Any]):
     parts = PartBody(many=True)
     reply_to = serializers.CharField(allow_null=True)
     visibility = serializers.CharField(allow_null=True, help_text="null for the default")
+    widest_visibility = serializers.CharField(
+        allow_null=True,
+        help_text="if you chose no visibility: the draft gets the narrower of this and the default",
+    )
     media = AttachmentSerializer(many=True, help_text="of all parts; empty while media is down")
     scheduled_at = serializers.DateTimeField(allow_null=True)
     failure = serializers.CharField(allow_null=True, help_text="why it was not posted at its time")

@@ -5,6 +5,8 @@ from typing import ClassVar
 from django.db import models
 from django.db.models import Q
 
+from grpc_services.words import Visibility, narrowest
+
 
 class Draft(models.Model):
     """The transaction that posts a draft deletes its row, so it is posted once."""
@@ -18,6 +20,8 @@ class Draft(models.Model):
     reply_to = models.BigIntegerField(null=True)
     # of all parts; empty for the usual one, see `tweets.audience`
     visibility = models.CharField(max_length=16, default="")
+    # set if the author chose no visibility: see `tweets.services.draft_audience`
+    widest = models.CharField(max_length=9, default="", db_default="")
     scheduled_at = models.DateTimeField(null=True)
     # the account's id, or None, that each @name meant when it was scheduled
     meanings = models.JSONField(null=True)
@@ -46,6 +50,11 @@ class Draft(models.Model):
     @property
     def media_ids(self) -> list[int]:
         return [int(id) for part in self.parts for id in part.get("media_ids", ())]
+
+    @property
+    def ceiling(self) -> Visibility | None:
+        """The widest visibility that posting may give it, unless the author chose one."""
+        return narrowest(self.widest, self.visibility) if self.widest else None
 
     def if_unchanged(self) -> "models.QuerySet[Draft]":
         """The draft's row, unless it has changed since it was read."""

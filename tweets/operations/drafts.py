@@ -32,6 +32,7 @@ _DRAFT: Json = {
     **_PARTS,
     "reply_to": None,
     "visibility": None,
+    "widest_visibility": "public",
     "media": [],
     "scheduled_at": None,
     "failure": None,
@@ -228,7 +229,10 @@ def _show(found: Sequence[Draft]) -> list[Json]:
             "id": str(draft.id),
             "parts": draft.parts,
             "reply_to": str(draft.reply_to) if draft.reply_to else None,
-            "visibility": draft.visibility or None,
+            "visibility": None
+            if draft.ceiling and not draft.scheduled_at
+            else draft.visibility or None,
+            "widest_visibility": draft.ceiling,
             "media": [one.show() for id in draft.media_ids if (one := pictures.get(id))],
             "scheduled_at": format_time(draft.scheduled_at) if draft.scheduled_at else None,
             "failure": draft.failure or None,

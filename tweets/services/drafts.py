@@ -19,8 +19,10 @@ from tweets.entities import find_names
 from tweets.models import Draft, DraftMedia, TweetMedia
 from tweets.selectors.drafts import get_own
 from tweets.services import threads
+from tweets.services.draft_audience import set_audience
 from tweets.services.posting import used_upload
 from tweets.services.repeats import Record, create_once
+from tweets.services.threads import Address
 
 # The limits of one person. The scheduled count as drafts.
 MAX_DRAFTS = 300
@@ -43,7 +45,7 @@ def save_draft(
     *, user_id: int, idempotency_key: str | None = None, **fields: Unpack[Fields]
 ) -> Draft:
     """A repeated key returns the draft as it is now, or raises `NotFound` if it is gone."""
-    draft = Draft(user_id=user_id, **fields)
+    draft = Draft(user_id=user_id)
 
     def insert(id: int, record: Record) -> list[int]:
         draft.id = id
@@ -58,7 +60,8 @@ def save_draft(
         return [id]
 
     def create(record: Record) -> list[int]:
-        _check_time(draft.scheduled_at)
+        _check_time(fields.get("scheduled_at"))
+        _apply(draft, fields)
         _check_parts(draft)
         if draft.scheduled_at:
             threads.count_parts(user_id, draft.parts)
@@ -74,9 +77,8 @@ def change_draft(*, draft_id: int, user_id: int, **changes: Unpack[Fields]) -> D
     num_counted = len(draft.parts) if draft.scheduled_at else 0
     if not draft.scheduled_at:
         draft.meanings = None  # scheduling it anew accepts today's owners of the names
-    for name, value in changes.items():
-        setattr(draft, name, value)
     _check_time(changes.get("scheduled_at"))
+    _apply(draft, changes)
     if draft.scheduled_at or "parts" in changes:  # cancelling a time needs no other service
         _check_parts(draft)
     if draft.scheduled_at:
@@ -112,7 +114,12 @@ def post_draft(*, draft_id: int, user_id: int, idempotency_key: str | None = Non
 
 def prepare(draft: Draft, author: People | None = None) -> list[Tweet]:
     """Refuses a scheduled private text if one of its names has changed hands."""
-    tweets = threads.prepare(draft.user_id, draft.parts, draft.reply_to, draft.visibility, author)
+    address = Address(
+        reply_to=draft.reply_to,
+        visibility="" if draft.ceiling else draft.visibility,
+        widest=draft.ceiling or PUBLIC,
+    )
+    tweets = threads.prepare(draft.user_id, draft.parts, address, author)
     if draft.scheduled_at and draft.meanings and tweets[0].visibility in (FOLLOWERS, MENTIONED):
         for name, user_id in _find_meanings(tweets).items():
             if draft.meanings.get(name, user_id) != user_id:
@@ -140,6 +147,13 @@ def remove_drafts_of(user_id: int) -> bool:
     return True
 
 
+def _apply(draft: Draft, fields: Fields) -> None:
+    draft.parts = fields.get("parts", draft.parts)
+    draft.scheduled_at = fields.get("scheduled_at", draft.scheduled_at)
+    reply_to = fields.get("reply_to", draft.reply_to)
+    set_audience(draft, visibility=fields.get("visibility"), reply_to=reply_to)
+
+
 def _check_time(moment: datetime | None) -> None:
     now = timezone.now()
     if moment and moment <= now:
@@ -154,10 +168,7 @@ def _check_parts(draft: Draft) -> None:
     Both claim new uploads, so that media prunes none before the draft is written.
     """
     if draft.scheduled_at:
-        unsaved = prepare(draft)
-        draft.meanings, visibility = _find_meanings(unsaved), unsaved[0].visibility
-        if visibility != PUBLIC:  # unlocking the account meanwhile must not widen it
-            draft.visibility = visibility
+        draft.meanings = _find_meanings(prepare(draft))
         return
     held = set(DraftMedia.objects.filter(draft_id=draft.id or 0).values_list("pk", flat=True))
     for index, part in enumerate(draft.parts):

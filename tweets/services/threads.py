@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
-from typing import cast
+from typing import NamedTuple, cast
 
 from django.db import IntegrityError
 
@@ -11,6 +11,7 @@ from common.db import atomic, violated, with_new_id
 from common.errors import Forbidden, Invalid, NotFound
 from common.http.throttling import count_several
 from common.ids import new_id, require_id
+from grpc_services.clients.tweets import PUBLIC, Visibility
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.shapes import Json
 from hydration.visibility import People
@@ -20,6 +21,14 @@ from tweets.models import Tweet
 from tweets.services.posting import ONE_USE, used_upload, write_tweet
 from tweets.services.repeats import Record, create_once
 from tweets.services.unsaved import Options, complete, unsaved_of, with_id
+
+
+class Address(NamedTuple):
+    """The values that decide who reads all parts."""
+
+    reply_to: int | None = None
+    visibility: str = ""  # empty is the usual one
+    widest: Visibility = PUBLIC  # narrows the usual one
 
 
 def post_thread(
@@ -33,7 +42,7 @@ def post_thread(
     """Returns the ids of the tweets. Each part is a validated `PartBody`."""
 
     def create(record: Record) -> list[int]:
-        unsaved = prepare(user_id, parts, reply_to, visibility)
+        unsaved = prepare(user_id, parts, Address(reply_to, visibility))
         count_parts(user_id, parts)
         with atomic("tweets"):
             ids = write(unsaved)
@@ -50,13 +59,10 @@ def count_parts(user_id: int, parts: Sequence[Json]) -> None:
 
 
 def prepare(
-    user_id: int,
-    parts: Sequence[Json],
-    reply_to: int | None,
-    visibility: str,
-    author: People | None = None,
+    user_id: int, parts: Sequence[Json], address: Address, author: People | None = None
 ) -> list[TweetRecord]:
     """Checks the parts and asks the other services, so that `write` need not."""
+    reply_to, visibility = address.reply_to, address.visibility
     if reply_to is not None:
         try:
             selectors.get_visible_tweet(reply_to, viewer_id=user_id)
@@ -68,7 +74,7 @@ def prepare(
             options = _options_of(part, unsaved[0].visibility if index else visibility)
             content = check_content(part["content"], has_media=bool(part.get("media_ids")))
             asked = unsaved_of(user_id, content, None if index else reply_to, options)
-            unsaved.append(complete(asked, options, author))
+            unsaved.append(complete(asked, options, author, widest=address.widest))
     return unsaved
 
 

@@ -8,6 +8,7 @@ from common.ids import EPOCH, created_at
 from grpc_services.attributes import ATTRIBUTES, AttributeArguments
 from grpc_services.clients import media
 from grpc_services.clients.tweets import PUBLIC, Tweet, Visibility
+from grpc_services.words import narrowest
 from hydration.visibility import People
 from tweets import permissions, selectors
 from tweets.audience import usual_visibility
@@ -57,8 +58,10 @@ def with_id(unsaved: Tweet, id: int) -> Tweet:
     return replace(unsaved, id=id, entry_id=id, created_at=created_at(id))
 
 
-def complete(unsaved: Tweet, options: Options, author: People | None) -> Tweet:
-    """The tweet with what other tweets, accounts and media add."""
+def complete(
+    unsaved: Tweet, options: Options, author: People | None, *, widest: Visibility = PUBLIC
+) -> Tweet:
+    """The tweet with what other tweets, accounts and media add. `widest` narrows the default."""
     user_id, parent = unsaved.user_id, None
     if unsaved.parent_id is not None:
         parent = selectors.get_visible_tweet(unsaved.parent_id, viewer_id=user_id)
@@ -78,6 +81,8 @@ def complete(unsaved: Tweet, options: Options, author: People | None) -> Tweet:
     visibility = options.get("visibility") or usual_visibility(
         user_id, parent=parent, author=author
     )
+    if widest != PUBLIC:
+        visibility = narrowest(visibility, widest)
     if visibility != PUBLIC:
         privacy.check_known_everywhere()
     mentions = resolve_mentions(unsaved.content, author_id=user_id, visibility=visibility)
