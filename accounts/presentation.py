@@ -13,7 +13,7 @@ _FRIENDS = 3  # named in a suggestion
 
 def show_account(row: User) -> Json:
     """The account as its owner sees it."""
-    shown = show_user(as_shown(row)) | {"email": row.email}
+    shown = show_user(as_shown(row)) | {"email": row.email, "messages_from": row.messages_from}
     return shown | {"moderator": True} if row.is_moderator else shown
 
 

@@ -12,6 +12,7 @@ from common.errors import Invalid
 from common.text.invisible import breaks_line, is_invisible
 from common.text.lines import have_same_lines, in_one_line
 from grpc_services.clients.accounts import ProfileField
+from grpc_services.words import MessagesFrom
 
 _NOT_VISIBLE = "must contain a visible character"
 _LEAVES_LINE = "must not contain direction marks, control characters or line breaks"
@@ -30,6 +31,7 @@ class Profile(TypedDict, total=False):
     fields: Sequence[ProfileField]
     locked: bool
     bot: bool
+    messages_from: MessagesFrom
     avatar_id: str  # of an upload; empty removes the picture
     header_id: str
 

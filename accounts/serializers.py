@@ -1,6 +1,6 @@
 """The fields of requests, which are validated, and of responses, for the OpenAPI schema."""
 
-from typing import Any
+from typing import Any, get_args
 
 from django.core.validators import EmailValidator
 from rest_framework import serializers
@@ -17,12 +17,13 @@ from common.http.serializers import (
     FlagField,
     IdField,
     ListField,
+    OptionField,
     StrictSerializer,
     TextField,
 )
 from common.ids import MAX_USERNAME_DIGITS
 from grpc_services.clients.accounts import ProfileField
-from grpc_services.words import USERNAME
+from grpc_services.words import USERNAME, MessagesFrom
 from hydration.shapes import (
     ID,
     TIME,
@@ -170,6 +171,11 @@ class ProfileBody(StrictSerializer):
         help_text="approve followers. Unlocking accepts the open requests within seconds.",
     )
     bot = FlagField(required=False, help_text="a program writes the tweets")
+    messages_from = OptionField(
+        get_args(MessagesFrom),
+        required=False,
+        help_text="the users who may start a chat with you: everyone, or those whom you follow",
+    )
     avatar_id = IdField(
         required=False,
         allow_blank=True,

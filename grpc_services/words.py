@@ -11,6 +11,11 @@ USERNAME = r"[A-Za-z0-9_.-]{1,30}"
 MAX_LISTS = 50  # of a user
 MIN_POLL_OPTIONS = 2
 MAX_POLL_OPTIONS = 4
+MAX_RECIPIENTS = 50
+MAX_MESSAGE_LENGTH = 2000  # in code points, of a message with stored recipients
+
+# The users who may start a chat with somebody: all, or those whom that user follows.
+MessagesFrom = Literal["everyone", "following"]
 
 Visibility = Literal["public", "unlisted", "followers", "mentioned"]
 PUBLIC: Visibility = "public"

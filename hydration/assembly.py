@@ -128,6 +128,8 @@ class Parts:
         json = b'%b,"author":%b%b' % (self._with_poll(tweet), people.show(tweet.user_id), mark)
         if tweet.quote_of is not None:
             json += b',"quoted":%b' % self._show_quoted(tweet)
+        if tweet.audience and (ids := tweet.shown_recipient_ids) is not None:
+            json += b',"recipients":[%b]' % b",".join(filter(None, map(people.users.get, ids)))
         reposter_id = None
         if entry is not tweet:
             reposter_id = entry.user_id
@@ -185,7 +187,7 @@ def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
     for _, entry, tweet in parts.pairs([entry_id]):
         if parts.people.is_limited(entry.user_id):
             return None  # the viewer may be the author, which the row does not say
-        if parts.lacking_ballots(tweet):
+        if parts.lacking_ballots(tweet) or tweet.shown_recipient_ids:
             return None
         if parts.has_quoted(tweet) and known.issuperset(parts.people_of(entry, tweet)):
             return parts.assemble(entry_id, entry, tweet)

@@ -3,7 +3,8 @@
 - `tweet.2:{entry_id}`: `T<author's id>|<quoted tweet's id>|<audience>|<checksum>\\n<JSON>` for a
   tweet, without the JSON's closing brace; `R<tweet's id>|<reposter's id>` for a repost; `-` for an
   entry that does not exist. The audience is empty if the tweet is for everyone. Else it is `f` if
-  it includes the followers, or `m`, and the ids of the mentioned, each after a comma. A poll
+  it includes the followers, or `r`, and the ids of the recipients, each after a comma. Processes
+  of format 3 write `m` for `r`, but know no stored recipients, so that counts as not cached. A poll
   follows on a third line. Its totals are secret, so the checksum then begins with `p`, which
   processes that know no polls take for junk;
 - `user.2:{user_id}`: `U<user's id>|<checksum>\\n<JSON of an author>`, or `-` for a user who is
@@ -22,7 +23,8 @@ keys, so they never show what only this version hides.
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import UTC, datetime
 from functools import lru_cache
 from itertools import product
@@ -34,9 +36,9 @@ import orjson
 from grpc_services.clients import polls
 from grpc_services.clients.accounts import Relation, User
 from grpc_services.clients.polls import Poll
-from grpc_services.clients.tweets import Marks, Tweet
+from grpc_services.clients.tweets import MENTIONED, Entities, Marks, Tweet
 from hydration.polls import Ballot
-from hydration.shapes import MARKS, show_author, show_facts
+from hydration.shapes import MARKS, show_address, show_author, show_facts
 from hydration.visibility import Audience, audience_of
 
 VERSION = 2
@@ -87,6 +89,12 @@ class Entry(NamedTuple):
     audience: Audience | None = None  # None if it is for everyone
     poll: Poll | None = None
 
+    @property
+    def shown_recipient_ids(self) -> Collection[int] | None:
+        """None unless the tweet is a message."""
+        audience = self.audience
+        return None if audience is None or audience.includes_followers else audience.recipient_ids
+
 
 def rows_of(values: CachedValues) -> list[Row]:
     return list(zip(*[iter(values)] * len(CachedEntry._fields), strict=True))
@@ -109,9 +117,15 @@ def relations_key(viewer_id: int) -> str:
     return f"relations.{VERSION}:{{feed:{viewer_id}}}"
 
 
-def original_of(tweet: Tweet) -> Entry:
-    """The tweet's own entry, also if `tweet` was read by the id of a repost."""
-    json = orjson.dumps(show_facts(tweet))[:-1]
+def original_of(tweet: Tweet, shown_entities: Entities | None = None) -> Entry:
+    """The tweet's own entry, also if `tweet` was read by the id of a repost.
+
+    `shown_entities` replace the tweet's in the JSON, but never change who may see it.
+    """
+    facts = show_facts(replace(tweet, entities=shown_entities) if shown_entities else tweet)
+    if tweet.visibility == MENTIONED:
+        facts |= show_address(tweet)
+    json = orjson.dumps(facts)[:-1]
     return Entry(tweet.user_id, tweet.id, json, tweet.quote_of, audience_of(tweet), poll=tweet.poll)
 
 
@@ -216,6 +230,8 @@ def _parse_entry(entry_id: int, value: bytes) -> Entry | None:
             return None
         json, _, poll = json.partition(b"\n")
         author, quoted, audience = head.split(b"|")
+        if audience.startswith(b"m"):
+            return None
         return Entry(
             int(author),
             entry_id,
@@ -233,12 +249,12 @@ def _parse_entry(entry_id: int, value: bytes) -> Entry | None:
 def _encode_audience(audience: Audience | None) -> bytes:
     if audience is None:
         return b""
-    kind = b"f" if audience.includes_followers else b"m"
-    return kind + b"".join(b",%d" % id for id in sorted(audience.mentioned_ids))
+    kind = b"f" if audience.includes_followers else b"r"
+    return kind + b"".join(b",%d" % id for id in audience.recipient_ids)
 
 
 def _decode_audience(code: bytes) -> Audience | None:
     if not code:
         return None
-    kind, *mentioned = code.split(b",")
-    return Audience(kind == b"f", tuple(map(int, mentioned)))
+    kind, *recipients = code.split(b",")
+    return Audience(kind == b"f", tuple(map(int, recipients)))

@@ -1,23 +1,17 @@
 """Recognizes messages, which pages show in chats instead of feeds and profiles."""
 
-import orjson
-
-from grpc_services.clients.tweets import MENTIONED
 from hydration.assembly import HydratedTweet
 from hydration.shapes import Json
 
-_QUOTED = orjson.dumps(MENTIONED)
+# Within a string of JSON the quotation marks would be escaped, and nobody can quote a message.
+_IN_CHAT = b',"conversation_id":"'
 
 
 def is_in_chat(tweet: Json) -> bool:
-    """Agrees with `tweets.selectors.chats.members_of`: a tweet for its author alone has no chat."""
-    if tweet.get("visibility") != MENTIONED:
-        return False
-    mentions = tweet["entities"]["mentions"]
-    readers = {tweet["parent_user_id"], *(one["user_id"] for one in mentions)}
-    return bool(readers - {None, tweet["user_id"]})
+    """A message for its author alone has no chat."""
+    return bool(tweet.get("conversation_id"))
 
 
 def is_message(tweet: HydratedTweet) -> bool:
-    """As `is_in_chat`. Most tweets need no parsing."""
-    return _QUOTED in tweet.json and is_in_chat(orjson.loads(tweet.json))
+    """As `is_in_chat`, without parsing."""
+    return _IN_CHAT in tweet.json

@@ -170,8 +170,8 @@ class _Reader:
             self.read_people(mentioned)
         for tweet in found:
             entities = keep_current(tweet.entities, self.parts.people)
-            shown = tweet if entities is tweet.entities else replace(tweet, entities=entities)
-            self.parts.entries[tweet.id] = original_of(shown)
+            shown = None if entities is tweet.entities else entities
+            self.parts.entries[tweet.id] = original_of(tweet, shown)
             self.parts.marks[tweet.id] = ANONYMOUS if self._viewer_id is None else mark_of(tweet)
             if ballot := find_ballot(tweet, self._viewer_id):
                 self.parts.ballots[tweet.id] = ballot
@@ -187,7 +187,9 @@ class _Reader:
         if polls := {id for _, _, tweet in pairs for id in parts.lacking_ballots(tweet)}:
             self._read_ballots(polls)
             pairs = list(parts.pairs(entry_ids))
-        self.read_people({id for _, *pair in pairs for id in parts.people_of(*pair)})
+        user_ids = {id for _, *pair in pairs for id in parts.people_of(*pair)}
+        user_ids.update(id for *_, tweet in pairs for id in tweet.shown_recipient_ids or ())
+        self.read_people(user_ids)
         return [parts.assemble(*pair) for pair in pairs]
 
     def _read_tweets(self, missing: Collection[int]) -> None:

@@ -72,6 +72,7 @@ FLAG = Kind(None, serializers.BooleanField)
 TIME = Kind(format_time, serializers.DateTimeField)
 
 _PATH = "a path on this site; it may change"
+_IN_A_MESSAGE = "only with the visibility `mentioned`"
 _SIGNED_IN = "only for a signed-in viewer"
 
 
@@ -145,6 +146,7 @@ class UserSerializer(ShapeSerializer):
     shape = (*USER, *FOLLOWS)
     relation = RelationSerializer(required=False, help_text=_SIGNED_IN)
     email = serializers.EmailField(required=False, help_text="only for the user itself")
+    messages_from = serializers.CharField(required=False, help_text="only for the user itself")
     moderator = serializers.BooleanField(required=False, help_text="only for a moderator itself")
 
 
@@ -303,6 +305,20 @@ TWEET = (
     ),
     Field("entry_id", ID, help_text="only in a repost: its own id", is_optional=True),
     Field("reposted_by", _AUTHOR, is_nullable=True, is_optional=True),
+    Field("recipient_ids", TEXTS, help_text=_IN_A_MESSAGE, is_optional=True),
+    Field(
+        "recipients",
+        list_of(AUTHOR, AuthorSerializer),
+        help_text=f"{_IN_A_MESSAGE}: its recipients, without suspended and deleted ones",
+        is_optional=True,
+    ),
+    Field(
+        "conversation_id",
+        ID,
+        help_text=f"{_IN_A_MESSAGE}; null if it has no recipients",
+        is_nullable=True,
+        is_optional=True,
+    ),
 )
 
 TWEET_EXAMPLE = example(TWEET)
@@ -314,3 +330,12 @@ class TweetSerializer(ShapeSerializer):
 
 def show_facts(tweet: Tweet) -> Json:
     return show(FACTS, tweet)
+
+
+def show_address(message: Tweet) -> Json:
+    """The further facts of a direct message."""
+    chat_id = message.chat_id
+    return {
+        "recipient_ids": list(map(str, message.recipient_ids)),
+        "conversation_id": None if chat_id is None else str(chat_id),
+    }

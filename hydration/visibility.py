@@ -2,7 +2,7 @@
 
 Every surface that shows tweets asks `People`. The rules are pure: callers read the facts. While
 accounts is down, people may be unknown: then tweets for everyone are shown, and others only to
-their author and to the mentioned.
+their author and recipients.
 """
 
 import math
@@ -24,14 +24,14 @@ class Audience(NamedTuple):
     """The readers of a tweet that is not for everyone, besides its author."""
 
     includes_followers: bool
-    mentioned_ids: Collection[int]
+    recipient_ids: Collection[int]
 
 
 def audience_of(tweet: Tweet) -> Audience | None:
     """None if the tweet is for everyone."""
     if tweet.visibility in (PUBLIC, UNLISTED):
         return None
-    return Audience(tweet.visibility == FOLLOWERS, tuple(sorted(tweet.mentioned_ids)))
+    return Audience(tweet.visibility == FOLLOWERS, tweet.recipient_ids)
 
 
 def is_listed(is_limited: bool, relation: Relation) -> bool:
@@ -61,9 +61,18 @@ class People:
             return False
         if audience is None or self.viewer_id == author_id:
             return True
-        if self.viewer_id in audience.mentioned_ids:
+        if self.viewer_id in audience.recipient_ids:
             return True
         return audience.includes_followers and self._relation(author_id).following
+
+    def may_still_read(self, audience: Audience | None, *, author_id: int) -> bool:
+        """Whether the viewer keeps a message, even under a block.
+
+        This only lets the viewer read and report it: in its chat, by its id, and in an export.
+        """
+        if audience is None or audience.includes_followers or self.is_gone(author_id):
+            return False
+        return self.viewer_id in audience.recipient_ids
 
     def left_out_until(self, user_ids: Iterable[int]) -> float:
         """Until when timelines leave out a tweet because of its author, reposter or quoted author.
@@ -93,6 +102,10 @@ class People:
 
     def follows(self, user_id: int) -> bool:
         return self._relation(user_id).following
+
+    def is_blocked(self, user_id: int) -> bool:
+        """Whether the viewer blocks the user, or is blocked."""
+        return self._relation(user_id).is_blocked
 
     def is_gone(self, user_id: int) -> bool:
         """Whether the user is suspended or has no account."""

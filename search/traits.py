@@ -23,7 +23,7 @@ def of_tweet(tweet: Tweet) -> tuple[str, ...]:
         tweet.language,
         [name for name, part in parts.items() if part],
         tweet.parent_user_id,
-        {mention.user_id for mention in tweet.entities.mentions},
+        tweet.addressed_ids or {mention.user_id for mention in tweet.entities.mentions},
     )
 
 

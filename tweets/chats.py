@@ -1,21 +1,24 @@
 """Chats as one member sees them.
 
-Blocked, suspended and deleted members are left out, and so is a chat without another member. Tweets
-of muted members neither list a chat nor mark it unread, but the chat itself shows them.
+Suspended and deleted members are left out with their tweets, but blocked ones stay. Tweets of muted
+members neither list a chat nor mark it unread, but the chat itself shows them.
 """
 
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple
 
 import orjson
 
+from common.chat_ids import chat_id_of
 from common.errors import Unavailable, no_such
 from common.http.pagination import Page
+from grpc_services.clients.contacts import get_contacts
 from grpc_services.clients.tweets import ThreadMute
 from hydration.read import load_people, show
 from hydration.shapes import Json
 from tweets import selectors
+from tweets.addressing import find_unreachable
 from tweets.models import ChatMember
 from tweets.selectors import chats
 
@@ -31,6 +34,7 @@ class _Chat(NamedTuple):
     key: int  # its place in the list
     users: Sequence[bytes]  # the JSON of the other members
     last_id: int  # the newest tweet by the viewer or a member who is not muted, or 0
+    is_listed: bool
     is_unread: bool
 
 
@@ -39,7 +43,7 @@ def list_chats(viewer_id: int, *, cursor: int | None, limit: int) -> Page[Json]:
     asked = limit + 1
     for _ in range(_ROUNDS):
         rows = chats.list_memberships(viewer_id, before_id=cursor, limit=asked)
-        found += [chat for chat in _read(rows, viewer_id) if chat.last_id]
+        found += [chat for chat in _read(rows, viewer_id) if chat.is_listed]
         if len(found) > limit:
             return Page(_show(found[:limit], viewer_id), found[limit - 1].key)
         if len(rows) < asked:
@@ -49,20 +53,34 @@ def list_chats(viewer_id: int, *, cursor: int | None, limit: int) -> Page[Json]:
 
 
 def get_chat(chat_id: int, *, viewer_id: int) -> Json:
-    found = _read([chats.get_membership(chat_id, viewer_id)], viewer_id)
-    if not found:
+    """Raises `NotFound` if the viewer is no member, or nothing is left of the chat."""
+    membership = chats.get_membership(chat_id, viewer_id)
+    [chat] = _read([membership], viewer_id)
+    if not (chat.users or chat.last_id):
         raise no_such("conversation")
-    return _show(found, viewer_id)[0]
+    return _add_contacts(chat, chats.find_members(membership) - {viewer_id}, viewer_id)
+
+
+def find_chat(user_ids: Collection[int], *, viewer_id: int) -> Json:
+    """The viewer's chat with these other users, which need not have a message yet."""
+    chat_id = chat_id_of([viewer_id, *user_ids])
+    if membership := chats.find_membership(chat_id, viewer_id):
+        [chat] = _read([membership], viewer_id)
+    else:
+        people = load_people(user_ids, viewer_id=viewer_id, needs_all=True)
+        users = [people.show(id) for id in sorted(user_ids) if people.may_see(None, author_id=id)]
+        chat = _Chat(chat_id, 0, users, last_id=0, is_listed=False, is_unread=False)
+    return _add_contacts(chat, user_ids, viewer_id)
 
 
 def count_unread(viewer_id: int) -> int:
     """Takes one query if all is read."""
     rows = chats.list_memberships(viewer_id, limit=MAX_UNREAD, only_unread=True)
-    return sum(chat.is_unread for chat in _read(rows, viewer_id))
+    return sum(chat.is_listed and chat.is_unread for chat in _read(rows, viewer_id))
 
 
 def _read(rows: Sequence[ChatMember], viewer_id: int) -> list[_Chat]:
-    """A tweet in a thread that the viewer muted does not mark its chat."""
+    """A tweet in a thread or chat that the viewer muted does not mark its chat."""
     if not rows:
         return []
     found = list(_with_people(rows, viewer_id))
@@ -77,25 +95,36 @@ def _with_people(rows: Sequence[ChatMember], viewer_id: int) -> Iterator[_Chat]:
     people = load_people(ids, viewer_id=viewer_id)
     if not ids <= people.users.keys() & people.relations.keys():
         raise Unavailable("accounts is down: try again later")
-    shown = {id for id in ids if people.may_see(None, author_id=id)}
     now = time.time()
+    shown = {id for id in ids if not people.is_gone(id)}
+    unmuted = {id for id in shown if people.is_blocked(id) or people.left_out_until([id]) <= now}
     for row in rows:
-        if others := [id for id in written[row.chat_id] if id in shown]:
-            unmuted = (id for id in others if people.left_out_until([id]) <= now)
-            last_id = max([row.written_id, *(written[row.chat_id][id] for id in unmuted)])
-            users = list(map(people.show, others))
-            yield _Chat(row.chat_id, row.newest_id, users, last_id, last_id > row.read_up_to)
+        members = written[row.chat_id]
+        last_id = max([row.written_id, *(members[id] for id in members if id in unmuted)])
+        users = [people.show(id) for id in members if id in shown]
+        is_listed, is_unread = last_id > row.hidden_up_to, last_id > row.read_up_to
+        yield _Chat(row.chat_id, row.newest_id, users, last_id, is_listed, is_unread)
+
+
+def _add_contacts(chat: _Chat, other_ids: Collection[int], viewer_id: int) -> Json:
+    contacts = get_contacts(other_ids, viewer_id=viewer_id)
+    return _show([chat], viewer_id)[0] | {
+        "unreachable_ids": list(map(str, sorted(find_unreachable(contacts, chat.id)))),
+        "followed_ids": [str(id) for id in sorted(contacts) if contacts[id].following],
+    }
 
 
 def _show(found: Sequence[_Chat], viewer_id: int) -> list[Json]:
-    tweets = selectors.get_tweets([chat.last_id for chat in found], viewer_id=viewer_id)
+    tweets = selectors.get_readable([chat.last_id for chat in found], viewer_id=viewer_id)
     hydrated = show(tweets, viewer_id=viewer_id, get_tweets=selectors.get_tweets)
-    last = {one.tweet_id: orjson.loads(one.json) for one in hydrated if one.is_visible}
+    last = {one.tweet_id: orjson.loads(one.json) for one in hydrated}
+    muted = chats.find_muted([chat.id for chat in found], viewer_id)
     return [
         {
             "id": str(chat.id),
             "users": list(map(orjson.loads, chat.users)),
             "unread": chat.is_unread,
+            "muted": chat.id in muted,
             "last_tweet": last.get(chat.last_id),
         }
         for chat in found

@@ -11,10 +11,11 @@ import orjson
 from common.errors import no_such
 from common.http.pagination import format_cursor
 from grpc_services.clients.tweets import Tweet
+from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
 from hydration.shapes import Json
 from tweets.pages import read_entries, read_page
-from tweets.selectors import conversations, listings
+from tweets.selectors import conversations, listings, reveal_kept
 from tweets.selectors.conversations import Gaps, Reply
 from tweets.selectors.listings import Listed
 
@@ -31,7 +32,8 @@ def read_conversation(
 ) -> Json:
     """Raises `NotFound` if the viewer may not see the tweet."""
     ancestors = conversations.find_ancestors_with_gaps(tweet)
-    shown = _read([tweet.entry_id, *ancestors.ids], viewer_id)
+    found = read_entries([Listed(id, id) for id in (tweet.entry_id, *ancestors.ids)], viewer_id)
+    shown = _keep_visible(reveal_kept(found, viewer_id), viewer_id, may_hide=False)
     if tweet.id not in shown:
         raise no_such("tweet")
 
@@ -80,11 +82,17 @@ def _find_replies(
 def _read(
     entry_ids: Sequence[int], viewer_id: int | None, *, may_hide: bool = False
 ) -> dict[int, Json]:
+    found = read_entries([Listed(id, id) for id in entry_ids], viewer_id)
+    return _keep_visible(found, viewer_id, may_hide=may_hide)
+
+
+def _keep_visible(
+    found: Sequence[HydratedTweet], viewer_id: int | None, *, may_hide: bool
+) -> dict[int, Json]:
     """The tweets that the viewer may see, by id, in the given order.
 
     Muted words hide only others' replies: a thread can't be read without the rest, which they fold.
     """
-    found = read_entries([Listed(id, id) for id in entry_ids], viewer_id)
     found = apply_filters(found, "threads", viewer_id=viewer_id, may_hide=may_hide)
     return {tweet.tweet_id: orjson.loads(tweet.json) for tweet in found if tweet.is_visible}
 

@@ -9,7 +9,7 @@ from common.text.length import MAX_CHARACTERS, MAX_PARTS
 from common.times import format_time, parse_time
 from grpc_services.clients.tweets import Visibility
 from hydration.shapes import AttachmentSerializer, TweetSerializer
-from tweets.serializers import PostBody
+from tweets.serializers import PostBody, recipients_field
 
 _PARTS = "the tweets in their order; errors name a part's field as `parts[0].content`"
 _REPLY_TO = "the id of the tweet that the first part answers"
@@ -43,6 +43,7 @@ class PartBody(PostBody):
     )
     quote_of = IdField(required=False, help_text="the id of the tweet to quote")
     visibility = None  # type: ignore[assignment]  # DRF's way to remove a field
+    recipient_ids = None  # type: ignore[assignment]
 
 
 def _parts(*, required: bool) -> ListField:
@@ -60,6 +61,7 @@ class ThreadBody(StrictSerializer):
     parts = _parts(required=True)
     reply_to = IdField(required=False, help_text=_REPLY_TO)
     visibility = OptionField(get_args(Visibility), required=False, help_text=_VISIBILITY)
+    recipient_ids = recipients_field()
 
     def to_internal_value(self, data: Any) -> Any:
         """Names the errors of a part as `tweets.services.threads.naming_part` does."""
@@ -88,6 +90,7 @@ class DraftChangesBody(ThreadBody):
         required=False,
         help_text=f"{_VISIBILITY}; `usual` takes back a choice",
     )
+    recipient_ids = recipients_field(may_be_empty=True)
     scheduled_at = TimeField(required=False, allow_blank=True, help_text=f"{_TIME}; empty for none")
 
 
@@ -100,6 +103,7 @@ class DraftSerializer(serializers.Serializer[Any]):
         allow_null=True,
         help_text="if you chose no visibility: the draft gets the narrower of this and the default",
     )
+    recipient_ids = serializers.ListField(child=serializers.CharField(), allow_null=True)
     media = AttachmentSerializer(many=True, help_text="of all parts; empty while media is down")
     scheduled_at = serializers.DateTimeField(allow_null=True)
     failure = serializers.CharField(allow_null=True, help_text="why it was not posted at its time")

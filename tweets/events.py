@@ -41,6 +41,8 @@ class Written(Protocol):
     def media(self) -> object: ...
     @property
     def poll(self) -> object: ...
+    @property
+    def addressed_ids(self) -> tuple[int, ...] | None: ...
 
 
 def tweet_created(tweet: Written, mentions: Iterable[Mention]) -> TweetCreated:
@@ -55,7 +57,7 @@ def tweet_created(tweet: Written, mentions: Iterable[Mention]) -> TweetCreated:
         quote_of=tweet.quote_of,
         quote_user_id=tweet.quote_user_id,
         visibility=tweet.visibility,
-        mentioned_ids=tuple(sorted({mention.user_id for mention in mentions})),
+        mentioned_ids=tweet.addressed_ids or tuple(sorted({one.user_id for one in mentions})),
         language=tweet.language,
         has=tuple(name for name, part in parts.items() if part),
     )

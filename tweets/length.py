@@ -4,12 +4,16 @@ from common.errors import Invalid
 from common.text.invisible import is_invisible
 from common.text.length import MAX_CHARACTERS, measure
 from common.text.storable import UNSTORABLE
+from grpc_services.words import MAX_MESSAGE_LENGTH
 
 MAX_LENGTH = 280
 
 
-def check_content(content: str, *, has_media: bool = False) -> str:
-    """The content without white space around it. Raises `Invalid`."""
+def check_content(content: str, *, has_media: bool = False, is_addressed: bool = False) -> str:
+    """The content without white space around it. Raises `Invalid`.
+
+    A message with stored recipients may be longer, and each of its characters counts as one.
+    """
     content = content.strip()
     if has_media and not content:
         return content
@@ -20,6 +24,10 @@ def check_content(content: str, *, has_media: bool = False) -> str:
             "contains a character that cannot be stored; "
             "remove NUL, surrogates, U+FEFF, U+FFFE and U+FFFF"
         )
+    if is_addressed:
+        if len(content) > MAX_MESSAGE_LENGTH:
+            raise _invalid(f"must be at most {MAX_MESSAGE_LENGTH} characters long")
+        return content
     if len(content) > MAX_CHARACTERS:
         raise _invalid(f"must be at most {MAX_LENGTH} characters long")
     length = measure(content)

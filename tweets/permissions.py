@@ -8,6 +8,7 @@ from collections.abc import Container, Mapping
 
 from common.errors import Forbidden, Invalid, no_such
 from common.permissions import Decision, Rule
+from grpc_services.clients.contacts import Contact
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED, Visibility
 
 # Actions that the admin offers to staff, by model. Staff need Django's permission for it, too.
@@ -32,6 +33,14 @@ def unmark_sensitive(*, by_moderator: bool) -> Decision:
 @Rule
 def edit_tweet(*, user_id: int, author_id: int) -> Decision:
     return user_id == author_id or Forbidden("only its author may edit a tweet")
+
+
+@Rule
+def send_message(*, recipient: Contact, has_written: bool) -> Decision:
+    """`has_written` says whether the recipient has written in this chat."""
+    if recipient.is_gone or recipient.blocked_at:
+        return False
+    return has_written or not recipient.refuses_new_chats
 
 
 @Rule

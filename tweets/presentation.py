@@ -55,7 +55,7 @@ def show_thread(tweet: Tweet, replies: Page[bytes], *, viewer_id: int | None) ->
     """Raises `NotFound` if the viewer may not see the tweet. Ancestors that are hidden are null."""
     ancestors = selectors.find_ancestors(tweet)
     above = selectors.get_tweets(ancestors.ids, viewer_id=viewer_id)
-    found = _show([tweet, *above], viewer_id)
+    found = selectors.reveal_kept(_show([tweet, *above], viewer_id), viewer_id)
     shown, *others = apply_filters(found, "threads", viewer_id=viewer_id, may_hide=False)
     if not shown.is_visible:
         raise no_such("tweet")

@@ -25,7 +25,7 @@ from grpc_services.own_data import Source, each
 
 _OF_PROFILE = (
     *("username", "email", "display_name", "bio", "website", "location"),
-    *("locked", "bot", "created_at"),
+    *("locked", "bot", "messages_from", "created_at"),
 )
 
 

@@ -90,7 +90,7 @@ def forget_mentioned(author_id: int) -> None:
     """Drops the timelines that have the author's tweets for the mentioned only."""
     for_all = expected.entries_of(author_id)
     others = set(expected.entries_of(author_id, viewer_id=author_id)).difference(for_all)
-    mentioned = {id for tweet in tweets.get_tweets(others) for id in tweet.mentioned_ids}
+    mentioned = {id for tweet in tweets.get_tweets(others) for id in tweet.recipient_ids}
     writes.forget_all(list(mentioned))
 
 

@@ -274,12 +274,14 @@ class UpdateProfileReq(_message.Message):
     FIELDS_FIELD_NUMBER: _builtins.int
     LOCKED_FIELD_NUMBER: _builtins.int
     BOT_FIELD_NUMBER: _builtins.int
+    MESSAGES_FROM_FIELD_NUMBER: _builtins.int
     display_name: _builtins.str
     bio: _builtins.str
     website: _builtins.str
     location: _builtins.str
     locked: _builtins.bool
     bot: _builtins.bool
+    messages_from: _builtins.str
     @_builtins.property
     def fields(self) -> Global___ProfileFields: ...
     def __init__(
@@ -292,10 +294,11 @@ class UpdateProfileReq(_message.Message):
         fields: Global___ProfileFields | None = ...,
         locked: _builtins.bool | None = ...,
         bot: _builtins.bool | None = ...,
+        messages_from: _builtins.str | None = ...,
     ) -> None: ...
-    _HasFieldArgType: _TypeAlias = _typing.Literal["_bio", b"_bio", "_bot", b"_bot", "_display_name", b"_display_name", "_location", b"_location", "_locked", b"_locked", "_website", b"_website", "bio", b"bio", "bot", b"bot", "display_name", b"display_name", "fields", b"fields", "location", b"location", "locked", b"locked", "website", b"website"]  # noqa: Y015
+    _HasFieldArgType: _TypeAlias = _typing.Literal["_bio", b"_bio", "_bot", b"_bot", "_display_name", b"_display_name", "_location", b"_location", "_locked", b"_locked", "_messages_from", b"_messages_from", "_website", b"_website", "bio", b"bio", "bot", b"bot", "display_name", b"display_name", "fields", b"fields", "location", b"location", "locked", b"locked", "messages_from", b"messages_from", "website", b"website"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_bio", b"_bio", "_bot", b"_bot", "_display_name", b"_display_name", "_location", b"_location", "_locked", b"_locked", "_website", b"_website", "bio", b"bio", "bot", b"bot", "display_name", b"display_name", "fields", b"fields", "location", b"location", "locked", b"locked", "website", b"website"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_bio", b"_bio", "_bot", b"_bot", "_display_name", b"_display_name", "_location", b"_location", "_locked", b"_locked", "_messages_from", b"_messages_from", "_website", b"_website", "bio", b"bio", "bot", b"bot", "display_name", b"display_name", "fields", b"fields", "location", b"location", "locked", b"locked", "messages_from", b"messages_from", "website", b"website"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__bio: _TypeAlias = _typing.Literal["bio"]  # noqa: Y015
     _WhichOneofArgType__bio: _TypeAlias = _typing.Literal["_bio", b"_bio"]  # noqa: Y015
@@ -307,6 +310,8 @@ class UpdateProfileReq(_message.Message):
     _WhichOneofArgType__location: _TypeAlias = _typing.Literal["_location", b"_location"]  # noqa: Y015
     _WhichOneofReturnType__locked: _TypeAlias = _typing.Literal["locked"]  # noqa: Y015
     _WhichOneofArgType__locked: _TypeAlias = _typing.Literal["_locked", b"_locked"]  # noqa: Y015
+    _WhichOneofReturnType__messages_from: _TypeAlias = _typing.Literal["messages_from"]  # noqa: Y015
+    _WhichOneofArgType__messages_from: _TypeAlias = _typing.Literal["_messages_from", b"_messages_from"]  # noqa: Y015
     _WhichOneofReturnType__website: _TypeAlias = _typing.Literal["website"]  # noqa: Y015
     _WhichOneofArgType__website: _TypeAlias = _typing.Literal["_website", b"_website"]  # noqa: Y015
     @_typing.overload
@@ -319,6 +324,8 @@ class UpdateProfileReq(_message.Message):
     def WhichOneof(self, oneof_group: _WhichOneofArgType__location) -> _WhichOneofReturnType__location | None: ...
     @_typing.overload
     def WhichOneof(self, oneof_group: _WhichOneofArgType__locked) -> _WhichOneofReturnType__locked | None: ...
+    @_typing.overload
+    def WhichOneof(self, oneof_group: _WhichOneofArgType__messages_from) -> _WhichOneofReturnType__messages_from | None: ...
     @_typing.overload
     def WhichOneof(self, oneof_group: _WhichOneofArgType__website) -> _WhichOneofReturnType__website | None: ...
 

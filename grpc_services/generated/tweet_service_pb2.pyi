@@ -53,6 +53,7 @@ class TweetStruct(_message.Message):
     ROOT_ID_FIELD_NUMBER: _builtins.int
     QUOTE_USER_ID_FIELD_NUMBER: _builtins.int
     MEDIA_FIELD_NUMBER: _builtins.int
+    ADDRESSED_IDS_FIELD_NUMBER: _builtins.int
     id: _builtins.str
     user_id: _builtins.str
     content: _builtins.str
@@ -99,6 +100,8 @@ class TweetStruct(_message.Message):
     """the quoted tweet's author, or empty"""
     media: _builtins.str
     """JSON, or empty: see grpc_services/clients/media.py"""
+    addressed_ids: _builtins.str
+    """The stored recipients of a message, as JSON: see grpc_services/recipients.py"""
     @_builtins.property
     def entities(self) -> Global___EntitiesStruct: ...
     @_builtins.property
@@ -139,11 +142,14 @@ class TweetStruct(_message.Message):
         root_id: _builtins.str = ...,
         quote_user_id: _builtins.str = ...,
         media: _builtins.str = ...,
+        addressed_ids: _builtins.str | None = ...,
     ) -> None: ...
-    _HasFieldArgType: _TypeAlias = _typing.Literal["_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_pinned", b"_pinned", "_reposted", b"_reposted", "bookmarked", b"bookmarked", "entities", b"entities", "liked", b"liked", "muted", b"muted", "pinned", b"pinned", "reposted", b"reposted"]  # noqa: Y015
+    _HasFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_pinned", b"_pinned", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "entities", b"entities", "liked", b"liked", "muted", b"muted", "pinned", b"pinned", "reposted", b"reposted"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_pinned", b"_pinned", "_reposted", b"_reposted", "bookmarked", b"bookmarked", "choices", b"choices", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "imported", b"imported", "language", b"language", "liked", b"liked", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "poll", b"poll", "quote_of", b"quote_of", "quote_user_id", b"quote_user_id", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_pinned", b"_pinned", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "choices", b"choices", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "imported", b"imported", "language", b"language", "liked", b"liked", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "poll", b"poll", "quote_of", b"quote_of", "quote_user_id", b"quote_user_id", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    _WhichOneofReturnType__addressed_ids: _TypeAlias = _typing.Literal["addressed_ids"]  # noqa: Y015
+    _WhichOneofArgType__addressed_ids: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids"]  # noqa: Y015
     _WhichOneofReturnType__bookmarked: _TypeAlias = _typing.Literal["bookmarked"]  # noqa: Y015
     _WhichOneofArgType__bookmarked: _TypeAlias = _typing.Literal["_bookmarked", b"_bookmarked"]  # noqa: Y015
     _WhichOneofReturnType__liked: _TypeAlias = _typing.Literal["liked"]  # noqa: Y015
@@ -154,6 +160,8 @@ class TweetStruct(_message.Message):
     _WhichOneofArgType__pinned: _TypeAlias = _typing.Literal["_pinned", b"_pinned"]  # noqa: Y015
     _WhichOneofReturnType__reposted: _TypeAlias = _typing.Literal["reposted"]  # noqa: Y015
     _WhichOneofArgType__reposted: _TypeAlias = _typing.Literal["_reposted", b"_reposted"]  # noqa: Y015
+    @_typing.overload
+    def WhichOneof(self, oneof_group: _WhichOneofArgType__addressed_ids) -> _WhichOneofReturnType__addressed_ids | None: ...
     @_typing.overload
     def WhichOneof(self, oneof_group: _WhichOneofArgType__bookmarked) -> _WhichOneofReturnType__bookmarked | None: ...
     @_typing.overload

@@ -41,6 +41,11 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsRes.FromString,
                 _registered_method=True)
+        self.GetReadableTweets = channel.unary_unary(
+                '/tweet_service.Tweet/GetReadableTweets',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsRes.FromString,
+                _registered_method=True)
         self.GetOwnData = channel.unary_unary(
                 '/tweet_service.Tweet/GetOwnData',
                 request_serializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.SerializeToString,
@@ -145,6 +150,14 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetReadableTweets(self, request, context):
+        """Those of the entries that the viewer may see, or may still read as messages under a block. Such
+        a message is as it was before the block.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def GetOwnData(self, request, context):
         """A user's own rows, private ones included, for an export.
         """
@@ -168,7 +181,7 @@ class TweetServicer:
         raise NotImplementedError('Method not implemented!')
 
     def FindThreadMutes(self, request, context):
-        """Which of the pairs are users who muted the tweet's thread; 1,000 pairs at most.
+        """Which of the pairs are users who muted the tweet's thread or chat; 1,000 pairs at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -279,6 +292,11 @@ def add_TweetServicer_to_server(servicer, server):
     rpc_method_handlers = {
             'GetTweets': grpc.unary_unary_rpc_method_handler(
                     servicer.GetTweets,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsRes.SerializeToString,
+            ),
+            'GetReadableTweets': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetReadableTweets,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsRes.SerializeToString,
             ),
@@ -399,6 +417,33 @@ class Tweet:
             request,
             target,
             '/tweet_service.Tweet/GetTweets',
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetReadableTweets(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/GetReadableTweets',
             grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsRes.FromString,
             options,

@@ -38,6 +38,10 @@ class TweetStub:
     """The entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost returns
     the original with entry_id and reposted_by_id.
     """
+    GetReadableTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsReq, _tweet_service_pb2.GetTweetsRes]
+    """Those of the entries that the viewer may see, or may still read as messages under a block. Such
+    a message is as it was before the block.
+    """
     GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
     """A user's own rows, private ones included, for an export."""
     GetAuthorTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetAuthorTweetsReq, _tweet_service_pb2.GetAuthorTweetsRes]
@@ -47,7 +51,7 @@ class TweetStub:
     ListTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListTweetsReq, _tweet_service_pb2.ListTweetsRes]
     """All tweets in order of id, without reposts; limit is 5,000 at most."""
     FindThreadMutes: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindThreadMutesReq, _tweet_service_pb2.FindThreadMutesRes]
-    """Which of the pairs are users who muted the tweet's thread; 1,000 pairs at most."""
+    """Which of the pairs are users who muted the tweet's thread or chat; 1,000 pairs at most."""
     FindMarks: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindMarksReq, _tweet_service_pb2.FindMarksRes]
     """How these users marked these tweets, for the pairs with any mark; 1,000 pairs at most."""
     GetBookmarkedIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetBookmarkedIdsReq, _tweet_service_pb2.GetBookmarkedIdsRes]
@@ -90,6 +94,10 @@ class TweetAsyncStub(TweetStub):
     """The entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost returns
     the original with entry_id and reposted_by_id.
     """
+    GetReadableTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsReq, _tweet_service_pb2.GetTweetsRes]  # type: ignore[assignment]
+    """Those of the entries that the viewer may see, or may still read as messages under a block. Such
+    a message is as it was before the block.
+    """
     GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
     """A user's own rows, private ones included, for an export."""
     GetAuthorTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetAuthorTweetsReq, _tweet_service_pb2.GetAuthorTweetsRes]  # type: ignore[assignment]
@@ -99,7 +107,7 @@ class TweetAsyncStub(TweetStub):
     ListTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListTweetsReq, _tweet_service_pb2.ListTweetsRes]  # type: ignore[assignment]
     """All tweets in order of id, without reposts; limit is 5,000 at most."""
     FindThreadMutes: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindThreadMutesReq, _tweet_service_pb2.FindThreadMutesRes]  # type: ignore[assignment]
-    """Which of the pairs are users who muted the tweet's thread; 1,000 pairs at most."""
+    """Which of the pairs are users who muted the tweet's thread or chat; 1,000 pairs at most."""
     FindMarks: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindMarksReq, _tweet_service_pb2.FindMarksRes]  # type: ignore[assignment]
     """How these users marked these tweets, for the pairs with any mark; 1,000 pairs at most."""
     GetBookmarkedIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetBookmarkedIdsReq, _tweet_service_pb2.GetBookmarkedIdsRes]  # type: ignore[assignment]
@@ -147,6 +155,16 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         """
 
     @_abc_1.abstractmethod
+    def GetReadableTweets(
+        self,
+        request: _tweet_service_pb2.GetTweetsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.GetTweetsRes, _abc.Awaitable[_tweet_service_pb2.GetTweetsRes]]:
+        """Those of the entries that the viewer may see, or may still read as messages under a block. Such
+        a message is as it was before the block.
+        """
+
+    @_abc_1.abstractmethod
     def GetOwnData(
         self,
         request: _own_data_pb2.OwnDataReq,
@@ -178,7 +196,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.FindThreadMutesReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.FindThreadMutesRes, _abc.Awaitable[_tweet_service_pb2.FindThreadMutesRes]]:
-        """Which of the pairs are users who muted the tweet's thread; 1,000 pairs at most."""
+        """Which of the pairs are users who muted the tweet's thread or chat; 1,000 pairs at most."""
 
     @_abc_1.abstractmethod
     def FindMarks(

@@ -455,6 +455,61 @@ class GetRelationsRes(_message.Message):
 Global___GetRelationsRes: _TypeAlias = GetRelationsRes  # noqa: Y015
 
 @_typing.final
+class ContactStruct(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    IS_GONE_FIELD_NUMBER: _builtins.int
+    BLOCKED_AT_MS_FIELD_NUMBER: _builtins.int
+    REFUSES_NEW_CHATS_FIELD_NUMBER: _builtins.int
+    FOLLOWING_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    is_gone: _builtins.bool
+    """the user is suspended or has no account"""
+    blocked_at_ms: _builtins.int
+    """since when either blocks the other; 0 without a block"""
+    refuses_new_chats: _builtins.bool
+    """the user takes them only from followed people, and the viewer is none"""
+    following: _builtins.bool
+    """the viewer follows the user"""
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        is_gone: _builtins.bool = ...,
+        blocked_at_ms: _builtins.int = ...,
+        refuses_new_chats: _builtins.bool = ...,
+        following: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["blocked_at_ms", b"blocked_at_ms", "following", b"following", "is_gone", b"is_gone", "refuses_new_chats", b"refuses_new_chats", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___ContactStruct: _TypeAlias = ContactStruct  # noqa: Y015
+
+@_typing.final
+class GetContactsRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    CONTACTS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def contacts(self) -> _containers.RepeatedCompositeFieldContainer[Global___ContactStruct]: ...
+    def __init__(
+        self,
+        *,
+        contacts: _abc.Iterable[Global___ContactStruct] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["contacts", b"contacts"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetContactsRes: _TypeAlias = GetContactsRes  # noqa: Y015
+
+@_typing.final
 class FindRelationsReq(_message.Message):
     """A pair is a viewer and a user at the same position."""
 

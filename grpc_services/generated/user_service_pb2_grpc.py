@@ -77,6 +77,11 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindRelationsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.FindRelationsRes.FromString,
                 _registered_method=True)
+        self.GetContacts = channel.unary_unary(
+                '/user_service.User/GetContacts',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetRelationsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetContactsRes.FromString,
+                _registered_method=True)
         self.GetFilters = channel.unary_unary(
                 '/user_service.User/GetFilters',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetFiltersReq.SerializeToString,
@@ -215,6 +220,13 @@ class UserServicer:
 
     def FindRelations(self, request, context):
         """The same for pairs, without those who have no relation; 1,000 pairs at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def GetContacts(self, request, context):
+        """The facts that decide about messages between the viewer and each user.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -373,6 +385,11 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.FindRelations,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.FindRelationsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindRelationsRes.SerializeToString,
+            ),
+            'GetContacts': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetContacts,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetRelationsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetContactsRes.SerializeToString,
             ),
             'GetFilters': grpc.unary_unary_rpc_method_handler(
                     servicer.GetFilters,
@@ -673,6 +690,33 @@ class User:
             '/user_service.User/FindRelations',
             grpc__services_dot_generated_dot_user__service__pb2.FindRelationsReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.FindRelationsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetContacts(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/GetContacts',
+            grpc__services_dot_generated_dot_user__service__pb2.GetRelationsReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.GetContactsRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -53,6 +53,8 @@ class UserStub:
     """How the viewer and each user stand to each other now: follows, requests, blocks and mutes."""
     FindRelations: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindRelationsReq, _user_service_pb2.FindRelationsRes]
     """The same for pairs, without those who have no relation; 1,000 pairs at most."""
+    GetContacts: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetRelationsReq, _user_service_pb2.GetContactsRes]
+    """The facts that decide about messages between the viewer and each user."""
     GetFilters: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFiltersReq, _user_service_pb2.GetFiltersRes]
     """The muted words of 40 users at most, newest first."""
     GetListMemberIds: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetListMemberIdsReq, _user_service_pb2.GetListMemberIdsRes]
@@ -109,6 +111,8 @@ class UserAsyncStub(UserStub):
     """How the viewer and each user stand to each other now: follows, requests, blocks and mutes."""
     FindRelations: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindRelationsReq, _user_service_pb2.FindRelationsRes]  # type: ignore[assignment]
     """The same for pairs, without those who have no relation; 1,000 pairs at most."""
+    GetContacts: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetRelationsReq, _user_service_pb2.GetContactsRes]  # type: ignore[assignment]
+    """The facts that decide about messages between the viewer and each user."""
     GetFilters: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFiltersReq, _user_service_pb2.GetFiltersRes]  # type: ignore[assignment]
     """The muted words of 40 users at most, newest first."""
     GetListMemberIds: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetListMemberIdsReq, _user_service_pb2.GetListMemberIdsRes]  # type: ignore[assignment]
@@ -210,6 +214,14 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.FindRelationsRes, _abc.Awaitable[_user_service_pb2.FindRelationsRes]]:
         """The same for pairs, without those who have no relation; 1,000 pairs at most."""
+
+    @_abc_1.abstractmethod
+    def GetContacts(
+        self,
+        request: _user_service_pb2.GetRelationsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.GetContactsRes, _abc.Awaitable[_user_service_pb2.GetContactsRes]]:
+        """The facts that decide about messages between the viewer and each user."""
 
     @_abc_1.abstractmethod
     def GetFilters(

@@ -9,7 +9,8 @@ from django.utils import timezone
 
 from common.batches import batched
 from common.db import atomic
-from grpc_services.clients import accounts
+from grpc_services.clients import accounts, tweets
+from grpc_services.clients.contacts import check_changeable
 from media import selectors
 from media.models import Media, State
 from messaging.events import MediaChanged
@@ -24,7 +25,11 @@ def describe(
     *, media_id: int, user_id: int, alt: str | None, focus: Mapping[str, float] | None
 ) -> Media:
     """Sets the values that are given, also after the picture was posted."""
-    selectors.get_own(media_id, user_id=user_id)
+    upload = selectors.get_own(media_id, user_id=user_id)
+    if upload.purpose == "tweet" and (upload.holder_id or upload.claimed_at):
+        for tweet in tweets.get_tweets_by_media([media_id]):
+            if tweet.chat_id:
+                check_changeable(author_id=user_id, recipient_ids=tweet.recipient_ids)
     values: dict[str, Any] = {} if alt is None else {"alt": alt}
     if focus is not None:
         values |= {"focus_x": focus["x"], "focus_y": focus["y"]}

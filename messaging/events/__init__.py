@@ -20,6 +20,7 @@ from messaging.events.slices import (
     RemovalSliced,
 )
 from messaging.events.tweets import (
+    ChatRead,
     DraftFailed,
     DraftFailureCleared,
     MarksChanged,

@@ -18,7 +18,7 @@ class TweetCreated(Event):
     quote_of: int | None = None
     quote_user_id: int | None = None  # the quoted tweet's author
     visibility: str = "public"
-    mentioned_ids: tuple[int, ...] = ()
+    mentioned_ids: tuple[int, ...] = ()  # or the stored recipients of a message
     language: str = ""
     has: tuple[str, ...] = ()  # link, media, poll
 
@@ -60,7 +60,7 @@ class TweetDeleted(Event):
     deleted_at: datetime
     tags: tuple[str, ...] = ()  # of a public tweet, folded
     visibility: str = "public"
-    mentioned_ids: tuple[int, ...] = ()  # whom it mentioned or answered
+    mentioned_ids: tuple[int, ...] = ()  # its recipients
     parent_id: int | None = None
     parent_user_id: int | None = None
     quote_of: int | None = None
@@ -161,4 +161,15 @@ class MarksChanged(Event):
 
     routing_key = "tweets.marks_changed"
     user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class ChatRead(Event):
+    """A member has read a chat's messages up to this id, or has written after them."""
+
+    routing_key = "chat.read"
+    user_id: int
+    chat_id: int
+    up_to: int
     at: datetime

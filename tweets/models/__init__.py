@@ -1,5 +1,5 @@
-from tweets.models.chats import ChatMember, ChatTweet
-from tweets.models.drafts import Draft, DraftMedia
+from tweets.models.chats import ChatMember, ChatMute, ChatTweet
+from tweets.models.drafts import AddressedDraft, Draft, DraftMedia
 from tweets.models.moderation import SensitiveMark
 from tweets.models.origins import Origin
 from tweets.models.polls import OpenPoll, Vote

@@ -1,6 +1,6 @@
-"""Chats: the tweets for the mentioned only, grouped by the people who may read them.
+"""Chats: direct messages, grouped by their author and recipients.
 
-The API calls a chat a conversation. All but `read_up_to` follows from the tweets.
+The API calls a chat a conversation. Only a member's marks and mutes don't follow from the tweets.
 """
 
 from typing import ClassVar
@@ -10,7 +10,7 @@ from django.db.models import F, Q
 
 
 class ChatTweet(models.Model):
-    """A tweet belongs to a chat. An edit of its mentions moves it to another one."""
+    """A tweet belongs to a chat. An edit that changes its recipients moves it to another one."""
 
     # the tweet's id and author
     id = models.BigIntegerField(primary_key=True)
@@ -41,6 +41,8 @@ class ChatMember(models.Model):
     written_id = models.BigIntegerField(default=0)
     # the member has read or answered the tweets up to this id
     read_up_to = models.BigIntegerField(default=0)
+    # the member's list leaves the chat out until it has a tweet with a greater id
+    hidden_up_to = models.BigIntegerField(default=0, db_default=0)
 
     class Meta:
         constraints: ClassVar = [
@@ -57,3 +59,20 @@ class ChatMember(models.Model):
 
     def __str__(self) -> str:
         return f"{self.user_id} in {self.chat_id}"
+
+
+class ChatMute(models.Model):
+    """A user muted a chat. The row outlives the chat's tweets, because their authors may go on."""
+
+    id = models.BigAutoField(primary_key=True)
+    chat_id = models.BigIntegerField()
+    # accounts' id
+    user_id = models.BigIntegerField()
+
+    class Meta:
+        constraints: ClassVar = [
+            models.UniqueConstraint(fields=["user_id", "chat_id"], name="tweets_chatmute_once"),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.user_id} mutes {self.chat_id}"

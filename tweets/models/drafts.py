@@ -22,6 +22,8 @@ class Draft(models.Model):
     visibility = models.CharField(max_length=16, default="")
     # set if the author chose no visibility: see `tweets.services.draft_audience`
     widest = models.CharField(max_length=9, default="", db_default="")
+    # of a direct message, in the order given
+    recipient_ids = models.JSONField(null=True)
     scheduled_at = models.DateTimeField(null=True)
     # the account's id, or None, that each @name meant when it was scheduled
     meanings = models.JSONField(null=True)
@@ -59,6 +61,21 @@ class Draft(models.Model):
     def if_unchanged(self) -> "models.QuerySet[Draft]":
         """The draft's row, unless it has changed since it was read."""
         return Draft.objects.filter(id=self.id, updated_at=self.updated_at)
+
+
+class AddressedDraft(models.Model):
+    """A draft has `recipient_ids`.
+
+    Processes of format 3 would post it to the names in its text. They don't delete this row, so its
+    foreign key makes their transaction fail.
+    """
+
+    draft = models.OneToOneField(
+        Draft, on_delete=models.DO_NOTHING, primary_key=True, related_name="+"
+    )
+
+    def __str__(self) -> str:
+        return f"draft {self.draft_id} has recipients"
 
 
 class DraftMedia(models.Model):

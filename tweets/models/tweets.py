@@ -5,6 +5,7 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils import timezone
 
+from grpc_services.recipients import load as load_recipients
 from grpc_services.words import PUBLIC
 
 _POSTED = Q(imported=False)
@@ -39,6 +40,8 @@ class Tweet(models.Model):
     visibility = models.CharField(max_length=9, default=PUBLIC, db_default=PUBLIC)
     # the accounts that the content mentions, as JSON: see `tweets.entities`
     mentions = models.TextField(blank=True, default="", db_default="")
+    # the stored recipients of a message, as JSON: see `grpc_services.recipients`
+    recipients = models.TextField(null=True, blank=True)  # noqa: DJ001 null is not an empty list
     # copies of its pictures, as JSON: see `grpc_services.clients.media`
     media = models.TextField(blank=True, default="", db_default="")
     # its poll with the numbers of votes, as JSON: see `grpc_services.clients.polls`
@@ -100,6 +103,11 @@ class Tweet(models.Model):
                 condition=Q(repost_of=None) | Q(content="", parent_id=None),
                 name="tweets_tweet_repost_is_bare",
             ),
+            # Processes of format 3 take mentions for readers, so their edits must not add any.
+            models.CheckConstraint(
+                condition=Q(recipients__isnull=True) | Q(mentions=""),
+                name="tweets_tweet_addressed_has_no_mentions",
+            ),
         ]
         indexes: ClassVar = [
             models.Index(fields=["user_id", "-id"], name="tweets_tweet_by_author"),
@@ -137,6 +145,10 @@ class Tweet(models.Model):
         if self.repost_of_id:
             return f"repost of {self.repost_of_id}"
         return self.content[:50] or f"tweet {self.id}"
+
+    @property
+    def addressed_ids(self) -> tuple[int, ...] | None:
+        return load_recipients(self.recipients)
 
 
 class Gap(models.Model):
@@ -190,6 +202,7 @@ class TweetVersion(models.Model):
     tweet_id = models.BigIntegerField()
     content = models.TextField()
     mentions = models.TextField(blank=True)
+    recipients = models.TextField(null=True, blank=True)  # noqa: DJ001 as in `Tweet`
     content_warning = models.CharField(max_length=100, blank=True)
     sensitive = models.BooleanField(default=False, db_default=False)
     language = models.CharField(max_length=3, blank=True, default="", db_default="")

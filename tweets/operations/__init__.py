@@ -2,7 +2,9 @@
 
 from tweets.operations.about import get_history, list_likes, list_quotes, list_reposts
 from tweets.operations.chats import (
+    change_conversation,
     count_unread_conversations,
+    find_conversation,
     get_conversation,
     list_conversations,
     mark_conversation_read,

@@ -4,8 +4,11 @@ from functools import partial
 
 import orjson
 
+from common.errors import Invalid
+from common.http.lookups import read_ids
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
 from common.ids import MAX_ID, require_id
+from grpc_services.words import MAX_RECIPIENTS
 from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE, Json
 from operations.declaring import SignedIn, operation
 from tweets import chat_serializers as shapes
@@ -20,8 +23,10 @@ _CHAT = {
     "id": "4611686018427387905",
     "users": [AUTHOR_EXAMPLE],
     "unread": True,
+    "muted": False,
     "last_tweet": _TWEET,
 }
+_ONE_CHAT = {"conversation": _CHAT | {"unreachable_ids": [], "followed_ids": []}}
 
 
 @operation(
@@ -34,8 +39,8 @@ _CHAT = {
 def list_conversations(caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> Json:
     """My conversations.
 
-    Tweets with the visibility `mentioned`, grouped by who takes part: the author, the mentioned,
-    and the person whom a reply answers. The one with the newest tweet comes first.
+    Direct messages, grouped by their author and recipients. The conversation with the newest
+    message comes first. Hidden ones are left out.
     """
     page = chats.list_chats(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
     return {"conversations": page.items, "next": format_cursor(page.next)}
@@ -52,10 +57,29 @@ def count_unread_conversations(caller: SignedIn) -> Json:
     return {"unread": chats.count_unread(caller.viewer_id)}
 
 
+@operation(
+    "GET /users/me/conversations/lookup",
+    scope="read",
+    query=shapes.ChatLookupQuery,
+    response=shapes.OneChatAnswer,
+    errors=[422],
+    response_example=_ONE_CHAT,
+)
+def find_conversation(caller: SignedIn, ids: str) -> Json:
+    """Find my conversation with some users.
+
+    It need not have a message yet. Ask before you write, to learn who can't get a message.
+    """
+    other_ids = set(read_ids(ids)) - {caller.viewer_id}
+    if not 1 <= len(other_ids) <= MAX_RECIPIENTS:
+        raise Invalid.of_field("ids", f"must name 1 to {MAX_RECIPIENTS} other users")
+    return {"conversation": chats.find_chat(other_ids, viewer_id=caller.viewer_id)}
+
+
 @lists_tweets(
     "GET /users/me/conversations/{conversation_id}",
     response=shapes.ChatAnswer,
-    response_example=examples.page(_TWEET) | {"conversation": _CHAT},
+    response_example=examples.page(_TWEET) | _ONE_CHAT,
 )
 def get_conversation(
     caller: SignedIn, conversation_id: str, cursor: Cursor = None, limit: int = DEFAULT_LIMIT
@@ -66,8 +90,41 @@ def get_conversation(
     """
     chat_id, viewer_id = require_id(conversation_id, "conversation"), caller.viewer_id
     chat = chats.get_chat(chat_id, viewer_id=viewer_id)
-    page = read_page(partial(tweets_of, chat_id), viewer_id=viewer_id, cursor=cursor, limit=limit)
+    find = partial(tweets_of, chat_id)
+    page = read_page(find, viewer_id=viewer_id, is_chat=True, cursor=cursor, limit=limit)
     return show_page(page, conversation=orjson.dumps(chat))
+
+
+@operation(
+    "PATCH /users/me/conversations/{conversation_id}",
+    scope="write",
+    body=shapes.ChatChangesBody,
+    response=shapes.OneChatAnswer,
+    request_example={"muted": False},
+    response_example=_ONE_CHAT,
+)
+def change_conversation(
+    caller: SignedIn,
+    conversation_id: str,
+    muted: bool | None = None,
+    hidden: bool | None = None,
+    unread: bool | None = None,
+) -> Json:
+    """Mute or hide a conversation, or mark it as unread.
+
+    The others are not told.
+    """
+    chat_id, user_id = require_id(conversation_id, "conversation"), caller.viewer_id
+    last = chats.get_chat(chat_id, viewer_id=user_id)["last_tweet"]
+    if muted is not None:
+        services.mute_chat(chat_id=chat_id, user_id=user_id, is_muted=muted)
+    if hidden is not None:
+        services.hide_chat(chat_id=chat_id, user_id=user_id, is_hidden=hidden)
+    if unread is False:
+        services.mark_chat_read(chat_id=chat_id, user_id=user_id, up_to=MAX_ID)
+    elif unread and last:
+        services.mark_chat_unread(chat_id=chat_id, user_id=user_id, last_id=int(last["id"]))
+    return {"conversation": chats.get_chat(chat_id, viewer_id=user_id)}
 
 
 @operation(

@@ -33,6 +33,7 @@ _DRAFT: Json = {
     "reply_to": None,
     "visibility": None,
     "widest_visibility": "public",
+    "recipient_ids": None,
     "media": [],
     "scheduled_at": None,
     "failure": None,
@@ -44,6 +45,7 @@ class Given(TypedDict, total=False):
     parts: list[Json]
     reply_to: str | None
     visibility: str | None
+    recipient_ids: list[str] | None
     scheduled_at: str | None
 
 
@@ -63,16 +65,19 @@ def post_thread(
     reply_to: str | None = None,
     visibility: str | None = None,
     idempotency_key: str | None = None,
+    recipient_ids: list[str] | None = None,
 ) -> bytes:
     """Post a thread: all parts, or none.
 
-    Each part answers the one before it, and counts for the rate of tweets.
+    Each part answers the one before it, and counts for the rate of tweets. With the visibility
+    `mentioned`, a later part that names nobody gets the recipients of the part above it.
     """
     ids = threads.post_thread(
         user_id=caller.viewer_id,
         parts=parts,
         reply_to=parse_id(reply_to or ""),
         visibility=visibility or "",
+        recipient_ids=list(map(int, recipient_ids or ())),
         idempotency_key=idempotency_key,
     )
     return show_posted(ids, viewer_id=caller.viewer_id)
@@ -211,6 +216,8 @@ def _read(given: Given) -> drafts.Fields:
         fields["reply_to"] = parse_id(reply_to)
     if visibility := given.get("visibility"):
         fields["visibility"] = "" if visibility == "usual" else visibility
+    if (recipient_ids := given.get("recipient_ids")) is not None:
+        fields["recipient_ids"] = list(map(int, recipient_ids))
     if (time := given.get("scheduled_at")) is not None:
         fields["scheduled_at"] = parse_time(time) if time else None
     return fields
@@ -233,6 +240,7 @@ def _show(found: Sequence[Draft]) -> list[Json]:
             if draft.ceiling and not draft.scheduled_at
             else draft.visibility or None,
             "widest_visibility": draft.ceiling,
+            "recipient_ids": draft.recipient_ids and list(map(str, draft.recipient_ids)),
             "media": [one.show() for id in draft.media_ids if (one := pictures.get(id))],
             "scheduled_at": format_time(draft.scheduled_at) if draft.scheduled_at else None,
             "failure": draft.failure or None,

@@ -18,7 +18,7 @@ from tweets import serializers as shapes
 from tweets.operations.shared import Cursor, lists_tweets
 from tweets.pages import Find, read_entries, read_page
 from tweets.presentation import join, show_own_page, show_page
-from tweets.selectors import listings
+from tweets.selectors import listings, reveal_kept
 from tweets.selectors.listings import Listed
 from tweets.selectors.spellings import find_spellings
 
@@ -232,5 +232,5 @@ def look_up_tweets(caller: OptionalAuth, ids: str) -> bytes:
     In the order given, without those that do not exist or that you may not see. The id of a repost
     gives the reposted tweet with `reposted_by`.
     """
-    found = load(read_ids(ids), viewer_id=caller.viewer_id)
+    found = reveal_kept(load(read_ids(ids), viewer_id=caller.viewer_id), caller.viewer_id)
     return b'{"tweets":%b}' % join([tweet.json for tweet in found if tweet.is_visible])

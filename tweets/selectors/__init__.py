@@ -18,6 +18,7 @@ from tweets.selectors.listings import (
     pinned_by,
 )
 from tweets.selectors.polls import find_choices, list_voter_ids
+from tweets.selectors.readable import get_readable, get_readable_tweet, reveal_kept
 from tweets.selectors.reading import (
     find_marked,
     find_marks,

@@ -15,6 +15,7 @@ from common.ids import MAX_ID, find_named_id
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Entry, FollowedTag
 from tweets.models import Bookmark, ChatTweet, Like, Pin, Tweet, TweetMedia, TweetTag
+from tweets.recipients import names
 
 MAX_FOLDERS = 100
 PUBLIC_DEPTH = 10_000  # the newest entries of an author, among which public tweets are sought
@@ -40,7 +41,7 @@ def list_entries(
 ) -> list[Entry]:
     """The authors' tweets and reposts, and the hashtags' public tweets, without imported ones.
 
-    Tweets for the mentioned only are left out, unless the viewer wrote them or is mentioned.
+    Messages are left out, unless the viewer wrote or received them.
     """
     by_author = Tweet.objects.filter(user_id__in=author_ids, imported=False).filter(
         ~Q(visibility=MENTIONED) | _concerns(viewer_id)
@@ -81,11 +82,10 @@ def _tagged(tag: FollowedTag, before_id: int | None) -> QuerySet[TweetTag]:
 
 
 def _concerns(user_id: int | None) -> Q:
-    """The user wrote the tweet, is mentioned in it, or is answered by it."""
+    """The user is the author or a recipient of the tweet."""
     if user_id is None:
         return Q(pk__in=[])
-    mentioned = Q(mentions__contains=f'"user_id":"{user_id}"')  # see `tweets.entities`
-    return Q(user_id=user_id) | Q(parent_user_id=user_id) | mentioned
+    return Q(user_id=user_id) | Q(parent_user_id=user_id) | names(user_id)
 
 
 def of_author(

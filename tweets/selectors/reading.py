@@ -9,6 +9,7 @@ from django.db import connections
 
 from common.db import alias
 from common.errors import no_such
+from grpc_services import recipients
 from grpc_services.clients import media, polls
 from grpc_services.clients.tweets import Marked, Marks
 from grpc_services.clients.tweets import Tweet as TweetRecord
@@ -149,14 +150,12 @@ _COMPUTED = {
         AND NOT EXISTS (SELECT 1 FROM tweets_tweet parent WHERE parent.id = tweet.parent_id)""",
     **_MARKS,
 }
-# The other fields are columns of the same names. Entities are computed from two columns.
+_DERIVED = ("entry_id", "reposted_by_id", "entities", "choices", "addressed_ids")
+# The other fields are columns of the same names.
 _STORED = (
-    *(
-        field.name
-        for field in fields(TweetRecord)
-        if field.name not in {*_COMPUTED, "entry_id", "reposted_by_id", "entities", "choices"}
-    ),
+    *(field.name for field in fields(TweetRecord) if field.name not in {*_COMPUTED, *_DERIVED}),
     "mentions",
+    "recipients",
 )
 _SELECTED = (*_STORED, *_COMPUTED)
 # SQLite may return these as numbers.
@@ -187,6 +186,7 @@ def _row(selected: Sequence[Any], repost_of_id: int | None, viewer_id: int | Non
             values[name] = values[name].replace(tzinfo=UTC)  # SQLite omits it
     values["media"] = media.load(values["media"])
     values["poll"] = polls.load(values["poll"])
+    values["addressed_ids"] = recipients.load(values.pop("recipients"))
     entities = entities_of(values["content"], load_mentions(values.pop("mentions")))
     tweet = TweetRecord(**values, entities=entities, entry_id=values["id"], reposted_by_id=None)
     return _Row(tweet, repost_of_id)

@@ -13,6 +13,7 @@ from grpc_services.clients.tweets import ReactionKind, ThreadMute
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from tweets import models
 from tweets.models import Tweet
+from tweets.recipients import chat_of
 
 MAX_ANCESTORS = 40
 
@@ -66,14 +67,25 @@ def find_ancestors(tweet: TweetRecord) -> Ancestors:
 
 
 def find_thread_mutes(pairs: Collection[ThreadMute]) -> list[ThreadMute]:
-    """Those among the pairs whose user muted the tweet's thread, in two queries."""
-    tweets = Tweet.objects.filter(id__in={pair.tweet_id for pair in pairs})
-    roots = {id: root_id or id for id, root_id in tweets.values_list("id", "root_id")}
-    rows = models.ThreadMute.objects.filter(
-        tweet_id__in=set(roots.values()), user_id__in={pair.user_id for pair in pairs}
-    )
-    muted = set(rows.values_list("tweet_id", "user_id"))
-    return [pair for pair in pairs if (roots.get(pair.tweet_id), pair.user_id) in muted]
+    """Those among the pairs whose user muted the tweet's thread or chat.
+
+    Takes two queries, and a third if there are messages.
+    """
+    columns = ("root_id", "visibility", "user_id", "parent_user_id", "mentions", "recipients")
+    tweets = Tweet.objects.filter(id__in={pair.tweet_id for pair in pairs}).only(*columns)
+    roots = {tweet.id: tweet.root_id or tweet.id for tweet in tweets}
+    chats = {tweet.id: chat_id for tweet in tweets if (chat_id := chat_of(tweet))}
+    own = Q(user_id__in={pair.user_id for pair in pairs})
+    threads = models.ThreadMute.objects.filter(own, tweet_id__in=set(roots.values()))
+    muted_threads = set(threads.values_list("tweet_id", "user_id"))
+    of_chats = models.ChatMute.objects.filter(own, chat_id__in=set(chats.values()))
+    muted_chats = set(of_chats.values_list("chat_id", "user_id"))
+    return [
+        pair
+        for pair in pairs
+        if (roots.get(pair.tweet_id), pair.user_id) in muted_threads
+        or (chats.get(pair.tweet_id), pair.user_id) in muted_chats
+    ]
 
 
 def find_undone(kind: ReactionKind, reactions: Collection[tuple[int, int]]) -> set[tuple[int, int]]:

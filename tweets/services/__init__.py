@@ -7,7 +7,13 @@ tweet's lock, so its counters are exact.
 
 from tweets.services.attachments import refresh_media
 from tweets.services.backfill import backfill_tweets, complete_old_tweets
-from tweets.services.chats import file_in_chats, mark_chat_read
+from tweets.services.chats import (
+    file_in_chats,
+    hide_chat,
+    mark_chat_read,
+    mark_chat_unread,
+    mute_chat,
+)
 from tweets.services.counters import repair_counters
 from tweets.services.deletion import (
     clear_remains,

@@ -25,8 +25,9 @@ from tweets.models import Completion, ThreadMute, Tweet
 from tweets.services.chats import file_in_chats
 from tweets.services.hashtags import replace_tags
 
-# Increase it when tweets store one more thing that old rows lack. All tweets are then read again.
-VERSION = 2
+# Increase it when tweets store one more thing that old rows lack, or that old workers undo. All
+# tweets are then read again. Workers of format 3 take messages with stored recipients out of chats.
+VERSION = 3
 
 PAGE = 500
 # Tweets that one transaction locks.

@@ -1,44 +1,75 @@
-"""Files tweets in their chats, and marks chats as read.
+"""Files tweets in their chats, and keeps the members' marks: read, hidden and muted.
 
-Edits and deletions file in their transaction. Posting is one statement, so it files afterwards,
-and the worker does it again. Writers lock tweets first, then chats in the order of their ids.
+Edits, deletions and threads file in their transaction. Posting is one statement, so it files
+afterwards, and the worker does it again. Writers lock tweets first, then chats in the order of
+their ids.
 """
 
 from collections.abc import Collection
 
-from django.db.models import OuterRef, QuerySet, Subquery
-from django.db.models.functions import Coalesce, Greatest
+from django.db.models import Exists, F, OuterRef, QuerySet, Subquery
+from django.db.models.functions import Coalesce, Least
+from django.utils import timezone
 
-from common.chat_ids import chat_id_of
 from common.db import atomic, lock
-from tweets.models import ChatMember, ChatTweet, Tweet
-from tweets.selectors.chats import find_misfiled, get_membership, members_of
+from messaging.events import ChatRead
+from messaging.outbox import publish
+from tweets.models import ChatMember, ChatMute, ChatTweet, Tweet
+from tweets.recipients import chat_of, recipients_of
+from tweets.selectors.chats import find_misfiled, get_membership
 
 
-def file_in_chats(tweet_ids: Collection[int]) -> None:
-    """Makes the chats agree with these tweets, which may be deleted. Idempotent."""
+def file_in_chats(tweet_ids: Collection[int], *, is_scheduled: bool = False) -> None:
+    """Makes the chats agree with these tweets, which may be deleted. Idempotent.
+
+    The author of a message has read those before it, unless it `is_scheduled`.
+    """
     if not tweet_ids:
         return
     with atomic("tweets"):
         tweets = Tweet.objects.lock(tweet_ids)
         if misfiled := find_misfiled(tweet_ids, tweets.values()):
-            _move(misfiled, [tweets[id] for id in misfiled & tweets.keys()])
+            chat_ids = _move(misfiled, [tweets[id] for id in misfiled & tweets.keys()])
+            _mark_written(chat_ids, misfiled, is_scheduled=is_scheduled)
 
 
 def mark_chat_read(*, chat_id: int, user_id: int, up_to: int) -> None:
     """Never backwards, and never beyond the newest tweet."""
     member = get_membership(chat_id, user_id)
     last = min(up_to, member.newest_id)
-    ChatMember.objects.filter(id=member.id, read_up_to__lt=last).update(read_up_to=last)
+    if last > member.read_up_to:
+        with atomic("tweets"):
+            ChatMember.objects.filter(id=member.id, read_up_to__lt=last).update(read_up_to=last)
+            publish(_chat_read(member, last), service="tweets")
 
 
-def _move(tweet_ids: Collection[int], existing: Collection[Tweet]) -> None:
+def mark_chat_unread(*, chat_id: int, user_id: int, last_id: int) -> None:
+    """`last_id` is the newest tweet that the member sees."""
+    member = ChatMember.objects.filter(chat_id=chat_id, user_id=user_id)
+    member.update(read_up_to=Least("read_up_to", max(last_id - 1, 0)))
+
+
+def hide_chat(*, chat_id: int, user_id: int, is_hidden: bool) -> None:
+    """The chat's next message shows it again."""
+    member = ChatMember.objects.filter(chat_id=chat_id, user_id=user_id)
+    member.update(hidden_up_to=F("newest_id") if is_hidden else 0)
+
+
+def mute_chat(*, chat_id: int, user_id: int, is_muted: bool) -> None:
+    if is_muted:
+        mute = ChatMute(chat_id=chat_id, user_id=user_id)
+        ChatMute.objects.bulk_create([mute], ignore_conflicts=True)
+    else:
+        ChatMute.objects.filter(chat_id=chat_id, user_id=user_id).delete()
+
+
+def _move(tweet_ids: Collection[int], existing: Collection[Tweet]) -> Collection[int]:
+    """Returns the chats that gained tweets."""
     old = ChatTweet.objects.filter(id__in=tweet_ids)
     new, members = [], {}
     for tweet in existing:
-        if user_ids := members_of(tweet):
-            chat_id = chat_id_of(user_ids)
-            members[chat_id] = user_ids
+        if chat_id := chat_of(tweet):
+            members[chat_id] = (tweet.user_id, *recipients_of(tweet))
             new.append(ChatTweet(id=tweet.id, user_id=tweet.user_id, chat_id=chat_id))
     chat_ids = sorted({*members, *old.values_list("chat_id", flat=True)})
     for chat_id in chat_ids:
@@ -50,17 +81,41 @@ def _move(tweet_ids: Collection[int], existing: Collection[Tweet]) -> None:
         (ChatMember(chat_id=id, user_id=user_id) for id in members for user_id in members[id]),
         ignore_conflicts=True,
     )
-    _update_members(chat_ids)
+    rows = ChatMember.objects.filter(chat_id__in=chat_ids)
+    rows.update(newest_id=_newest(_of_chat()), written_id=_newest(_of_member()))
+    rows.filter(newest_id=0).delete()
+    return list(members)
 
 
-def _update_members(chat_ids: Collection[int]) -> None:
-    of_chat = ChatTweet.objects.filter(chat_id=OuterRef("chat_id"))
-    written = _newest(of_chat.filter(user_id=OuterRef("user_id")))
-    members = ChatMember.objects.filter(chat_id__in=chat_ids)
-    members.update(
-        newest_id=_newest(of_chat), written_id=written, read_up_to=Greatest("read_up_to", written)
+def _mark_written(
+    chat_ids: Collection[int], tweet_ids: Collection[int], *, is_scheduled: bool
+) -> None:
+    """Marks the chats as read for the authors of the tweets. `_move` has locked their rows."""
+    passed = _of_chat().filter(id__gt=OuterRef("read_up_to"), id__lt=OuterRef("filed_id"))
+    authors = (
+        ChatMember.objects.filter(chat_id__in=chat_ids)
+        .annotate(filed_id=_newest(_of_member().filter(id__in=tweet_ids)))
+        .filter(read_up_to__lt=F("filed_id"))
+        .annotate(has_unread=Exists(passed.exclude(user_id=OuterRef("user_id"))))
     )
-    members.filter(newest_id=0).delete()
+    marked = [author for author in authors if not (is_scheduled and author.has_unread)]
+    for author in marked:
+        author.read_up_to = author.filed_id
+    ChatMember.objects.bulk_update(marked, ["read_up_to"])
+    if events := [_chat_read(one, one.read_up_to) for one in marked if one.has_unread]:
+        publish(*events, service="tweets")
+
+
+def _chat_read(member: ChatMember, up_to: int) -> ChatRead:
+    return ChatRead(user_id=member.user_id, chat_id=member.chat_id, up_to=up_to, at=timezone.now())
+
+
+def _of_chat() -> QuerySet[ChatTweet]:
+    return ChatTweet.objects.filter(chat_id=OuterRef("chat_id"))
+
+
+def _of_member() -> QuerySet[ChatTweet]:
+    return _of_chat().filter(user_id=OuterRef("user_id"))
 
 
 def _newest(rows: QuerySet[ChatTweet]) -> Coalesce:

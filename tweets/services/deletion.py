@@ -22,10 +22,11 @@ from hydration.invalidate import Change, drop, drop_after_commit
 from messaging.events import RemainsSliced, RemovalSliced, TweetDeleted
 from messaging.outbox import publish
 from tweets import permissions, selectors
-from tweets.entities import find_tags, load_mentions
+from tweets.entities import find_tags
 from tweets.models import (
     Bookmark,
     ChatMember,
+    ChatMute,
     Gap,
     Like,
     OpenPoll,
@@ -39,6 +40,7 @@ from tweets.models import (
     TweetVersion,
     Vote,
 )
+from tweets.recipients import recipients_of
 from tweets.services.chats import file_in_chats
 from tweets.services.counters import uncount
 from tweets.services.drafts import remove_drafts_of
@@ -134,7 +136,7 @@ def remove_user_batch(user_id: int) -> bool:
         return True
     if remove_drafts_of(user_id):
         return True
-    for model in (*MARKS, Origin, ChatMember):
+    for model in (*MARKS, Origin, ChatMember, ChatMute):
         if ids := list(model.objects.filter(user_id=user_id).values_list("id", flat=True)[:BATCH]):
             model.objects.filter(id__in=ids).delete()
             return True
@@ -222,14 +224,13 @@ def _prevent_import(removed: Collection[Tweet]) -> None:
 
 
 def _event(tweet: Tweet, deleted_at: datetime, by_moderator: bool) -> TweetDeleted:
-    mentioned = {one.user_id for one in load_mentions(tweet.mentions)} | {tweet.parent_user_id}
     return TweetDeleted(
         id=tweet.id,
         user_id=tweet.user_id,
         deleted_at=deleted_at,
         tags=tuple(find_tags(tweet.content, tweet.visibility)),
         visibility=tweet.visibility,
-        mentioned_ids=tuple(sorted(id for id in mentioned if id is not None)),
+        mentioned_ids=recipients_of(tweet),
         parent_id=tweet.parent_id,
         parent_user_id=tweet.parent_user_id,
         quote_of=tweet.quote_of,

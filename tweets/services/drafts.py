@@ -15,8 +15,9 @@ from hydration.shapes import Json
 from hydration.visibility import People
 from messaging.events import DraftFailureCleared
 from messaging.outbox import publish
+from tweets import addressing
 from tweets.entities import find_names
-from tweets.models import Draft, DraftMedia, TweetMedia
+from tweets.models import AddressedDraft, Draft, DraftMedia, TweetMedia
 from tweets.selectors.drafts import get_own
 from tweets.services import threads
 from tweets.services.draft_audience import set_audience
@@ -38,6 +39,7 @@ class Fields(TypedDict, total=False):
     parts: Sequence[Json]
     reply_to: int | None
     visibility: str
+    recipient_ids: Sequence[int]  # empty for none
     scheduled_at: datetime | None
 
 
@@ -116,8 +118,9 @@ def prepare(draft: Draft, author: People | None = None) -> list[Tweet]:
     """Refuses a scheduled private text if one of its names has changed hands."""
     address = Address(
         reply_to=draft.reply_to,
-        visibility="" if draft.ceiling else draft.visibility,
+        visibility="" if draft.ceiling or draft.recipient_ids else draft.visibility,
         widest=draft.ceiling or PUBLIC,
+        recipient_ids=draft.recipient_ids or (),
     )
     tweets = threads.prepare(draft.user_id, draft.parts, address, author)
     if draft.scheduled_at and draft.meanings and tweets[0].visibility in (FOLLOWERS, MENTIONED):
@@ -130,10 +133,12 @@ def prepare(draft: Draft, author: People | None = None) -> list[Tweet]:
     return tweets
 
 
-def replace_by_tweets(draft: Draft, unsaved: Sequence[Tweet]) -> list[int]:
+def replace_by_tweets(
+    draft: Draft, unsaved: Sequence[Tweet], *, is_scheduled: bool = False
+) -> list[int]:
     """Needs a transaction. Raises `Conflict` if the draft has changed since it was read."""
     _remove(draft)
-    return threads.write(unsaved)
+    return threads.write(unsaved, is_scheduled=is_scheduled)
 
 
 def remove_drafts_of(user_id: int) -> bool:
@@ -143,6 +148,7 @@ def remove_drafts_of(user_id: int) -> bool:
         return False
     with atomic("tweets"):
         DraftMedia.objects.filter(draft_id__in=own.values("id")).delete()
+        AddressedDraft.objects.filter(draft__in=own).delete()
         own.delete()
     return True
 
@@ -151,7 +157,12 @@ def _apply(draft: Draft, fields: Fields) -> None:
     draft.parts = fields.get("parts", draft.parts)
     draft.scheduled_at = fields.get("scheduled_at", draft.scheduled_at)
     reply_to = fields.get("reply_to", draft.reply_to)
-    set_audience(draft, visibility=fields.get("visibility"), reply_to=reply_to)
+    visibility = fields.get("visibility")
+    draft.recipient_ids = fields.get("recipient_ids", draft.recipient_ids) or None
+    if draft.recipient_ids:
+        addressing.check_list(draft.recipient_ids, author_id=draft.user_id, visibility=visibility)
+        visibility = MENTIONED
+    set_audience(draft, visibility=visibility, reply_to=reply_to)
 
 
 def _check_time(moment: datetime | None) -> None:
@@ -179,6 +190,7 @@ def _check_parts(draft: Draft) -> None:
 
 
 def _find_meanings(tweets: Sequence[Tweet]) -> dict[str, int | None]:
+    tweets = [tweet for tweet in tweets if tweet.addressed_ids is None]  # others' names are text
     ids = {one.username.lower(): one.user_id for tweet in tweets for one in tweet.entities.mentions}
     return {name: ids.get(name) for tweet in tweets for name in find_names(tweet.content)}
 
@@ -191,6 +203,10 @@ def _store(draft: Draft, *, is_new: bool) -> None:
     draft.updated_at, draft.due_at = timezone.now(), draft.scheduled_at
     draft.position = _find_position(draft, draft.scheduled_at) if draft.scheduled_at else new_id()
     draft.save(force_insert=is_new)
+    if draft.recipient_ids:
+        AddressedDraft.objects.get_or_create(draft_id=draft.id)
+    elif not is_new:
+        AddressedDraft.objects.filter(draft_id=draft.id).delete()
     _hold_media(draft)
 
 
@@ -230,6 +246,8 @@ def _remove(draft: Draft) -> None:
     num_deleted, _ = draft.if_unchanged().delete()
     if not num_deleted:
         raise _changed()
+    if draft.recipient_ids:
+        AddressedDraft.objects.filter(draft_id=draft.id).delete()
     if draft.media_ids:
         DraftMedia.objects.filter(draft_id=draft.id).delete()
     _clear_failure(draft)

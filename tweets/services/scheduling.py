@@ -17,6 +17,7 @@ from common.errors import OUTAGES, Conflict, Forbidden, Invalid, NotFound, Servi
 from common.ids import new_id
 from common.observability.metrics import SCHEDULED_OVERDUE
 from grpc_services.clients import accounts
+from grpc_services.clients.tweets import MENTIONED
 from hydration.read import load_people
 from hydration.visibility import People
 from messaging.events import DraftFailed
@@ -70,8 +71,8 @@ def _post_batch(due: Sequence[Draft]) -> None:
 
 
 def _is_plain(draft: Draft) -> bool:
-    """One tweet that locks no other tweet and needs no upload."""
-    is_single = len(draft.parts) == 1
+    """One tweet that locks no other tweet and no chat, and needs no upload."""
+    is_single = len(draft.parts) == 1 and draft.visibility != MENTIONED
     return is_single and not (draft.reply_to or draft.media_ids or "quote_of" in draft.parts[0])
 
 
@@ -96,7 +97,7 @@ def _post(draft: Draft, authors: People) -> None:
     try:
         unsaved = drafts.prepare(draft, authors)
         with atomic("tweets"):
-            drafts.replace_by_tweets(draft, unsaved)
+            drafts.replace_by_tweets(draft, unsaved, is_scheduled=True)
     except Conflict:
         return  # its author or another relay was first
     except (Invalid, Forbidden, NotFound) as refusal:

@@ -11,13 +11,15 @@ from common.db import atomic, violated, with_new_id
 from common.errors import Forbidden, Invalid, NotFound
 from common.http.throttling import count_several
 from common.ids import new_id, require_id
-from grpc_services.clients.tweets import PUBLIC, Visibility
+from grpc_services.clients.tweets import MENTIONED, PUBLIC, Visibility
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.shapes import Json
 from hydration.visibility import People
-from tweets import selectors
+from tweets import addressing, selectors
+from tweets.entities import names_an_account
 from tweets.length import check_content
 from tweets.models import Tweet
+from tweets.services.chats import file_in_chats
 from tweets.services.posting import ONE_USE, used_upload, write_tweet
 from tweets.services.repeats import Record, create_once
 from tweets.services.unsaved import Options, complete, unsaved_of, with_id
@@ -29,6 +31,7 @@ class Address(NamedTuple):
     reply_to: int | None = None
     visibility: str = ""  # empty is the usual one
     widest: Visibility = PUBLIC  # narrows the usual one
+    recipient_ids: Sequence[int] = ()
 
 
 def post_thread(
@@ -37,19 +40,22 @@ def post_thread(
     parts: Sequence[Json],
     reply_to: int | None = None,
     visibility: str = "",
+    recipient_ids: Sequence[int] = (),
     idempotency_key: str | None = None,
 ) -> list[int]:
     """Returns the ids of the tweets. Each part is a validated `PartBody`."""
 
     def create(record: Record) -> list[int]:
-        unsaved = prepare(user_id, parts, Address(reply_to, visibility))
+        unsaved = prepare(
+            user_id, parts, Address(reply_to, visibility, recipient_ids=recipient_ids)
+        )
         count_parts(user_id, parts)
         with atomic("tweets"):
             ids = write(unsaved)
             record(ids)
         return ids
 
-    request = ["thread", parts, reply_to, visibility]
+    request = ["thread", parts, reply_to, visibility, *recipient_ids]
     return create_once(create, user_id=user_id, key=idempotency_key, request=request)
 
 
@@ -62,23 +68,27 @@ def prepare(
     user_id: int, parts: Sequence[Json], address: Address, author: People | None = None
 ) -> list[TweetRecord]:
     """Checks the parts and asks the other services, so that `write` need not."""
-    reply_to, visibility = address.reply_to, address.visibility
-    if reply_to is not None:
+    if recipient_ids := address.recipient_ids:
+        addressing.check_list(recipient_ids, author_id=user_id, visibility=address.visibility)
+    if address.reply_to is not None:
         try:
-            selectors.get_visible_tweet(reply_to, viewer_id=user_id)
+            selectors.get_visible_tweet(address.reply_to, viewer_id=user_id)
         except NotFound:
             raise _unavailable("reply_to", "the tweet to answer") from None
     unsaved: list[TweetRecord] = []
     for index, part in enumerate(parts):
         with naming_part(index):
-            options = _options_of(part, unsaved[0].visibility if index else visibility)
-            content = check_content(part["content"], has_media=bool(part.get("media_ids")))
-            asked = unsaved_of(user_id, content, None if index else reply_to, options)
-            unsaved.append(complete(asked, options, author, widest=address.widest))
+            tweet = _prepare_part(user_id, part, address, author)
+            if tweet.visibility == MENTIONED and not recipient_ids:
+                tweet = _address_part(tweet, above=unsaved[-1] if index else None)
+        unsaved.append(tweet)
+        address = address._replace(reply_to=None, visibility=tweet.visibility)
+    if recipient_ids:
+        addressing.check_addressed(unsaved[0], recipient_ids)
     return unsaved
 
 
-def write(unsaved: Sequence[TweetRecord]) -> list[int]:
+def write(unsaved: Sequence[TweetRecord], *, is_scheduled: bool = False) -> list[int]:
     """Writes the result of `prepare` in the caller's transaction. Returns the ids."""
     if counting := {id for one in unsaved for id in (one.parent_id, one.quote_of) if id}:
         Tweet.objects.lock(counting)  # all at once, to keep the order of locks
@@ -86,6 +96,7 @@ def write(unsaved: Sequence[TweetRecord]) -> list[int]:
     for index, tweet in enumerate(unsaved):
         with naming_part(index):
             written.append(_write_part(_below(written[-1], tweet) if written else tweet))
+    file_in_chats([tweet.id for tweet in written if tweet.chat_id], is_scheduled=is_scheduled)
     return [tweet.id for tweet in written]
 
 
@@ -108,9 +119,26 @@ def _unavailable(field: str, subject: str) -> NotFound:
     return NotFound(f"there is no such tweet for {field}", fields=fields)
 
 
-def _options_of(part: Json, visibility: str) -> Options:
+def _prepare_part(user_id: int, part: Json, address: Address, author: People | None) -> TweetRecord:
+    has_media, is_addressed = bool(part.get("media_ids")), bool(address.recipient_ids)
+    content = check_content(part["content"], has_media=has_media, is_addressed=is_addressed)
+    options = _options_of(part, address)
+    asked = unsaved_of(user_id, content, address.reply_to, options)
+    return complete(asked, options, author, widest=address.widest)
+
+
+def _address_part(message: TweetRecord, *, above: TweetRecord | None) -> TweetRecord:
+    """A later part of a message that names nobody gets the recipients of the part above it."""
+    if above and above.recipient_ids and not names_an_account(message.content):
+        return replace(message, addressed_ids=above.recipient_ids)
+    addressing.check_mentioned(message)
+    return message
+
+
+def _options_of(part: Json, address: Address) -> Options:
     options = {name: value for name, value in part.items() if name != "content"}
-    options["visibility"] = visibility or None
+    options["visibility"] = address.visibility or None
+    options["recipient_ids"] = address.recipient_ids
     options["media_ids"] = list(map(int, part.get("media_ids", ())))
     if "quote_of" in part:
         options["quote_of"] = require_id(part["quote_of"], "tweet")

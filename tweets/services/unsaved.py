@@ -1,5 +1,6 @@
 """Unsaved tweets: new tweets before they have an id and a row."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -7,7 +8,7 @@ from common import privacy
 from common.ids import EPOCH, created_at
 from grpc_services.attributes import ATTRIBUTES, AttributeArguments
 from grpc_services.clients import media
-from grpc_services.clients.tweets import PUBLIC, Tweet, Visibility
+from grpc_services.clients.tweets import MENTIONED, PUBLIC, Tweet, Visibility
 from grpc_services.words import narrowest
 from hydration.visibility import People
 from tweets import permissions, selectors
@@ -21,6 +22,7 @@ class Options(AttributeArguments, total=False):
 
     quote_of: int | None  # a repost's id means its original
     visibility: Visibility | None  # None is the usual one, see `tweets.audience`
+    recipient_ids: Sequence[int]  # makes it a direct message
     media_ids: list[int]
     poll: AskedPoll | None
 
@@ -30,6 +32,7 @@ def unsaved_of(user_id: int, content: str, parent_id: int | None, options: Optio
     attributes: dict[str, Any] = {
         name: value for name, value in options.items() if name in ATTRIBUTES
     }
+    recipient_ids = options.get("recipient_ids")
     return Tweet(
         id=0,
         user_id=user_id,
@@ -47,7 +50,8 @@ def unsaved_of(user_id: int, content: str, parent_id: int | None, options: Optio
         bookmarked=False,
         pinned=False,
         muted=False,
-        visibility=options.get("visibility") or PUBLIC,
+        visibility=MENTIONED if recipient_ids else options.get("visibility") or PUBLIC,
+        addressed_ids=tuple(sorted(recipient_ids)) if recipient_ids else None,
         quote_of=options.get("quote_of"),
         poll=start_poll(asked) if (asked := options.get("poll")) else None,
         **attributes,
@@ -78,14 +82,15 @@ def complete(
             user_id=user_id, author_id=quoted.user_id, visibility=quoted.visibility
         )
         unsaved = replace(unsaved, quote_of=quoted.id, quote_user_id=quoted.user_id)
-    visibility = options.get("visibility") or usual_visibility(
-        user_id, parent=parent, author=author
-    )
+    visibility = unsaved.visibility
+    if not (options.get("visibility") or unsaved.addressed_ids):
+        visibility = usual_visibility(user_id, parent=parent, author=author)
     if widest != PUBLIC:
         visibility = narrowest(visibility, widest)
     if visibility != PUBLIC:
         privacy.check_known_everywhere()
-    mentions = resolve_mentions(unsaved.content, author_id=user_id, visibility=visibility)
+    naming = "" if unsaved.addressed_ids else unsaved.content
+    mentions = resolve_mentions(naming, author_id=user_id, visibility=visibility)
     entities = entities_of(unsaved.content, mentions)
     if media_ids := options.get("media_ids"):
         unsaved = replace(unsaved, media=media.claim(media_ids, owner_id=user_id, purpose="tweet"))

@@ -1,0 +1,26 @@
+"""An operation of migrations, for the check constraints of tables that may be large."""
+
+from django.db.backends.base.schema import BaseDatabaseSchemaEditor
+from django.db.migrations.operations import AddConstraint
+from django.db.migrations.state import ProjectState
+
+
+class AddCheckForNewRows(AddConstraint):
+    """Adds a check that all existing rows satisfy, because it is about a new column.
+
+    Django's `AddConstraint` would make PostgreSQL read the whole table while it blocks writers.
+    """
+
+    def database_forwards(
+        self,
+        app_label: str,
+        schema_editor: BaseDatabaseSchemaEditor,
+        from_state: ProjectState,
+        to_state: ProjectState,
+    ) -> None:
+        model = to_state.apps.get_model(app_label, self.model_name)
+        if schema_editor.connection.vendor != "postgresql":
+            super().database_forwards(app_label, schema_editor, from_state, to_state)
+        elif self.allow_migrate_model(schema_editor.connection.alias, model):
+            statement = self.constraint.create_sql(model, schema_editor)
+            schema_editor.execute(f"{statement} NOT VALID", params=None)

@@ -1,0 +1,38 @@
+"""The recipients of a tweet: the users whom it addresses, and who may read it whoever else may.
+
+A direct message stores them, so its text never changes who reads it. For other tweets, and for
+messages that were posted without `recipient_ids`, they follow from the stored mentions and the
+parent's author.
+"""
+
+from collections.abc import Iterable
+
+import orjson
+
+from common.chat_ids import chat_id_of
+
+
+def find_recipients(
+    *,
+    author_id: int,
+    addressed_ids: Iterable[int] | None,
+    mentioned_ids: Iterable[int],
+    parent_user_id: int | None,
+) -> tuple[int, ...]:
+    """In ascending order, without the author. `addressed_ids` are the stored recipients, if any."""
+    ids = {*mentioned_ids, parent_user_id or author_id} if addressed_ids is None else addressed_ids
+    return tuple(sorted(id for id in ids if id != author_id))
+
+
+def find_chat_id(author_id: int, recipient_ids: tuple[int, ...]) -> int | None:
+    """The chat of a message. A message for its author alone has none."""
+    return chat_id_of([author_id, *recipient_ids]) if recipient_ids else None
+
+
+def dump(ids: Iterable[int]) -> str:
+    """The form in which rows and protobuf messages have the stored recipients."""
+    return orjson.dumps(list(map(str, ids))).decode()
+
+
+def load(stored: str | None) -> tuple[int, ...] | None:
+    return tuple(map(int, orjson.loads(stored))) if stored else None

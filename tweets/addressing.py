@@ -1,0 +1,59 @@
+"""Checks the recipients of a direct message before it is written."""
+
+from collections.abc import Collection, Mapping, Sequence
+
+from common.chat_ids import chat_id_of
+from common.errors import Invalid
+from grpc_services.clients.contacts import Contact, get_contacts
+from grpc_services.clients.tweets import MENTIONED, Tweet
+from tweets import permissions
+from tweets.selectors.chats import find_writers
+
+# One wording for all reasons, so that the sender does not learn of a block or a suspension.
+_UNREACHABLE = "cannot get this message"
+
+
+def check_list(recipient_ids: Sequence[int], *, author_id: int, visibility: str | None) -> None:
+    """Checks what needs no other service."""
+    if visibility and visibility != MENTIONED:
+        raise Invalid.of_field("visibility", f"must be {MENTIONED} beside recipient_ids")
+    for index, id in enumerate(recipient_ids):
+        if id == author_id:
+            raise Invalid.of_field(f"recipient_ids[{index}]", "must be somebody else")
+        if id in recipient_ids[:index]:
+            raise Invalid.of_field(f"recipient_ids[{index}]", "must not be in the list twice")
+
+
+def check_addressed(message: Tweet, recipient_ids: Sequence[int]) -> None:
+    """For a message that was asked for with this list. The error names all who can't get it."""
+    if (message.parent_user_id or message.user_id) not in (message.user_id, *recipient_ids):
+        raise Invalid.of_field("recipient_ids", "must include the author of the answered tweet")
+    if refused := _find_refusing(message, recipient_ids):
+        names = [f"recipient_ids[{i}]" for i, id in enumerate(recipient_ids) if id in refused]
+        fields = {name: [_UNREACHABLE] for name in names}
+        raise Invalid(f"{names[0]}: {_UNREACHABLE}", fields=fields)
+
+
+def check_mentioned(message: Tweet, *, known_ids: Collection[int] = ()) -> None:
+    """For a message whose recipients follow from its text. `known_ids` could read it before."""
+    added = [id for id in message.recipient_ids if id not in known_ids]
+    if refused := _find_refusing(message, added):
+        named = (f"@{one.username}" for one in message.entities.mentions if one.user_id in refused)
+        subject = next(named, "the author of the answered tweet")
+        raise Invalid.of_field("content", f"{subject} {_UNREACHABLE}")
+
+
+def find_unreachable(contacts: Mapping[int, Contact], chat_id: int) -> set[int]:
+    """Those of a chat's members who can't get a message from the viewer of the contacts."""
+    is_asked = any(one.refuses_new_chats for one in contacts.values())
+    writers = find_writers(chat_id) if is_asked else set()
+    return {
+        id
+        for id, contact in contacts.items()
+        if not permissions.send_message.allows(recipient=contact, has_written=id in writers)
+    }
+
+
+def _find_refusing(message: Tweet, user_ids: Collection[int]) -> set[int]:
+    contacts = get_contacts(user_ids, viewer_id=message.user_id)
+    return find_unreachable(contacts, chat_id_of([message.user_id, *message.recipient_ids]))

@@ -1,0 +1,31 @@
+"""The recipients of rows, by the rule of `grpc_services.recipients`."""
+
+from django.db.models import Q
+
+from grpc_services.clients.tweets import MENTIONED
+from grpc_services.recipients import find_chat_id, find_recipients
+from tweets.entities import load_mentions
+from tweets.models import Tweet
+
+
+def recipients_of(tweet: Tweet) -> tuple[int, ...]:
+    return find_recipients(
+        author_id=tweet.user_id,
+        addressed_ids=tweet.addressed_ids,
+        mentioned_ids=(mention.user_id for mention in load_mentions(tweet.mentions)),
+        parent_user_id=tweet.parent_user_id,
+    )
+
+
+def chat_of(tweet: Tweet) -> int | None:
+    if tweet.visibility != MENTIONED:
+        return None
+    return find_chat_id(tweet.user_id, recipients_of(tweet))
+
+
+def names(user_id: int) -> Q:
+    """The tweet or version stores the user as a recipient or a mention.
+
+    The only other recipient is the parent's author, whom stored recipients always include.
+    """
+    return Q(recipients__contains=f'"{user_id}"') | Q(mentions__contains=f'"user_id":"{user_id}"')
