@@ -85,7 +85,7 @@ def report(request: Request, name: str) -> HttpResponse:
         "report.html",
         save,
         reasons=moderation.REASONS.items(),
-        offered=_offer_tweets(user, first) if user["id"] else [],
+        offered=_offer_tweets(user, first),
         first=first,
         chosen=chosen,
         reason=typed.get("reason"),
@@ -96,11 +96,14 @@ def report(request: Request, name: str) -> HttpResponse:
 
 
 def _offer_tweets(user: Json, first: str) -> list[Json]:
-    found = tweets.list_of_user(user["id"], limit=_OFFERED)["tweets"]
+    """Under a block, only a message from whose menu the form was opened is left."""
+    found = tweets.list_of_user(user["id"], limit=_OFFERED)["tweets"] if user["id"] else []
     if first:
         with suppress(NotFound):
             found.insert(0, tweets.get_thread(first, limit=1)["tweet"])
-    return list({one["id"]: one for one in found if one["user_id"] == user["id"]}.values())
+    name = user["username"].lower()
+    own = (one for one in found if one["author"] and one["author"]["username"].lower() == name)
+    return list({one["id"]: one for one in own}.values())
 
 
 @form_page

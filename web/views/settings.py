@@ -61,7 +61,10 @@ def profile(request: Request) -> HttpResponse:
 @signed_in
 def privacy(request: Request) -> HttpResponse:
     def save() -> HttpResponse:
-        accounts.update_profile(locked="locked" in request.POST)
+        choices: Json = {"locked": "locked" in request.POST}
+        if "messages_from" in request.POST:
+            choices["messages_from"] = request.POST["messages_from"]
+        accounts.update_profile(**choices)
         messages.success(request, "Your choice is saved.")
         response = redirect("/settings")
         remember_locked(response, "locked" in request.POST)

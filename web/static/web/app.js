@@ -1,5 +1,5 @@
 // The page works without scripts. These modules make it quicker and livelier.
-import { startAutosaves } from "./autosave.js";
+import { hasAutosave, startAutosaves } from "./autosave.js";
 import { startDialog } from "./dialog.js";
 import { startForms } from "./forms.js";
 import { startGalleries } from "./gallery.js";
@@ -23,6 +23,7 @@ for (const start of parts) {
 
 // These modules load at their first use. If that fails, the page does what it does without scripts.
 function startOnDemand() {
+  if (hasAutosave("outbox")) import("./outbox.js"); // messages that an earlier page has not sent yet
   document.addEventListener("click", (event) => {
     const link = event.target.closest("[data-view]");
     if (!link || event.ctrlKey || event.metaKey || event.shiftKey || event.button) return;

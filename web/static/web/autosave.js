@@ -6,6 +6,7 @@ const keyOf = (name) => `draft ${document.body.dataset.visitor} ${name}`;
 const copyOf = (key) => `${key} ${(sessionStorage.draftsTab ||= String(Math.random()).slice(2))}`;
 
 export const readOwnAutosave = (name) => read(sessionStorage, keyOf(name));
+export const hasAutosave = (name) => Object.keys(readAutosave(name)).length > 0;
 
 export function readAutosave(name) {
   const key = keyOf(name);

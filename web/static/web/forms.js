@@ -8,15 +8,17 @@ const SAVED = 204;
 const SIGNED_OUT = 401;
 const REFUSED = 422;
 
+const nounOf = (id) => (document.querySelector(`[data-id="${id}"]:is(.bubble, [data-message])`) ? "message" : "tweet");
+
 // By the last part of the form's address. `id` is of the tweet or the person; `sent` has the fields.
 const DONE = {
   edit(id) {
+    toast(`Your ${nounOf(id)} is saved`);
     handlers.tweet_edited({ id });
-    toast("Your tweet is saved");
   },
   delete(id) {
+    toast(`Your ${nounOf(id)} is deleted`);
     handlers.tweet_deleted({ id });
-    toast("Your tweet is deleted");
   },
   folder(_, sent) {
     const folder = sent.has("none") ? "" : sent.get("folder").trim();

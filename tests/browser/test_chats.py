@@ -1,0 +1,252 @@
+"""Chats between open pages."""
+
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Locator, Page, Route, expect
+
+from tests.browser.test_uploading import HAND_OVER, choose
+from tests.support.accessibility import RULES, violations
+from tests.support.browsing import Visitor
+from tests.support.form_files import stripes
+
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
+
+Open = Callable[..., Visitor]
+PHONE, DESKTOP = {"width": 390, "height": 800}, {"width": 1280, "height": 800}
+SEND = "**/messages/send"
+SET_HIDDEN = """value => {
+  Object.defineProperty(document, "hidden", { value, configurable: true });
+  document.dispatchEvent(new Event("visibilitychange"));
+}"""
+IS_ON_TOP = """item => {
+  const { x, y, width, height } = item.getBoundingClientRect();
+  return item.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+}"""
+
+
+def url_of(*others: Visitor) -> str:
+    return "/messages/@" + ",".join(other.username for other in others)
+
+
+def box(page: Page) -> Locator:
+    return page.get_by_placeholder("Write a message")
+
+
+def said(page: Page) -> Locator:
+    return page.locator("#said .content")
+
+
+def say(page: Page, *texts: str) -> None:
+    for text in texts:
+        box(page).fill(text)
+        box(page).press("Enter")
+
+
+def send(sender: Visitor, recipient: Visitor, *texts: str) -> None:
+    """Without a page."""
+    for text in texts:
+        form = {"content": text}
+        assert sender.page.request.post(url_of(recipient), form=form, max_redirects=0).status == 302
+
+
+def open_menu(page: Page, text: str) -> Locator:
+    bubble = page.locator("#said .bubble", has_text=text)
+    bubble.get_by_label("Options of this message").click()
+    return bubble.locator("[popover]")
+
+
+def allow(visitor: Visitor, *errors: str) -> None:
+    visitor.problems[:] = [one for one in visitor.problems if not any(map(one.count, errors))]
+
+
+def test_quick_messages_arrive_once_and_in_order(open_browser: Open) -> None:
+    alice, bob = open_browser(viewport=PHONE).register(), open_browser().register()
+    page, texts = alice.page, ["yes", "ok", "ok", "see you at noon then"]
+    held: list[Route] = []
+    page.goto(url_of(bob))
+    page.route(SEND, lambda route: route.continue_() if held else held.append(route))
+
+    with page.expect_request(SEND):
+        say(page, *texts)
+    box(page).fill("half")
+    expect(page.locator("#outbox .content")).to_have_text(texts)
+    held[0].fetch()  # the server has the message, but its response is lost
+    held[0].abort()
+    expect(page.locator("#outbox")).to_contain_text("No connection")
+    page.get_by_label("All messages").click()  # the next page goes on sending
+
+    bob.page.goto(url_of(alice))
+    expect(said(bob.page)).to_have_text(texts)
+    page.goto(url_of(bob))
+    expect(page.locator(".bubble .content")).to_have_text(texts)
+    expect(box(page)).to_have_value("half")
+    allow(alice, "ERR_FAILED")
+    errors = list(alice.problems)
+    open_menu(page, "yes")
+    assert violations(page, RULES["light"]) == []
+    alice.problems[:] = errors  # the examination itself adds styles, which the page forbids
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("viewport", [PHONE, DESKTOP], ids=["phone", "desktop"])
+def test_three_people_talk_over_a_slow_connection(
+    open_browser: Open, viewport: dict[str, int], shots: Path
+) -> None:
+    alice, bob = (open_browser(viewport=viewport).register() for _ in range(2))
+    carol = open_browser(viewport=viewport, java_script_enabled=False).register()
+    alice.page.goto(f"/@{bob.username}")
+    alice.page.get_by_role("link", name="Message", exact=True).click()
+    alice.page.wait_for_url(url_of(bob))
+    bob.page.goto("/messages")
+    for page in (alice.page, bob.page):
+        network = page.context.new_cdp_session(page)
+        network.send("Network.enable")
+        speeds = {"downloadThroughput": -1, "uploadThroughput": -1}
+        network.send(
+            "Network.emulateNetworkConditions", speeds | {"offline": False, "latency": 800}
+        )
+
+    pair = ["yes", "ok", f"not a word to @{carol.username}"]
+    alice.page.keyboard.type("".join(f"{text}\n" for text in pair))
+    bob.page.locator(".chat-row", has_text="not a word").click()
+    bob.page.wait_for_url("**/messages/*")
+    say(bob.page, "Sure")
+    for page in (alice.page, bob.page):
+        expect(said(page)).to_have_text([*pair, "Sure"])
+        expect(page.locator("#unread-messages")).to_be_hidden()
+
+    alice.page.get_by_label("Options of this chat").click()
+    alice.page.get_by_role("link", name="Add people").click()
+    alice.page.wait_for_url("**/messages/new?*")
+    alice.page.get_by_label("Search people").fill(carol.username)
+    alice.page.get_by_label(f"Add to group: @{carol.username}").click()
+    alice.page.get_by_role("link", name="Open chat").click()
+    alice.page.wait_for_url(url_of(bob, carol))
+    bob.page.goto(url_of(alice, carol))
+    say(alice.page, "Lunch?", "At noon?")
+    expect(said(bob.page)).to_have_text(["Lunch?", "At noon?"])
+    say(bob.page, "Fine", "Where?")
+    expect(said(alice.page)).to_have_count(4)
+
+    carol.page.goto("/messages")
+    carol.page.locator(".chat-row").click()  # fails if she has a second chat
+    box(carol.page).fill("Here")
+    carol.page.locator(".files summary").click()
+    photo = {"name": "photo.png", "mimeType": "image/png", "buffer": stripes("red")}
+    carol.page.get_by_label("File 1", exact=True).set_input_files(photo)
+    carol.page.get_by_role("button", name="Send").click()
+    for visitor in (alice, bob, carol):
+        expect(said(visitor.page)).to_have_text(["Lunch?", "At noon?", "Fine", "Where?", "Here"])
+
+    page = alice.page
+    expect(page.locator(".gallery")).to_have_count(0)
+    page.get_by_role("link", name="Show picture").click()
+    expect(page.locator(".gallery img")).to_be_visible()
+    expect(page.get_by_role("navigation", name="Chats")).to_be_visible(visible=viewport == DESKTOP)
+    errors = list(alice.problems)
+    for theme, rules in RULES.items():
+        page.emulate_media(color_scheme=theme)
+        page.screenshot(path=shots / f"chat-{theme}-{viewport['width']}.png")
+        assert violations(page, rules) == []
+    alice.problems[:] = errors
+
+
+@pytest.mark.long
+def test_pictures_join_the_text_and_each_place_keeps_its_own(open_browser: Open) -> None:
+    alice, bob = open_browser().register(), open_browser().register()
+    page, form = alice.page, alice.page.locator(".chat-box")
+    page.goto("/home")
+    page.get_by_label("What is happening?").fill("public")
+    page.goto(url_of(bob))
+    box(page).fill("look")
+    choose(form, stripes("red"))
+    expect(form.locator("[data-state=ready]")).to_have_count(1)
+
+    page.goto("/home")
+    expect(page.get_by_label("What is happening?")).to_have_value("public")
+    page.goto(url_of(bob))
+    page.locator("h1").evaluate(HAND_OVER, ["drop", list(stripes("lime"))])
+    box(page).evaluate(HAND_OVER, ["paste", list(stripes("blue"))])
+    box(page).press("Enter")
+    say(page, "nice?")
+
+    expect(said(page)).to_have_text(["look", "nice?"])
+    expect(page.locator("#said .bubble").first.locator(".gallery img")).to_have_count(3)
+
+
+@pytest.mark.long
+def test_a_hidden_tab_catches_up_and_its_menus_are_in_reach(open_browser: Open) -> None:
+    alice, bob = open_browser(viewport=PHONE).register(), open_browser().register()
+    page, texts = alice.page, [f"number {number}." for number in range(36)]
+    send(bob, alice, texts[0])
+    page.goto(url_of(bob))
+
+    page.evaluate(SET_HIDDEN, True)
+    send(bob, alice, *texts[1:])
+    page.evaluate(SET_HIDDEN, False)
+    expect(said(page)).to_have_text(texts)
+
+    page.reload()
+    page.get_by_role("link", name="Earlier messages").click()
+    expect(said(page)).to_have_text(texts)
+    for text, edge in ((texts[10], "start"), (texts[-1], "end")):
+        page.locator("#said").get_by_text(text).evaluate(
+            "(it, block) => it.scrollIntoView({ block })", edge
+        )
+        items = open_menu(page, text).locator("> *").all()
+        assert [item.evaluate(IS_ON_TOP) for item in items] == [True, True, True]
+        page.keyboard.press("Escape")
+
+
+@pytest.mark.long
+def test_likes_edits_and_deletions_show_on_both_pages(open_browser: Open) -> None:
+    alice, bob = open_browser().register(), open_browser().register()
+    send(alice, bob, "Hello", "at 5")
+    alice.page.goto(url_of(bob))
+    bob.page.goto(url_of(alice))
+
+    open_menu(bob.page, "Hello").get_by_role("button", name="Like").click()
+    open_menu(alice.page, "at 5").get_by_role("link", name="Edit message").click()
+    alice.page.locator("dialog textarea").fill("at 6")
+    alice.page.get_by_role("button", name="Save").click()
+    for page in (alice.page, bob.page):
+        expect(said(page)).to_have_text(["Hello", "at 6"])
+        expect(page.get_by_role("link", name="Likes 1")).to_be_visible()
+
+    for text in ("Hello", "at 6"):
+        open_menu(alice.page, text).get_by_role("link", name="Delete message").click()
+        alice.page.locator("dialog").get_by_role("button", name="Delete").click()
+        expect(alice.page.locator("#said").get_by_text(text)).to_have_count(0)
+    say(alice.page, "Again")
+    for page in (alice.page, bob.page):
+        expect(said(page)).to_have_text(["Again"])
+    allow(alice, "404")  # the chat ended with its last message
+
+
+@pytest.mark.long
+def test_refused_messages_wait_and_go_on_without_a_member(open_browser: Open) -> None:
+    alice, bob, carol = (open_browser().register() for _ in range(3))
+    page, held = alice.page, list[Route]()
+    page.goto(url_of(bob, carol))
+    say(page, "Hello")
+    expect(said(page)).to_have_text(["Hello"])
+    page.route(SEND, lambda route: route.continue_() if held else held.append(route))
+    with page.expect_request(SEND):
+        say(page, "one", "two")
+    box(page).fill("three")
+
+    assert carol.page.request.post(f"/@{alice.username}/block", form={"next": "/about"}).ok
+    expect(page.locator("#outbox .bubble")).to_have_count(2)
+    held[0].continue_()
+
+    expect(page.locator("#outbox")).to_contain_text("Not sent")
+    page.get_by_role("button", name="Go on without them").click()
+    page.wait_for_url(url_of(bob))
+    expect(box(page)).to_have_value("three")
+    for count in (1, 2):
+        page.get_by_role("button", name="Send now").first.click()
+        expect(said(page)).to_have_count(count)
+    expect(said(page)).to_have_text(["one", "two"])
+    allow(alice, "422")
