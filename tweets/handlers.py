@@ -8,7 +8,6 @@ of `user.deleted` finds the rows that were committed before the deletion.
 from collections.abc import Sequence
 
 from grpc_services.clients import accounts
-from grpc_services.clients.accounts import TweetIncrement
 from grpc_services.clients.tweets import MENTIONED
 from hydration.invalidate import Change, drop
 from messaging.events import (
@@ -29,6 +28,7 @@ from messaging.events import (
 )
 from messaging.worker import Handler, Worker
 from tweets import services
+from tweets.counting import Counted, increments_of
 
 # The batches of a deleted account's or tweet's rows that one message deletes, in about a second.
 BATCHES = 25
@@ -37,28 +37,19 @@ BATCHES = 25
 def count_created(events: Sequence[TweetCreated]) -> None:
     drop(Change(entries=_counting(events)))
     services.file_in_chats([event.id for event in events if event.visibility == MENTIONED])
-    without_account = _count(events, +1)
+    without_account = _count(events)
     services.remove_tweets([event.id for event in events if event.user_id in without_account])
 
 
 def count_imported(events: Sequence[TweetImported]) -> None:
     drop(Change(entries=[id for event in events for id in event.counting_ids]))
-    increments = [
-        TweetIncrement(
-            user_id=event.user_id,
-            delta=len(event.ids),
-            idempotency_key=f"{event.routing_key}:{event.ids[0]}",
-        )
-        for event in events
-        if event.ids
-    ]
-    _remove(sorted(accounts.increment_tweets(increments)))
+    _remove(sorted(_count(events)))
 
 
 def count_deleted(events: Sequence[TweetDeleted]) -> None:
     drop(Change(entries=[*(event.id for event in events), *_counting(events)]))
     services.file_in_chats([event.id for event in events if event.visibility == MENTIONED])
-    _count(events, -1)
+    accounts.increment_tweets(increments_of(events))
     services.clear_remains({event.id: event.user_id for event in events}, BATCHES)
 
 
@@ -156,21 +147,11 @@ def _without_account(
     }
 
 
-def _count(events: Sequence[TweetCreated] | Sequence[TweetDeleted], delta: int) -> set[int]:
-    """Counts the events in accounts. Returns the authors whose account is deleted.
-
-    The idempotency key is the event's, so a repeated event counts once, in any order and batch.
-    """
-    return accounts.increment_tweets(
-        [
-            TweetIncrement(
-                user_id=event.user_id,
-                delta=delta,
-                idempotency_key=f"{event.routing_key}:{event.id}",
-            )
-            for event in events
-        ]
-    )
+def _count(events: Sequence[Counted]) -> set[int]:
+    """Counts the events in accounts. Returns the authors whose account is deleted."""
+    increments = increments_of(events)
+    uncounted = {event.user_id for event in events} - {one.user_id for one in increments}
+    return accounts.increment_tweets(increments) | accounts.find_deleted(uncounted)
 
 
 HANDLERS: dict[str, Handler] = {

@@ -30,6 +30,12 @@ def follow_drift(users: Sequence[models.User]) -> list[Drift]:
     return find_drift("user", users, counted)
 
 
+def list_num_tweets(*, after_id: int, limit: int) -> list[tuple[int, int]]:
+    """The ids of the next users, each with its stored `num_tweets`."""
+    users = models.User.objects.filter(id__gt=after_id).order_by("id")
+    return list(users.values_list("id", "num_tweets")[:limit])
+
+
 def _count_by(side: Side, ids: Sequence[int]) -> dict[int, int]:
     rows = models.Follow.objects.filter(Q((f"{side}__in", ids))).order_by()
     return dict(rows.values_list(side).annotate(Count("id")))

@@ -293,6 +293,75 @@ class IncrementTweetsRes(_message.Message):
 Global___IncrementTweetsRes: _TypeAlias = IncrementTweetsRes  # noqa: Y015
 
 @_typing.final
+class ListTweetCountsReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    AFTER_ID_FIELD_NUMBER: _builtins.int
+    LIMIT_FIELD_NUMBER: _builtins.int
+    after_id: _builtins.str
+    limit: _builtins.int
+    def __init__(
+        self,
+        *,
+        after_id: _builtins.str = ...,
+        limit: _builtins.int = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["after_id", b"after_id", "limit", b"limit"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___ListTweetCountsReq: _TypeAlias = ListTweetCountsReq  # noqa: Y015
+
+@_typing.final
+class TweetCountStruct(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    STORED_FIELD_NUMBER: _builtins.int
+    COUNTED_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    stored: _builtins.int
+    """negative while a deletion is counted before its tweet"""
+    counted: _builtins.int
+    """only for CorrectTweetCounts"""
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        stored: _builtins.int = ...,
+        counted: _builtins.int = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["counted", b"counted", "stored", b"stored", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___TweetCountStruct: _TypeAlias = TweetCountStruct  # noqa: Y015
+
+@_typing.final
+class TweetCounts(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    COUNTS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def counts(self) -> _containers.RepeatedCompositeFieldContainer[Global___TweetCountStruct]: ...
+    def __init__(
+        self,
+        *,
+        counts: _abc.Iterable[Global___TweetCountStruct] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["counts", b"counts"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___TweetCounts: _TypeAlias = TweetCounts  # noqa: Y015
+
+@_typing.final
 class IncrementTweetsBatchReq(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 

@@ -67,6 +67,16 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.IncrementTweetsBatchReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.IncrementTweetsBatchRes.FromString,
                 _registered_method=True)
+        self.ListTweetCounts = channel.unary_unary(
+                '/user_service.User/ListTweetCounts',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.ListTweetCountsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.TweetCounts.FromString,
+                _registered_method=True)
+        self.CorrectTweetCounts = channel.unary_unary(
+                '/user_service.User/CorrectTweetCounts',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.TweetCounts.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.TweetCounts.FromString,
+                _registered_method=True)
         self.GetRelations = channel.unary_unary(
                 '/user_service.User/GetRelations',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetRelationsReq.SerializeToString,
@@ -206,6 +216,20 @@ class UserServicer:
 
     def IncrementTweetsBatch(self, request, context):
         """The same for 1,000 increments at most. An increment of an unknown user does not use its key.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def ListTweetCounts(self, request, context):
+        """The stored numbers of tweets in order of user id, also of suspended users; limit is 1,000 at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def CorrectTweetCounts(self, request, context):
+        """Sets each number that still equals stored to counted, and returns the others; 1,000 at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -375,6 +399,16 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.IncrementTweetsBatch,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.IncrementTweetsBatchReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.IncrementTweetsBatchRes.SerializeToString,
+            ),
+            'ListTweetCounts': grpc.unary_unary_rpc_method_handler(
+                    servicer.ListTweetCounts,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.ListTweetCountsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.TweetCounts.SerializeToString,
+            ),
+            'CorrectTweetCounts': grpc.unary_unary_rpc_method_handler(
+                    servicer.CorrectTweetCounts,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.TweetCounts.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.TweetCounts.SerializeToString,
             ),
             'GetRelations': grpc.unary_unary_rpc_method_handler(
                     servicer.GetRelations,
@@ -636,6 +670,60 @@ class User:
             '/user_service.User/IncrementTweetsBatch',
             grpc__services_dot_generated_dot_user__service__pb2.IncrementTweetsBatchReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.IncrementTweetsBatchRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def ListTweetCounts(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/ListTweetCounts',
+            grpc__services_dot_generated_dot_user__service__pb2.ListTweetCountsReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.TweetCounts.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def CorrectTweetCounts(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/CorrectTweetCounts',
+            grpc__services_dot_generated_dot_user__service__pb2.TweetCounts.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.TweetCounts.FromString,
             options,
             channel_credentials,
             insecure,

@@ -49,6 +49,10 @@ class UserStub:
     """Adds to the number of a user's tweets. An idempotency_key is kept for 90 days and counts once."""
     IncrementTweetsBatch: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsBatchReq, _user_service_pb2.IncrementTweetsBatchRes]
     """The same for 1,000 increments at most. An increment of an unknown user does not use its key."""
+    ListTweetCounts: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.ListTweetCountsReq, _user_service_pb2.TweetCounts]
+    """The stored numbers of tweets in order of user id, also of suspended users; limit is 1,000 at most."""
+    CorrectTweetCounts: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.TweetCounts, _user_service_pb2.TweetCounts]
+    """Sets each number that still equals stored to counted, and returns the others; 1,000 at most."""
     GetRelations: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetRelationsReq, _user_service_pb2.GetRelationsRes]
     """How the viewer and each user stand to each other now: follows, requests, blocks and mutes."""
     FindRelations: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindRelationsReq, _user_service_pb2.FindRelationsRes]
@@ -107,6 +111,10 @@ class UserAsyncStub(UserStub):
     """Adds to the number of a user's tweets. An idempotency_key is kept for 90 days and counts once."""
     IncrementTweetsBatch: _aio.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsBatchReq, _user_service_pb2.IncrementTweetsBatchRes]  # type: ignore[assignment]
     """The same for 1,000 increments at most. An increment of an unknown user does not use its key."""
+    ListTweetCounts: _aio.UnaryUnaryMultiCallable[_user_service_pb2.ListTweetCountsReq, _user_service_pb2.TweetCounts]  # type: ignore[assignment]
+    """The stored numbers of tweets in order of user id, also of suspended users; limit is 1,000 at most."""
+    CorrectTweetCounts: _aio.UnaryUnaryMultiCallable[_user_service_pb2.TweetCounts, _user_service_pb2.TweetCounts]  # type: ignore[assignment]
+    """Sets each number that still equals stored to counted, and returns the others; 1,000 at most."""
     GetRelations: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetRelationsReq, _user_service_pb2.GetRelationsRes]  # type: ignore[assignment]
     """How the viewer and each user stand to each other now: follows, requests, blocks and mutes."""
     FindRelations: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindRelationsReq, _user_service_pb2.FindRelationsRes]  # type: ignore[assignment]
@@ -198,6 +206,22 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.IncrementTweetsBatchRes, _abc.Awaitable[_user_service_pb2.IncrementTweetsBatchRes]]:
         """The same for 1,000 increments at most. An increment of an unknown user does not use its key."""
+
+    @_abc_1.abstractmethod
+    def ListTweetCounts(
+        self,
+        request: _user_service_pb2.ListTweetCountsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.TweetCounts, _abc.Awaitable[_user_service_pb2.TweetCounts]]:
+        """The stored numbers of tweets in order of user id, also of suspended users; limit is 1,000 at most."""
+
+    @_abc_1.abstractmethod
+    def CorrectTweetCounts(
+        self,
+        request: _user_service_pb2.TweetCounts,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.TweetCounts, _abc.Awaitable[_user_service_pb2.TweetCounts]]:
+        """Sets each number that still equals stored to counted, and returns the others; 1,000 at most."""
 
     @_abc_1.abstractmethod
     def GetRelations(

@@ -30,6 +30,7 @@ class TweetImported(Event):
     ids: tuple[int, ...]
     counting_ids: tuple[int, ...]  # earlier tweets that these answer or quote
     at: datetime
+    num_messages: int = 0  # among `ids`
 
 
 @dataclass(frozen=True, kw_only=True)

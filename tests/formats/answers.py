@@ -1,21 +1,42 @@
 """Compares what a server answers with what the code of an earlier format answered."""
 
-from collections.abc import Iterator, Sequence
+import json
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from deploy.local.conditions import wait_until
 from tests.formats.people import Site
 from tests.formats.reading import Read, read
 
+# The direct messages that each user has sent, by format. Their `num_tweets` counted these.
+_MESSAGES = {2: {"alice": 1}, 3: {"alice": 3, "bob": 1}}
 
-def find_losses(site: Site, before: Sequence[Read]) -> list[str]:
+
+def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]:
     """What an old client would miss. The people log in with their old passwords."""
     for name in {old.name for old in before if old.name}:
         site.log_in(name)
+    before = [_without_messages(site, old, _MESSAGES.get(format, {})) for old in before]
     return [
         f"{old.name} {old.path} {loss}"
         for old in before
         for loss in _compare(old._asdict(), read(site, old.name, old.path)._asdict())
     ]
+
+
+def _without_messages(site: Site, old: Read, sent: Mapping[str, int]) -> Read:
+    """Corrects `num_tweets` in the old response, and waits until the server has recounted it."""
+
+    def correct(found: Any) -> Any:
+        if "num_tweets" in found and (name := found["username"]) in sent:
+            found["num_tweets"] -= sent[name]
+            path = f"/users/{name}"
+            wait_until(
+                lambda: site.do("", "GET", path)["user"]["num_tweets"] == found["num_tweets"]
+            )
+        return found
+
+    return old._replace(body=json.loads(json.dumps(old.body), object_hook=correct))
 
 
 def _compare(old: Any, new: Any, place: str = "") -> Iterator[str]:

@@ -32,7 +32,7 @@ def test_sqlite_answers_as_before(format: int, tmp_path: Path) -> None:
     before = unpack(format, "sqlite", tmp_path / "var")
 
     with serve(tmp_path, at=find_time(format, "sqlite")) as site:
-        assert find_losses(site, before) == []
+        assert find_losses(site, before, format=format) == []
         # format 1 stored no hashtags: the process writes them beside the requests
         wait_until(lambda: site.do("", "GET", "/tags/snow/tweets")["tweets"])
         if format >= 3:
@@ -84,7 +84,7 @@ def test_postgresql_answers_as_before(migrated: Migrated) -> None:
     written_at = find_time(migrated.format, "postgresql")
 
     with serve(migrated.folder, at=written_at, DATABASE_URL=migrated.url) as site:
-        assert find_losses(site, before) == []
+        assert find_losses(site, before, format=migrated.format) == []
         if migrated.format >= 3:
             assert_old_rows_are_usable(site)
 

@@ -63,7 +63,7 @@ def test_what_is_due_happens_once_and_the_rest_stays(
         wait_until(lambda: not any(tmp_path.glob("var/media/archives/*/*")), 60)
 
     with serve(tmp_path, at=later + 3600, **environment) as site:
-        assert find_losses(site, [old for old in before if is_lasting(old)]) == []
+        assert find_losses(site, [old for old in before if is_lasting(old)], format=3) == []
         site.log_in(TRANSIENT)
 
         posted, asked = site.do("bob", "GET", f"/users/{TRANSIENT}/tweets")["tweets"]

@@ -3,6 +3,7 @@ from tweets.models.drafts import AddressedDraft, Draft, DraftMedia
 from tweets.models.moderation import SensitiveMark
 from tweets.models.origins import Origin
 from tweets.models.polls import OpenPoll, Vote
+from tweets.models.recounts import Recount
 from tweets.models.tweets import (
     Bookmark,
     Completion,

@@ -9,6 +9,7 @@ from django.db.models import Count, QuerySet
 from common.db import alias
 from common.drift import Drift, find_drift
 from common.http.pagination import Page, cut
+from grpc_services.clients.tweets import MENTIONED
 from tweets.entities import find_tags
 from tweets.models import Like, Tweet, TweetTag
 
@@ -28,8 +29,9 @@ SELECT id, parent_id, root_id FROM above
 
 
 def count_tweets(user_ids: Collection[int]) -> dict[int, int]:
-    """The number of tweets by user. Users without tweets are left out."""
-    return _count_by("user_id", Tweet.objects.tweets().filter(user_id__in=user_ids))
+    """The number of tweets by user, without direct messages. Users without any are left out."""
+    written = Tweet.objects.tweets().filter(user_id__in=user_ids)
+    return _count_by("user_id", written.exclude(visibility=MENTIONED))
 
 
 def find_counter_drift(*, after_id: int = 0, limit: int = 1000) -> Page[Drift]:

@@ -22,7 +22,7 @@ from common.text.storable import storable
 from grpc_services.attributes import attributes_of
 from grpc_services.clients import media
 from grpc_services.clients.imports import MAX_CONTENT, Imported, ImportedTweet
-from grpc_services.clients.tweets import PUBLIC
+from grpc_services.clients.tweets import MENTIONED, PUBLIC
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import TweetImported
 from messaging.outbox import publish
@@ -201,5 +201,6 @@ def _insert(new: Sequence[Tweet], existing: Mapping[int, Tweet], user_id: int) -
         ids=tuple(row.id for row in new),
         counting_ids=tuple(sorted(counting)),
         at=timezone.now(),
+        num_messages=sum(row.visibility == MENTIONED for row in new),
     )
     publish(event, service="tweets")

@@ -60,6 +60,7 @@ PERIODIC: dict[str, list[str]] = {
     ],
     "tweets": [
         "tweets.services.complete_old_tweets",
+        "tweets.services.recounting.recount_tweets",
         "tweets.services.scheduling.post_due_drafts",
         "tweets.services.end_polls",
     ],

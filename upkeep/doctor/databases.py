@@ -13,6 +13,7 @@ from common.db import alias
 from messaging.broker import dead_queue
 from messaging.models import OutboxEvent, QueuedMessage, RefusedMessage
 from messaging.worker import workers
+from tweets.models import Recount
 from upkeep.doctor.findings import Finding, check_dead_letters, compare_clock
 from upkeep.program import PROGRAM
 from upkeep.unmigrated import find_unapplied
@@ -50,6 +51,8 @@ def check_database(using: str) -> Iterator[Finding]:
             yield compare_clock(part, lambda: _postgres_time(using))
         yield _check_outbox(part, using)
         yield from _check_refused_messages(part, using)
+        if using == alias("tweets"):
+            yield from _check_recount(part)
         if not settings.RABBITMQ_URL and using == alias("messaging"):
             for worker in workers().values():
                 dead = QueuedMessage.objects.using(using).filter(queue=dead_queue(worker.queue))
@@ -80,3 +83,13 @@ def _check_refused_messages(part: str, using: str) -> Iterator[Finding]:
         if count := RefusedMessage.objects.using(using).filter(queue=worker.queue).count():
             text = f"{count} messages wait until the full queue {worker.queue} has room"
             yield Finding(part, text, f"start more run_{name.partition('.')[0]}_worker")
+
+
+def _check_recount(part: str) -> Iterator[Finding]:
+    if recount := Recount.objects.first():
+        number = 2 if recount.is_second_pass else 1
+        text = f"pass {number} of 2 of the recount of users' tweets is unfinished"
+        if (timezone.now() - recount.due_at).total_seconds() > MAX_OUTBOX_SECONDS:
+            yield Finding(part, text, "start run_outbox_relay", is_warning=True)
+        else:
+            yield Finding(part, text)

@@ -210,6 +210,8 @@ user_service.User/GetUser              UNAUTHENTICATED  found  found  none      
 user_service.User/GetUsers             UNAUTHENTICATED  found  found  none       found
 user_service.User/IncrementTweets      UNAUTHENTICATED  found  found  found      found
 user_service.User/IncrementTweetsBatch UNAUTHENTICATED  none   none   none       none
+user_service.User/ListTweetCounts      UNAUTHENTICATED  found  found  found      found
+user_service.User/CorrectTweetCounts   UNAUTHENTICATED  none   none   none       none
 user_service.User/GetRelations         UNAUTHENTICATED  found  found  found      found
 user_service.User/FindRelations        UNAUTHENTICATED  found  none   found      none
 user_service.User/GetFilters           UNAUTHENTICATED  found  none   none       none

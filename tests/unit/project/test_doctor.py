@@ -29,6 +29,7 @@ from tests.support.commands import run
 from tests.support.live import Client, live_process
 from tests.support.proxy import rabbitmq_proxy
 from tests.support.rabbitmq import BLOCKED, PUBLISH
+from tweets.models import Recount
 from twitter_project.settings.local_keys import keys
 from upkeep import doctor
 from upkeep.doctor.findings import Finding, check_version, compare_clock
@@ -124,6 +125,15 @@ def test_events_that_no_relay_publishes(db: None) -> None:
 
     assert "1 events in the outbox, the oldest 120 s old" in problem.text
     assert problem.remedy == "start run_outbox_relay"
+
+
+@pytest.mark.parametrize(("minutes", "remedy"), [(0, ""), (2, "start run_outbox_relay")])
+def test_an_unfinished_recount(minutes: int, remedy: str, db: None) -> None:
+    Recount.objects.create(due_at=timezone.now() - timedelta(minutes=minutes))
+
+    [finding] = [one for one in doctor.check_database("default") if "recount" in one.text]
+
+    assert (finding.remedy, finding.is_problem) == (remedy, False)
 
 
 @pytest.mark.parametrize(("mode", "count"), [("require", 1), ("verify-full", 0)])

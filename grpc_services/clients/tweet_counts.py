@@ -1,0 +1,29 @@
+"""The calls by which tweets recounts `num_tweets` in accounts."""
+
+from collections.abc import Collection
+
+from common.drift import Drift
+from grpc_services.clients import accounts
+from grpc_services.clients.calls import call, call_batches
+from grpc_services.generated import user_service_pb2 as pb
+
+
+def list_stored(*, after_id: int, limit: int) -> dict[int, int]:
+    """The counters of the next users in order of id, suspended users included."""
+    request = pb.ListTweetCountsReq(after_id=str(after_id or ""), limit=limit)
+    response = call(accounts.stub().ListTweetCounts, request, accounts.SERVICE)
+    return {int(count.user_id): count.stored for count in response.counts}
+
+
+def correct(drift: Collection[Drift]) -> set[int]:
+    """Sets each counter that still has its stored value. Returns the other users."""
+    responses = call_batches(
+        accounts.stub().CorrectTweetCounts,
+        lambda batch: pb.TweetCounts(counts=batch),
+        [
+            pb.TweetCountStruct(user_id=str(wrong.id), stored=wrong.stored, counted=wrong.counted)
+            for wrong in drift
+        ],
+        accounts.SERVICE,
+    )
+    return {int(count.user_id) for response in responses for count in response.counts}
