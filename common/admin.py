@@ -1,9 +1,10 @@
-"""Admin classes for large tables: no full counts, no order without an index."""
+"""What the services' admin pages share: classes for large tables, and grants of private files."""
 
 from collections.abc import Container
 from typing import Any, ClassVar
 
 from django.contrib import admin, messages
+from django.core import signing
 from django.core.paginator import Paginator
 from django.db.models import Model, QuerySet
 from django.forms import BooleanField
@@ -14,6 +15,7 @@ from django.utils.functional import cached_property
 MAX_ROWS = 10_000
 # Rows that an action changes in one request.
 MAX_SELECTED = 500
+_GRANT_SECONDS = 15 * 60
 
 
 class BoundedPaginator(Paginator):  # type: ignore[type-arg]
@@ -25,7 +27,7 @@ class BoundedPaginator(Paginator):  # type: ignore[type-arg]
 
 
 class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
-    """Lists the newest rows first, in no other order.
+    """Lists the newest rows first, in no other order, and never counts a whole table.
 
     Subclasses search in `get_search_results`, by columns with an index. `search_fields` only makes
     Django show the search box.
@@ -73,3 +75,21 @@ class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
             )
             return HttpResponseRedirect(request.get_full_path())
         return super().response_action(request, queryset, *args, **kwargs)
+
+
+def grant_file(request: HttpRequest, media_id: int) -> str:
+    """A token with which this member of staff can load a direct message's file for a while."""
+    return _signer(request).sign(str(media_id))
+
+
+def is_granted(request: HttpRequest, media_id: int) -> bool:
+    """Whether the query's `grant` is a token of `grant_file` for this file and member of staff."""
+    try:
+        granted = _signer(request).unsign(request.GET.get("grant", ""), max_age=_GRANT_SECONDS)
+    except signing.BadSignature:
+        return False
+    return granted == str(media_id)
+
+
+def _signer(request: HttpRequest) -> signing.TimestampSigner:
+    return signing.TimestampSigner(salt=f"admin files of {request.user.pk}")

@@ -1,4 +1,7 @@
-"""The admin's pages of pictures: staff view and remove them."""
+"""The admin's pages of pictures: staff view and remove them.
+
+A picture that may belong to a direct message is listed without its file and its description.
+"""
 
 from django.contrib import admin
 from django.core.exceptions import PermissionDenied
@@ -7,10 +10,11 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.urls import URLPattern, path, reverse
 from django.utils.html import format_html
 
-from common.admin import LargeTableAdmin
+from common.admin import LargeTableAdmin, is_granted
 from common.errors import NotFound, Unavailable
 from common.ids import created_at, parse_id
 from grpc_services.clients import accounts, moderation
+from grpc_services.clients.tweets import MENTIONED
 from media import names, permissions, views
 from media.models import Media, State
 from media.services import changes
@@ -20,7 +24,16 @@ from media.services import changes
 class MediaAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["media"]
     list_display = ("id", "preview", "kind", "purpose", "user_id", "holder_id", "uploaded_at")
-    fields = (*list_display, "alt", "state", "error", "is_hidden", "width", "height", "file_bytes")
+    fields = (
+        *list_display,
+        "alt_text",
+        "state",
+        "error",
+        "is_hidden",
+        "width",
+        "height",
+        "file_bytes",
+    )
     readonly_fields = fields
     search_fields = ("id",)
     search_help_text = (
@@ -31,11 +44,17 @@ class MediaAdmin(LargeTableAdmin):
     def preview(self, media: Media) -> str:
         if media.state != State.READY:
             return media.state
+        if _may_be_private(media):
+            return "(private)"
         return format_html(
             '<a href="{0}"><img src="{0}?preview" alt="{1}" class="preview" loading="lazy"></a>',
             reverse("admin:media_media_file", args=[media.id]),
             media.alt or str(media),
         )
+
+    @admin.display
+    def alt_text(self, media: Media) -> str:
+        return "(private)" if _may_be_private(media) else media.alt
 
     @admin.display
     def uploaded_at(self, media: Media) -> str:
@@ -77,6 +96,8 @@ class MediaAdmin(LargeTableAdmin):
         media = self.get_object(request, object_id)
         if media is None or media.state != State.READY:
             raise Http404
+        if _may_be_private(media) and not is_granted(request, media.id):
+            raise Http404
         return self._send(request, media)
 
     def reported_view(self, request: HttpRequest, object_id: str) -> HttpResponseBase:
@@ -109,3 +130,8 @@ class MediaAdmin(LargeTableAdmin):
             self.message_user(request, "accounts is down; search by the owner's id", "warning")
             return None
         return user.id if user else None
+
+
+def _may_be_private(media: Media) -> bool:
+    """An upload without a known tweet may be in a message that is a draft, just sent or deleted."""
+    return media.purpose == "tweet" and media.visibility in ("", MENTIONED)

@@ -61,7 +61,7 @@ def attachment_of(media: Media) -> Attachment:
 
 def _show_own(media: Media) -> Row:
     """The export reads the file by `key`, and keeps the key out of the archive."""
-    return {"id": str(media.id), "key": media.file_key, **show_picture(attachment_of(media))}
+    return {"key": media.file_key, **show_picture(attachment_of(media))}
 
 
 OWN_DATA = {

@@ -1,5 +1,6 @@
 from collections.abc import Sequence
 
+import orjson
 from django.contrib import admin
 from django.db.models import QuerySet
 from django.http import HttpRequest
@@ -35,10 +36,19 @@ class OutboxEventAdmin(LargeTableAdmin):
     staff_may = frozenset({"view"})
     actions = None
 
-    list_display = ("id", "routing_key", "body", "created_at", "published_at")
+    list_display = ("id", "routing_key", "content", "created_at", "published_at")
+    fields = readonly_fields = (*list_display, "traceparent")
     list_filter = (StateFilter,)
     search_fields = ("id",)
     search_help_text = "An event's id, or a routing key such as tweet.created"
+
+    @admin.display(description="body")
+    def content(self, event: OutboxEvent) -> str:
+        """Leaves out the text of a direct message."""
+        body = orjson.loads(event.body)
+        if body.get("visibility") == "mentioned" and "content" in body:
+            return orjson.dumps(body | {"content": "(a direct message)"}).decode()
+        return event.body
 
     def get_search_results(
         self, request: HttpRequest, queryset: QuerySet[OutboxEvent], search_term: str

@@ -172,7 +172,7 @@ class LogEntry(Dated):
     moderator = models.CharField(max_length=30, db_index=True)
     # accounts' id of the person concerned
     user_id = models.BigIntegerField(db_index=True)
-    # a `Kind`, or undo, uphold, restore, note
+    # a `Kind`, or undo, uphold, restore, note, open_messages
     step = models.CharField(max_length=16)
     detail = models.TextField(default="")
 

@@ -47,6 +47,12 @@ def know_reporters(moderator: Moderator, *, user_id: int) -> Decision:
 
 
 @Rule
+def open_messages(moderator: Moderator) -> Decision:
+    """Read an account's direct messages, also those that nobody has reported."""
+    return moderator.is_superuser
+
+
+@Rule
 def decide(moderator: Moderator, kind: str, *, user_id: int, of_staff: bool) -> Decision:
     """Take, undo or uphold an action."""
     if kind == Kind.SUSPEND and moderator.id == user_id:

@@ -1,11 +1,14 @@
-"""The admin's pages of tweets and likes. Deletion uses the services that the API uses."""
+"""The admin's pages of tweets and likes. Deletion uses the services that the API uses.
+
+They leave out direct messages and their likes. Moderation shows those that were reported.
+"""
 
 from collections.abc import Sequence
 from datetime import timedelta
 
 from django.contrib import admin, messages
 from django.contrib.admin.views.main import ChangeList
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.html import format_html_join
@@ -14,6 +17,7 @@ from common.admin import MAX_ROWS, LargeTableAdmin
 from common.errors import Unavailable
 from common.ids import first_id_at, parse_id
 from grpc_services.clients import accounts, media, polls
+from grpc_services.clients.tweets import MENTIONED
 from tweets import permissions, services
 from tweets.models import Like, Tweet, TweetQuerySet
 
@@ -129,7 +133,7 @@ class TweetAdmin(LargeTableAdmin):
         return tweet.num_reposts
 
     def get_queryset(self, request: HttpRequest) -> TweetQuerySet:
-        return Tweet.objects.tweets().order_by("-id")
+        return Tweet.objects.tweets().exclude(visibility=MENTIONED).order_by("-id")
 
     def get_changelist(self, request: HttpRequest, **kwargs: object) -> type[ChangeList]:
         return TweetList
@@ -180,6 +184,10 @@ class LikeAdmin(LargeTableAdmin):
     list_display = ("id", "tweet_id", "user_id", "created_at")
     search_fields = ("tweet",)
     search_help_text = "the id of the tweet or of the user who likes it"
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Like]:
+        message = Tweet.objects.filter(id=OuterRef("tweet_id"), visibility=MENTIONED)
+        return Like.objects.filter(~Exists(message)).order_by("-id")
 
     def get_search_results(
         self, request: HttpRequest, queryset: QuerySet[Like], search_term: str

@@ -8,8 +8,10 @@ from django.conf import settings
 from django.contrib.admin import AdminSite
 from django.contrib.admin.forms import AdminPasswordChangeForm
 from django.contrib.admin.helpers import ACTION_CHECKBOX_NAME
+from django.contrib.admin.models import LogEntry
 from django.contrib.auth.views import PasswordChangeView
 from django.core.exceptions import BadRequest, ValidationError
+from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.http.response import HttpResponseBase
 from django.urls import reverse
@@ -130,6 +132,10 @@ class Site(AdminSite):
             extra_context={**self.each_context(request), **(extra_context or {})},
         )
         return view(request)
+
+    def get_log_entries(self, request: HttpRequest) -> "QuerySet[LogEntry]":
+        """Without deleted tweets, whose entries have their text: older ones may be of messages."""
+        return super().get_log_entries(request).exclude(content_type__app_label="tweets")
 
     def has_permission(self, request: HttpRequest) -> bool:
         if not super().has_permission(request):

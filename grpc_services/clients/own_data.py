@@ -41,7 +41,12 @@ def path_of(picture: media.Attachment) -> str:
 
 
 def show_picture(picture: media.Attachment) -> Row:
-    return {"path": path_of(picture), "kind": picture.kind, "alt": picture.alt}
+    return {
+        "id": str(picture.id),
+        "path": path_of(picture),
+        "kind": picture.kind,
+        "alt": picture.alt,
+    }
 
 
 def _ask(service: str, request: OwnDataReq) -> OwnDataRes:

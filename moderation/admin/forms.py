@@ -55,3 +55,16 @@ class DecisionForm(forms.Form):
 
 class NoteForm(forms.Form):
     text = _TextField(label="New note")
+
+
+class OpeningForm(forms.Form):
+    reason = _TextField(help_text="Moderators read it in the log.")
+    since = forms.DateField(
+        label="First day",
+        required=False,
+        widget=forms.DateInput({"type": "date"}),
+        help_text="In UTC. Leave it empty to begin with the oldest message.",
+    )
+    after_id = forms.IntegerField(
+        required=False, min_value=0, max_value=MAX_ID, widget=forms.HiddenInput
+    )

@@ -1,6 +1,6 @@
 """The queue: one row for each reported person, the longest waiting first."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from django.contrib import admin, messages
@@ -9,12 +9,13 @@ from django.core.exceptions import PermissionDenied
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.urls import URLPattern, path
 
 from common.admin import LargeTableAdmin
 from common.errors import ServiceError, Unavailable
 from common.ids import find_named_id, new_id
 from moderation import permissions
-from moderation.admin import case_page
+from moderation.admin import case_page, messages_page
 from moderation.admin.forms import DecisionForm, moderator_of
 from moderation.models import Case
 from moderation.services import deciding
@@ -88,11 +89,31 @@ class QueueAdmin(LargeTableAdmin):
         may_change = self.has_change_permission(request)
         if not (may_change if request.method == "POST" else self.has_view_permission(request)):
             raise PermissionDenied
-        context = self.admin_site.each_context(request) | {"may_change": may_change}
+        may_open = permissions.open_messages.allows(moderator_of(request))
+        return self._respond(
+            case_page.respond, request, object_id, may_change=may_change, may_open=may_open
+        )
+
+    def get_urls(self) -> list[URLPattern]:
+        view = self.admin_site.admin_view(self.messages_view)
+        return [
+            path("<str:object_id>/messages/", view, name="moderation_case_messages"),
+            *super().get_urls(),
+        ]
+
+    def messages_view(self, request: HttpRequest, object_id: str) -> HttpResponse:
+        if not permissions.open_messages.allows(moderator_of(request)):
+            raise PermissionDenied
+        return self._respond(messages_page.respond, request, object_id)
+
+    def _respond(
+        self, page: Callable[..., HttpResponse], request: HttpRequest, object_id: str, **flags: bool
+    ) -> HttpResponse:
+        context = self.admin_site.each_context(request) | flags
         try:
-            return case_page.respond(request, object_id, context)
+            return page(request, object_id, context)
         except Unavailable:
-            context["title"] = "Accounts is down. Try again in a moment."
+            context["title"] = "A service is down. Try again in a moment."
             return render(request, "admin/base_site.html", context, status=503)
 
     @admin.action(description="Decide on the selected accounts…", permissions=["change"])

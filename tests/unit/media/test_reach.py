@@ -137,7 +137,8 @@ def test_a_tweet_that_a_moderator_deletes_leaves_no_upload(
 
 
 def test_only_staff_with_the_permission_see_hidden_files(staff: Client, alice: User) -> None:
-    address = f"{ADMIN}{make_picture(alice.id, is_hidden=True).id}/file/"
+    picture = make_picture(alice.id, is_hidden=True, holder_id=1, visibility="public")
+    address = f"{ADMIN}{picture.id}/file/"
     assert staff.head(address).status_code == 200
     User.objects.update(is_superuser=False)
     assert staff.head(address).status_code == 403

@@ -103,7 +103,7 @@ def test_a_report_keeps_the_first_and_the_last_versions(author, reporter, desk):
 
 
 def test_a_block_keeps_only_the_tweets_out_of_a_report(author, reporter, desk):
-    tweet = author.post("@bob a threat", visibility="mentioned")
+    tweet = author.post("@bob a threat")
     author.block(reporter)
 
     assert report(reporter, author, tweet).status_code == 404

@@ -108,6 +108,8 @@ GET     /admin/moderation/case/                             302     302    302  
 POST    /admin/moderation/case/                             302     302    302    302        200
 GET     /admin/moderation/case/add/                         302     302    302    302        403
 POST    /admin/moderation/case/add/                         302     302    302    302        403
+GET     /admin/moderation/case/<object_id>/messages/        302     302    302    302        200
+POST    /admin/moderation/case/<object_id>/messages/        302     302    302    302        200
 GET     /admin/moderation/case/<object_id>/history/         302     302    302    302        200
 POST    /admin/moderation/case/<object_id>/history/         302     302    302    302        200
 GET     /admin/moderation/case/<object_id>/delete/          302     302    302    302        403

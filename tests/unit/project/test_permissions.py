@@ -145,6 +145,7 @@ class Scenario:
         self.list = services.create_list(user_id=self.owner.id, name="Friends")
         self.export = make_export(self.owner.id)
         self.picture = make_picture(self.owner.id)
+        self.avatar = make_picture(self.owner.id, purpose="avatar")
         case = Case.objects.create(id=self.owner.id, username="owner")
         self.action = case.actions.create(id=1, kind="warn")
         self.entry = LogEntry.objects.create(id=1, user_id=self.owner.id)
@@ -187,7 +188,7 @@ class Scenario:
             "/admin/notifications/notification/": self.notification.id,
             "/admin/moderation/case/": self.owner.id,
             "/admin/moderation/logentry/": self.entry.id,
-            "/admin/media/media/": self.picture.id,
+            "/admin/media/media/": self.avatar.id,
             "/admin/messaging/outboxevent/": OutboxEvent.objects.latest("id").id,
             "/admin/auth/group/": self.group.id,
         }

@@ -1,0 +1,48 @@
+"""The only page that shows unreported direct messages. It asks a superuser for a reason."""
+
+from datetime import UTC, datetime, time
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import render
+
+from common.admin import grant_file
+from common.ids import MAX_ID, first_id_at, parse_id
+from common.times import parse_time
+from grpc_services.clients import enforcement
+from grpc_services.clients.own_data import Row
+from moderation.admin.forms import OpeningForm, moderator_of
+from moderation.services.opening import open_messages
+
+
+def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> HttpResponse:
+    """Each page of messages takes a POST, so no link, bookmark or history entry reopens it."""
+    user_id = parse_id(object_id) or 0
+    standing = enforcement.get_standings([user_id]).get(user_id)
+    if standing is None:
+        raise Http404
+    form = OpeningForm(request.POST if request.method == "POST" else None)
+    context |= {"title": f"Messages of @{standing.username}", "user_id": user_id, "form": form}
+    if form.is_valid():
+        since, after_id = form.cleaned_data["since"], form.cleaned_data["after_id"]
+        if since and not after_id:
+            after_id = min(first_id_at(datetime.combine(since, time(), UTC)), MAX_ID)
+        page = open_messages(
+            moderator_of(request),
+            user_id=user_id,
+            username=standing.username,
+            reason=form.cleaned_data["reason"],
+            after_id=after_id,
+        )
+        context |= {"page": page, "sent": [_present(request, row) for row in page.items]}
+    return render(request, "moderation/messages.html", context)
+
+
+def _present(request: HttpRequest, message: Row) -> Row:
+    return message | {
+        "created_at": parse_time(message["created_at"]),
+        "media": [
+            picture | {"grant": grant_file(request, int(picture["id"]))}
+            for picture in message["media"]
+        ],
+    }
