@@ -42,6 +42,11 @@ def get_attachments(ids: Collection[int]) -> list[Attachment]:
     return [attachment_of(one) for one in Media.objects.filter(id__in=ids, state=State.READY)]
 
 
+def find_file_keys(ids: Collection[int]) -> dict[int, str]:
+    rows = Media.objects.filter(id__in=ids, state=State.READY, is_hidden=False)
+    return dict(rows.values_list("id", "file_key"))
+
+
 def attachment_of(media: Media) -> Attachment:
     return Attachment(
         id=media.id,

@@ -54,3 +54,9 @@ class MediaServicer(Base):
     ) -> pb.AttachmentsRes:
         found = selectors.get_attachments(read_ids("ids", request.ids))
         return pb.AttachmentsRes(attachments=dump(found))
+
+    def GetFileKeys(
+        self, request: pb.GetAttachmentsReq, context: grpc.ServicerContext
+    ) -> pb.FileKeysRes:
+        keys = selectors.find_file_keys(read_ids("ids", request.ids))
+        return pb.FileKeysRes(keys={str(id): key for id, key in keys.items()})

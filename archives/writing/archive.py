@@ -1,4 +1,4 @@
-"""Writes the ZIP as a stream. Memory holds one page of rows, and the names of the entries."""
+"""Writes the ZIP as a stream. Memory holds two pages of rows, and the names of the entries."""
 
 import logging
 from collections import defaultdict
@@ -93,8 +93,11 @@ class Archive:
                 if part.name == "media":
                     yield from self._copy_media(rows)
                 else:
+                    if part.name == "received_messages":
+                        yield from self._copy_attached(rows)
                     yield len(rows)
-                self._write_page(part, rows, has_more=has_more)
+                if rows:
+                    self._write_page(part, rows, has_more=has_more)
                 lines.writelines(orjson.dumps(row) + b"\n" for row in rows)
                 if table:
                     csv.writelines(tables.format_lines(table.lines_of(row)) for row in rows)
@@ -103,14 +106,17 @@ class Archive:
                 yield from self._copy(table.file_name, csv)
 
     def _iter_pages(self, part: Part) -> Iterator[tuple[Sequence[Row], bool]]:
+        """Holds rows back until it knows whether more follow. Yields after each call."""
         cursor: int | None = 0
+        held: Sequence[Row] = ()
         while cursor is not None:
             page = own_data.get_page(
                 part.service, part.name, user_id=self._user_id, after_id=cursor
             )
             cursor = page.next
-            if page.items:
-                yield page.items, cursor is not None
+            yield held if page.items else (), True
+            held = page.items or held
+        yield held, False
 
     def _write_page(self, part: Part, rows: Sequence[Row], *, has_more: bool) -> None:
         written = self._written[part.name]
@@ -122,13 +128,26 @@ class Archive:
 
     def _copy_media(self, rows: Sequence[Row]) -> Iterator[int]:
         for row in rows:
-            try:
-                with open_seekable(row.pop("key")) as file:
-                    yield from self._copy(row["path"], file, level=0)  # it is compressed already
-            except FileNotFoundError:  # it was deleted meanwhile
-                log.warning("an export lacks the file of picture %s", row["id"])
-                row["missing"] = True
+            yield from self._copy_file(row, row.pop("key"))
             yield 1
+
+    def _copy_attached(self, messages: Sequence[Row]) -> Iterator[int]:
+        """Others own these files, so the part `media` lacks them."""
+        pictures = [picture for message in messages for picture in message["media"]]
+        keys = own_data.find_file_keys(pictures)
+        for picture in pictures:
+            if key := keys.get(picture["id"]):
+                yield from self._copy_file(picture, key)
+            else:
+                picture["missing"] = True
+
+    def _copy_file(self, picture: Row, key: str) -> Iterator[int]:
+        try:
+            with open_seekable(key) as file:
+                yield from self._copy(picture["path"], file, level=0)  # it is compressed already
+        except FileNotFoundError:  # it was deleted meanwhile
+            log.warning("an export lacks the file of picture %s", picture["id"])
+            picture["missing"] = True
 
     def _add_page(self, name: str, template: str, **context: Any) -> None:
         context |= {"site": settings.SITE_NAME, "url": tables.site_url()}

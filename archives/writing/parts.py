@@ -12,6 +12,7 @@ class Part(NamedTuple):
 PARTS = (
     Part("tweets", "tweets", "Tweets and replies"),
     Part("tweets", "messages", "Messages that you sent"),
+    Part("tweets", "received_messages", "Messages that you received"),
     Part("tweets", "drafts", "Drafts"),
     Part("tweets", "scheduled", "Scheduled tweets"),
     Part("tweets", "reposts", "Reposts"),
@@ -29,5 +30,6 @@ PARTS = (
     Part("accounts", "mutes", "Muted accounts"),
     Part("accounts", "muted_words", "Muted words"),
     Part("tweets", "muted_threads", "Muted threads"),
+    Part("tweets", "muted_chats", "Muted chats"),
     Part("media", "media", "Pictures and videos"),
 )

@@ -1,5 +1,6 @@
 """The calls of an export: a user's own rows in accounts, tweets and media."""
 
+from collections.abc import Iterable
 from typing import Any, TypeAlias
 
 import orjson
@@ -7,7 +8,8 @@ import orjson
 from common.http.pagination import Page
 from common.ids import parse_id
 from grpc_services.clients import accounts, media, tweets
-from grpc_services.clients.calls import call
+from grpc_services.clients.calls import call, call_batches
+from grpc_services.generated.media_service_pb2 import GetAttachmentsReq
 from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
 from grpc_services.generated.user_service_pb2 import CheckPasswordReq
 
@@ -29,10 +31,21 @@ def count(service: str, part: str, *, user_id: int) -> int:
 
 
 def get_page(service: str, part: str, *, user_id: int, after_id: int | None = None) -> Page[Row]:
-    """Oldest first."""
+    """Oldest first. Any page may be empty, also one that has a next one."""
     request = OwnDataReq(user_id=str(user_id), part=part, after_id=str(after_id or ""))
     answer = _ask(service, request)
     return Page(orjson.loads(answer.rows), parse_id(answer.next))
+
+
+def find_file_keys(pictures: Iterable[Row]) -> dict[str, str]:
+    """The storage keys of results of `show_picture`, by id, without the removed and the hidden."""
+    responses = call_batches(
+        media.stub().GetFileKeys,
+        lambda ids: GetAttachmentsReq(ids=ids),
+        [picture["id"] for picture in pictures],
+        media.SERVICE,
+    )
+    return {id: key for response in responses for id, key in response.keys.items()}
 
 
 def path_of(picture: media.Attachment) -> str:

@@ -56,6 +56,11 @@ class MediaStub:
                 request_serializer=grpc__services_dot_generated_dot_media__service__pb2.GetAttachmentsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.AttachmentsRes.FromString,
                 _registered_method=True)
+        self.GetFileKeys = channel.unary_unary(
+                '/media_service.Media/GetFileKeys',
+                request_serializer=grpc__services_dot_generated_dot_media__service__pb2.GetAttachmentsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.FileKeysRes.FromString,
+                _registered_method=True)
 
 
 class MediaServicer:
@@ -90,6 +95,14 @@ class MediaServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetFileKeys(self, request, context):
+        """For an export: the storage keys of those that are ready and not hidden; 1,000 ids at most. The
+        caller checks who may have them.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
 
 def add_MediaServicer_to_server(servicer, server):
     rpc_method_handlers = {
@@ -112,6 +125,11 @@ def add_MediaServicer_to_server(servicer, server):
                     servicer.GetAttachments,
                     request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.GetAttachmentsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_media__service__pb2.AttachmentsRes.SerializeToString,
+            ),
+            'GetFileKeys': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetFileKeys,
+                    request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.GetAttachmentsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_media__service__pb2.FileKeysRes.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -223,6 +241,33 @@ class Media:
             '/media_service.Media/GetAttachments',
             grpc__services_dot_generated_dot_media__service__pb2.GetAttachmentsReq.SerializeToString,
             grpc__services_dot_generated_dot_media__service__pb2.AttachmentsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetFileKeys(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/media_service.Media/GetFileKeys',
+            grpc__services_dot_generated_dot_media__service__pb2.GetAttachmentsReq.SerializeToString,
+            grpc__services_dot_generated_dot_media__service__pb2.FileKeysRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -42,6 +42,10 @@ class MediaStub:
     """A user's own rows, private ones included, for an export."""
     GetAttachments: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.GetAttachmentsReq, _media_service_pb2.AttachmentsRes]
     """The current state of those that are ready; 1,000 ids at most."""
+    GetFileKeys: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.GetAttachmentsReq, _media_service_pb2.FileKeysRes]
+    """For an export: the storage keys of those that are ready and not hidden; 1,000 ids at most. The
+    caller checks who may have them.
+    """
 
 @_typing.type_check_only
 class MediaAsyncStub(MediaStub):
@@ -56,6 +60,10 @@ class MediaAsyncStub(MediaStub):
     """A user's own rows, private ones included, for an export."""
     GetAttachments: _aio.UnaryUnaryMultiCallable[_media_service_pb2.GetAttachmentsReq, _media_service_pb2.AttachmentsRes]  # type: ignore[assignment]
     """The current state of those that are ready; 1,000 ids at most."""
+    GetFileKeys: _aio.UnaryUnaryMultiCallable[_media_service_pb2.GetAttachmentsReq, _media_service_pb2.FileKeysRes]  # type: ignore[assignment]
+    """For an export: the storage keys of those that are ready and not hidden; 1,000 ids at most. The
+    caller checks who may have them.
+    """
 
 class MediaServicer(metaclass=_abc_1.ABCMeta):
     """Gives tweets and profiles their pictures. Ids are decimal strings."""
@@ -91,5 +99,15 @@ class MediaServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_media_service_pb2.AttachmentsRes, _abc.Awaitable[_media_service_pb2.AttachmentsRes]]:
         """The current state of those that are ready; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def GetFileKeys(
+        self,
+        request: _media_service_pb2.GetAttachmentsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_media_service_pb2.FileKeysRes, _abc.Awaitable[_media_service_pb2.FileKeysRes]]:
+        """For an export: the storage keys of those that are ready and not hidden; 1,000 ids at most. The
+        caller checks who may have them.
+        """
 
 def add_MediaServicer_to_server(servicer: MediaServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

@@ -1,7 +1,7 @@
 """Writes the tweets of a person's archive, each once.
 
-An imported tweet concerns nobody else: it mentions nobody, and answers or quotes only its author's
-tweets. It may be longer than a posted one.
+An imported tweet concerns nobody else: it mentions nobody, has no recipients, and answers or quotes
+only its author's tweets. It may be longer than a posted one.
 """
 
 import random
@@ -19,6 +19,7 @@ from common.errors import Invalid, Unavailable
 from common.ids import EPOCH, first_id_at, parse_id
 from common.text.invisible import is_invisible
 from common.text.storable import storable
+from grpc_services import recipients
 from grpc_services.attributes import attributes_of
 from grpc_services.clients import media
 from grpc_services.clients.imports import MAX_CONTENT, Imported, ImportedTweet
@@ -155,6 +156,7 @@ def _row(tweet: ImportedTweet, id: int, user_id: int, copies: str) -> Tweet:
         created_at=tweet.created_at,
         content=storable(tweet.content),
         visibility=tweet.visibility,
+        recipients=recipients.dump([]) if tweet.visibility == MENTIONED else None,
         media=copies,
         **_storable_attributes(tweet),
     )

@@ -22,6 +22,7 @@ from archives.models import Job
 from archives.services import pruning
 from archives.writing.parts import PARTS
 from archives.writing.tables import format_lines
+from common.chat_ids import chat_id_of
 from common.media_limits import MEGABYTE
 from media import selectors as of_media
 from operations.declaring import operations_of
@@ -56,6 +57,10 @@ def use_everything(owner: APIClient, alice: User, bob: User, bobs: APIClient) ->
     post(f"/tweet/{own}/pin")
     post("/tweet", content="well?", poll=poll)
     post("/tweet", content="@bob psst", visibility="mentioned")
+    post_picture(
+        bobs, make_picture(bob.id, alt=MARKUP), content=MARKUP, recipient_ids=[str(alice.id)]
+    )
+    owner.patch(f"/users/me/conversations/{chat_id_of([alice.id, bob.id])}", {"muted": True})
     post("/users/me/drafts", parts=[{"content": MARKUP, "poll": poll}])
     tomorrow = (timezone.now() + timedelta(days=1)).isoformat()
     post("/users/me/scheduled", parts=[{"content": "later"}], scheduled_at=tomorrow)

@@ -104,6 +104,7 @@ def test_a_superuser_opens_messages_with_a_reason_which_is_logged(
     page = desk.client.post(address, REASON).text
 
     assert all(text in page for text in TEXTS)
+    assert re.search(r"to\s+@bob", page)
     entry = LogEntry.objects.get()
     assert (entry.moderator, entry.user_id, entry.step) == ("root", author.id, "open_messages")
     assert entry.detail.startswith("Court order 12; messages shown: 2")

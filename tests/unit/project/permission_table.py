@@ -255,6 +255,7 @@ media_service.Media/GetOwnData         UNAUTHENTICATED  found  none   none      
 moderation_service.Moderation/FindReportedMedia UNAUTHENTICATED  none   none   none       none
 media_service.Media/Claim              UNAUTHENTICATED  found  invalid invalid   invalid
 media_service.Media/ImportUpload       UNAUTHENTICATED  invalid invalid invalid  invalid
+media_service.Media/GetFileKeys        UNAUTHENTICATED  found  found  found      found
 media_service.Media/GetAttachments                 UNAUTHENTICATED found found found found
 notification_service.Notification/GetUnread        UNAUTHENTICATED found none none none
 notification_service.Notification/ShowNotifications UNAUTHENTICATED none none none none
