@@ -49,7 +49,7 @@ def report(
     """Report a user to the moderators.
 
     They get a copy of the profile and the tweets. The user never learns who reported. A user who
-    blocks you can be reported, too, but without tweets.
+    blocks you can be reported, too, with the direct messages that you received from them.
     """
     sent = reporting.report(
         reporter_id=caller.viewer_id,

@@ -11,7 +11,7 @@ from grpc_services.mapping import Mapper
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EarlierVersion:
-    number: int  # 1 is the tweet as it was posted
+    number: int  # 1 is the oldest version that the viewer may read
     content: str
     content_warning: str
     poll_options: tuple[str, ...]
@@ -20,11 +20,13 @@ class EarlierVersion:
 EARLIER_VERSION = Mapper(EarlierVersion, pb.EarlierVersionStruct)
 
 
-def get_earlier_versions(tweet_ids: Collection[int]) -> dict[int, list[EarlierVersion]]:
-    """By tweet: its first ten and last ten, newest first. The caller checks who may see them."""
+def get_earlier_versions(
+    tweet_ids: Collection[int], *, viewer_id: int
+) -> dict[int, list[EarlierVersion]]:
+    """By tweet: the first ten and last ten that the viewer may read, newest first."""
     answers = call_batches(
         tweets.stub().GetEarlierVersions,
-        lambda ids: pb.GetEarlierVersionsReq(tweet_ids=map(str, ids)),
+        lambda ids: pb.GetEarlierVersionsReq(tweet_ids=map(str, ids), viewer_id=str(viewer_id)),
         tweet_ids,
         tweets.SERVICE,
     )

@@ -1,4 +1,7 @@
-"""Reports, with their copies of the profile and the tweets."""
+"""Reports, with their copies of the profile and the tweets.
+
+A report copies only those tweets and earlier versions that the reporter may read.
+"""
 
 import hashlib
 from collections.abc import Collection, Iterable, Sequence
@@ -14,7 +17,6 @@ from common.ids import created_at, first_id_at
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.versions import EarlierVersion, get_earlier_versions
-from hydration.visibility import People, audience_of
 from moderation import permissions
 from moderation.models import Report, ReportedMedia, Snapshot
 from moderation.services.cases import open_case, summarize
@@ -46,9 +48,9 @@ def report(
     user = accounts.find_user(user_id=user_id)
     if user is None:
         raise no_such("user")
-    relations = accounts.get_relations(viewer_id=reporter_id, user_ids=[user_id])
-    shown = _get_visible(tweet_ids, user_id, People(reporter_id, relations=relations))
-    versions = get_earlier_versions([tweet.id for tweet in shown if tweet.edited_at])
+    shown = _get_readable(tweet_ids, author_id=user_id, reporter_id=reporter_id)
+    edited_ids = [tweet.id for tweet in shown if tweet.edited_at]
+    versions = get_earlier_versions(edited_ids, viewer_id=reporter_id)
     snapshots = [copy_profile(user), *(_copy_tweet(one, versions.get(one.id, ())) for one in shown)]
 
     def write(id: int) -> Report:
@@ -108,19 +110,17 @@ def _check_limit(reporter_id: int) -> None:
         )
 
 
-def _get_visible(ids: Collection[int], author_id: int, people: People) -> list[tweets.Tweet]:
+def _get_readable(ids: Collection[int], *, author_id: int, reporter_id: int) -> list[tweets.Tweet]:
     """Gives one error for a missing, a hidden and another author's tweet."""
-    visible = [
+    readable = [
         tweet
-        for tweet in tweets.get_tweets(ids)
-        if tweet.user_id == author_id
-        and tweet.reposted_by_id is None
-        and people.may_see(audience_of(tweet), author_id=author_id)
+        for tweet in tweets.get_readable(ids, viewer_id=reporter_id)
+        if tweet.user_id == author_id and tweet.reposted_by_id is None
     ]
-    if len(visible) < len(ids):
+    if len(readable) < len(ids):
         problem = "must be tweets of this user that you can still see"
         raise NotFound("there is no such tweet", fields={"tweet_ids": [problem]})
-    return visible
+    return readable
 
 
 def copy_profile(user: accounts.User) -> Snapshot:

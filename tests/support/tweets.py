@@ -3,10 +3,12 @@
 import time
 from typing import Any
 
+from django.utils import timezone
+
 from accounts.models import User
 from deploy.local.conditions import wait_until
 from tests.support.factories import TweetFactory
-from tweets.models import Tweet
+from tweets.models import Tweet, TweetVersion
 
 
 def tick() -> None:
@@ -21,6 +23,20 @@ def write(author: User, content: str = "hello", **fields: Any) -> Tweet:
     tweet: Tweet = TweetFactory.create(user_id=author.id, content=content, **fields)
     tick()
     return tweet
+
+
+def edit_under_block(tweet_id: int, content: str) -> None:
+    """Writes the rows as the versions did that allowed it."""
+    row = Tweet.objects.get(id=tweet_id)
+    TweetVersion.objects.create(
+        tweet_id=row.id,
+        content=row.content,
+        mentions=row.mentions,
+        recipients=row.recipients,
+        written_at=row.edited_at or row.created_at,
+    )
+    tick()
+    Tweet.objects.filter(id=row.id).update(content=content, edited_at=timezone.now())
 
 
 def _millisecond() -> int:

@@ -24,7 +24,8 @@ from web.visitors import Request, remember_moderator
 
 _SUSPENDED = "/suspended"
 _COOKIE = "suspension"
-_OFFERED = 19  # with the tweet from whose menu the form was opened, as many as a report takes
+_OFFERED = 20  # as many tweets as a report takes
+_READ = 100  # the chats, and the messages of one, among which the form looks for the user's
 # The heading of each kind of action, and its consequence.
 _KINDS = {
     "warn": ("You were warned", "Your account works as before."),
@@ -96,14 +97,31 @@ def report(request: Request, name: str) -> HttpResponse:
 
 
 def _offer_tweets(user: Json, first: str) -> list[Json]:
-    """Under a block, only a message from whose menu the form was opened is left."""
-    found = tweets.list_of_user(user["id"], limit=_OFFERED)["tweets"] if user["id"] else []
+    """A block hides the user's tweets, but not the messages in the visitor's chats."""
+    found, name = [], user["username"].lower()
     if first:
         with suppress(NotFound):
-            found.insert(0, tweets.get_thread(first, limit=1)["tweet"])
-    name = user["username"].lower()
-    own = (one for one in found if one["author"] and one["author"]["username"].lower() == name)
-    return list({one["id"]: one for one in own}.values())
+            found.append(tweets.get_thread(first, limit=1)["tweet"])
+    chat_id = found[0].get("conversation_id") if found else None
+    is_hidden = not user["id"] or (user.get("relation") or {}).get("blocking")
+    if chat_id := chat_id or (is_hidden and _find_chat_id(name)):
+        with suppress(NotFound):
+            found += tweets.get_conversation(chat_id, limit=_READ)["tweets"]
+    if not is_hidden:
+        found += tweets.list_of_user(user["id"], limit=_OFFERED)["tweets"]
+    theirs = {one["id"]: one for one in found if _is_named(one["author"], name)}
+    return list(theirs.values())[:_OFFERED]
+
+
+def _find_chat_id(name: str) -> str | None:
+    """The visitor's most recent chat with this user."""
+    chats = tweets.list_conversations(limit=_READ)["conversations"]
+    shared = (one for one in chats if any(_is_named(user, name) for user in one["users"]))
+    return next((one["id"] for one in shared), None)
+
+
+def _is_named(user: Json | None, name: str) -> bool:
+    return user is not None and user["username"].lower() == name
 
 
 @form_page

@@ -5,7 +5,6 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-from django.utils import timezone
 
 from accounts import services as accounts
 from accounts.models import User
@@ -17,9 +16,10 @@ from tests.support.archive_samples import import_file
 from tests.support.factories import TweetFactory
 from tests.support.jobs import export
 from tests.support.timelines import Person
+from tests.support.tweets import edit_under_block
 from tests.support.uploads import make_picture, tiny_image
 from tests.unit.archives.test_export import lines
-from tweets.models import ChatTweet, Tweet, TweetVersion
+from tweets.models import ChatTweet, Tweet
 from tweets.selectors.own_data import OWN_DATA
 
 RECEIVED = "received_messages"
@@ -48,7 +48,7 @@ def test_received_messages_have_their_people_and_media_also_under_a_block(
     Media.objects.filter(id=removed.id).update(state=State.REMOVED)
     Person(bob).block(Person(alice))
     drain()
-    edit_as_before(edited, "after the block")
+    edit_under_block(edited, "after the block")
 
     archive = export(Person(alice).client)
 
@@ -61,14 +61,6 @@ def test_received_messages_have_their_people_and_media_also_under_a_block(
     everything = b"".join(map(archive.read, archive.namelist()))
     assert b"after the block" not in everything
     assert b"only for carol" not in everything
-
-
-def edit_as_before(tweet_id: int, content: str) -> None:
-    """Earlier versions allowed an edit under a block."""
-    row = Tweet.objects.get(id=tweet_id)
-    earlier = {"content": row.content, "recipients": row.recipients}
-    TweetVersion.objects.create(tweet_id=row.id, written_at=row.created_at, **earlier)
-    Tweet.objects.filter(id=row.id).update(content=content, edited_at=timezone.now())
 
 
 def test_a_suspended_author_leaves_no_message_and_no_empty_page(

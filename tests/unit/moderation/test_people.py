@@ -1,7 +1,9 @@
 """Reporters and the people concerned, in the API and on pages without scripts."""
 
+import re
 from functools import partial
 
+import pytest
 from django.test import Client
 
 from accounts import services as accounts
@@ -99,6 +101,31 @@ def test_a_blocked_person_finds_the_form_and_reports_by_username(author, reporte
     assert "No active account" in browser.post("/@nobody/report", form).text
     assert "Thank you" in browser.post("/@Alice/report", form, follow=True).text
     assert desk.queue() == [("alice", 1, 0)]
+
+
+@pytest.mark.parametrize("blocker", ["author", "reporter"])
+def test_the_form_offers_received_messages_under_a_block(
+    author, reporter, reader, bob, drain, blocker
+):
+    in_group = author.post("an insult", recipient_ids=[str(reporter.id), str(reader.id)])
+    threat = author.post("a threat", recipient_ids=[str(reporter.id)])
+    reporter.post("go away", recipient_ids=[str(author.id)])
+    of_carol = reader.post("hello", recipient_ids=[str(reporter.id)])
+    author.post("in public")
+    author.block(reporter) if blocker == "author" else reporter.block(author)
+    drain()
+    browser = browse(bob)
+
+    def offered(**query):
+        page = browser.get("/@Alice/report", query).text
+        return re.findall(r'name="tweet_ids" value="(\d+)"( checked)?', page)
+
+    assert offered() == [(str(threat), "")]
+    assert offered(tweet=in_group) == [(str(in_group), " checked")]
+    assert (str(of_carol), " checked") not in offered(tweet=of_carol)
+    form = {"key": "k", "reason": "abuse", "tweet_ids": [threat, in_group]}
+    assert "Thank you" in browser.post("/@Alice/report", form, follow=True).text
+    assert Snapshot.objects.filter(is_message=True).count() == 2
 
 
 def test_a_log_out_and_a_log_in_delete_the_cookies_of_the_previous_account(mona, bob):

@@ -3,6 +3,7 @@
 from datetime import timedelta
 from functools import partial
 
+import pytest
 from django.utils import timezone
 
 from accounts import services as accounts
@@ -17,6 +18,7 @@ from moderation.services.pruning import prune_reports
 from tests.support.factories import UserFactory
 from tests.support.moderation import Desk, report
 from tests.support.races import at_once, kinds
+from tests.support.tweets import edit_under_block
 from tests.support.uploads import loads, make_picture, post_picture, stored_keys
 from tweets.models import SensitiveMark, TweetVersion
 
@@ -112,6 +114,36 @@ def test_a_block_keeps_only_the_tweets_out_of_a_report(author, reporter, desk):
     all_tweets = f"/admin/tweets/tweet/?q={author.id}"
     assert all_tweets in desk.read()
     assert "a threat" in desk.client.get(all_tweets).text
+
+
+@pytest.mark.parametrize("blocker", ["author", "reporter"])
+def test_a_message_is_reported_as_it_was_before_a_block(
+    author, reporter, reader, desk, drain, blocker
+):
+    message = author.post("a threat", recipient_ids=[str(reporter.id)])
+    author.edit(message, "a worse threat")
+    author.block(reporter) if blocker == "author" else reporter.block(author)
+    drain()
+    edit_under_block(message, "kittens")
+
+    assert report(reader, author, message).status_code == 404
+    assert report(reporter, author, message).status_code == 200
+
+    copy = Snapshot.objects.get(tweet_id=message)
+    assert (copy.text, copy.is_message) == ("a worse threat\n\nBefore edit 1:\na threat", True)
+    assert "a worse threat" in desk.read()
+
+
+def test_a_report_copies_nothing_that_the_reporter_cannot_read(author, reporter, reader):
+    parent = reader.post("@alice the parent", visibility="mentioned")
+    message = author.reply(parent, "only for carol")
+    author.edit(message, "@bob a threat")
+    author.edit(message, "@bob kittens")
+
+    assert report(reporter, author, message).status_code == 200
+
+    copy = Snapshot.objects.get(tweet_id=message)
+    assert copy.text == "@bob kittens\n\nBefore edit 1:\n@bob a threat"
 
 
 def test_deleted_accounts_leave_reports_for_their_time_and_then_the_log(
