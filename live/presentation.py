@@ -190,9 +190,15 @@ def _count_unread(matched: Sequence[Matched]) -> dict[tuple[EventId, Subscriber]
     }
     numbers = notifications.get_unread({subscriber.viewer_id for subscriber in last})
     return {
-        (id, subscriber): _dump(unread=numbers[subscriber.viewer_id])
+        (id, subscriber): _show_unread(numbers[subscriber.viewer_id])
         for subscriber, id in last.items()
     }
+
+
+def _show_unread(unread: notifications.Unread) -> bytes:
+    if unread.messages:
+        return _dump(unread=unread.total, messages=unread.messages)
+    return _dump(unread=unread.total)
 
 
 def _load_asking(matched: Sequence[Matched]) -> dict[Pair, Json]:

@@ -16,7 +16,7 @@ from messaging.codec import decode
 from messaging.models import OutboxEvent
 from notifications import selectors
 from notifications.announcing import announce_unread
-from notifications.expected import BATCH, NO_SUBJECT, Key, expected_states, keys_of
+from notifications.expected import BATCH, NO_SUBJECT, Key, find_expected, keys_of
 from notifications.models import Group, Inbox, Notification, State
 
 _SHOWN = Notification.objects.filter(state=State.SHOWN).order_by()
@@ -47,16 +47,22 @@ def find_wrong(keys: Collection[Key]) -> dict[Key, str]:
 
     A dropped notification is never wrong while its reason exists.
     """
-    expected = expected_states(keys)
+    expected, chat_ids = find_expected(keys)
     stored = selectors.find_rows(keys, selectors.find_groups(keys))
     missing = expected.keys() - stored.keys()
     deleted = accounts.find_deleted({key.user_id for key in missing})
     found = {key: "no" for key in missing if key.user_id not in deleted}
+    unmarked = selectors.read_in_chats().filter(id__in=[row.id for row in stored.values()])
+    unmarked_ids = set(unmarked.values_list("id", flat=True))
     for key, row in stored.items():
         if key not in expected:
             found[key] = "a surplus"
         elif row.state not in (expected[key], State.DROPPED):
             found[key] = f"a wrongly {State(row.state).label.lower()}"
+        elif row.chat_id not in (None, chat_ids.get(key)):
+            found[key] = "a misfiled"
+        elif row.id in unmarked_ids:
+            found[key] = "a wrongly unread"
     return found
 
 

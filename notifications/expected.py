@@ -13,9 +13,9 @@ from hydration.audiences import load_for_viewers
 from hydration.filters import find_filters
 from hydration.visibility import People, audience_of
 from messaging.events import TweetCreated
-from notifications.models import State
+from notifications.models import ADDRESSED, NO_CHAT, State
 
-# Keys that one call of `expected_states` takes, because RPCs take as many.
+# Keys that one call of `find_expected` takes, because RPCs take as many.
 BATCH = 1000
 
 REACTIONS: tuple[ReactionKind, ...] = ("like", "repost")
@@ -56,6 +56,11 @@ class Key(NamedTuple):
         return self.subject_id, self.actor_id
 
 
+class Expected(NamedTuple):
+    states: dict[Key, State]  # of the notifications that should exist
+    chat_ids: dict[Key, int]  # see `Notification.chat_id`
+
+
 def keys_of(tweet: Tweet | TweetCreated) -> list[Key]:
     """The notifications of a tweet: one for each person, of the most specific kind."""
     people = {*tweet.mentioned_ids, tweet.parent_user_id, tweet.quote_user_id}
@@ -67,21 +72,38 @@ def keys_of(tweet: Tweet | TweetCreated) -> list[Key]:
 
 
 def find_muted(keys: Collection[Key]) -> list[Key]:
-    """Those about a tweet whose thread the recipient muted."""
+    """Those about a tweet whose thread or chat the recipient muted."""
     pairs = {(key.subject_id, key.user_id) for key in keys if key.kind in ABOUT_TWEETS}
     found = tweets.find_thread_mutes([ThreadMute(*pair) for pair in pairs])
     muted = {(mute.tweet_id, mute.user_id) for mute in found}
     return [key for key in keys if (key.subject_id, key.user_id) in muted] if muted else []
 
 
-def expected_states(keys: Collection[Key]) -> dict[Key, State]:
-    """The states of those among the keys whose notifications should exist."""
+def find_expected(keys: Collection[Key]) -> Expected:
+    found = _find_tweets(keys)
+    return Expected(_find_states(keys, found), _chat_ids_of(keys, found))
+
+
+def find_chat_ids(keys: Collection[Key]) -> dict[Key, int]:
+    """As those of `find_expected`, without a call to accounts."""
+    return _chat_ids_of(keys, _find_tweets(keys))
+
+
+def _find_tweets(keys: Collection[Key]) -> dict[int, Tweet]:
+    posts = {key.subject_id for key in keys if key.kind in POSTS}
+    return {tweet.id: tweet for tweet in tweets.get_tweets(posts)}
+
+
+def _chat_ids_of(keys: Collection[Key], found: Mapping[int, Tweet]) -> dict[Key, int]:
+    chat_ids = {id: tweet.chat_id for id, tweet in found.items()}
+    return {key: chat_ids.get(key.subject_id) or NO_CHAT for key in keys if key.kind in ADDRESSED}
+
+
+def _find_states(keys: Collection[Key], found: Mapping[int, Tweet]) -> dict[Key, State]:
     are_reactions = all(key.kind in REACTIONS for key in keys)
     relations = accounts.find_relations(
         {key.people for key in keys}, facts=_HIDING if are_reactions else ()
     )
-    posts = {key.subject_id for key in keys if key.kind in POSTS}
-    found = {tweet.id: tweet for tweet in tweets.get_tweets(posts)}
     reasoned = _find_reactions(keys)
     if not are_reactions:
         reasoned = chain(

@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from common.ids import first_id_at
 from common.observability.metrics import NOTIFICATION_LAG
 from messaging.events import (
+    ChatRead,
     DraftFailed,
     DraftFailureCleared,
     EditSliced,
@@ -76,6 +77,13 @@ def notify_of_polls(events: Sequence[PollEnded] | Sequence[PollSliced]) -> None:
     for event in events:
         after_id = event.after_id if isinstance(event, PollSliced) else 0
         services.notify_of_poll(event.tweet_id, author_id=event.author_id, after_id=after_id)
+
+
+def mark_chats_read(events: Sequence[ChatRead]) -> None:
+    ascending = sorted(events, key=lambda event: event.up_to)
+    newest = {(event.user_id, event.chat_id): event.up_to for event in ascending}
+    for (user_id, chat_id), up_to in newest.items():
+        services.mark_chat_read(user_id=user_id, chat_id=chat_id, up_to=up_to)
 
 
 def refresh_drafts(events: Sequence[DraftFailed] | Sequence[DraftFailureCleared]) -> None:
@@ -207,6 +215,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.unliked": refresh_likes,
     "tweet.reposted": refresh_reposts,
     "tweet.unreposted": refresh_reposts,
+    "chat.read": mark_chats_read,
     "draft.failed": refresh_drafts,
     "draft.failure_cleared": refresh_drafts,
     "user.followed": refresh_follows,

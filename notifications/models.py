@@ -13,6 +13,9 @@ from django.db.models import Q
 from grpc_services.words import NotificationKind as Kind
 
 KINDS: tuple[Kind, ...] = get_args(Kind)
+# The kinds of a tweet that addresses the recipient. Those of a direct message have a chat.
+ADDRESSED: tuple[Kind, ...] = ("mention", "reply", "quote")
+NO_CHAT = 0
 
 
 class InboxQuerySet(models.QuerySet["Inbox"]):
@@ -104,6 +107,9 @@ class Notification(models.Model):
     state = models.SmallIntegerField(choices=State.choices, default=State.SHOWN)
     # marked as read by its own id; those up to `Inbox.read_up_to` are read without this mark
     marked_read = models.BooleanField(default=False, db_default=False)
+    # For the kinds `ADDRESSED`, the chat of a direct message, or `NO_CHAT`. Older versions write
+    # null, which `services.file_in_chats` replaces. Other kinds keep null.
+    chat_id = models.BigIntegerField(null=True)
 
     class Meta:
         constraints: ClassVar = [
@@ -122,7 +128,44 @@ class Notification(models.Model):
                 name="notifications_newest_of_group",
             ),
             models.Index(fields=["actor_id", "user_id", "id"], name="notifications_by_actor"),
+            models.Index(
+                fields=["user_id", "chat_id", "id"],
+                condition=Q(state=State.SHOWN, marked_read=False, chat_id__gt=NO_CHAT),
+                name="notifications_unread_messages",
+            ),
+            # so that a list without messages reads none of them
+            models.Index(
+                fields=["user_id", "kind", "-id"],
+                condition=Q(state=State.SHOWN, kind__in=ADDRESSED)
+                & (Q(chat_id=NO_CHAT) | Q(chat_id__isnull=True)),
+                name="notifications_outside_chats",
+            ),
+            models.Index(
+                fields=["user_id", "-id"],
+                condition=Q(kind__in=ADDRESSED, chat_id__isnull=True),
+                name="notifications_unfiled",
+            ),
         ]
 
     def __str__(self) -> str:
         return f"{self.kind} by {self.actor_id}, to {self.user_id}"
+
+
+class ReadChat(models.Model):
+    """A recipient has read a chat. The notification of a message may be written after that."""
+
+    id = models.BigAutoField(primary_key=True)
+    user_id = models.BigIntegerField()
+    chat_id = models.BigIntegerField()
+    # the newest message that is read
+    up_to = models.BigIntegerField(db_index=True)
+
+    class Meta:
+        constraints: ClassVar = [
+            models.UniqueConstraint(
+                fields=["user_id", "chat_id"], name="notifications_readchat_once"
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.user_id} has read {self.chat_id} up to {self.up_to}"

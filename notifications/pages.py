@@ -23,7 +23,13 @@ _MOST = 300
 
 
 def read_page(
-    user_id: int, *, kinds: Collection[Kind], grouped: bool, cursor: int | None, limit: int
+    user_id: int,
+    *,
+    kinds: Collection[Kind],
+    grouped: bool,
+    with_messages: bool,
+    cursor: int | None,
+    limit: int,
 ) -> Page[bytes]:
     """The JSON of the next items. A page is short only at the end of the list.
 
@@ -34,7 +40,12 @@ def read_page(
     asked = limit + 1
     for _ in range(_ROUNDS):
         items = selectors.list_items(
-            user_id, kinds=kinds, grouped=grouped, before_id=cursor, limit=asked
+            user_id,
+            kinds=kinds,
+            grouped=grouped,
+            with_messages=with_messages,
+            before_id=cursor,
+            limit=asked,
         )
         visible = _show(items, user_id, read_up_to)
         for item in items:

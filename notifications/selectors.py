@@ -3,14 +3,14 @@
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple, cast
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from common.db import execute, execute_with_values
 from common.ids import MAX_ID
 from grpc_services.clients.accounts import Pair
-from grpc_services.clients.notifications import Kind
+from grpc_services.clients.notifications import Kind, Unread
 from notifications.expected import ABOUT_TWEETS, POSTS, GroupKey, Key
-from notifications.models import KINDS, Inbox, Notification, State
+from notifications.models import ADDRESSED, KINDS, NO_CHAT, Inbox, Notification, ReadChat, State
 
 _FIND_GROUPS = """
 WITH asked (user_id, kind, subject_id) AS ({rows})
@@ -21,7 +21,8 @@ JOIN notifications_group own ON own.subject_id = asked.subject_id
 """
 _FIND_ROWS = """
 WITH asked (group_id, actor_id) AS ({rows})
-SELECT asked.actor_id, stored.id, stored.group_id, stored.user_id, stored.state, stored.marked_read
+SELECT asked.actor_id, stored.id, stored.group_id, stored.user_id, stored.state, stored.marked_read,
+    stored.chat_id
 FROM asked
 JOIN notifications_notification stored
     ON stored.group_id = asked.group_id AND stored.actor_id = asked.actor_id
@@ -41,6 +42,12 @@ _OF_KIND = """SELECT * FROM (
     SELECT * FROM {table} WHERE user_id = %s AND kind = %s AND {id} < %s{condition}
     ORDER BY {id} DESC LIMIT %s
 ) of_kind"""
+# The rest of the condition of the index `notifications_outside_chats`.
+_OUTSIDE_CHATS = " AND kind IN ('mention', 'reply', 'quote') AND (chat_id = 0 OR chat_id IS NULL)"
+# A group of these kinds has one notification, so that index finds the groups, too.
+_GROUPS_OF = (
+    "SELECT own.* FROM ({}) single JOIN notifications_group own ON own.id = single.group_id"
+)
 _SINGLE = """
 SELECT listed.id, listed.kind, own.subject_id, 1, listed.marked_read, listed.actor_id
 FROM ({listed} ORDER BY id DESC LIMIT %s) listed
@@ -57,7 +64,15 @@ SELECT newest_id, kind, subject_id, num_shown,
 FROM ({listed} ORDER BY newest_id DESC LIMIT %s) listed
 ORDER BY newest_id DESC
 """
-_UNREAD = "SELECT user_id, num_unread FROM notifications_inbox WHERE user_id IN ({})"
+# A counter of messages would be wrong after an older version has marked or deleted some.
+_UNREAD = """
+SELECT user_id, num_unread, CASE WHEN num_unread = 0 THEN 0 ELSE (
+    SELECT count(*) FROM notifications_notification
+    WHERE user_id = inbox.user_id AND id > inbox.read_up_to
+        AND chat_id > 0 AND NOT marked_read AND state = 0
+) END
+FROM notifications_inbox inbox WHERE user_id IN ({})
+"""
 # The newest actors that an item names.
 NAMED = 3
 
@@ -73,6 +88,7 @@ class Row(NamedTuple):
     user_id: int
     state: int
     marked_read: bool = False
+    chat_id: int | None = None
 
 
 class Item(NamedTuple):
@@ -131,7 +147,7 @@ def find_about(tweet_ids: Collection[int], *, limit: int) -> list[Key]:
 
 def find_addressed(tweet_ids: Collection[int]) -> list[Key]:
     """The notifications of those whom the tweets mention, answer or quote."""
-    groups = Q(group__subject_id__in=tweet_ids, group__kind__in=("mention", "reply", "quote"))
+    groups = Q(group__subject_id__in=tweet_ids, group__kind__in=ADDRESSED)
     return [Key(*row) for row in Notification.objects.filter(groups).values_list(*_KEY)]
 
 
@@ -159,15 +175,36 @@ def find_caused(
     return [(id, Key(*key)) for id, *key in found]
 
 
-def get_unread(user_ids: Collection[int]) -> dict[int, int]:
-    """The number of unread notifications by user, without users who never had any.
+def find_unfiled(*, user_id: int | None, limit: int) -> list[Key]:
+    """Some notifications whose chat is not known, of this recipient or of any."""
+    rows = Notification.objects.filter(kind__in=ADDRESSED, chat_id__isnull=True)
+    if user_id is not None:
+        rows = rows.filter(user_id=user_id)
+    return [Key(*row) for row in rows.order_by("user_id", "-id").values_list(*_KEY)[:limit]]
+
+
+def read_in_chats() -> QuerySet[Notification]:
+    """The notifications that lack their mark, although their message was read in its chat."""
+    is_read = ReadChat.objects.filter(
+        user_id=OuterRef("user_id"),
+        chat_id=OuterRef("chat_id"),
+        up_to__gte=OuterRef("group__subject_id"),
+    )
+    return Notification.objects.filter(
+        Exists(is_read), state=State.SHOWN, marked_read=False, chat_id__gt=NO_CHAT
+    )
+
+
+def count_unread(user_ids: Collection[int]) -> dict[int, Unread]:
+    """By user, without users who never had any notification.
 
     Every page asks for it, and Django's ORM would take four times as long.
     """
     if not user_ids:
         return {}
     places = ", ".join(["%s"] * len(user_ids))
-    return dict(execute("notifications", _UNREAD.format(places), list(user_ids)))
+    rows = execute("notifications", _UNREAD.format(places), list(user_ids))
+    return {user_id: Unread(total, messages) for user_id, total, messages in rows}
 
 
 def find_read_up_to(user_ids: Collection[int]) -> dict[int, int]:
@@ -191,16 +228,14 @@ def list_items(
     *,
     kinds: Collection[Kind] = KINDS,
     grouped: bool = False,
+    with_messages: bool = True,
     before_id: int | None = None,
     limit: int,
 ) -> list[Item]:
     """The newest first, in one query."""
-    table, id, condition = (
-        ("group", "newest_id", "") if grouped else ("notification", "id", " AND state = 0")
-    )
-    of_kind = _OF_KIND.format(table=f"notifications_{table}", id=id, condition=condition)
+    of_kinds = (_select_newest(kind, grouped, with_messages) for kind in kinds)
     statement = (_GROUPED if grouped else _SINGLE).format(
-        listed=" UNION ALL ".join([of_kind] * len(kinds)),
+        listed=" UNION ALL ".join(of_kinds),
         actors=", ".join(_ACTOR.format(position=position) for position in range(NAMED)),
     )
     before = before_id or MAX_ID
@@ -217,3 +252,13 @@ def list_items(
         )
         for newest_id, kind, subject_id, num_actors, marked, *actors in rows
     ]
+
+
+def _select_newest(kind: Kind, grouped: bool, with_messages: bool) -> str:
+    single = {"table": "notifications_notification", "id": "id"}
+    if kind in ADDRESSED and not with_messages:
+        rows = _OF_KIND.format(**single, condition=f" AND state = 0{_OUTSIDE_CHATS}")
+        return _GROUPS_OF.format(rows) if grouped else rows
+    if grouped:
+        return _OF_KIND.format(table="notifications_group", id="newest_id", condition="")
+    return _OF_KIND.format(**single, condition=" AND state = 0")

@@ -45,7 +45,15 @@ class GroupedQuery(serializers.Serializer[Any]):
     )
 
 
-class ListQuery(GroupedQuery, PageQuery):
+class MessagesQuery(serializers.Serializer[Any]):
+    messages = OptionField(
+        ["true", "false"],
+        default="true",
+        help_text="`false` leaves out the notifications of direct messages",
+    )
+
+
+class ListQuery(GroupedQuery, MessagesQuery, PageQuery):
     kinds = KindsField(required=False, default="")
 
 

@@ -11,12 +11,12 @@ from notifications.pages import show_to_recipients
 
 class NotificationServicer(Base):
     def GetUnread(self, request: pb.GetUnreadReq, context: grpc.ServicerContext) -> pb.GetUnreadRes:
-        unread = selectors.get_unread(read_ids("user_ids", request.user_ids))
+        unread = selectors.count_unread(read_ids("user_ids", request.user_ids))
         return pb.GetUnreadRes(
             unread=[
-                pb.UnreadStruct(user_id=str(id), num_unread=number)
-                for id, number in unread.items()
-                if number
+                pb.UnreadStruct(user_id=str(id), num_unread=total, num_messages=messages)
+                for id, (total, messages) in unread.items()
+                if total
             ]
         )
 

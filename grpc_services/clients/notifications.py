@@ -2,6 +2,7 @@
 
 from collections.abc import Collection
 from functools import cache
+from typing import NamedTuple
 
 from grpc_services.channels import channel
 from grpc_services.clients.calls import call_batches
@@ -14,13 +15,23 @@ SERVICE = "notifications"
 Kind = NotificationKind
 
 
-def get_unread(user_ids: Collection[int]) -> dict[int, int]:
-    """The numbers of unread notifications."""
+class Unread(NamedTuple):
+    """The numbers of a user's unread notifications."""
+
+    total: int = 0
+    messages: int = 0  # those among them that are of direct messages
+
+
+def get_unread(user_ids: Collection[int]) -> dict[int, Unread]:
     answers = call_batches(
         stub().GetUnread, lambda ids: pb.GetUnreadReq(user_ids=map(str, ids)), user_ids, SERVICE
     )
-    unread = {int(one.user_id): one.num_unread for answer in answers for one in answer.unread}
-    return dict.fromkeys(user_ids, 0) | unread
+    unread = {
+        int(one.user_id): Unread(one.num_unread, one.num_messages)
+        for answer in answers
+        for one in answer.unread
+    }
+    return dict.fromkeys(user_ids, Unread()) | unread
 
 
 def show_notifications(ids: Collection[int]) -> dict[int, bytes]:

@@ -24,7 +24,7 @@ _sym_db = _symbol_database.Default()
 
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n2grpc_services/generated/notification_service.proto\x12\x14notification_service\" \n\x0cGetUnreadReq\x12\x10\n\x08user_ids\x18\x01 \x03(\t\"3\n\x0cUnreadStruct\x12\x0f\n\x07user_id\x18\x01 \x01(\t\x12\x12\n\nnum_unread\x18\x02 \x01(\x03\"B\n\x0cGetUnreadRes\x12\x32\n\x06unread\x18\x01 \x03(\x0b\x32\".notification_service.UnreadStruct\"#\n\x14ShowNotificationsReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\"-\n\x11ShownNotification\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0c\n\x04json\x18\x02 \x01(\x0c\"V\n\x14ShowNotificationsRes\x12>\n\rnotifications\x18\x01 \x03(\x0b\x32\'.notification_service.ShownNotification2\xd0\x01\n\x0cNotification\x12S\n\tGetUnread\x12\".notification_service.GetUnreadReq\x1a\".notification_service.GetUnreadRes\x12k\n\x11ShowNotifications\x12*.notification_service.ShowNotificationsReq\x1a*.notification_service.ShowNotificationsResb\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n2grpc_services/generated/notification_service.proto\x12\x14notification_service\" \n\x0cGetUnreadReq\x12\x10\n\x08user_ids\x18\x01 \x03(\t\"I\n\x0cUnreadStruct\x12\x0f\n\x07user_id\x18\x01 \x01(\t\x12\x12\n\nnum_unread\x18\x02 \x01(\x03\x12\x14\n\x0cnum_messages\x18\x03 \x01(\x03\"B\n\x0cGetUnreadRes\x12\x32\n\x06unread\x18\x01 \x03(\x0b\x32\".notification_service.UnreadStruct\"#\n\x14ShowNotificationsReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\"-\n\x11ShownNotification\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0c\n\x04json\x18\x02 \x01(\x0c\"V\n\x14ShowNotificationsRes\x12>\n\rnotifications\x18\x01 \x03(\x0b\x32\'.notification_service.ShownNotification2\xd0\x01\n\x0cNotification\x12S\n\tGetUnread\x12\".notification_service.GetUnreadReq\x1a\".notification_service.GetUnreadRes\x12k\n\x11ShowNotifications\x12*.notification_service.ShowNotificationsReq\x1a*.notification_service.ShowNotificationsResb\x06proto3')
 
 _globals = globals()
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, _globals)
@@ -34,15 +34,15 @@ if not _descriptor._USE_C_DESCRIPTORS:
   _globals['_GETUNREADREQ']._serialized_start=76
   _globals['_GETUNREADREQ']._serialized_end=108
   _globals['_UNREADSTRUCT']._serialized_start=110
-  _globals['_UNREADSTRUCT']._serialized_end=161
-  _globals['_GETUNREADRES']._serialized_start=163
-  _globals['_GETUNREADRES']._serialized_end=229
-  _globals['_SHOWNOTIFICATIONSREQ']._serialized_start=231
-  _globals['_SHOWNOTIFICATIONSREQ']._serialized_end=266
-  _globals['_SHOWNNOTIFICATION']._serialized_start=268
-  _globals['_SHOWNNOTIFICATION']._serialized_end=313
-  _globals['_SHOWNOTIFICATIONSRES']._serialized_start=315
-  _globals['_SHOWNOTIFICATIONSRES']._serialized_end=401
-  _globals['_NOTIFICATION']._serialized_start=404
-  _globals['_NOTIFICATION']._serialized_end=612
+  _globals['_UNREADSTRUCT']._serialized_end=183
+  _globals['_GETUNREADRES']._serialized_start=185
+  _globals['_GETUNREADRES']._serialized_end=251
+  _globals['_SHOWNOTIFICATIONSREQ']._serialized_start=253
+  _globals['_SHOWNOTIFICATIONSREQ']._serialized_end=288
+  _globals['_SHOWNNOTIFICATION']._serialized_start=290
+  _globals['_SHOWNNOTIFICATION']._serialized_end=335
+  _globals['_SHOWNOTIFICATIONSRES']._serialized_start=337
+  _globals['_SHOWNOTIFICATIONSRES']._serialized_end=423
+  _globals['_NOTIFICATION']._serialized_start=426
+  _globals['_NOTIFICATION']._serialized_end=634
 # @@protoc_insertion_point(module_scope)

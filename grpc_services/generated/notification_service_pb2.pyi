@@ -44,17 +44,21 @@ class UnreadStruct(_message.Message):
 
     USER_ID_FIELD_NUMBER: _builtins.int
     NUM_UNREAD_FIELD_NUMBER: _builtins.int
+    NUM_MESSAGES_FIELD_NUMBER: _builtins.int
     user_id: _builtins.str
     num_unread: _builtins.int
+    num_messages: _builtins.int
+    """Those among them that are of direct messages."""
     def __init__(
         self,
         *,
         user_id: _builtins.str = ...,
         num_unread: _builtins.int = ...,
+        num_messages: _builtins.int = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["num_unread", b"num_unread", "user_id", b"user_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["num_messages", b"num_messages", "num_unread", b"num_unread", "user_id", b"user_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

@@ -4,10 +4,10 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from common.db import atomic
+from common.db import atomic, prune
 from common.ids import first_id_at
 from notifications.announcing import announce_unread
-from notifications.models import Notification
+from notifications.models import Notification, ReadChat
 from notifications.selectors import Row
 from notifications.services.writing import Changes
 
@@ -28,3 +28,8 @@ def prune_notifications() -> int:
         changes.save()
     announce_unread(set(found.values()))
     return len(found)
+
+
+def prune_read_chats() -> int:
+    """Deletes a batch of marks whose messages are older than `KEPT`. Returns their number."""
+    return prune(ReadChat.objects.filter(up_to__lt=first_id_at(timezone.now() - KEPT)), by="up_to")

@@ -15,7 +15,7 @@ from messaging.events import EditSliced, Event, FilteringSliced, NotificationsSl
 from messaging.outbox import publish
 from notifications import selectors
 from notifications.expected import ABOUT_TWEETS, BATCH, Key
-from notifications.models import Group, Inbox, Notification
+from notifications.models import Group, Inbox, Notification, ReadChat
 from notifications.selectors import Row
 from notifications.services.writing import Changes, refresh
 
@@ -69,6 +69,7 @@ def delete_received(user_id: int) -> None:
             changes.delete([Row(*row) for row in found])
             changes.save()
             if len(found) < BATCH:
+                ReadChat.objects.filter(user_id=user_id).delete()
                 Inbox.objects.filter(user_id=user_id).delete()
                 return
     _publish(NotificationsSliced(user_id=user_id, at=timezone.now()))

@@ -3,23 +3,29 @@
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, QuerySet
 
 from common.batches import batched
 from common.db import atomic, execute_with_values
 from common.ids import new_id, new_ids
 from grpc_services.clients import accounts
 from notifications.announcing import announce
-from notifications.expected import BATCH, GroupKey, Key, expected_states, find_muted
+from notifications.expected import BATCH, GroupKey, Key, find_expected, find_muted
 from notifications.models import Group, Inbox, Notification, State
-from notifications.selectors import Row, find_groups, find_rows
+from notifications.selectors import Row, find_groups, find_rows, read_in_chats
 
+# -1 stands for a null `chat_id`, because PostgreSQL finds no type for a column of nulls.
 _INSERT = """
-WITH new (id, group_id, actor_id, state) AS ({rows})
-INSERT INTO notifications_notification (id, group_id, actor_id, state, user_id, kind)
-SELECT new.id, group_id, actor_id, state, user_id, kind
+WITH new (id, group_id, actor_id, state, chat_id) AS ({rows})
+INSERT INTO notifications_notification (id, group_id, actor_id, state, chat_id, user_id, kind)
+SELECT new.id, group_id, actor_id, state, NULLIF(chat_id, -1), user_id, kind
 FROM new JOIN notifications_group own ON own.id = group_id
 WHERE true ON CONFLICT DO NOTHING RETURNING id
+"""
+_UPDATE_CHATS = """
+WITH change (id, chat_id) AS ({rows})
+UPDATE notifications_notification SET chat_id = change.chat_id
+FROM change WHERE notifications_notification.id = change.id
 """
 _UPDATE_GROUPS = """
 WITH change (id, shown) AS ({rows})
@@ -47,29 +53,31 @@ def refresh(keys: Iterable[Key], *, dropped: Collection[Key] = ()) -> None:
     for batch in batched(by_recipient, BATCH):
         silenced = {*find_muted(batch), *dropped}
         written = None
-        while (states := expected_states(batch)) != written:
-            silent = dict.fromkeys(silenced & states.keys(), State.DROPPED)
-            _write(batch, states | silent)
-            written = states
+        while (expected := find_expected(batch)) != written:
+            silent = dict.fromkeys(silenced & expected.states.keys(), State.DROPPED)
+            _write(batch, expected.states | silent, expected.chat_ids)
+            written = expected
         announce(batch)
 
 
-def _write(keys: Collection[Key], states: Mapping[Key, State]) -> None:
+def _write(keys: Collection[Key], states: Mapping[Key, State], chat_ids: Mapping[Key, int]) -> None:
     """Gives each notification its state, and deletes those without one. Dropped ones stay so."""
-    _create_inboxes({key.user_id for key in states})
+    create_inboxes({key.user_id for key in states})
     with atomic("notifications"):
         changes = Changes({key.user_id for key in keys})
         wanted = {key: state for key, state in states.items() if key.user_id in changes.inboxes}
         groups = find_groups(keys)
-        existing = changes.insert(wanted, groups)
+        existing = changes.insert(wanted, groups, chat_ids)
         for state in (State.SHOWN, State.HIDDEN, State.DROPPED):
             changes.update([row for key, row in existing.items() if wanted[key] == state], state)
         gone = [key for key in keys if key not in states]
         changes.delete(list(find_rows(gone, groups).values()))
+        changes.file(existing, chat_ids)
+        changes.mark_read_in_chats(key for key in wanted if chat_ids.get(key))
         changes.save()
 
 
-def _create_inboxes(user_ids: Collection[int]) -> None:
+def create_inboxes(user_ids: Collection[int]) -> None:
     """For accounts that exist. Without an inbox, a recipient gets nothing.
 
     In a transaction of its own, so that a writer holds no new row while it waits for others.
@@ -87,7 +95,12 @@ class Changes:
         self.inboxes = Inbox.objects.lock(user_ids)
         self._shown: Counter[int] = Counter()  # how many more are shown, by group
 
-    def insert(self, wanted: Mapping[Key, State], groups: Mapping[GroupKey, int]) -> dict[Key, Row]:
+    def insert(
+        self,
+        wanted: Mapping[Key, State],
+        groups: Mapping[GroupKey, int],
+        chat_ids: Mapping[Key, int],
+    ) -> dict[Key, Row]:
         """Creates the notifications that do not exist, and returns the others.
 
         Each recipient's notifications get ascending ids.
@@ -102,7 +115,10 @@ class Changes:
                 if id <= inbox.newest_id:  # the clock of another worker was ahead
                     id = new_id(after=inbox.newest_id)
                 ids[key] = inbox.newest_id = id
-            values = [(ids[key], groups[key.group], key.actor_id, int(left[key])) for key in left]
+            values = [
+                (ids[key], groups[key.group], key.actor_id, int(left[key]), chat_ids.get(key, -1))
+                for key in left
+            ]
             inserted = {id for (id,) in execute_with_values("notifications", _INSERT, values)}
             for key, id in ids.items():
                 if id in inserted:
@@ -131,6 +147,29 @@ class Changes:
         left = Notification.objects.filter(group=OuterRef("pk"))
         groups = Group.objects.filter(id__in={row.group_id for row in rows})
         groups.exclude(Exists(left)).delete()
+
+    def file(self, rows: Mapping[Key, Row], chat_ids: Mapping[Key, int]) -> None:
+        """Stores their chats. An edit of its mentions moves a message to another chat."""
+        moved = [
+            (row.id, chat_ids[key]) for key, row in rows.items() if row.chat_id != chat_ids.get(key)
+        ]
+        execute_with_values("notifications", _UPDATE_CHATS, moved)
+
+    def mark_read_in_chats(self, keys: Iterable[Key]) -> None:
+        """Marks those of the notifications whose message was read in its chat."""
+        if asked := list(keys):
+            ids = [row.id for row in find_rows(asked, find_groups(asked)).values()]
+            self.mark_read(read_in_chats().filter(id__in=ids))
+
+    def mark_read(self, unmarked: QuerySet[Notification]) -> int:
+        """For shown notifications. Returns their number."""
+        found = unmarked.values_list("id", "group_id", "user_id", "state")
+        rows = [Row(*row) for row in found]
+        Notification.objects.filter(id__in=[row.id for row in rows]).update(marked_read=True)
+        for row in rows:
+            self._count(row, -1)
+            self._count(row._replace(marked_read=True), 1)
+        return len(rows)
 
     def save(self) -> None:
         """Updates what counts the changed notifications."""

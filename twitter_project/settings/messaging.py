@@ -43,13 +43,17 @@ PRUNES: dict[str, list[str]] = {
         "accounts.services.prune_mails",
     ],
     "tweets": ["tweets.services.prune_idempotency_keys"],
-    "notifications": ["notifications.services.prune_notifications"],
+    "notifications": [
+        "notifications.services.prune_notifications",
+        "notifications.services.prune_read_chats",
+    ],
     "moderation": ["moderation.services.pruning.prune_reports"],
     "web": ["web.visitors.prune_sessions"],
 }
 # The relay calls these every few seconds, each in a thread of its own.
 PERIODIC: dict[str, list[str]] = {
     "moderation": ["moderation.services.enforcing.enforce_due_actions"],
+    "notifications": ["notifications.services.file_in_chats"],
     "accounts": [
         "accounts.services.restore_revocations",
         "accounts.services.accept_open_requests",

@@ -30,7 +30,7 @@ def notify(
 
 def test_get_unread_returns_a_number_for_each_user(alice: User, bob: User) -> None:
     Inbox.objects.create(user_id=alice.id, num_unread=3)
-    assert notifications.get_unread([alice.id, bob.id]) == {alice.id: 3, bob.id: 0}
+    assert notifications.get_unread([alice.id, bob.id]) == {alice.id: (3, 0), bob.id: (0, 0)}
     assert notifications.get_unread([]) == {}
 
 
@@ -47,5 +47,5 @@ def test_show_notifications_leaves_hidden_ones_out(alice: User, bob: User) -> No
 def test_the_client_takes_lists_of_any_length(alice: User, bob: User) -> None:
     Inbox.objects.create(user_id=alice.id, num_unread=3)
     notify(alice, "follow", 0, 1002, actor_id=bob.id)
-    assert notifications.get_unread([*range(1, 1002), alice.id])[alice.id] == 3
+    assert notifications.get_unread([*range(1, 1002), alice.id])[alice.id].total == 3
     assert list(notifications.show_notifications(range(1, 1003))) == [1002]

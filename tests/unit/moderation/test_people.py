@@ -11,7 +11,7 @@ from accounts.models import User
 from common.ids import new_id
 from grpc_services.clients.imports import ImportedTweet
 from moderation.models import Snapshot
-from notifications.expected import Key, expected_states
+from notifications.expected import Key, find_expected
 from tests.support.factories import PASSWORD
 from tests.support.moderation import QUEUE, report, told
 from tests.support.timelines import Person
@@ -79,7 +79,7 @@ def test_a_restored_person_is_notified_of_both_decisions(author, desk, drain):
 def test_a_late_decision_notifies_no_deleted_account(alice):
     accounts.delete_user(user_id=alice.id)
 
-    assert not expected_states([Key(alice.id, "moderation", new_id(), alice.id)])
+    assert not find_expected([Key(alice.id, "moderation", new_id(), alice.id)]).states
 
 
 def test_the_form_says_why_it_offers_no_tweets_of_a_blocked_person(alice, bob):

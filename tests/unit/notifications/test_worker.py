@@ -127,7 +127,7 @@ def test_a_suspension_hides_in_slices_what_the_account_caused(
     assert hidden.count() == 4
     drain()
     assert hidden.count() == 9
-    assert selectors.get_unread([alice.id, carol.id]) == {alice.id: 0, carol.id: 0}
+    assert selectors.count_unread([alice.id, carol.id]) == {alice.id: (0, 0), carol.id: (0, 0)}
 
 
 @pytest.mark.usefixtures("small_slices")
@@ -189,6 +189,6 @@ def test_old_notifications_are_deleted_in_batches(
     monkeypatch.setattr(pruning, "first_id_at", lambda _: newest.id)
     monkeypatch.setattr(pruning, "BATCH", 3)
     assert [services.prune_notifications() for _ in range(3)] == [3, 1, 0]
-    assert selectors.get_unread([alice.id]) == {alice.id: 1}
+    assert selectors.count_unread([alice.id])[alice.id].total == 1
     [item] = selectors.list_items(alice.id, grouped=True, before_id=later, limit=2)
     assert (item.id, item.num_actors) == (newest.id, 1)

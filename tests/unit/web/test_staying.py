@@ -8,6 +8,7 @@ from django.test import Client
 from accounts import services
 from accounts.models import User
 from tests.support.factories import PASSWORD, TweetFactory
+from tests.support.timelines import Person
 from tests.unit.web.conftest import Visit
 
 
@@ -84,3 +85,20 @@ def test_conversation_has_buttons_and_marks_only_itself_as_read(
     assert 'class="said"' in everything
     assert 'href="/@alice/followers">1 other<' in everything
     assert client.get("/@alice/followers").text.count(">Follow back<") == 2
+
+
+def test_messages_are_neither_among_the_notifications_nor_on_the_bell(
+    alice: User, bob: User, visit: Visit, drain: Callable[[], None]
+) -> None:
+    writer, reader = Person(bob), Person(alice)
+    writer.like(reader.post("my own", recipient_ids=[str(bob.id)]))
+    writer.post("a secret", recipient_ids=[str(alice.id)])
+    drain()
+    client = visit(alice)
+
+    assert client.get("/notifications/unread").json() == {"unread": 1}
+    assert '<span aria-hidden="true">1</span>' in client.get("/home").text
+    page = client.get("/notifications").text
+    assert "liked your message" in page
+    assert "a secret" not in page
+    assert client.get("/notifications/unread").json() == {"unread": 0}

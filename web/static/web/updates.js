@@ -151,16 +151,16 @@ export const handlers = {
   muted(person) {
     if (/^(home|public|tag:.*)$/.test(topic())) handlers.hidden(person); // elsewhere they are still shown
   },
-  notification({ id, tweet }) {
-    if (tweet?.visibility === "mentioned") announceChats();
-    if (waiting.isFor("notification") && !document.getElementById(`n${id}`)) waiting.setOthers(true);
+  notification({ id, kind, tweet }) {
+    if (tweet?.conversation_id && ["mention", "reply", "quote"].includes(kind)) announceChats();
+    else if (waiting.isFor("notification") && !document.getElementById(`n${id}`)) waiting.setOthers(true);
   },
   follow_request({ user }) {
     if (user.relation.requested_by) waiting.add("request", user.id);
   },
-  unread({ unread }) {
-    showUnread(unread);
-    if (waiting.isFor("notification") && !unread) waiting.setOthers(false); // read elsewhere, or undone
+  unread({ unread, messages = 0 }) {
+    showUnread(unread - messages);
+    if (waiting.isFor("notification") && unread === messages) waiting.setOthers(false); // read elsewhere, or undone
   },
   reset(_, to) {
     delete document.getElementById("unread").dataset.number; // until the answer comes

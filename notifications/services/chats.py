@@ -1,0 +1,53 @@
+"""The notifications of direct messages, which are read in their chats."""
+
+from django.db.models.functions import Greatest
+
+from common.db import atomic
+from notifications import selectors
+from notifications.announcing import announce_unread
+from notifications.expected import BATCH, find_chat_ids
+from notifications.models import ReadChat
+from notifications.services.writing import Changes, create_inboxes
+
+# Batches that one call of `file_in_chats` takes at most.
+_ROUNDS = 10
+
+
+def mark_chat_read(*, user_id: int, chat_id: int, up_to: int) -> None:
+    """Marks the notifications of the chat's messages up to this one, also those that come later."""
+    create_inboxes([user_id])
+    with atomic("notifications"):
+        if not Changes([user_id]).inboxes:  # the account is deleted
+            return
+        read = ReadChat.objects.filter(user_id=user_id, chat_id=chat_id)
+        if not read.update(up_to=Greatest("up_to", up_to)):
+            ReadChat.objects.create(user_id=user_id, chat_id=chat_id, up_to=up_to)
+    unmarked = selectors.read_in_chats().filter(user_id=user_id, chat_id=chat_id).order_by("id")
+    while unmarked.exists():
+        with atomic("notifications"):
+            changes = Changes([user_id])
+            changes.mark_read(unmarked[:BATCH])
+            changes.save()
+    file_in_chats(user_id)
+    announce_unread([user_id])
+
+
+def file_in_chats(user_id: int | None = None) -> None:
+    """Stores the chats of some notifications that older versions wrote, for this user or any.
+
+    The relay calls it for the rest. Until then, such a notification counts as that of a tweet.
+    """
+    for _ in range(_ROUNDS):
+        keys = selectors.find_unfiled(user_id=user_id, limit=BATCH)
+        if not keys:
+            return
+        chat_ids = find_chat_ids(keys)
+        messages = [key for key in keys if chat_ids[key]]
+        with atomic("notifications"):
+            changes = Changes({key.user_id for key in keys})
+            rows = selectors.find_rows(keys, selectors.find_groups(keys))
+            # A worker may have filed some meanwhile, with a newer answer from tweets.
+            changes.file({key: row for key, row in rows.items() if row.chat_id is None}, chat_ids)
+            changes.mark_read_in_chats(messages)
+            changes.save()
+        announce_unread({key.user_id for key in messages})
