@@ -2,7 +2,7 @@
 
 from collections.abc import Container, Mapping
 
-from common.errors import no_such
+from common.errors import Forbidden, no_such
 from common.permissions import Decision, Rule
 from media.models import State
 
@@ -16,6 +16,12 @@ STAFF_MAY: Mapping[str, Container[str]] = {
 def use_upload(*, user_id: int, owner_id: int, state: str) -> Decision:
     """To read, describe or attach it. Others do not learn that it exists."""
     return (user_id == owner_id and state != State.REMOVED) or no_such("upload")
+
+
+@Rule
+def describe_in_message(*, is_under_block: bool) -> Decision:
+    """As for the message's text: a recipient may need it as evidence."""
+    return not is_under_block or Forbidden("the message with this upload can no longer be changed")
 
 
 @Rule

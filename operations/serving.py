@@ -14,9 +14,10 @@ def add_operations(service: str, server: Any) -> None:
     """Registers the service's operations with a gRPC server."""
     for kind in ("Reads", "Writes"):
         handlers = {
-            operation.name: _make_handler(operation)
+            name: _make_handler(operation)
             for operation in operations_of(service)
             if operation.kind == kind
+            for name in operation.remote_names
         }
         server.add_generic_rpc_handlers(
             (grpc.method_handlers_generic_handler(f"{service}.{kind}", handlers),)

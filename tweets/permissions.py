@@ -36,6 +36,13 @@ def edit_tweet(*, user_id: int, author_id: int) -> Decision:
 
 
 @Rule
+def edit_message(*, is_under_block: bool) -> Decision:
+    """A recipient may need the message as evidence."""
+    problem = "this message can no longer be changed, but you can delete it"
+    return not is_under_block or Forbidden(problem)
+
+
+@Rule
 def send_message(*, recipient: Contact, has_written: bool) -> Decision:
     """`has_written` says whether the recipient has written in this chat."""
     if recipient.is_gone or recipient.blocked_at:

@@ -4,7 +4,6 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
 
-from common.errors import Forbidden
 from grpc_services.clients import accounts
 from grpc_services.clients.calls import call_batches
 from grpc_services.generated import user_service_pb2 as pb
@@ -37,7 +36,6 @@ def get_contacts(user_ids: Collection[int], *, viewer_id: int) -> dict[int, Cont
     }
 
 
-def check_changeable(*, author_id: int, recipient_ids: Collection[int]) -> None:
-    """Refuses to change a message under a block, because its recipient may need it as evidence."""
-    if any(one.blocked_at for one in get_contacts(recipient_ids, viewer_id=author_id).values()):
-        raise Forbidden("this message can no longer be changed, but you can delete it")
+def has_block(user_id: int, other_ids: Collection[int]) -> bool:
+    """Whether the user blocks one of the others, or is blocked by one."""
+    return any(one.blocked_at for one in get_contacts(other_ids, viewer_id=user_id).values())

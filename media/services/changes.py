@@ -10,8 +10,8 @@ from django.utils import timezone
 from common.batches import batched
 from common.db import atomic
 from grpc_services.clients import accounts, tweets
-from grpc_services.clients.contacts import check_changeable
-from media import selectors
+from grpc_services.clients.contacts import has_block
+from media import permissions, selectors
 from media.models import Media, State
 from messaging.events import MediaChanged
 from messaging.outbox import publish
@@ -29,7 +29,8 @@ def describe(
     if upload.purpose == "tweet" and (upload.holder_id or upload.claimed_at):
         for tweet in tweets.get_tweets_by_media([media_id]):
             if tweet.chat_id:
-                check_changeable(author_id=user_id, recipient_ids=tweet.recipient_ids)
+                is_under_block = has_block(user_id, tweet.recipient_ids)
+                permissions.describe_in_message.check(is_under_block=is_under_block)
     values: dict[str, Any] = {} if alt is None else {"alt": alt}
     if focus is not None:
         values |= {"focus_x": focus["x"], "focus_y": focus["y"]}

@@ -13,6 +13,7 @@ from django.db.migrations import Migration, operations
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.operations.base import Operation
 
+from common.constraints import AddCheckForNewRows
 from common.indexes import AddIndexOnline
 from common.newer_databases import BREAKING
 
@@ -61,6 +62,18 @@ def is_of_new_table(operation: Operation, migration: Migration) -> bool:
     return isinstance(operation, added) and operation.model_name in created
 
 
+def is_of_new_column(operation: Operation, migration: Migration) -> bool:
+    """The check holds for rows of old code, which leaves the migration's new column null."""
+    if not isinstance(operation, AddCheckForNewRows):
+        return False
+    condition = operation.constraint.condition
+    return condition.connector == models.Q.OR and any(
+        (f"{added.name}__isnull", True) in condition.children
+        for added in migration.operations
+        if isinstance(added, operations.AddField) and added.model_name == operation.model_name
+    )
+
+
 def test_migrations_after_the_first_only_add() -> None:
     """Old code refuses to start on a database with a breaking one."""
     loader = MigrationLoader(None)
@@ -71,6 +84,7 @@ def test_migrations_after_the_first_only_add() -> None:
         if app in APPS and not migration.initial and BREAKING not in name
         for operation in migration.operations
         if not is_harmless(operation) and not is_of_new_table(operation, migration)
+        if not is_of_new_column(operation, migration)
     ]
 
     assert harmful == []

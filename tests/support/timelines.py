@@ -35,12 +35,12 @@ class Person:
         answer = self.client.post("/tweet", {"content": content, **options})
         return int(self._ok(answer)["tweet"]["id"])
 
-    def reply(self, tweet_id: int, content: str = "so it is") -> int:
-        answer = self.client.post(f"/tweet/{tweet_id}/reply", {"content": content})
+    def reply(self, tweet_id: int, content: str = "so it is", **options: Any) -> int:
+        answer = self.client.post(f"/tweet/{tweet_id}/reply", {"content": content, **options})
         return int(self._ok(answer)["tweet"]["id"])
 
-    def edit(self, tweet_id: int, content: str) -> None:
-        self._ok(self.client.patch(f"/tweet/{tweet_id}", {"content": content}))
+    def edit(self, tweet_id: int, content: str, **options: Any) -> None:
+        self._ok(self.client.patch(f"/tweet/{tweet_id}", {"content": content, **options}))
 
     def delete(self, tweet_id: int) -> None:
         self._ok(self.client.delete(f"/tweet/{tweet_id}"))

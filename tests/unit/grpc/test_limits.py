@@ -17,6 +17,7 @@ REFUSED = {
     accounts: [
         ("GetUsers", of_users.GetUsersReq(user_ids=TEXTS)),
         ("GetUsers", of_users.GetUsersReq(usernames=TEXTS)),
+        ("GetContacts", of_users.GetRelationsReq(user_ids=TEXTS)),
         ("GetRelations", of_users.GetRelationsReq(user_ids=TEXTS)),
         ("ImportPreferences", of_users.ImportPreferencesReq(preferences=[{"kind": "lists"}] * 101)),
         ("ImportRelations", of_users.ImportRelationsReq(relations=[{"kind": "mutes"}] * 101)),
@@ -30,6 +31,7 @@ REFUSED = {
         ("GetTagFollowerIds", of_users.GetTagFollowerIdsReq(tags=TEXTS[:101])),
     ],
     tweets: [
+        ("GetReadableTweets", of_tweets.GetTweetsReq(tweet_ids=TEXTS)),
         ("GetTweets", of_tweets.GetTweetsReq(tweet_ids=TEXTS)),
         ("ImportTweets", of_tweets.ImportTweetsReq(tweets=[{"key": "1", "visibility": "all"}])),
         ("FindImported", of_tweets.FindImportedReq(keys=TEXTS)),

@@ -86,9 +86,17 @@ def test_get_tweets_returns_every_field(alice: User, bob: User) -> None:
         ),
     }  # fmt: skip
 
-    [found] = tweets.get_tweets([entry.id], viewer_id=bob.id)
+    # A row has mentions or stored recipients, never both.
+    messages = [write(bob, visibility="mentioned", recipients=one) for one in ('["17"]', "[]")]
 
-    assert {field.name: getattr(found, field.name) for field in fields(Tweet)} == expected
+    found, *addressed = tweets.get_tweets(
+        [entry.id, *(message.id for message in messages)], viewer_id=bob.id
+    )
+
+    values = {field.name: getattr(found, field.name) for field in fields(Tweet)}
+    assert values == expected | {"addressed_ids": None}
+    assert [message.addressed_ids for message in addressed] == [(17,), ()]
+    expected["addressed_ids"] = addressed[0].addressed_ids
     assert [field.name for field in fields(Tweet) if expected[field.name] == field.default] == []
 
 

@@ -117,6 +117,8 @@ POST    /users/me/drafts/<draft_id>/publish                 401     200    404  
 
 GET     /users/me/conversations                             401     200    200    401        200
 GET     /users/me/conversations/unread                      401     200    200    401        200
+GET     /users/me/conversations/lookup                      401     200    200    401        200
+PATCH   /users/me/conversations/<conversation_id>           401     200    404    401        404
 GET     /users/me/conversations/<conversation_id>           401     200    404    401        404
 POST    /users/me/conversations/<conversation_id>/read      401     200    404    401        404
 
@@ -213,6 +215,7 @@ user_service.User/IncrementTweetsBatch UNAUTHENTICATED  none   none   none      
 user_service.User/ListTweetCounts      UNAUTHENTICATED  found  found  found      found
 user_service.User/CorrectTweetCounts   UNAUTHENTICATED  none   none   none       none
 user_service.User/GetRelations         UNAUTHENTICATED  found  found  found      found
+user_service.User/GetContacts          UNAUTHENTICATED  found  found  found      found
 user_service.User/FindRelations        UNAUTHENTICATED  found  none   found      none
 user_service.User/GetFilters           UNAUTHENTICATED  found  none   none       none
 user_service.User/GetListMemberIds     UNAUTHENTICATED  none   NOT_FOUND NOT_FOUND NOT_FOUND
@@ -231,6 +234,7 @@ user_service.User/GetTagFollowerIds    UNAUTHENTICATED  none   none   none      
 user_service.User/FindFollowedTags     UNAUTHENTICATED  none   none   none       none
 user_service.User/GetFollowedTags      UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetTweets          UNAUTHENTICATED  found  found  found      found
+tweet_service.Tweet/GetReadableTweets  UNAUTHENTICATED  found  found  found      found
 tweet_service.Tweet/GetAuthorTweets    UNAUTHENTICATED  found  none   none       none
 tweet_service.Tweet/ListTweets         UNAUTHENTICATED  found  found  found      found
 tweet_service.Tweet/FindThreadMutes    UNAUTHENTICATED  none   none   none       none
@@ -326,6 +330,13 @@ tweets.unmark_sensitive      by_moderator=no                          allowed
 tweets.unmark_sensitive      by_moderator=yes                         forbidden
 tweets.edit_tweet            user_id=1 author_id=1                    allowed
 tweets.edit_tweet            user_id=2 author_id=1                    forbidden
+tweets.edit_message          is_under_block=no                        allowed
+tweets.edit_message          is_under_block=yes                       forbidden
+tweets.send_message          recipient=anyone has_written=no          allowed
+tweets.send_message          recipient=selective has_written=no       forbidden
+tweets.send_message          recipient=selective has_written=yes      allowed
+tweets.send_message          recipient=blocked has_written=yes        forbidden
+tweets.send_message          recipient=gone has_written=yes           forbidden
 tweets.use_draft             user_id=1 author_id=1                    allowed
 tweets.use_draft             user_id=2 author_id=1                    not_found
 tweets.pin_tweet             user_id=1 author_id=1                    allowed
@@ -357,6 +368,8 @@ moderation.decide            moderator=root kind=suspend user_id=1 of_staff=yes 
 media.use_upload             user_id=1 owner_id=1 state=ready         allowed
 media.use_upload             user_id=2 owner_id=1 state=ready         not_found
 media.use_upload             user_id=1 owner_id=1 state=removed       not_found
+media.describe_in_message    is_under_block=no                        allowed
+media.describe_in_message    is_under_block=yes                       forbidden
 media.load_file              knows_name=yes state=ready is_hidden=no  allowed
 media.load_file              knows_name=no state=ready is_hidden=no   not_found
 media.load_file              knows_name=yes state=ready is_hidden=yes not_found

@@ -1,6 +1,6 @@
 """Every rule of the services' `permissions` modules answers as `permission_table` says."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from importlib import import_module, util
 from pathlib import Path
 from typing import Any
@@ -10,7 +10,9 @@ from django.apps import apps
 from django.conf import settings
 
 from common.errors import ServiceError
+from common.ids import EPOCH
 from common.permissions import Rule
+from grpc_services.clients.contacts import Contact
 from moderation.permissions import Moderator
 from tests.unit.project import permission_table
 
@@ -20,11 +22,16 @@ class Account:
     is_active: bool
 
 
+_ANYONE = Contact(is_gone=False, blocked_at=None, refuses_new_chats=False, following=False)
 _FACTS: dict[str, Any] = {
     "active": Account(is_active=True),
     "suspended": Account(is_active=False),
     "junior": Moderator(id=1, username="junior", permissions={"moderation.change_case"}),
     "root": Moderator(id=1, username="root", is_superuser=True),
+    "anyone": _ANYONE,
+    "selective": replace(_ANYONE, refuses_new_chats=True),
+    "blocked": replace(_ANYONE, blocked_at=EPOCH),
+    "gone": replace(_ANYONE, is_gone=True),
     "none": None,
     "yes": True,
     "no": False,

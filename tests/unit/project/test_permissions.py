@@ -205,6 +205,8 @@ class Scenario:
     def _address(self, route: str) -> str:
         if route == "/tweets":
             return self.fill("/tweets?ids=<tweet_id>")
+        if route.endswith("/conversations/lookup"):
+            return f"{route}?ids={self.friend.following_id}"
         return f"{route}?q=hello" if route.startswith("/search") else self.fill(route)
 
     def fill(self, route: str) -> str:
@@ -267,6 +269,7 @@ class Scenario:
             "POST /suspension/actions/<action_id>/answer": {"token": token, "text": "hello"},
             "POST /follow": {"following_id": str(self.owner.id)},
             "PATCH /media/<media_id>": {"alt": "hello"},
+            "PATCH /users/me/conversations/<conversation_id>": {"muted": True},
             "POST /threads": body_of("hello"),
             "POST /users/me/drafts": body_of("hello"),
             "PATCH /users/me/drafts/<draft_id>": body_of("hello"),

@@ -221,6 +221,7 @@ SHOWN: dict[str, tuple[Callable[..., Made], str]] = {
     "GET /users/me/bookmarks": (mark(Bookmark), "/users/me/bookmarks?limit=100"),
     "GET /users/me/conversations": (nothing, "/users/me/conversations"),
     "GET /users/me/conversations/<conversation_id>": (name_chats, "/users/me/conversations/{made}"),
+    "GET /users/me/conversations/lookup": (nothing, "/users/me/conversations/lookup?ids={author}"),
     "GET /users/me/likes": (mark(Like), "/users/me/likes?limit=100"),
     "GET /users/me/notifications": (notify, "/users/me/notifications?limit=100"),
     "GET /feed: by offset": (deliver(), "/feed?limit=100"),
@@ -245,6 +246,9 @@ def author_entries(ids: Collection[int], authors: Collection[int], viewer: int |
 RPCS: dict[str, Callable[[Collection[int], Collection[int], int | None], set[int]]] = {
     "tweet_service.Tweet/GetTweets": lambda ids, authors, viewer: {
         tweet.id for tweet in rpcs.get_tweets(ids, viewer_id=viewer)
+    },
+    "tweet_service.Tweet/GetReadableTweets": lambda ids, authors, viewer: {
+        tweet.id for tweet in rpcs.get_readable(ids, viewer_id=viewer or 0)
     },
     "tweet_service.Tweet/GetTweetsByMedia": lambda ids, authors, viewer: {
         tweet.id for tweet in rpcs.get_tweets_by_media([one.pk for one in TweetMedia.objects.all()])

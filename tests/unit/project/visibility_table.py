@@ -19,20 +19,24 @@ The tests fail for a route or RPC without a row.
 TABLE = """
 self follower requested stranger mentioned muted muting blocked blocking suspended anonymous
 
-pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----      pu--
+# After a block, both keep reading their messages.
+pufm puf-     pu--      pu--     pufm      pufm  pufm   ---m    ---m     ----      pu--
     GET    /tweet/<tweet_id>
-    GET    /tweet/<tweet_id>: by the id of a repost
     GET    /tweet/<tweet_id>: ancestors
-    GET    /tweet/<tweet_id>: replies
     GET    /tweet/<tweet_id>: above
+    GET    /tweet/<tweet_id>/history
+    GET    /tweets
+    tweet_service.Tweet/GetReadableTweets
+
+pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----      pu--
+    GET    /tweet/<tweet_id>: by the id of a repost
+    GET    /tweet/<tweet_id>: replies
     GET    /tweet/<tweet_id>: below
     GET    /tweet/<tweet_id>: quoted
-    GET    /tweet/<tweet_id>/history
     GET    /tweet/<tweet_id>/likes
     GET    /tweet/<tweet_id>/reposts
     GET    /tweet/<tweet_id>/quotes
     GET    /tweet/<tweet_id>/quotes: of another tweet
-    GET    /tweets
     GET    /tweets: by the ids of reposts
     GET    /users/<name>/tweets
     GET    /users/<name>/tweets: pinned
@@ -52,9 +56,11 @@ pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----   
     POST   /tweet/<tweet_id>/vote
 
 # Chats have the tweets that are for the viewer and somebody else.
----- ----     ----      ----     ---m      ---m  ----   ----    ----     ----      401
+---- ----     ----      ----     ---m      ---m  ----   ---m    ---m     ----      401
     GET    /users/me/conversations
----- ----     ----      ----     ---m      ---m  ---m   ----    ----     ----      401
+422  ----     ----      ----     ---m      ---m  ----   ---m    ---m     ----      401
+    GET    /users/me/conversations/lookup
+---- ----     ----      ----     ---m      ---m  ---m   ---m    ---m     ----      401
     GET    /users/me/conversations/<conversation_id>
 
 # Nobody reports themselves.

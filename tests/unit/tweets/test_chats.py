@@ -1,20 +1,26 @@
 """Chats: tweets for the mentioned only, grouped by who takes part."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from datetime import timedelta
 from functools import partial
 from typing import Any
 
 import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
+from accounts import services as accounts
 from accounts.models import User
+from common.batches import batched
 from common.chat_ids import chat_id_of
-from tests.support.factories import PASSWORD
+from tests.support.drafts import make_due, schedule
+from tests.support.factories import PASSWORD, TweetFactory, UserFactory
 from tests.support.races import at_once
 from tests.support.timelines import Person
-from tweets.models import ChatMember, ChatTweet, Completion
-from tweets.services import backfill, complete_old_tweets
+from tweets.models import ChatMember, ChatTweet, Completion, Tweet
+from tweets.services import backfill, complete_old_tweets, file_in_chats
+from tweets.services.scheduling import post_due_drafts
 
 PATH = "/users/me/conversations"
 People = list[Person]
@@ -89,7 +95,9 @@ def test_edits_and_deletions_move_and_remove_tweets(people: People) -> None:
     assert (ChatMember.objects.count(), ChatTweet.objects.count()) == (0, 0)
 
 
-def test_blocks_and_mutes_hold_until_they_end(people: People, drain: Drain) -> None:
+def test_a_mute_holds_until_it_ends_and_a_block_takes_no_message_away(
+    people: People, drain: Drain
+) -> None:
     alice, bob, carol = people
     own, theirs = say(bob, "@alice @carol hello"), say(alice, "@bob @carol hello")
     alone = say(alice, "@bob hello")
@@ -101,8 +109,9 @@ def test_blocks_and_mutes_hold_until_they_end(people: People, drain: Drain) -> N
 
     bob.block(alice)
     drain()
-    assert (listed(bob), listed(alice)) == ([("carol", own, False)], [("carol", theirs, False)])
-    assert said(bob, alice, carol) == [own]
+    assert [chat[:2] for chat in listed(bob)] == [("alice", alone), ("alice carol", theirs)]
+    assert [chat[:2] for chat in listed(alice)] == [("bob", alone), ("bob carol", theirs)]
+    assert said(bob, alice, carol) == said(alice, bob, carol) == [theirs, own]
 
     bob.client.delete("/users/alice/block")
     bob.client.delete("/users/alice/mute")
@@ -121,6 +130,125 @@ def test_a_deleted_account_leaves_its_chats(people: People, drain: Drain) -> Non
 
     assert listed(bob) == [("carol", own, False)]
     assert not ChatMember.objects.filter(user_id=alice.id).exists()
+
+
+def test_my_messages_stay_when_the_other_leaves(people: People, drain: Drain) -> None:
+    alice, bob, carol = people
+    own = {other: say(alice, f"@{other.username} hello") for other in (bob, carol)}
+    theirs = say(bob, "@alice hello")
+    say(carol, "@alice hello")
+
+    accounts.suspend(user_id=bob.id)
+    accounts.delete_user(user_id=carol.id)
+    drain()
+
+    assert listed(alice) == [("", own[bob], False), ("", own[carol], False)]
+    for other in (bob, carol):
+        page = alice.client.get(path_of(alice, other)).json()
+        assert [int(one["id"]) for one in page["tweets"]] == [own[other]]
+        assert page["conversation"]["unreachable_ids"] == [str(other.id)]
+    assert alice.feed_ids(view="conversations") == []
+    accounts.restore(user_id=bob.id)
+    assert said(alice, bob) == [theirs, own[bob]]
+
+
+def test_a_chat_is_muted_hidden_and_marked_unread(people: People, drain: Drain) -> None:
+    alice, bob, _ = people
+    first = say(bob, "@alice one")
+
+    def change(**values: bool) -> None:
+        assert alice.client.patch(path_of(alice, bob), values).status_code == 200
+
+    change(unread=False)
+    assert listed(alice) == [("bob", first, False)]
+    change(unread=True)
+    assert listed(alice) == [("bob", first, True)]
+    change(hidden=True)
+    assert (listed(alice), said(alice, bob)) == ([], [first])
+    second = say(bob, "@alice two")
+    assert listed(alice) == [("bob", second, True)]
+
+    change(muted=True)
+    bob.delete(first)
+    bob.delete(second)
+    third = say(bob, "@alice three")
+    drain()
+    assert listed(alice) == [("bob", third, False)]
+    assert alice.client.get(PATH).json()["conversations"][0]["muted"]
+    assert alice.client.get("/users/me/notifications").json()["notifications"] == []
+    change(muted=False)
+    assert listed(alice) == [("bob", third, True)]
+
+
+@pytest.mark.parametrize("has_unread", [True, False])
+def test_a_scheduled_message_marks_nothing_as_read(
+    people: People, drain: Drain, has_unread: bool
+) -> None:
+    alice, bob, _ = people
+    schedule(alice.client, "@bob happy birthday", visibility="mentioned")
+    if has_unread:
+        say(bob, "@alice hello")
+
+    make_due()
+    post_due_drafts()
+    drain()
+
+    assert listed(alice) == [("bob", said(bob, alice)[0], has_unread)]
+
+
+def test_an_edit_or_a_deletion_keeps_the_unread_mark(people: People) -> None:
+    alice, bob, _ = people
+    theirs, own = say(bob, "@alice one"), say(alice, "@bob two")
+    alice.client.patch(path_of(alice, bob), {"unread": True})
+
+    alice.edit(own, "@bob three")
+    bob.delete(theirs)
+
+    assert listed(alice) == [("bob", own, True)]
+
+
+def test_a_chat_is_found_before_its_first_message(people: People) -> None:
+    alice, bob, carol = people
+    alice.follow(bob)
+    carol.block(alice)
+
+    found = alice.client.get(f"{PATH}/lookup?ids={carol.id},{bob.id}").json()["conversation"]
+
+    assert f"{PATH}/{found['id']}" == path_of(alice, bob, carol)
+    assert ([user["username"] for user in found["users"]], found["last_tweet"]) == (["bob"], None)
+    assert (found["unreachable_ids"], found["followed_ids"]) == ([str(carol.id)], [str(bob.id)])
+
+
+@pytest.mark.parametrize(
+    ("num_chats", "num_messages"), [(50, 50), pytest.param(5000, 20_000, marks=pytest.mark.long)]
+)
+def test_the_queries_do_not_grow_with_chats_or_messages(
+    people: People, num_chats: int, num_messages: int
+) -> None:
+    alice, bob, _ = people
+
+    def add(other_ids: Sequence[int]) -> None:
+        rows = Tweet.objects.bulk_create(
+            TweetFactory.build(user_id=id, visibility="mentioned", recipients=f'["{alice.id}"]')
+            for id in other_ids
+        )
+        for batch in batched(rows, 500):
+            file_in_chats([row.id for row in batch])
+
+    def count_queries(path: str) -> int:
+        alice.client.get(path)  # fills the cache
+        with CaptureQueriesContext(connection) as queries:
+            assert alice.client.get(path).status_code == 200
+        return len(queries)
+
+    paths = (PATH, f"{PATH}/unread", path_of(alice, bob))
+    add([bob.id])
+    few = list(map(count_queries, paths))
+
+    add([user.id for user in User.objects.bulk_create(UserFactory.build_batch(num_chats))])
+    add([bob.id] * num_messages)
+
+    assert list(map(count_queries, paths)) == few
 
 
 @pytest.mark.parametrize("by", ["worker", "relay"])

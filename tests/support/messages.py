@@ -1,0 +1,28 @@
+"""Direct messages for tests."""
+
+from typing import Any
+
+from tests.support.timelines import Person
+
+
+def ids_of(*people: Person) -> list[str]:
+    return [str(one.id) for one in people]
+
+
+def send(author: Person, content: str, *recipients: Person, **options: Any) -> int:
+    return author.post(content, recipient_ids=ids_of(*recipients), **options)
+
+
+def readers(tweet_id: int | str, people: list[Person]) -> list[str]:
+    """The names of those among the people who get the tweet by its id."""
+    path = f"/tweet/{tweet_id}"
+    return [one.username for one in people if one.client.get(path).status_code == 200]
+
+
+def history(tweet_id: int, viewer: Person) -> list[str]:
+    versions = viewer.client.get(f"/tweet/{tweet_id}/history").json()["versions"]
+    return [version["content"] for version in versions]
+
+
+def refusal(response: Any) -> tuple[int, dict[str, list[str]]]:
+    return response.status_code, response.json()["error"]["fields"]
