@@ -1,13 +1,15 @@
 """Drafts and their errors as the pages show them."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from zoneinfo import ZoneInfo
 
 from common.errors import ServiceError
 from common.times import parse_time
 from hydration.shapes import Json
+from web import recipients
+from web.lookups import find_users
 
 _FIELD = re.compile(r"(?:parts\[(?P<index>\d+)\]\.?)?(?P<name>\w*): ")
 # The subjects of the API's problems that have none, by field.
@@ -17,22 +19,45 @@ _SUBJECTS = {
     "poll": "the poll's ",
     "parts": "the thread ",
     "scheduled_at": "the time ",
+    "visibility": "the audience ",
 }
 
 
 def present(draft: Json, zone: ZoneInfo) -> Json:
-    """Adds its `page`, its `local_time`, and the `pictures` of each part."""
+    """Adds its `page`, its `local_time`, its To line `to`, and the `pictures` of each part."""
+    return present_all([draft], zone)[0]
+
+
+def present_all(drafts: Sequence[Json], zone: ZoneInfo) -> list[Json]:
+    users = find_users({id for draft in drafts for id in draft["recipient_ids"] or ()})
+    return [_present(draft, zone, users) for draft in drafts]
+
+
+def lacks_recipients(draft: Json) -> bool:
+    """It is a message whose recipients would follow from its text."""
+    is_message = "mentioned" in (draft["visibility"], draft["widest_visibility"])
+    return is_message and not draft["recipient_ids"]
+
+
+def _present(draft: Json, zone: ZoneInfo, users: Mapping[str, Json]) -> Json:
     media = {one["id"]: one for one in draft["media"]}
     parts = [
         part | {"pictures": [media.get(id, {"id": id}) for id in part.get("media_ids", ())]}
         for part in draft["parts"]
     ]
     time, failure = draft["scheduled_at"], draft["failure"]
+    to = recipients.of_ids(draft["recipient_ids"] or (), users)
+    if failure:
+        failure = recipients.explain_refusal(failure, to) or _explain(
+            failure, is_thread=len(parts) > 1
+        )
     return draft | {
         "page": page_of(draft),
         "parts": parts,
         "local_time": time and parse_time(time).astimezone(zone),
-        "failure": failure and _explain(failure, is_thread=len(parts) > 1),
+        "failure": failure,
+        "to": to,
+        "noun": "message" if to else "tweet",
     }
 
 

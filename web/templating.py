@@ -25,7 +25,7 @@ from web.content import external_link, show_content, show_text, show_unlinked
 _AUDIENCES = {
     "unlisted": "Everyone, but not in searches",
     "followers": "Followers and the mentioned only",
-    "mentioned": "The mentioned only",
+    "mentioned": "Direct message",
 }
 
 
@@ -123,6 +123,12 @@ def time(moment: str | None) -> str:
 def address(tweet: Json) -> str:
     author = tweet.get("author")
     return f"/@{author['username']}/{tweet['id']}" if author else f"/t/{tweet['id']}"
+
+
+def place_of(tweet: Json) -> str:
+    """The chat of a message, or the page of another tweet."""
+    chat_id = tweet.get("conversation_id")
+    return f"/messages/{chat_id}" if chat_id else address(tweet)
 
 
 def byline(user: Json | None) -> str:

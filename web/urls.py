@@ -141,6 +141,7 @@ FORMS = {
 }
 ACTIONS = {
     "compose/lengths": composing.lengths,
+    "compose/recipients": composing.name_recipients,
     "compose/media": uploads.upload,
     "drafts/<draft:draft_id>/publish": drafts.post_now,
     "messages/send": messages.send,

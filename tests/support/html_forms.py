@@ -10,7 +10,7 @@ class _Form(HTMLParser):
     def __init__(self) -> None:
         super().__init__()
         self.action = ""
-        self.values: dict[str, str] = {}
+        self.values: dict[str, Any] = {}
         self._open = ("", "")  # the tag and the name of the textarea or select that is being read
         self._is_complete = False
 
@@ -23,11 +23,13 @@ class _Form(HTMLParser):
             self.action, self.values = given.get("action", ""), {}
         elif tag in ("textarea", "select"):
             self._open = (tag, name)
+            if tag == "textarea":
+                self.values[name] = ""
         elif tag == "option" and ("selected" in given or self._open[1] not in self.values):
             self.values[self._open[1]] = given["value"]
         elif tag == "input" and kind == "checkbox":
             if "checked" in given:
-                self.values[name] = given.get("value", "on")
+                self.values.setdefault(name, []).append(given.get("value", "on"))
         elif tag == "input" and name and kind != "file":
             self.values[name] = given.get("value", "")
 
@@ -41,7 +43,7 @@ class _Form(HTMLParser):
         self._is_complete |= tag == "form" and "content" in self.values
 
 
-def submit(page: Any, **changes: str | None) -> Any:
+def submit(page: Any, **changes: str | list[str] | None) -> Any:
     """Sends the form with the tweet's text, and returns the next page. None unchecks a box."""
     form = _Form()
     form.feed(page.text)

@@ -1,22 +1,33 @@
 """Writing a new tweet."""
 
 from functools import partial
+from hashlib import sha256
 from typing import Any
 
 from django.http import HttpResponse, JsonResponse
 from django.shortcuts import redirect
+from django.template.loader import render_to_string
 
 from accounts import operations as accounts
-from common.errors import Invalid, ServiceError, Unauthenticated
+from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
 from common.text.length import MAX_CHARACTERS, measure
 from hydration.shapes import Json
 from tweets import operations as tweets
-from web import languages, uploading
+from web import languages, recipients, uploading
 from web.cards import show_card
-from web.composer_form import ask_locked, fill, fill_again, find_key, read_part
+from web.composer import TYPED
+from web.composer_form import (
+    Address,
+    ask_locked,
+    fill,
+    fill_again,
+    find_key,
+    read_address,
+    read_part,
+)
 from web.pages import is_part, problems, show, signed_in
-from web.templating import address
+from web.templating import place_of
 from web.unsent import form_page
 from web.views import drafting
 from web.visitors import Request, remember_locked
@@ -34,6 +45,9 @@ def compose(request: Request) -> HttpResponse:
         context = fill_again(request, unsent, uploading.list_attached(unsent), is_locked=is_locked)
     else:
         context = fill(request, request.GET, is_locked=is_locked, may_be_gone=False)
+        if request.GET.keys() & TYPED:  # a link's text and audience must not replace those of Home
+            digest = sha256(request.GET.urlencode().encode()).hexdigest()[:12]
+            context |= {"autosave": f"link-{digest}", "is_stored": True}
     template = "compose_dialog.html" if is_part(request) else "compose.html"
     response = show(request, template, **context)
     remember_locked(response, is_locked)
@@ -47,6 +61,18 @@ def lengths(request: Request) -> HttpResponse:
     if len(words) > MAX_CHARACTERS:
         raise Invalid(f"words: must be at most {MAX_CHARACTERS} characters long")
     return JsonResponse({"lengths": [measure(word) for word in words.split(" ")]})
+
+
+@signed_in
+def name_recipients(request: Request) -> HttpResponse:
+    """For the To line: the people with these `names`, or those whose names begin the `content`."""
+    said, rest = request.POST, ""
+    if "names" in said:
+        to = recipients.get_named(said["names"], request.viewer_id)
+    else:
+        to, rest = recipients.take_leading(said.get("content", ""), request.viewer_id)
+    html = render_to_string("web/recipients.html", {"to": to, "answered": said.get("answered")})
+    return JsonResponse({"html": html, "rest": rest})
 
 
 @signed_in
@@ -70,7 +96,9 @@ def _post(request: Request) -> HttpResponse:
     attached = uploading.list_attached(said)
     try:
         part = read_part(request, attached)
-        response = drafting.begin(request, part) if said.get("do") else _post_now(request, part)
+        address = read_address(request)
+        with recipients.naming_refused(address.to):
+            response = (drafting.begin if said.get("do") else _post_now)(request, part, address)
     except Unauthenticated:
         raise
     except ServiceError as error:
@@ -82,11 +110,21 @@ def _post(request: Request) -> HttpResponse:
     return response
 
 
-def _post_now(request: Request, part: Json) -> HttpResponse:
-    said = request.POST
-    post = partial(tweets.reply, said["reply"]) if said.get("reply") else tweets.post
-    visibility: Any = said.get("visibility") or None  # the operation validates it
-    tweet = post(**part, visibility=visibility, idempotency_key=find_key(said, part))["tweet"]
+def _post_now(request: Request, part: Json, address: Address) -> HttpResponse:
+    post = partial(tweets.reply, address.reply_to) if address.reply_to else tweets.post
+    visibility: Any = address.visibility or None  # the operation validates it
+    try:
+        tweet = post(
+            **part,
+            visibility=visibility,
+            recipient_ids=address.recipient_ids or None,
+            idempotency_key=find_key(request.POST, part, address),
+        )["tweet"]
+    except NotFound:
+        if not (address.to and address.reply_to):
+            raise
+        # A block hides the parent. Without it, the refusal names the person.
+        return _post_now(request, part, address._replace(reply_to=""))
     response = _show_posted(request, tweet)
     if not visibility and tweet["visibility"] == "followers" and not tweet["parent_id"]:
         remember_locked(response, True)
@@ -96,5 +134,6 @@ def _post_now(request: Request, part: Json) -> HttpResponse:
 def _show_posted(request: Request, tweet: Json) -> HttpResponse:
     if is_part(request):  # only a thread shows a new reply at once
         among = "thread" if tweet["parent_id"] else ""
-        return HttpResponse(show_card(tweet, viewer_id=request.viewer_id, among=among))
-    return redirect(address(tweet))
+        card = show_card(tweet, viewer_id=request.viewer_id, among=among)
+        return HttpResponse(card, headers={"X-Posted": place_of(tweet)})
+    return redirect(place_of(tweet))

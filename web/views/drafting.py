@@ -15,13 +15,22 @@ from django.shortcuts import redirect
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
 from common.text.length import MAX_PARTS
-from common.text.mentions import find_mentions
 from hydration.shapes import Json
 from media import operations as media
 from tweets import operations as tweets
-from web import uploading, zones
-from web.composer_form import ask_locked, dump_unshown, fill, fill_again, find_key, read_part
+from web import recipients, uploading, zones
+from web.composer_form import (
+    Address,
+    ask_locked,
+    dump_unshown,
+    fill,
+    fill_again,
+    find_key,
+    read_address,
+    read_part,
+)
 from web.drafts import explaining, list_of, page_of, present
+from web.lookups import find_users
 from web.pages import is_part, problems, show
 from web.unsent import form_page
 from web.views.drafts import post
@@ -44,44 +53,47 @@ def edit(request: Request, draft_id: str) -> HttpResponse:
         return _open(request, tweets.get_draft(draft_id)["draft"])
     draft, attached = _find(draft_id), uploading.list_attached(said)
     if request.method != "POST":
-        return _show(request, draft, said, fill_again(request, said, attached))
+        return _show(request, draft, said, fill_again(request, said, attached, draft=draft))
     try:
         is_removed = said.get("do") == "remove"
         part = {"content": ""} if is_removed else read_part(request, attached)
-        return _save(request, draft, part) if draft else _rescue(request, draft_id, part)
+        address = read_address(request)
+        if draft is None:
+            return _rescue(request, draft_id, part, address)
+        return _save(request, draft, part, address)
     except Unauthenticated:
         raise
     except ServiceError as error:
         if is_part(request):
             raise
-        context = fill_again(request, said, attached) | {"errors": problems(error)}
+        context = fill_again(request, said, attached, draft=draft) | {"errors": problems(error)}
         return _show(request, draft, said, context, status=422)
 
 
-def begin(request: Request, part: Json) -> HttpResponse:
+def begin(request: Request, part: Json, address: Address) -> HttpResponse:
     """Makes a draft of a new tweet's form."""
-    return _go_on(_create(request.POST, part), request.POST.get("do", ""), following=1)
+    return _go_on(_create(request.POST, part, address), request.POST.get("do", ""), following=1)
 
 
-def _create(said: QueryDict, part: Json) -> Json:
+def _create(said: QueryDict, part: Json, address: Address) -> Json:
     if _is_blank(part):
         raise Invalid(_EMPTY)
     with explaining(is_thread=False):
         draft: Json = tweets.save_draft(
             parts=[part],
-            reply_to=said.get("reply") or None,
-            visibility=said.get("visibility") or None,
-            idempotency_key=find_key(said, part),
+            reply_to=address.reply_to or None,
+            visibility=address.visibility or None,
+            recipient_ids=address.recipient_ids or None,
+            idempotency_key=find_key(said, part, address),
         )["draft"]
     return draft
 
 
-def _save(request: Request, draft: Json, part: Json) -> HttpResponse:
+def _save(request: Request, draft: Json, part: Json, address: Address) -> HttpResponse:
     """Replaces only the part that was opened, so an outdated page overwrites no newer text."""
     said, parts = request.POST, draft["parts"]
     place, is_new = _read_place(said, len(parts)), said.get("opened") == _NEW
-    own_text = part["content"].removeprefix(said.get("opening", "").strip())
-    typed = [] if _is_blank(part | {"content": own_text}) else [part]
+    typed = [] if _is_blank(part) else [part]
     stored = parts[place] if place < len(parts) else None
     replaces = stored == part or _digest(stored) == said.get("opened")
     before, after = parts[:place], parts[place + replaces :]
@@ -89,12 +101,13 @@ def _save(request: Request, draft: Json, part: Json) -> HttpResponse:
     if not changed:
         raise Invalid(_EMPTY)
 
-    with explaining(is_thread=len(changed) > 1):
+    with explaining(is_thread=len(changed) > 1), recipients.naming_refused(address.to):
         tweets.change_draft(
             draft["id"],
             parts=changed,
-            reply_to=said.get("reply", ""),
-            visibility=said.get("visibility") or "usual",
+            reply_to=address.reply_to,
+            visibility=address.visibility or "usual",
+            recipient_ids=address.recipient_ids,
         )
 
     if not (replaces or is_new):
@@ -103,7 +116,7 @@ def _save(request: Request, draft: Json, part: Json) -> HttpResponse:
         return redirect(f"{page_of(draft)}?part={place}")
     action = said.get("do") or said.get("usual", "")
     if action == "post":
-        return post(request, draft["id"], key=find_key(said, part))
+        return post(request, draft["id"], key=find_key(said, part, address), known=address.to)
     return _go_on(draft, action, following=place + len(typed))
 
 
@@ -120,13 +133,13 @@ def _go_on(draft: Json, action: str, *, following: int) -> HttpResponse:
     return redirect(targets.get(action, list_of(draft)))
 
 
-def _rescue(request: Request, draft_id: str, part: Json) -> HttpResponse:
+def _rescue(request: Request, draft_id: str, part: Json, address: Address) -> HttpResponse:
     """The draft is gone: this form has posted it before, or its text needs a new draft."""
     with suppress(NotFound, Invalid):
-        return post(request, draft_id, key=find_key(request.POST, part))
+        return post(request, draft_id, key=find_key(request.POST, part, address))
     if _is_blank(part):
         return redirect("/drafts")
-    draft = _create(request.POST, part)
+    draft = _create(request.POST, part, address)
     messages.error(request, _GONE)
     return redirect(page_of(draft))
 
@@ -137,14 +150,19 @@ def _open(request: Request, draft: Json) -> HttpResponse:
     previous = parts[max(place - 1, 0)]
     part = {name: previous.get(name, "") for name in _INHERITED} if is_new else parts[place]
     said = {"language": "", **part, "quote": part.get("quote_of")}
-    said |= {"reply": draft["reply_to"], "visibility": draft["visibility"]}
-    context = fill(request, said, is_locked=ask_locked(request))
-    has_readers = is_new and context["chosen_audience"].value == "mentioned"
+    chosen = None if draft["widest_visibility"] else draft["visibility"]
+    said |= {"reply": draft["reply_to"], "visibility": chosen}
+    context = fill(request, said, is_locked=ask_locked(request), draft=draft)
+    if ids := draft["recipient_ids"]:
+        context["to"] = recipients.of_ids(ids, find_users(ids))
+    elif context["chosen_audience"].value == "mentioned":
+        texts = [one["content"] for one in parts]
+        context["to"] = recipients.of_texts(texts, context["reply_to"], request.viewer_id)
     context |= {
         "attached": [_find_picture(draft, id) for id in part.get("media_ids", ())],
         "poll": part.get("poll"),
         "unshown": dump_unshown(request, part),
-        "opening": _name_readers(request, previous, context["reply_to"]) if has_readers else "",
+        "opening": "",
         "lost_quote": said["quote"] and not context["quoted"],
         "is_stored": True,
     }
@@ -172,15 +190,6 @@ def _show(
     if place:
         context["label"] = "Continue your thread"
     return show(request, "draft.html", status=status, **context)
-
-
-def _name_readers(request: Request, previous: Json, reply_to: Json | None) -> str:
-    """Only those whom a part names can read it, so it begins with the readers so far."""
-    content = previous["content"]
-    names = [content[start:end] for start, end in find_mentions(content)]
-    if reply_to and reply_to["author"] and reply_to["user_id"] != str(request.viewer_id):
-        names.append(f"@{reply_to['author']['username']}")
-    return "".join(f"{name} " for name in dict.fromkeys(names))
 
 
 def _find(draft_id: str) -> Json | None:

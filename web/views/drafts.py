@@ -1,5 +1,7 @@
 """The visitor's drafts and scheduled tweets: listing, scheduling, posting and deleting them."""
 
+from collections.abc import Sequence
+from contextlib import suppress
 from datetime import timedelta
 
 from django.contrib import messages
@@ -9,11 +11,22 @@ from django.utils import timezone
 
 from common.errors import NotFound, ServiceError, Unauthenticated
 from common.times import format_time
+from hydration.shapes import Json
 from tweets import operations as tweets
 from web import zones
-from web.drafts import explain, explaining, find_place, list_of, present
+from web.drafts import (
+    explain,
+    explaining,
+    find_place,
+    lacks_recipients,
+    list_of,
+    page_of,
+    present,
+    present_all,
+)
 from web.pages import show_list, signed_in, submit
-from web.templating import address
+from web.recipients import Recipient, explain_refusal, naming_refused
+from web.templating import place_of
 from web.visitors import Request
 
 
@@ -21,7 +34,7 @@ from web.visitors import Request
 def overview(request: Request, kind: str) -> HttpResponse:
     read = tweets.list_scheduled if kind == "scheduled" else tweets.list_drafts
     found, zone = read(cursor=request.GET.get("cursor")), zones.choose(request)
-    drafts = [present(one, zone) for one in found[kind]]
+    drafts = present_all(found[kind], zone)
     return show_list(
         request, "drafts.html", "drafts_part.html", cursor=found["next"], drafts=drafts, kind=kind
     )
@@ -37,8 +50,10 @@ def schedule(request: Request, draft_id: str) -> HttpResponse:
             tweets.change_draft(draft_id, scheduled_at="")
             messages.success(request, "It is a draft again, and won't be posted.")
             return redirect("/drafts")
+        if lacks_recipients(draft):
+            return _ask_for_recipients(request, draft)
         moment = zones.read_time(said.get("time", ""), said.get("zone", ""))
-        with explaining(is_thread=len(draft["parts"]) > 1):
+        with explaining(is_thread=len(draft["parts"]) > 1), naming_refused(draft["to"]):
             tweets.change_draft(draft_id, scheduled_at=format_time(moment))
         messages.success(request, "It is scheduled.")
         response = redirect("/drafts/scheduled")
@@ -74,6 +89,9 @@ def delete(request: Request, draft_id: str) -> HttpResponse:
 
 @signed_in
 def post_now(request: Request, draft_id: str) -> HttpResponse:
+    with suppress(NotFound):  # this form may have posted it before
+        if lacks_recipients(draft := tweets.get_draft(draft_id)["draft"]):
+            return _ask_for_recipients(request, draft)
     try:
         return post(request, draft_id, key=f"post draft {draft_id}")
     except NotFound:
@@ -81,14 +99,29 @@ def post_now(request: Request, draft_id: str) -> HttpResponse:
         return redirect("/drafts")
 
 
-def post(request: Request, draft_id: str, *, key: str | None) -> HttpResponse:
-    """Goes to the new tweet, or opens the refused part. Raises `NotFound` if the draft is gone."""
+def post(
+    request: Request, draft_id: str, *, key: str | None, known: Sequence[Recipient] = ()
+) -> HttpResponse:
+    """Goes to the new tweet, or opens the refused part. Raises `NotFound` if the draft is gone.
+
+    `known` has the names that the form showed.
+    """
     try:
         posted = tweets.post_draft(draft_id, idempotency_key=key)["tweets"]
     except Unauthenticated:
         raise
     except ServiceError as error:
-        is_thread = len(tweets.get_draft(draft_id)["draft"]["parts"]) > 1
-        messages.error(request, f"Saved, but not posted: {explain(error, is_thread=is_thread)}.")
+        draft = present(tweets.get_draft(draft_id)["draft"], zones.choose(request))
+        shown = {one.id: one for one in known}
+        refusal = explain_refusal(
+            " ".join(error.fields), [shown.get(one.id, one) for one in draft["to"]]
+        )
+        reason = refusal or explain(error, is_thread=len(draft["parts"]) > 1)
+        messages.error(request, f"Saved, but not posted: {reason}.")
         return redirect(f"/drafts/{draft_id}?part={find_place(error)}")
-    return redirect(address(posted[0]) if posted else "/home")  # a repeat may find them deleted
+    return redirect(place_of(posted[0]) if posted else "/home")  # a repeat may find them deleted
+
+
+def _ask_for_recipients(request: Request, draft: Json) -> HttpResponse:
+    messages.error(request, "Check the To line of this message first.")
+    return redirect(page_of(draft))

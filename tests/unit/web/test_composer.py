@@ -43,7 +43,7 @@ def test_a_lock_from_another_device_holds(alice: User, visit: Visit) -> None:
 def test_a_reply_marks_wider_audiences(alice: User, bob: User, visit: Visit) -> None:
     tweet = post_tweet(user_id=alice.id, content="@bob psst", visibility="mentioned")
     client, address = visit(bob), f"/compose?reply={tweet.id}"
-    assert chosen(client, address)[0] == ("mentioned", "The mentioned only")
+    assert chosen(client, address)[0] == ("mentioned", "Direct message")
     assert client.get(address).text.count("data-wider") == 3
 
 

@@ -96,18 +96,6 @@ def test_an_outdated_page_loses_no_text(composer: Any) -> None:
     assert (drafted(), posted()) == (["later"], [])
 
 
-def test_a_private_thread_keeps_its_readers(composer: Any) -> None:
-    page = press(composer, "add", content="@bob hello", visibility="mentioned")
-    assert ">@bob </textarea>" in page.text
-    press(page)
-    assert posted() == ["@bob hello"]
-
-
-def test_a_private_thread_keeps_readers_named_after_a_sign(composer: Any) -> None:
-    page = press(composer, "add", content="(@bob,@carol) hello", visibility="mentioned")
-    assert ">@bob @carol </textarea>" in page.text
-
-
 def test_a_part_of_typed_names_is_kept(composer: Any) -> None:
     press(press(composer, "add", content="Thanks to"), content="@bob @carol")
     assert posted() == ["Thanks to", "@bob @carol"]

@@ -10,12 +10,17 @@ import { toast } from "./toast.js";
 
 const MOST = 280;
 const PAUSE = 120;
-const KEPT = ["content", "visibility", "content_warning", "language", "key"];
+const KEPT = ["content", "visibility", "content_warning", "language", "key", "to_names"];
 const CHANGED = "Not posted yet, because you changed it";
 const WITHOUT_DIRECTION = /[@＠][\w.-]+|https?:\/\/\S+/g;
 const RIGHT_TO_LEFT = /^\P{L}*(?=\p{L})[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/u;
 
-// An autosave keeps its audience and its warning: a text for few must not become one for all.
+// The form that edits has no audience, and has the length of a message only for one.
+const isMessage = ({ elements: { visibility, content } }) => (visibility ? visibility.value === "mentioned" : "messageLength" in content.dataset);
+const readNames = (form) => [...form.querySelectorAll(".recipient:has(:checked)")].map((name) => name.outerHTML).join("");
+const fillNames = (form, html) => (form.querySelector(".names").innerHTML = html);
+
+// An autosave keeps its audience, recipients and warning: a text for few must not become one for all.
 function restore(form, key) {
   const text = form.elements.content;
   const isFilled = text.value !== text.dataset.opening || uploadsOf(form).length;
@@ -27,6 +32,7 @@ function restore(form, key) {
     const isOffered = !field.options || [...field.options].some(({ value }) => value === autosave[name]);
     if (name in autosave && isOffered) field.value = autosave[name];
   }
+  if ("to" in autosave) fillNames(form, autosave.to);
   if (autosave.content_warning) form.querySelector("details.warning").open = true;
   form.elements.sensitive.checked = Boolean(autosave.sensitive);
   fillPoll(form, autosave.poll);
@@ -39,16 +45,16 @@ function keep(form, key) {
   const poll = readPoll(form);
   if (!pictures.length && !poll && (!text.value.trim() || text.value === text.dataset.opening)) return dropAutosave(key);
   const autosave = Object.fromEntries(KEPT.map((name) => [name, form.elements[name].value]));
-  writeAutosave(key, { ...autosave, pictures, poll, sensitive: form.elements.sensitive.checked });
+  writeAutosave(key, { ...autosave, to: readNames(form), pictures, poll, sensitive: form.elements.sensitive.checked });
 }
 
 // The new tweet goes where the page would show it: into the home feed, or among the thread's replies.
-function show(form, card) {
-  const address = card.match(/class="when" href="([^"]+)"/)[1];
+function show(form, xhr) {
+  const [card, address] = [xhr.responseText, xhr.getResponseHeader("X-Posted")];
   if (location.pathname === "/compose") return location.assign(address); // there is nothing else on it
   if (form.elements.reply) showOwnReply(card);
-  else if (/<article[^>]* data-message/.test(card)) return toast("Sent", { link: "/messages", label: "Messages" });
-  else if (document.querySelector("[data-live]")?.dataset.live === "home") {
+  if (address.startsWith("/messages/")) return toast("Sent", { link: address, label: "Open the chat" });
+  if (!form.elements.reply && document.querySelector("[data-live]")?.dataset.live === "home") {
     document.querySelector("#feed > .empty")?.remove();
     window.htmx.swap("#feed", card, { swapStyle: "afterbegin" });
   }
@@ -76,7 +82,7 @@ function offerNextPart(form) {
 function showLeft(form) {
   const text = form.elements.content;
   const counter = form.querySelector(".counter");
-  const left = MOST - measure(text.value);
+  const left = isMessage(form) ? text.dataset.messageLength - [...text.value.trim()].length : MOST - measure(text.value);
   counter.textContent = String(left);
   counter.classList.toggle("over", left < 0);
   const needsText = form.matches(".composer") ? !form.querySelector(".attachments li, .parts") : text.required;
@@ -96,7 +102,7 @@ function showWriting(form) {
 function showLabel(form, label) {
   const button = form.querySelector("button:not([type])");
   button.dataset.label ||= button.textContent;
-  button.textContent = label || button.dataset.label;
+  button.textContent = label || (isMessage(form) && button.dataset.messageLabel) || button.dataset.label;
 }
 
 function showSending(form, isSending) {
@@ -144,6 +150,7 @@ function assist(form) {
     showLeft(form);
     showWriting(form);
     clearTimeout(waiting);
+    if (isMessage(form)) return;
     // Without an answer the estimate stays.
     waiting = setTimeout(() => askLengths(text.value).then(() => showLeft(form), () => {}), PAUSE);
   }
@@ -158,17 +165,33 @@ function clear(form, language) {
   fillPoll(form);
   form.elements.language.value = language;
   form.querySelector("details.warning").open = false;
-  form.elements.content.value = "";
+  form.elements.content.value = form.elements.content.dataset.opening;
+  form.elements.to_names.value = "";
+  fillNames(form, form.dataset.names);
   form.elements.key.value = crypto.randomUUID?.() || String(Math.random()).slice(2); // the same text may be posted again
+  showLabel(form);
   showLeft(form);
   showWriting(form);
+}
+
+// If its module does not load, the To line works as it does without scripts.
+function followAudience(form) {
+  let loading;
+  function update() {
+    showLabel(form);
+    if (isMessage(form)) loading ||= import("./to_line.js").then(({ startToLine }) => startToLine(form), () => {});
+  }
+  form.elements.visibility.addEventListener("change", update);
+  update();
 }
 
 function prepare(form) {
   const text = form.elements.content;
   const key = form.dataset.autosave;
   startAttaching(form);
+  form.dataset.names = readNames(form);
   restore(form, key);
+  followAudience(form);
   if (text.autofocus) text.selectionStart = text.value.length;
   assist(form);
   waitForUploads(form);
@@ -209,7 +232,8 @@ function prepare(form) {
     if (!isContinued) for (const upload of uploadsOf(form)) upload.remove();
     for (const other of document.querySelectorAll(`form.composer[data-autosave="${form.dataset.autosave}"]`)) {
       if (isContinued && other === form) continue;
-      if (posted.startsWith(other.elements.content.value) && !uploadsOf(other).length) clear(other, form.elements.language.value);
+      const { value, dataset } = other.elements.content;
+      if ((posted.startsWith(value) || value === dataset.opening) && !uploadsOf(other).length) clear(other, form.elements.language.value);
       else keep(other, key);
     }
     if (isContinued) {
@@ -218,7 +242,7 @@ function prepare(form) {
     }
     if (form.closest("dialog")) await closeDialog();
     if (next) goOn(next);
-    else show(form, detail.xhr.responseText);
+    else show(form, detail.xhr);
   });
 }
 

@@ -52,19 +52,6 @@ function reason(xhr) {
   return decodeURIComponent(xhr.getResponseHeader("X-Reason") || "That did not work. Try again.");
 }
 
-// The server asks before a name adds a reader: see web/readers.py.
-function askFirst({ xhr, requestConfig: { elt, triggeringEvent } }) {
-  if (!confirm(`${reason(xhr)}. Send it?`)) return;
-  const form = elt.closest("form");
-  const yes = Object.assign(document.createElement("input"), { type: "hidden", name: "readers", value: reason(xhr) });
-  setTimeout(() => {
-    form.append(yes);
-    if (triggeringEvent?.submitter) triggeringEvent.submitter.click();
-    else form.requestSubmit();
-    yes.remove();
-  });
-}
-
 export function startMarks() {
   document.addEventListener("click", holdPress, true);
   document.addEventListener("htmx:beforeSend", ({ target }) => {
@@ -76,7 +63,6 @@ export function startMarks() {
   for (const name of ["htmx:responseError", "htmx:sendError", "htmx:timeout"]) {
     document.addEventListener(name, (event) => {
       const { xhr } = event.detail;
-      if (xhr?.getResponseHeader("X-Asks")) return askFirst(event.detail);
       const logIn = `/login?next=${encodeURIComponent(location.pathname + location.search)}`;
       if (xhr?.status !== 401) toast(reason(xhr));
       else if (document.body.dataset.visitor) toast("Your session has ended", { link: logIn, label: "Log in again" });

@@ -1,0 +1,84 @@
+"""Direct messages from the composer."""
+
+import re
+from collections.abc import Callable
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.support.browsing import Visitor
+
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
+
+OpenBrowser = Callable[..., Visitor]
+
+
+def test_leading_names_become_the_to_line_and_stay_for_each_reply(
+    open_browser: OpenBrowser,
+) -> None:
+    alice, bob, carol = (open_browser().register() for _ in range(3))
+    both = [f"@{bob.username}", f"@{carol.username}"]
+    page = alice.page
+    page.goto("/home")
+    text, names = page.locator("[name=content]"), page.locator(".recipient")
+    send = page.get_by_role("button", name="Send", exact=True)
+
+    text.fill(f"{' '.join(both)} tea?")
+    page.get_by_label("Who can see it").select_option(label="Direct message")
+    expect(names).to_have_text(both)
+    expect(text).to_have_value("tea?")
+    expect(page.locator(".counter")).to_have_text("1996")
+    with page.expect_response("/compose") as posted:
+        send.click()
+    expect(page.get_by_role("link", name="Open the chat")).to_be_visible()
+
+    page.goto(re.findall(r'class="when" href="(.*?)"', posted.value.text())[0])
+    names.last.click()
+    text.fill("for one")
+    send.click()
+    expect(alice.tweet("for one")).to_be_visible()
+    expect(names).to_have_text(both)
+    text.fill("for both")
+    send.click()
+    expect(alice.tweet("for both")).to_be_visible()
+
+    seen = carol.page.request.get(page.url).text()
+    assert ("for one" in seen, "for both" in seen) == (False, True)
+
+
+@pytest.mark.long
+def test_the_to_line_takes_typed_names_and_outlives_a_reload(open_browser: OpenBrowser) -> None:
+    alice, bob, carol = (open_browser().register() for _ in range(3))
+    page = alice.page
+    page.goto("/home")
+    page.locator("[name=content]").fill("public")
+    with page.expect_response(lambda response: "to_line" in response.url):
+        page.goto("/compose?visibility=mentioned")
+    text, names = page.locator("[name=content]"), page.locator(".recipient")
+
+    text.fill(f"@{bob.username} secret")
+    page.get_by_role("button", name="Send", exact=True).click()
+    expect(page.get_by_text("Not sent yet: check the To line.")).to_be_visible()
+    page.get_by_label("Add recipients").fill(f"{carol.username},")
+    expect(names).to_have_count(2)
+    names.first.click()
+    page.reload()
+
+    expect(names).to_have_text([f"@{carol.username}"])
+    expect(text).to_have_value("secret")
+    page.goto("/home")
+    expect(text).to_have_value("public")
+
+
+@pytest.mark.long
+def test_a_second_public_reply_begins_with_the_same_mentions(open_browser: OpenBrowser) -> None:
+    alice, bob = (open_browser().register() for _ in range(2))
+    posted = alice.page.request.post("/compose", form={"content": f"Hello @{bob.username}"})
+    alice.page.goto(posted.url)
+    text = alice.page.locator("[name=content]")
+
+    text.fill(f"@{bob.username} one")
+    alice.page.locator(".composer").get_by_role("button", name="Reply", exact=True).click()
+
+    expect(alice.tweet("one")).to_be_visible()
+    expect(text).to_have_value(f"@{bob.username} ")

@@ -1,0 +1,127 @@
+"""The To line of a direct message in the composer.
+
+The form carries the recipients' ids, so neither the text nor a changed username decides who reads
+a message. A typed name means exactly that account, and never one with a shorter name.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from typing import NamedTuple
+
+from django.http import QueryDict
+
+from common.errors import Invalid
+from common.text.mentions import find_mentions
+from grpc_services.words import MAX_RECIPIENTS
+from hydration.shapes import Json
+from web.lookups import get_users_named
+
+FIELD = "to"  # a checkbox for each recipient
+TYPED = "to_names"  # further names
+
+_SIGNS = "@＠"  # noqa: RUF001 a sign of East Asian keyboards
+_LEADING = re.compile(rf"\s*(?:[{_SIGNS}][^\s,]+[\s,]*)*")
+_REFUSED = re.compile(r"recipient_ids\[(\d+)\]")
+
+
+class Recipient(NamedTuple):
+    id: str
+    username: str = ""  # empty if the visitor may not see the account
+
+    @property
+    def value(self) -> str:
+        """The form keeps the name, so a refusal can name a person who is hidden by then."""
+        return f"{self.id}:{self.username}"
+
+    @property
+    def name(self) -> str:
+        return f"@{self.username}" if self.username else "Unavailable account"
+
+
+def of_ids(ids: Iterable[str], users: Mapping[str, Json]) -> list[Recipient]:
+    return [Recipient(id, users[id]["username"] if id in users else "") for id in ids]
+
+
+def of_parent(parent: Json, viewer_id: int | None) -> list[Recipient]:
+    """Everybody in the tweet that is answered, its author first."""
+    mentioned = {one["user_id"]: one for one in parent["entities"]["mentions"]}
+    users = {one["id"]: one for one in (parent["author"], *parent.get("recipients", ())) if one}
+    ids = [parent["user_id"], *parent.get("recipient_ids", mentioned)]
+    return _others(of_ids(ids, mentioned | users), viewer_id)
+
+
+def of_texts(texts: Sequence[str], parent: Json | None, viewer_id: int | None) -> list[Recipient]:
+    """For a draft whose recipients follow from its texts: those whom all parts are meant for."""
+    first, *later = ([text[a + 1 : b].lower() for a, b in find_mentions(text)] for text in texts)
+    users = [parent and parent["author"], *get_users_named(first[:MAX_RECIPIENTS]).values()]
+    people = [Recipient(user["id"], user["username"]) for user in users if user]
+    for names in filter(None, later):
+        people = [one for one in people if one.username.lower() in names]
+    return _others(people, viewer_id)
+
+
+def read_ticked(said: QueryDict) -> list[Recipient]:
+    return [Recipient(*value.split(":", 1)) for value in said.getlist(FIELD)]
+
+
+def read_line(said: QueryDict, viewer_id: int | None) -> list[Recipient]:
+    """The ticked and the typed recipients. Raises `Invalid`."""
+    people = _others([*read_ticked(said), *get_named(said.get(TYPED, ""), viewer_id)], viewer_id)
+    _check_number(len(people))
+    return people
+
+
+def get_named(text: str, viewer_id: int | None) -> list[Recipient]:
+    """The people of a list of names. Raises `Invalid`, in the same words for any hidden account."""
+    names = [word.lstrip(_SIGNS).rstrip(".:;!?") for word in text.replace(",", " ").split()]
+    names = list(dict.fromkeys(filter(None, names)))
+    _check_number(len(names))
+    users = get_users_named(names)
+    if unknown := [f"@{name}" for name in names if name.lower() not in users]:
+        raise Invalid.of_field(FIELD, f"nobody you can write to has the name {unknown[0][:50]}")
+    people = _others(
+        (Recipient(user["id"], user["username"]) for user in users.values()), viewer_id
+    )
+    if names and not people:
+        raise Invalid.of_field(FIELD, "a message must be for somebody else")
+    return people
+
+
+def take_leading(content: str, viewer_id: int | None) -> tuple[list[Recipient], str]:
+    """The people whose names begin the text, and the rest of it. Raises `Invalid` without any."""
+    leading = _LEADING.match(content)
+    assert leading  # it may be empty
+    if not (people := get_named(leading[0], viewer_id)):
+        raise Invalid.of_field(FIELD, "add a name to the To line")
+    return people, content[leading.end() :]
+
+
+@contextmanager
+def naming_refused(people: Sequence[Recipient]) -> Iterator[None]:
+    """Makes the API's refusal of `recipient_ids[i]` name the person."""
+    try:
+        yield
+    except Invalid as error:
+        if problem := explain_refusal(" ".join(error.fields), people):
+            raise Invalid.of_field(FIELD, problem) from error
+        raise
+
+
+def explain_refusal(fields: str, people: Sequence[Recipient]) -> str | None:
+    """None unless the text names a field `recipient_ids[i]`."""
+    places = set(map(int, _REFUSED.findall(fields)))
+    refused = (one for place, one in enumerate(people) if place in places)
+    names = ", ".join(one.name if one.username else "an unavailable account" for one in refused)
+    if not names:
+        return None
+    return f"{names} cannot get this message. To go on without them, remove them from the To line"
+
+
+def _others(people: Iterable[Recipient], viewer_id: int | None) -> list[Recipient]:
+    return list({one.id: one for one in people if one.id != str(viewer_id)}.values())
+
+
+def _check_number(number: int) -> None:
+    if number > MAX_RECIPIENTS:
+        raise Invalid.of_field(FIELD, f"a message can have at most {MAX_RECIPIENTS} recipients")
