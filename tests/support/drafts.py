@@ -36,10 +36,11 @@ def schedule(client: APIClient, *parts: Part, **fields: Any) -> dict[str, Any]:
     return save(client, *parts, **{"scheduled_at": later(hours=1)} | fields)
 
 
-def make_due() -> None:
-    """The time of all scheduled drafts has come."""
+def make_due(draft_id: str | None = None) -> None:
+    """The time of this scheduled draft has come, or that of all."""
     now = timezone.now()
-    Draft.objects.exclude(scheduled_at=None).update(scheduled_at=now, due_at=now)
+    drafts = Draft.objects.filter(id=draft_id) if draft_id else Draft.objects.all()
+    drafts.exclude(scheduled_at=None).update(scheduled_at=now, due_at=now)
 
 
 def posted() -> list[str]:

@@ -1,6 +1,7 @@
 """Tests install nothing. A test is skipped if its program is missing, and fails if `CI=true`."""
 
 import os
+import subprocess
 from pathlib import Path
 from typing import NoReturn
 
@@ -8,6 +9,7 @@ import pytest
 
 from deploy.services import programs
 from deploy.services.needs import SERVICES
+from tests.support.commands import ROOT
 
 
 def need(name: str) -> Path:
@@ -18,6 +20,11 @@ def need(name: str) -> Path:
 def need_proc() -> None:
     if not Path("/proc/self/stat").exists():
         _give_up("/proc is missing: run this test on Linux")
+
+
+def need_commit(commit: str) -> None:
+    if subprocess.run(["git", "cat-file", "-e", commit], cwd=ROOT, check=False).returncode:
+        _give_up(f"the commit {commit} is missing: run `git fetch --unshallow`")
 
 
 def need_default_servers() -> None:

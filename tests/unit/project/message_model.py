@@ -1,0 +1,54 @@
+"""The rules of direct messages, as a model that knows nothing of the code. People are numbers."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+
+
+@dataclass
+class Message:
+    author: int
+    text: str
+    mentions: frozenset[int]  # empty if the recipients are stored
+    stored: frozenset[int] | None = None
+    parent_author: int | None = None
+    earlier: list[tuple[str, frozenset[int]]] = field(default_factory=list)  # with their members
+
+    @property
+    def members(self) -> frozenset[int]:
+        named = self.mentions | {self.parent_author} if self.stored is None else self.stored
+        return frozenset({self.author, *named} - {None})
+
+    def history(self, viewer: int) -> list[str]:
+        return [self.text, *(text for text, members in self.earlier[::-1] if viewer in members)]
+
+
+@dataclass
+class World:
+    messages: dict[str, Message] = field(default_factory=dict)  # by id
+    blocks: set[tuple[int, int]] = field(default_factory=set)
+    follows: set[tuple[int, int]] = field(default_factory=set)
+    selective: set[int] = field(default_factory=set)
+    gone: set[int] = field(default_factory=set)  # suspended or deleted
+
+    def is_blocked(self, one: int, other: int) -> bool:
+        return bool({(one, other), (other, one)} & self.blocks)
+
+    def may_read(self, viewer: int, message: Message) -> bool:
+        return viewer in message.members and message.author not in self.gone
+
+    def may_see(self, viewer: int, message: Message) -> bool:
+        return self.may_read(viewer, message) and not self.is_blocked(viewer, message.author)
+
+    def resolve(self, author: int, named: Iterable[int]) -> frozenset[int]:
+        return frozenset(x for x in named if x not in self.gone and not self.is_blocked(author, x))
+
+    def may_send(self, message: Message, *, known: Iterable[int] = ()) -> bool:
+        if message.parent_author not in {None, *message.members}:
+            return False
+        writers = {one.author for one in self.messages.values() if one.members == message.members}
+        added = message.members - {message.author, *known}
+        strangers = {x for x in added - writers if (x, message.author) not in self.follows}
+        return self.resolve(message.author, added) == added and not strangers & self.selective
+
+    def may_edit(self, message: Message) -> bool:
+        return not any(self.is_blocked(message.author, other) for other in message.members)
