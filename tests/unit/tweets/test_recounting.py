@@ -26,8 +26,6 @@ from tweets.services import recounting
 from tweets.services.recounting import recount_tweets
 from upkeep.auditing import counters
 
-pytestmark = pytest.mark.embedded
-
 
 @pytest.fixture
 def scheduled(db: None) -> None:
