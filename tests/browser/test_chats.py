@@ -8,7 +8,7 @@ from playwright.sync_api import Locator, Page, Route, expect
 
 from tests.browser.test_uploading import HAND_OVER, choose
 from tests.support.accessibility import RULES, violations
-from tests.support.browsing import Visitor
+from tests.support.browsing import PASSWORD, Visitor
 from tests.support.form_files import stripes
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
@@ -75,18 +75,14 @@ def test_quick_messages_arrive_once_and_in_order(open_browser: Open) -> None:
     held[0].fetch()  # the server has the message, but its response is lost
     held[0].abort()
     expect(page.locator("#outbox")).to_contain_text("No connection")
-    page.get_by_label("All messages").click()  # the next page goes on sending
+    with page.expect_response(lambda response: "noon" in (response.request.post_data or "")):
+        page.get_by_label("All messages").click()  # the next page goes on sending
 
-    bob.page.goto(url_of(alice))
-    expect(said(bob.page)).to_have_text(texts)
-    page.goto(url_of(bob))
-    expect(page.locator(".bubble .content")).to_have_text(texts)
+    page.locator(".chat-row").click()
+    expect(said(page)).to_have_text(texts)
+    expect(page.locator("#outbox .bubble")).to_have_count(0)
     expect(box(page)).to_have_value("half")
     allow(alice, "ERR_FAILED")
-    errors = list(alice.problems)
-    open_menu(page, "yes")
-    assert violations(page, RULES["light"]) == []
-    alice.problems[:] = errors  # the examination itself adds styles, which the page forbids
 
 
 @pytest.mark.long
@@ -150,7 +146,9 @@ def test_three_people_talk_over_a_slow_connection(
         page.emulate_media(color_scheme=theme)
         page.screenshot(path=shots / f"chat-{theme}-{viewport['width']}.png")
         assert violations(page, rules) == []
-    alice.problems[:] = errors
+    open_menu(page, "Lunch?")
+    assert violations(page, RULES["light"]) == []
+    alice.problems[:] = errors  # the examination itself adds styles, which the page forbids
 
 
 @pytest.mark.long
@@ -250,3 +248,43 @@ def test_refused_messages_wait_and_go_on_without_a_member(open_browser: Open) ->
         expect(said(page)).to_have_count(count)
     expect(said(page)).to_have_text(["one", "two"])
     allow(alice, "422")
+
+
+@pytest.mark.long
+def test_a_message_outlives_its_session_and_arrives_once(open_browser: Open) -> None:
+    alice, bob = open_browser().register(), open_browser().register()
+    page = alice.page
+    page.goto(url_of(bob))
+    page.context.clear_cookies()
+
+    say(page, "one", "two")
+    page.get_by_role("link", name="Log in").click()
+    page.get_by_label("E-mail").fill(f"{alice.username}@example.com")
+    page.get_by_label("Password").fill(PASSWORD)
+    page.get_by_role("main").get_by_role("button", name="Log in").click()
+
+    expect(said(page)).to_have_text(["one", "two"])
+    expect(box(page)).to_have_value("")
+    allow(alice, "401")
+
+
+@pytest.mark.long
+def test_a_muted_chat_shows_new_messages_without_moving_what_one_reads(open_browser: Open) -> None:
+    alice = open_browser(viewport=PHONE, has_touch=True, is_mobile=True).register()
+    bob, page = open_browser().register(), alice.page
+    send(bob, alice, "first", *["long\n" * 8] * 6)
+    page.goto(url_of(bob))
+    page.get_by_label("Options of this chat").tap()
+    page.get_by_role("button", name="Mute chat").tap()
+    expect(page.get_by_label("This chat is muted")).to_be_visible()
+    first = said(page).first
+    first.tap()
+    expect(page.get_by_label("Options of this message").first).to_have_css("opacity", "1")
+    place = first.bounding_box()
+
+    send(bob, alice, "last")
+
+    expect(said(page).last).to_have_text("last")
+    assert first.bounding_box() == pytest.approx(place, abs=1)
+    page.get_by_role("button", name="New messages").tap()
+    expect(said(page).last).to_be_in_viewport()

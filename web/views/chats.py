@@ -91,9 +91,5 @@ def choose(request: Request) -> HttpResponse:
     )
 
 
-def chat_address(tweet: Json) -> str:
-    return f"/messages/{tweet['conversation_id']}"
-
-
 def _has_unread() -> bool:
     return bool(tweets.count_unread_conversations()["unread"])

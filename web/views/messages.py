@@ -1,8 +1,7 @@
 """One chat: reading its messages, and sending one."""
 
 import random
-from collections.abc import Collection, Sequence
-from contextlib import suppress
+from collections.abc import Sequence
 from hashlib import sha256
 
 import orjson
@@ -14,7 +13,6 @@ from common.errors import Invalid, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
 from grpc_services.words import MAX_MESSAGE_LENGTH, MAX_RECIPIENTS
 from hydration.shapes import Json
-from notifications import operations as notifications
 from tweets import operations as tweets
 from web import uploading
 from web.chats import checksum, present_chat, present_messages
@@ -75,7 +73,6 @@ def _open(request: Request, chat_id: str) -> HttpResponse:
     chat, page = found["conversation"], found["tweets"]
     if (chat["unread"] or chat["muted"]) and page and not cursor:
         tweets.mark_conversation_read(chat_id, page[0]["id"])
-        _mark_notifications({tweet["id"] for tweet in page})
     return _show_or_send(request, chat, page, found["next"])
 
 
@@ -94,7 +91,7 @@ def _show_or_send(
             uploading.attach_files(request, attached)
         else:
             # A name in the URL may have changed hands since the form was shown.
-            recipient_ids = typed["to"].split(",") if "to" in typed else chat["member_ids"]
+            recipient_ids = typed.get("to", ",".join(chat["member_ids"])).split(",")
             tweet = _send(request, recipient_ids, attached)
             return redirect(f"/messages/{tweet['conversation_id']}")
     except ServiceError as refusal:
@@ -103,14 +100,14 @@ def _show_or_send(
         error = next(iter(problems(refusal).values()))[0]
 
     revealed_ids = request.GET.get("reveal", "").split(",")
-    context = {
+    context: Json = {
         "chat": chat,
         "said": present_messages(
             chat, page, viewer_id=str(request.viewer_id), revealed_ids=revealed_ids
         ),
         "cursor": cursor,
         "is_newest": not request.GET.get("cursor"),
-        "may_grow": len(chat["reachable"]) < MAX_RECIPIENTS,
+        "may_grow": 0 < len(chat["reachable"]) < MAX_RECIPIENTS,
         "checksum": checksum,
     }
     if is_part(request):
@@ -127,7 +124,7 @@ def _show_or_send(
         key=typed.get("key") or f"{random.getrandbits(64):016x}",  # as the composer's
         **context,
     )
-    return remember_unread_chats(request, response, bool(context["unread_messages"]))
+    return remember_unread_chats(request, response, context["unread_messages"])
 
 
 def _send(request: Request, recipient_ids: list[str], attached: list[Json]) -> Json:
@@ -152,13 +149,3 @@ def _send(request: Request, recipient_ids: list[str], attached: list[Json]) -> J
             raise Invalid("somebody in this chat can't get your messages now") from error
         raise
     return tweet
-
-
-def _mark_notifications(tweet_ids: Collection[str]) -> None:
-    """A message that is read here is no longer new behind the bell."""
-    with suppress(ServiceError):  # the page does not need it
-        items = notifications.list_notifications(kinds="mention,reply,quote")["notifications"]
-        if ids := [
-            one["id"] for one in items if not one["read"] and one["tweet"]["id"] in tweet_ids
-        ]:
-            notifications.mark_each_read(ids)

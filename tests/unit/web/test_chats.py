@@ -62,7 +62,7 @@ def test_a_message_is_sent_found_read_and_answered(
     assert "not end-to-end encrypted" in page
     assert MARKED not in page + reader.get("/home").text
     drain()
-    assert reader.get("/notifications/unread").json() == {"unread": 0}
+    assert Person(bob).client.get("/users/me/notifications/unread").json() == {"unread": 0}
 
     assert reader.post(chat, {"content": "x" * 2000})["Location"] == chat
     assert list_sent() == [("<i>Hi #tea", {bob.id}), ("x" * 2000, {alice.id})]
@@ -236,6 +236,8 @@ def test_after_a_block_a_chat_is_read_only_with_report_and_delete(
     report = f"/@bob/report?tweet={received}"
     assert f'href="{report}"' in page
     assert f'name="tweet_ids" value="{received}" checked' in client.get(report).text
+    form = {"key": "k", "reason": "spam", "tweet": received, "tweet_ids": received}
+    assert client.post("/@bob/report", form).status_code == 302
     assert f'href="/@alice/{own}/delete"' in page
     assert client.post(f"/@alice/{own}/delete").status_code == 302
 

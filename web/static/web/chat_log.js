@@ -85,7 +85,7 @@ function arrange() {
     const before = bubble.previousElementSibling?.dataset;
     const sentAt = new Date(bubble.dataset.at);
     const isLater = !before || sentAt - new Date(before.at) >= PAUSE;
-    bubble.classList.toggle("later", isLater);
+    bubble.classList.toggle("after-pause", isLater);
     bubble.classList.toggle("joined", !isLater && before.author === bubble.dataset.author);
     if (!isLater) continue;
     const isToday = sentAt.toDateString() === new Date().toDateString();

@@ -88,9 +88,11 @@ async function post({ key, to, content, pictures, sensitive }) {
   }
 }
 
-function refuse({ key, url }, error) {
-  change(key, { error });
-  if (announce("refused", key)) toast("A message was not sent", { link: url, label: "Open the chat" });
+const tellRefusal = ({ url }) => toast("A message was not sent", { link: url, label: "Open the chat" });
+
+function refuse(message, error) {
+  change(message.key, { error });
+  if (announce("refused", message.key)) tellRefusal(message);
 }
 
 // Resolves to the seconds to wait if the same attempt may succeed later.
@@ -140,4 +142,6 @@ for (const name of ["click", "submit"]) {
 window.addEventListener("beforeunload", (event) => listDue().length && Date.now() > staysUntil && event.preventDefault());
 for (const name of ["online", "pageshow"]) window.addEventListener(name, resume);
 readAutosave(NAME); // takes over from a tab that was closed
+const refused = listUnsent().find(({ error }) => error);
+if (refused && location.pathname === "/messages") tellRefusal(refused);
 setTimeout(run); // the page's own module listens first
