@@ -278,7 +278,8 @@ def _postgres(data: Path, at: Ports, *, clone: Path) -> Server:
         password.chmod(0o644)
         # `test` owns the cluster and so is a superuser, like POSTGRES_USER in the official image.
         initdb = [_get("initdb"), "-D", str(unfinished), "-U", USER, "--pwfile", str(password)]
-        run([*initdb, "--auth=scram-sha-256", "--encoding=UTF8", "--no-sync"])
+        # The password is no secret. With SCRAM, hashing it would cost more than most connections.
+        run([*initdb, "--auth=md5", "--encoding=UTF8", "--no-sync"])
         single = [_get("postgres"), "--single", "-D", str(unfinished), "postgres"]
         run(single, f"CREATE DATABASE {DATABASE}\n")
         unfinished.rename(cluster())
