@@ -87,7 +87,7 @@ def _read(
 
 
 def _keep_visible(
-    found: Sequence[HydratedTweet], viewer_id: int | None, *, may_hide: bool
+    found: list[HydratedTweet], viewer_id: int | None, *, may_hide: bool
 ) -> dict[int, Json]:
     """The tweets that the viewer may see, by id, in the given order.
 

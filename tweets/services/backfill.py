@@ -21,13 +21,15 @@ from messaging.events import TweetsAmended
 from messaging.outbox import publish
 from tweets import selectors
 from tweets.entities import dump_mentions, find_tags, resolve_late
-from tweets.models import Completion, ThreadMute, Tweet
+from tweets.models import Completion, Recount, ThreadMute, Tweet
 from tweets.services.chats import file_in_chats
 from tweets.services.hashtags import replace_tags
 
 # Increase it when tweets store one more thing that old rows lack, or that old workers undo. All
 # tweets are then read again. Workers of format 3 take messages with stored recipients out of chats.
 VERSION = 3
+# A site that ran these versions needs `tweets.services.recounting`.
+_COUNTED_MESSAGES = (1, 2)
 
 PAGE = 500
 # Tweets that one transaction locks.
@@ -85,7 +87,11 @@ def complete_old_tweets() -> None:
 def _start(now: datetime) -> Completion:
     first_id = first_id_at(now - VISIBLE)
     values = {"started_at": now, "claimed_until": now, "first_id": first_id, "next_id": first_id}
-    return Completion.objects.get_or_create(version=VERSION, defaults=values)[0]
+    with atomic("tweets"):
+        progress, is_new = Completion.objects.get_or_create(version=VERSION, defaults=values)
+        if is_new and Completion.objects.filter(version__in=_COUNTED_MESSAGES).exists():
+            Recount.objects.create(due_at=now)
+    return progress
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,6 +1,6 @@
 """Recounts `num_tweets` of all users after an upgrade from a version that counted direct messages.
 
-A migration schedules it, and the relay calls `recount_tweets`. The first pass starts at once. The
+The backfill schedules it, and the relay calls `recount_tweets`. The first pass starts at once. The
 second one follows a day later, when no old worker is left that counts messages.
 
 A counter lags behind the rows while events wait for the worker. So the recount first counts the

@@ -24,10 +24,11 @@ from messaging.events import (
     UserRegistered,
 )
 from notifications.expected import Key
-from notifications.models import Group, Inbox, Notification
+from notifications.models import ADDRESSED, NO_CHAT, Group, Inbox, Notification
 from tweets.entities import find_tags, load_mentions
 from tweets.events import tweet_created, tweet_reposted
 from tweets.models import Like, Tweet, TweetMedia, TweetTag
+from tweets.recipients import chat_of
 
 PASSWORD = demo.PASSWORD  # also of the users of a graph
 
@@ -107,12 +108,15 @@ def add_reposts(reposts: Sequence[Tweet]) -> None:
     )
 
 
-def add_notifications(times: Mapping[Key, datetime], draw: random.Random, *, unread: int) -> None:
+def add_notifications(
+    times: Mapping[Key, datetime], posts: Iterable[Tweet], draw: random.Random, *, unread: int
+) -> None:
     """Notifications of these times. Each recipient has read all but the newest `unread`."""
     groups = {
         key[:3]: Group(user_id=key.user_id, kind=key.kind, subject_id=key.subject_id)
         for key in times
     }
+    chat_ids = {post.id: chat_of(post) or NO_CHAT for post in posts}
     inboxes: dict[int, list[int]] = {}
     rows = []
     for key, at in sorted(times.items(), key=itemgetter(1)):
@@ -121,7 +125,12 @@ def add_notifications(times: Mapping[Key, datetime], draw: random.Random, *, unr
         inboxes.setdefault(key.user_id, []).append(id)
         rows.append(
             Notification(
-                id=id, group=group, actor_id=key.actor_id, user_id=key.user_id, kind=key.kind
+                id=id,
+                group=group,
+                actor_id=key.actor_id,
+                user_id=key.user_id,
+                kind=key.kind,
+                chat_id=chat_ids[key.subject_id] if key.kind in ADDRESSED else None,
             )
         )
     Group.objects.bulk_create(groups.values())  # gives the rows their `group_id`

@@ -45,6 +45,7 @@ def test_registration_returns_the_account_and_a_session(api: APIClient) -> None:
         "num_following": 0,
         "created_at": body["user"]["created_at"],
         "email": "alice@example.com",
+        "messages_from": "everyone",
     }
     assert body["user"]["created_at"].endswith("Z")
     assert hello(body["token"]).json() == {"message": "Hello, alice"}

@@ -53,6 +53,7 @@ def values(field: FieldDescriptor, known: dict[str, str]) -> st.SearchStrategy[A
     kinds: dict[int, st.SearchStrategy[Any]] = {
         FieldDescriptor.TYPE_STRING: st.one_of(st.sampled_from(sorted(known.values())), id_like),
         FieldDescriptor.TYPE_INT32: st.integers(-(2**31), 2**31 - 1) | st.integers(0, 20),
+        FieldDescriptor.TYPE_UINT32: st.integers(0, 2**32 - 1) | st.integers(0, 20),
         FieldDescriptor.TYPE_INT64: st.integers(-(2**63), 2**63 - 1),
         FieldDescriptor.TYPE_SINT64: st.integers(-(2**63), 2**63 - 1) | st.integers(-3, 3),
         FieldDescriptor.TYPE_FIXED64: st.integers(0, 2**64 - 1),

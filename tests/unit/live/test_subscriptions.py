@@ -289,19 +289,10 @@ def test_notifications_come_as_the_api_shows_them(
     [listed] = follower.client.get("/users/me/notifications").json()["notifications"]
     assert (notified["event"], notified["data"]) == ("notification", listed)
     assert (unread["event"], unread["data"]) == ("unread", {"unread": 1})
-
-
-def test_the_unread_number_says_how_many_are_of_messages(
-    connect: Callable[..., Client], follower: Person, writer: Person, drain: Drain
-) -> None:
+    Person(carol).post("psst", recipient_ids=[str(follower.id)])
     drain()
-    client = connect("notifications")
-
-    writer.post("psst", recipient_ids=[str(follower.id)])
-    drain()
-
     assert client.next()["event"] == "notification"
-    assert client.next()["data"] == {"unread": 1, "messages": 1}
+    assert client.next()["data"] == {"unread": 2, "messages": 1}
 
 
 def test_unread_notifications_are_counted_on_every_device(

@@ -359,6 +359,8 @@ moderation.read_case         moderator=junior user_id=2               allowed
 moderation.read_case         moderator=junior user_id=1               forbidden
 moderation.know_reporters    moderator=junior user_id=2               allowed
 moderation.know_reporters    moderator=root user_id=1                 forbidden
+moderation.open_messages     moderator=root                           allowed
+moderation.open_messages     moderator=junior                         forbidden
 moderation.decide            moderator=junior kind=warn user_id=2 of_staff=no allowed
 moderation.decide            moderator=junior kind=warn user_id=2 of_staff=yes forbidden
 moderation.decide            moderator=junior kind=suspend user_id=2 of_staff=no forbidden

@@ -276,6 +276,8 @@ def ask(scenario: Scenario, row: str, api: APIClient, tweets: Sequence[Tweet]) -
         return [sign(refer_to(tweet, row, api), tweet) for tweet in tweets]
     if row == "POST /reports":
         return [sign(report_tweet(tweet, api), tweet) for tweet in tweets]
+    if row.startswith("PATCH /users/me/conversations"):
+        return [change_chat(scenario, api, tweet) for tweet in tweets]
     if row in TAKING_BACK:
         return take_back(scenario, row, api, tweets)
     if ": quote_of" in row or ("<tweet_id>" in row and row not in SHOWN):
@@ -337,6 +339,12 @@ def act(row: str, api: APIClient, tweet: Tweet) -> str:
     send = getattr(api, method.lower())
     answer = send(path.replace("<tweet_id>", str(tweet.id)), body or None)
     return sign(answer, tweet)
+
+
+def change_chat(scenario: Scenario, api: APIClient, tweet: Tweet) -> str:
+    chat_id = chat_id_of([scenario.viewer.id, tweet.user_id])
+    answer = api.patch(f"/users/me/conversations/{chat_id}", {"muted": False})
+    return sign(answer, tweet, is_shown=str(tweet.id) in ids(answer.json()))
 
 
 def take_back(scenario: Scenario, row: str, api: APIClient, tweets: Sequence[Tweet]) -> list[str]:

@@ -58,13 +58,14 @@ pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----   
 # Chats have the tweets that are for the viewer and somebody else.
 ---- ----     ----      ----     ---m      ---m  ----   ---m    ---m     ----      401
     GET    /users/me/conversations
+    PATCH  /users/me/conversations/<conversation_id>
 422  ----     ----      ----     ---m      ---m  ----   ---m    ---m     ----      401
     GET    /users/me/conversations/lookup
 ---- ----     ----      ----     ---m      ---m  ---m   ---m    ---m     ----      401
     GET    /users/me/conversations/<conversation_id>
 
 # Nobody reports themselves.
-422  puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----      401
+422  puf-     pu--      pu--     pufm      pufm  pufm   ---m    ---m     ----      401
     POST   /reports
 
 # People find and take back all their own marks.

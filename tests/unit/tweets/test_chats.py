@@ -149,6 +149,7 @@ def test_my_messages_stay_when_the_other_leaves(people: People, drain: Drain) ->
         assert page["conversation"]["unreachable_ids"] == [str(other.id)]
     assert alice.feed_ids(view="conversations") == []
     accounts.restore(user_id=bob.id)
+    drain()
     assert said(alice, bob) == [theirs, own[bob]]
 
 
