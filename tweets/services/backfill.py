@@ -28,8 +28,6 @@ from tweets.services.hashtags import replace_tags
 # Increase it when tweets store one more thing that old rows lack, or that old workers undo. All
 # tweets are then read again. Workers of format 3 take messages with stored recipients out of chats.
 VERSION = 3
-# A site that ran these versions needs `tweets.services.recounting`.
-_COUNTED_MESSAGES = (1, 2)
 
 PAGE = 500
 # Tweets that one transaction locks.
@@ -89,7 +87,8 @@ def _start(now: datetime) -> Completion:
     values = {"started_at": now, "claimed_until": now, "first_id": first_id, "next_id": first_id}
     with atomic("tweets"):
         progress, is_new = Completion.objects.get_or_create(version=VERSION, defaults=values)
-        if is_new and Completion.objects.filter(version__in=_COUNTED_MESSAGES).exists():
+        # Earlier versions may have counted messages in `num_tweets`: see `recounting`.
+        if is_new and Tweet.objects.filter(id__lt=first_id).exists():
             Recount.objects.create(due_at=now)
     return progress
 

@@ -169,7 +169,7 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
             with atomic("media"), atomic("notifications"), atomic("moderation"):
                 Media.objects.bulk_create(pictures)
                 times = _notifications(follows, posts, likes, reposts)
-                add_notifications(times, posts, draw, unread=_UNREAD)
+                add_notifications(times, tweets, draw, unread=_UNREAD)
                 add_reports(users, tweets, now, draw)
                 progress.advance(task)
 

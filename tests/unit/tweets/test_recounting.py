@@ -21,7 +21,7 @@ from tests.support.timelines import Person
 from tests.unit.tweets.test_worker import deliveries, num_tweets
 from tweets import services
 from tweets.handlers import WORKER
-from tweets.models import Completion, Recount, Tweet
+from tweets.models import Recount, Tweet
 from tweets.services import recounting
 from tweets.services.recounting import recount_tweets
 from upkeep.auditing import counters
@@ -174,15 +174,11 @@ def test_a_second_pass_corrects_old_workers_and_is_the_last(
     assert (num_tweets(alice), num_tweets(bob), Recount.objects.count()) == (0, 0, 0)
 
 
-@pytest.mark.parametrize(("versions", "expected"), [([], 0), ([1], 1), ([1, 2], 1)])
-def test_only_an_upgraded_site_is_recounted(db: None, versions: list[int], expected: int) -> None:
-    now = timezone.now()
-    for version in versions:
-        Completion.objects.create(
-            version=version, started_at=now, claimed_until=now, first_id=0, next_id=0
-        )
+@pytest.mark.parametrize("num_old", [0, 1])
+def test_only_a_site_with_older_tweets_is_recounted(db: None, num_old: int) -> None:
+    TweetFactory.create_batch(num_old, id=1)
 
     services.complete_old_tweets()
     services.complete_old_tweets()
 
-    assert Recount.objects.count() == expected
+    assert Recount.objects.count() == num_old
