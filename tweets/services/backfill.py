@@ -88,7 +88,7 @@ def _start(now: datetime) -> Completion:
     with atomic("tweets"):
         progress, is_new = Completion.objects.get_or_create(version=VERSION, defaults=values)
         # Earlier versions may have counted messages in `num_tweets`: see `recounting`.
-        if is_new and Tweet.objects.filter(id__lt=first_id).exists():
+        if is_new and Tweet.objects.exists():
             Recount.objects.create(due_at=now)
     return progress
 

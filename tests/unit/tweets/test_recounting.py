@@ -175,8 +175,8 @@ def test_a_second_pass_corrects_old_workers_and_is_the_last(
 
 
 @pytest.mark.parametrize("num_old", [0, 1])
-def test_only_a_site_with_older_tweets_is_recounted(db: None, num_old: int) -> None:
-    TweetFactory.create_batch(num_old, id=1)
+def test_only_a_site_that_has_tweets_is_recounted(db: None, num_old: int) -> None:
+    TweetFactory.create_batch(num_old)
 
     services.complete_old_tweets()
     services.complete_old_tweets()
