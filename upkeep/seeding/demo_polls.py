@@ -45,4 +45,5 @@ def add_votes_and_chat(tweets: Sequence[Tweet], users: Mapping[str, User]) -> No
         for name in names
     )
     repair_polls([question.id])
-    file_in_chats([message.id for message in messages])
+    # As for scheduled messages, nothing is marked read: that would change the notifications.
+    file_in_chats([message.id for message in messages], is_scheduled=True)
