@@ -1,6 +1,7 @@
 """Checks the recipients of a direct message before it is written."""
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 
 from common.chat_ids import chat_id_of
 from common.errors import Invalid
@@ -28,7 +29,7 @@ def check_addressed(message: Tweet, recipient_ids: Sequence[int]) -> None:
     """For a message that was asked for with this list. The error names all who can't get it."""
     if (message.parent_user_id or message.user_id) not in (message.user_id, *recipient_ids):
         raise Invalid.of_field("recipient_ids", "must include the author of the answered tweet")
-    if refused := _find_refusing(message, recipient_ids):
+    if refused := _find_refusing(message):
         names = [f"recipient_ids[{i}]" for i, id in enumerate(recipient_ids) if id in refused]
         fields = {name: [_UNREACHABLE] for name in names}
         raise Invalid(f"{names[0]}: {_UNREACHABLE}", fields=fields)
@@ -36,8 +37,7 @@ def check_addressed(message: Tweet, recipient_ids: Sequence[int]) -> None:
 
 def check_mentioned(message: Tweet, *, known_ids: Collection[int] = ()) -> None:
     """For a message whose recipients follow from its text. `known_ids` could read it before."""
-    added = [id for id in message.recipient_ids if id not in known_ids]
-    if refused := _find_refusing(message, added):
+    if refused := _find_refusing(message, known_ids):
         named = (f"@{one.username}" for one in message.entities.mentions if one.user_id in refused)
         subject = next(named, "the author of the answered tweet")
         raise Invalid.of_field("content", f"{subject} {_UNREACHABLE}")
@@ -54,6 +54,10 @@ def find_unreachable(contacts: Mapping[int, Contact], chat_id: int) -> set[int]:
     }
 
 
-def _find_refusing(message: Tweet, user_ids: Collection[int]) -> set[int]:
-    contacts = get_contacts(user_ids, viewer_id=message.user_id)
+def _find_refusing(message: Tweet, known_ids: Collection[int] = ()) -> set[int]:
+    found = get_contacts(message.recipient_ids, viewer_id=message.user_id)
+    # An edit keeps a reader who is suspended, but starts no chat with one who takes none.
+    contacts = {
+        id: replace(one, is_gone=False) if id in known_ids else one for id, one in found.items()
+    }
     return find_unreachable(contacts, chat_id_of([message.user_id, *message.recipient_ids]))

@@ -88,12 +88,6 @@ def resolve_mentions(
     return _link(content, spans, linked, may_shorten=visibility in (PUBLIC, UNLISTED))
 
 
-def names_an_account(content: str) -> bool:
-    """Whether a whole name in the content is somebody's, even if it can't be mentioned."""
-    names = {content[start + 1 : end] for start, end in _find_spans(content)}
-    return bool(accounts.find_owners(names))
-
-
 def find_names(content: str) -> list[str]:
     """The names in lower case that the content may mention, whether or not accounts have them."""
     return sorted(_names_in(content, _find_spans(content)))

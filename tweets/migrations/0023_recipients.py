@@ -8,6 +8,9 @@ class Migration(migrations.Migration):
 
     operations = [
         migrations.AddField("tweet", "recipients", models.TextField(blank=True, null=True)),
+        migrations.AddField(
+            "tweet", "inherits_recipients", models.BooleanField(blank=True, null=True)
+        ),
         AddCheckForNewRows(
             "tweet",
             models.CheckConstraint(

@@ -42,6 +42,8 @@ class Tweet(models.Model):
     mentions = models.TextField(blank=True, default="", db_default="")
     # the stored recipients of a message, as JSON: see `grpc_services.recipients`
     recipients = models.TextField(null=True, blank=True)  # noqa: DJ001 null is not an empty list
+    # They are those of the thread's post above, until an edit names somebody. Null means no.
+    inherits_recipients = models.BooleanField(null=True, blank=True)
     # copies of its pictures, as JSON: see `grpc_services.clients.media`
     media = models.TextField(blank=True, default="", db_default="")
     # its poll with the numbers of votes, as JSON: see `grpc_services.clients.polls`

@@ -16,7 +16,7 @@ from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.shapes import Json
 from hydration.visibility import People
 from tweets import addressing, selectors
-from tweets.entities import names_an_account
+from tweets.entities import find_names
 from tweets.length import check_content
 from tweets.models import Tweet
 from tweets.services.chats import file_in_chats
@@ -96,6 +96,9 @@ def write(unsaved: Sequence[TweetRecord], *, is_scheduled: bool = False) -> list
     for index, tweet in enumerate(unsaved):
         with naming_part(index):
             written.append(_write_part(_below(written[-1], tweet) if written else tweet))
+    if written[0].addressed_ids is None:
+        inheriting = [tweet.id for tweet in written if tweet.addressed_ids]
+        Tweet.objects.filter(id__in=inheriting).update(inherits_recipients=True)
     file_in_chats([tweet.id for tweet in written if tweet.chat_id], is_scheduled=is_scheduled)
     return [tweet.id for tweet in written]
 
@@ -129,7 +132,7 @@ def _prepare_part(user_id: int, part: Json, address: Address, author: People | N
 
 def _address_part(message: TweetRecord, *, above: TweetRecord | None) -> TweetRecord:
     """A later part of a message that names nobody gets the recipients of the part above it."""
-    if above and above.recipient_ids and not names_an_account(message.content):
+    if above and above.recipient_ids and not find_names(message.content):
         return replace(message, addressed_ids=above.recipient_ids)
     addressing.check_mentioned(message)
     return message

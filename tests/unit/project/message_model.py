@@ -11,6 +11,7 @@ class Message:
     mentions: frozenset[int]  # empty if the recipients are stored
     stored: frozenset[int] | None = None
     parent_author: int | None = None
+    inherits: bool = False  # the stored recipients are those of the part above
     earlier: list[tuple[str, frozenset[int]]] = field(default_factory=list)  # with their members
 
     @property
@@ -42,13 +43,16 @@ class World:
     def resolve(self, author: int, named: Iterable[int]) -> frozenset[int]:
         return frozenset(x for x in named if x not in self.gone and not self.is_blocked(author, x))
 
-    def may_send(self, message: Message, *, known: Iterable[int] = ()) -> bool:
+    def may_send(self, message: Message, *, known: frozenset[int] = frozenset()) -> bool:
+        """`known` are the members before an edit."""
         if message.parent_author not in {None, *message.members}:
             return False
         writers = {one.author for one in self.messages.values() if one.members == message.members}
-        added = message.members - {message.author, *known}
-        strangers = {x for x in added - writers if (x, message.author) not in self.follows}
-        return self.resolve(message.author, added) == added and not strangers & self.selective
+        others = set() if message.members == known else message.members - {message.author}
+        strangers = {x for x in others - writers if (x, message.author) not in self.follows}
+        added = others - known
+        refusing = strangers & (self.selective - self.gone)
+        return self.resolve(message.author, added) == added and not refusing
 
     def may_edit(self, message: Message) -> bool:
         return not any(self.is_blocked(message.author, other) for other in message.members)

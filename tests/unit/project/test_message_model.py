@@ -143,9 +143,11 @@ class Messaging(RuleBasedStateMachine):
             return
         old, text = self.world.messages[id], self._text(named)
         new = replace(old, text=text, earlier=[*old.earlier, (old.text, old.members)])
-        if keeps or old.stored is not None:
+        if keeps or (old.stored is not None and not (old.inherits and named)):
             new.stored, new.mentions = old.members, frozenset()
+            new.inherits = old.inherits and not keeps
         else:
+            new.stored, new.inherits = None, False
             new.mentions = self.world.resolve(old.author, named) | (named & old.mentions)
         body = {"content": text, "keep_recipients": keeps}
         response = self.people[old.author].client.patch(f"/tweet/{id}", body)
@@ -289,7 +291,9 @@ class Messaging(RuleBasedStateMachine):
                 stored = parts[-1].members
             mentions = world.resolve(author, named) if stored is None else frozenset()
             parent_author = author if parts else parent.author if parent else None
-            parts.append(Message(author, text, mentions, stored, parent_author))
+            parts.append(
+                Message(author, text, mentions, stored, parent_author, stored != request.recipients)
+            )
         return parts if all(map(world.may_send, parts)) else []
 
     def _note(self, response: Any, expected: list[Message]) -> None:

@@ -6,7 +6,6 @@ from zlib import crc32
 
 import pytest
 from django.db import IntegrityError, connection
-from django.utils import timezone
 
 from accounts import services as accounts
 from accounts.models import Block, User
@@ -159,6 +158,17 @@ def test_only_followed_users_start_a_chat_with_a_selective_one(people: People) -
     assert refusal(in_group) == (422, {"recipient_ids[0]": UNREACHABLE})
 
 
+def test_an_edit_starts_no_chat_with_a_selective_user(people: People) -> None:
+    alice, bob, carol = people
+    send(bob, "hi", alice, carol)
+    bob.client.patch("/users/me", {"messages_from": "following"})
+    id = alice.post("@bob @carol hi", visibility="mentioned")
+
+    response = alice.client.patch(f"/tweet/{id}", {"content": "@bob only you"})
+
+    assert refusal(response) == (422, {"content": ["@bob cannot get this message"]})
+
+
 # Messages whose recipients follow from their text
 
 
@@ -190,14 +200,30 @@ def test_a_name_falls_back_only_in_public_and_if_it_was_never_taken(
 def test_a_later_part_that_names_nobody_keeps_the_readers_above_it(people: People) -> None:
     alice, bob, carol = people
     first = bob.post("@alice hello", visibility="mentioned")
-    UserFactory.create(username="dave", suspended_at=timezone.now())
 
-    parts = post_thread(alice, "a", "@5 pm", "@carol c", "d", "@dave e", reply_to=str(first))
+    parts = post_thread(alice, "a", "b", "@carol c", "d", "@carl typo", reply_to=str(first))
     for_followers = post_thread(alice, "@bob a", "b", visibility="followers")
     separate = alice.reply(int(parts[0]))
 
     others = [readers(id, [bob, carol]) for id in (*parts, for_followers[1], separate)]
     assert others == [["bob"], ["bob"], ["carol"], ["carol"], [], [], []]
+
+
+def test_an_edit_that_names_somebody_replaces_inherited_recipients(
+    people: People, drain: Drain
+) -> None:
+    alice, bob, carol = people
+    _, renamed, kept = map(int, post_thread(alice, "@bob a", "b", "c", visibility="mentioned"))
+
+    alice.edit(renamed, "b again")
+    assert readers(renamed, people) == ["alice", "bob"]
+    alice.edit(renamed, "@carol b")
+    alice.edit(kept, "c", keep_recipients=True)
+    alice.edit(kept, "@carol c")
+    drain()
+
+    assert (readers(renamed, [bob, carol]), readers(kept, [bob, carol])) == (["carol"], ["bob"])
+    assert (history(renamed, carol), notified(carol)) == (["@carol b"], [("mention", renamed)])
 
 
 @pytest.mark.parametrize("visibility", ["followers", "mentioned"])
