@@ -19,7 +19,7 @@ def present_row(chat: Json) -> Json:
     """A chat of the list. `num_gone` counts its members who are suspended or deleted."""
     last = chat["last_tweet"]
     num_gone = len(last["recipient_ids"]) - len(chat["users"])
-    return chat | {"last_tweet": _without_names(last), "num_gone": num_gone}
+    return chat | {"last_tweet": without_names(last), "num_gone": num_gone}
 
 
 def present_chat(chat: Json) -> Json:
@@ -53,7 +53,7 @@ def present_messages(
         text = [is_trusted, bool(chat["unreachable_ids"]), *map(tweet.get, _TEXT)]
         messages.append(
             {
-                "tweet": _without_names(tweet),
+                "tweet": without_names(tweet),
                 "sent_at": sent_at,
                 "is_own": tweet["user_id"] == viewer_id,
                 "is_later": is_later,
@@ -75,7 +75,7 @@ def _list_media(tweet: Json) -> list[Json]:
     return [*tweet["media"], *(tweet.get("quoted") or {}).get("media", ())]
 
 
-def _without_names(tweet: Json) -> Json:
+def without_names(tweet: Json) -> Json:
     """Without the mentions that it begins with, unless they are all that it says.
 
     Only a message that was sent without `recipient_ids` has mentions.

@@ -53,12 +53,18 @@ def of_parent(parent: Json, viewer_id: int | None) -> list[Recipient]:
 
 def of_texts(texts: Sequence[str], parent: Json | None, viewer_id: int | None) -> list[Recipient]:
     """For a draft whose recipients follow from its texts: those whom all parts are meant for."""
-    first, *later = ([text[a + 1 : b].lower() for a, b in find_mentions(text)] for text in texts)
+    first, *later = map(_find_names, texts)
     users = [parent and parent["author"], *get_users_named(first[:MAX_RECIPIENTS]).values()]
     people = [Recipient(user["id"], user["username"]) for user in users if user]
     for names in filter(None, later):
         people = [one for one in people if one.username.lower() in names]
     return _others(people, viewer_id)
+
+
+def are_mixed(texts: Sequence[str], people: Sequence[Recipient]) -> bool:
+    """Whether the result of `of_texts` leaves out somebody whom a part of the thread names."""
+    named = {name for text in texts for name in _find_names(text)}
+    return len(texts) > 1 and not named <= {one.username.lower() for one in people}
 
 
 def read_ticked(said: QueryDict) -> list[Recipient]:
@@ -116,6 +122,10 @@ def explain_refusal(fields: str, people: Sequence[Recipient]) -> str | None:
     if not names:
         return None
     return f"{names} cannot get this message. To go on without them, remove them from the To line"
+
+
+def _find_names(text: str) -> list[str]:
+    return [text[start + 1 : end].lower() for start, end in find_mentions(text)]
 
 
 def _others(people: Iterable[Recipient], viewer_id: int | None) -> list[Recipient]:

@@ -6,7 +6,8 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import expect
 
-from tests.support.browsing import Visitor
+from tests.support.browsing import PASSWORD, Visitor
+from tests.support.drafts import DRAFTS, body_of
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
@@ -33,17 +34,36 @@ def test_leading_names_become_the_to_line_and_stay_for_each_reply(
     expect(page.get_by_role("link", name="Open the chat")).to_be_visible()
 
     page.goto(re.findall(r'class="when" href="(.*?)"', posted.value.text())[0])
-    names.last.click()
-    text.fill("for one")
-    send.click()
-    expect(alice.tweet("for one")).to_be_visible()
-    expect(names).to_have_text(both)
-    text.fill("for both")
-    send.click()
-    expect(alice.tweet("for both")).to_be_visible()
+    for content in ("both first", "both again", "one first", "one again"):
+        if content == "one first":
+            names.last.click()
+        text.fill(content)
+        send.click()
+        expect(alice.tweet(content)).to_be_visible()
+        expect(text).to_have_value("")
 
+    expect(names).to_have_text(both[:1])
     seen = carol.page.request.get(page.url).text()
-    assert ("for one" in seen, "for both" in seen) == (False, True)
+    assert set(re.findall("(?:both|one) (?:first|again)", seen)) == {"both first", "both again"}
+
+
+@pytest.mark.long
+def test_a_draft_whose_parts_name_different_people_is_not_sent_by_one_press(
+    open_browser: OpenBrowser,
+) -> None:
+    alice, bob, carol = (open_browser().register() for _ in range(3))
+    account = {"email": f"{alice.username}@example.com", "password": PASSWORD}
+    token = alice.page.request.post("/users/login", data=account).json()["token"]
+    body = body_of(f"@{bob.username} a", f"@{carol.username} b", visibility="mentioned")
+    saved = alice.page.request.post(DRAFTS, data=body, headers={"Authorization": f"Bearer {token}"})
+    page = alice.page
+    with page.expect_response(lambda response: "to_line" in response.url):
+        page.goto(f"/drafts/{saved.json()['draft']['id']}")
+    expect(page.get_by_text("The parts of this draft name different people")).to_be_visible()
+
+    page.get_by_role("button", name="Send all").click()
+
+    expect(page.get_by_text("Not sent yet: check the To line.")).to_be_visible()
 
 
 @pytest.mark.long

@@ -158,6 +158,7 @@ def _open(request: Request, draft: Json) -> HttpResponse:
     elif context["chosen_audience"].value == "mentioned":
         texts = [one["content"] for one in parts]
         context["to"] = recipients.of_texts(texts, context["reply_to"], request.viewer_id)
+        context["has_mixed_parts"] = recipients.are_mixed(texts, context["to"])
     context |= {
         "attached": [_find_picture(draft, id) for id in part.get("media_ids", ())],
         "poll": part.get("poll"),

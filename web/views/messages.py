@@ -1,7 +1,7 @@
 """One chat: reading its messages, and sending one."""
 
 import random
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from hashlib import sha256
 
 import orjson
@@ -9,7 +9,7 @@ from django.http import HttpResponse, JsonResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
-from common.errors import Invalid, ServiceError, Unauthenticated
+from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
 from grpc_services.words import MAX_MESSAGE_LENGTH, MAX_RECIPIENTS
 from hydration.shapes import Json
@@ -29,21 +29,20 @@ _PAGE_SIZE = 30
 @form_page
 def begin(request: Request, names: str) -> HttpResponse:
     """The chat with these people, which is empty if it does not exist yet."""
+    if _is_sending(request):
+        return _open_with(request, request.POST["to"].split(","))
     user_ids = _get_user_ids(names.split(",")) - {str(request.viewer_id)}
     if not user_ids:
         return redirect("/messages/new")
-    found = tweets.find_conversation(",".join(user_ids))["conversation"]
-    if not found["last_tweet"]:
-        return _show_or_send(request, found)
-    if request.method != "POST" and not request.unsent and not is_part(request):
-        return redirect(f"/messages/{found['id']}")
-    return _open(request, found["id"])
+    return _open_with(request, user_ids)
 
 
 @takes_files
 @form_page
 def chat(request: Request, chat_id: int) -> HttpResponse:
-    return _open(request, str(chat_id))
+    if _is_sending(request):
+        return _open_with(request, request.POST["to"].split(","))
+    return _open(request, _read_page(request, str(chat_id)))
 
 
 @signed_in
@@ -66,13 +65,32 @@ def _get_user_ids(names: Sequence[str]) -> set[str]:
     return user_ids
 
 
-def _open(request: Request, chat_id: str) -> HttpResponse:
+def _is_sending(request: Request) -> bool:
+    """Such a form keeps its text, even if its chat or one of its people is gone by now."""
+    return "to" in request.POST and "carry" not in request.POST
+
+
+def _open_with(request: Request, user_ids: Collection[str]) -> HttpResponse:
+    chat = tweets.find_conversation(",".join(user_ids))["conversation"]
+    try:
+        found = _read_page(request, chat["id"])
+    except NotFound:
+        return _show_or_send(request, chat)
+    if request.method != "POST" and not request.unsent and not is_part(request):
+        return redirect(f"/messages/{chat['id']}")
+    return _open(request, found)
+
+
+def _read_page(request: Request, chat_id: str) -> Json:
+    return tweets.get_conversation(chat_id, cursor=request.GET.get("cursor"), limit=_PAGE_SIZE)
+
+
+def _open(request: Request, found: Json) -> HttpResponse:
     """The first page marks the chat as read. A muted chat never says that it is unread."""
     cursor = request.GET.get("cursor")
-    found = tweets.get_conversation(chat_id, cursor=cursor, limit=_PAGE_SIZE)
     chat, page = found["conversation"], found["tweets"]
     if (chat["unread"] or chat["muted"]) and page and not cursor:
-        tweets.mark_conversation_read(chat_id, page[0]["id"])
+        tweets.mark_conversation_read(chat["id"], page[0]["id"])
     return _show_or_send(request, chat, page, found["next"])
 
 

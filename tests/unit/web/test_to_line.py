@@ -184,6 +184,7 @@ def test_a_draft_without_recipients_gets_those_of_all_its_parts(
     page = browser.post(f"/drafts/{id}/publish", follow=True)
 
     assert (names_on(page), sent_by(alice)) == (["bob"], [])
+    assert "The parts of this draft name different people" in page.text
     submit(page)
     assert sent_by(alice) == [(part, ["bob"]) for part in parts]
 
@@ -246,6 +247,7 @@ def test_an_edit_keeps_the_recipients_and_returns_to_the_chat(alice: User, brows
     chat = submit(page, content="@carol at 6")
 
     assert "Edit message" in page.text
+    assert ">at 5</textarea>" in page.text
     assert chat.request["PATH_INFO"].startswith("/messages/")
     assert sent_by(alice) == [("@carol at 6", ["bob"])]
 

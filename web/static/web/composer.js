@@ -233,6 +233,7 @@ function prepare(form) {
     for (const other of document.querySelectorAll(`form.composer[data-autosave="${form.dataset.autosave}"]`)) {
       if (isContinued && other === form) continue;
       const { value, dataset } = other.elements.content;
+      if (other.elements.reply && isMessage(form)) other.dataset.names = readNames(form); // a removed name stays out
       if ((posted.startsWith(value) || value === dataset.opening) && !uploadsOf(other).length) clear(other, form.elements.language.value);
       else keep(other, key);
     }

@@ -43,7 +43,7 @@ export function startToLine(form) {
   }
 
   for (const removed of list.querySelectorAll("input:not(:checked)")) removed.parentElement.remove();
-  followAudience();
+  if (!alert.textContent) followAudience(); // else the author must decide
   startCompleting(typed);
   form.addEventListener("input", () => tell(""));
   line.addEventListener("input", ({ target }) => {
