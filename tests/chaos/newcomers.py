@@ -105,7 +105,7 @@ class Newcomers(threading.Thread):
         self._write(("filter", name), me.headers, "/users/me/filters", json={"phrase": name})
 
     def _message(self, me: Member, name: str) -> None:
-        body = {"content": f"@{self._earlier[-1].username} Hello.", "visibility": "mentioned"}
+        body = {"content": "Hello.", "recipient_ids": [self._earlier[-1].id]}
         self._write(("message", name), me.headers, "/tweet", json=body)
 
     def _report(self, me: Member, name: str) -> None:
