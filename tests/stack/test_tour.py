@@ -132,7 +132,7 @@ async def mute_in_a_list(alice: Visitor, bob: Visitor) -> None:
 
 
 async def send_a_message(alice: Visitor, bob: Visitor) -> None:
-    await alice.tweet(f"@{bob.name} Between us.", visibility="mentioned")
+    await alice.tweet("Between us.", recipient_ids=[bob.id])
 
     page = await bob.get("/users/me/conversations", until=lambda page: page["conversations"])
     [chat] = page["conversations"]
