@@ -201,19 +201,19 @@ def test_a_hidden_tab_catches_up_and_its_menus_are_in_reach(open_browser: Open) 
 @pytest.mark.long
 def test_likes_edits_and_deletions_show_on_both_pages(open_browser: Open) -> None:
     alice, bob = open_browser().register(), open_browser().register()
-    send(alice, bob, "Hello", "at 5")
+    send(alice, bob, "Hello", "by the lake")
     alice.page.goto(url_of(bob))
     bob.page.goto(url_of(alice))
 
     open_menu(bob.page, "Hello").get_by_role("button", name="Like").click()
-    open_menu(alice.page, "at 5").get_by_role("link", name="Edit message").click()
-    alice.page.locator("dialog textarea").fill("at 6")
+    open_menu(alice.page, "by the lake").get_by_role("link", name="Edit message").click()
+    alice.page.locator("dialog textarea").fill("by the sea")
     alice.page.get_by_role("button", name="Save").click()
     for page in (alice.page, bob.page):
-        expect(said(page)).to_have_text(["Hello", "at 6"])
+        expect(said(page)).to_have_text(["Hello", "by the sea"])
         expect(page.get_by_role("link", name="Likes 1")).to_be_visible()
 
-    for text in ("Hello", "at 6"):
+    for text in ("Hello", "by the sea"):
         open_menu(alice.page, text).get_by_role("link", name="Delete message").click()
         alice.page.locator("dialog").get_by_role("button", name="Delete").click()
         expect(alice.page.locator("#said").get_by_text(text)).to_have_count(0)
