@@ -14,11 +14,12 @@ from accounts import services as accounts
 from accounts.models import User
 from common.batches import batched
 from common.chat_ids import chat_id_of
-from tests.support.drafts import make_due, schedule
+from grpc_services.clients import own_data
+from tests.support.drafts import make_due, save, schedule
 from tests.support.factories import PASSWORD, TweetFactory, UserFactory
 from tests.support.races import at_once
 from tests.support.timelines import Person
-from tweets.models import ChatMember, ChatTweet, Completion, Tweet
+from tweets.models import AddressedDraft, ChatMember, ChatMute, ChatTweet, Completion, Draft, Tweet
 from tweets.services import backfill, complete_old_tweets, file_in_chats
 from tweets.services.scheduling import post_due_drafts
 
@@ -130,6 +131,31 @@ def test_a_deleted_account_leaves_its_chats(people: People, drain: Drain) -> Non
 
     assert listed(bob) == [("carol", own, False)]
     assert not ChatMember.objects.filter(user_id=alice.id).exists()
+
+
+def test_mutes_and_drafts_of_messages_are_exported_and_deleted_with_the_account(
+    people: People, drain: Drain
+) -> None:
+    alice, bob, _ = people
+    say(bob, "@alice hello")
+    alice.client.patch(path_of(alice, bob), {"muted": True})
+    alice.client.patch("/users/me", {"messages_from": "following"})
+    save(alice.client, "later", recipient_ids=[str(bob.id)])
+
+    [muted], [draft], [profile] = (
+        own_data.get_page(service, part, user_id=alice.id).items
+        for service, part in (
+            ("tweets", "muted_chats"),
+            ("tweets", "drafts"),
+            ("accounts", "profile"),
+        )
+    )
+    accounts.delete_user(user_id=alice.id)
+    drain()
+
+    assert muted["users"] == draft["recipients"] == [{"id": str(bob.id), "username": "bob"}]
+    assert profile["messages_from"] == "following"
+    assert [model.objects.count() for model in (ChatMute, AddressedDraft, Draft)] == [0, 0, 0]
 
 
 def test_my_messages_stay_when_the_other_leaves(people: People, drain: Drain) -> None:
