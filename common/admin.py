@@ -1,4 +1,4 @@
-"""What the services' admin pages share: classes for large tables, and grants of private files."""
+"""The services' admin pages share these classes for large tables, and grants of private files."""
 
 from collections.abc import Container
 from typing import Any, ClassVar

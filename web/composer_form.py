@@ -23,7 +23,7 @@ _CHECK = "not sent yet: check the To line"
 
 
 class Address(NamedTuple):
-    """Whom a form's tweet or thread is for."""
+    """The parent, visibility and recipients of a form's tweet or thread."""
 
     reply_to: str  # empty for none
     visibility: str  # empty for the usual one
