@@ -91,7 +91,7 @@ check-imports: .venv/dev
 	$(BIN)/lint-imports
 
 check-migrations: .venv/dev
-	$(BIN)/python manage.py makemigrations --check --dry-run
+	ENV_FILE= $(BIN)/python manage.py makemigrations --check --dry-run
 
 check-secrets: .venv/dev
 	@git ls-files -z | xargs -0 $(BIN)/detect-secrets-hook --no-verify --baseline .secrets.baseline

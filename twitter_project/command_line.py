@@ -5,38 +5,67 @@ import sys
 from collections.abc import Sequence
 from importlib.metadata import version
 
+import django
+from django.apps import apps
 from django.core.exceptions import ImproperlyConfigured
-from django.core.management import execute_from_command_line
+from django.core.management import execute_from_command_line, load_command_class
 from django.db import DatabaseError
 from environs import EnvError
 
 from common.errors import OUTAGES, ServiceError, one_line
+from twitter_project import env_file
 from upkeep.program import INSTALLED, PROGRAM
 
-_SETTINGS = "DJANGO_SETTINGS_MODULE"
+_SETTINGS = env_file.SETTINGS
+# These write the installation's `.env`, so they start without settings and call `set_up` later.
+_CREATE_A_SITE = ("init", "restore")
 
 
 def run(arguments: Sequence[str]) -> None:
     """Reports Ctrl-C and errors of the environment or a server in one line, not in a traceback."""
-    os.environ.setdefault(_SETTINGS, "twitter_project.settings.dev")
     if PROGRAM.startswith(INSTALLED) and "--version" in arguments:
         print(version(INSTALLED))  # noqa: T201 Django would print its own
         return
     try:
-        execute_from_command_line([PROGRAM, *arguments[1:]])
+        _execute([PROGRAM, *arguments[1:]])
     except (DatabaseError, ServiceError, *OUTAGES) as error:
         _end_for_server(error)
     except (EnvError, ImproperlyConfigured, OSError) as error:
         sys.exit(one_line(error))
     except ModuleNotFoundError as error:
-        if not f"{os.environ[_SETTINGS]}.".startswith(f"{error.name}."):
+        if not f"{os.environ.get(_SETTINGS)}.".startswith(f"{error.name}."):
             raise
         sys.exit(f"{_SETTINGS}: there is no module {error.name}")
     except KeyboardInterrupt:
         sys.exit("interrupted")
 
 
+def set_up() -> None:
+    """Loads the installation's `.env`, its settings and Django's apps."""
+    _choose_settings()
+    django.setup(set_prefix=False)
+
+
+def _execute(arguments: list[str]) -> None:
+    command = arguments[1] if len(arguments) > 1 else None
+    if command in _CREATE_A_SITE:
+        env_file.load(may_be_missing=True)
+        load_command_class("upkeep", command).run_from_argv(arguments)
+        return
+    if command == "test":
+        os.environ["ENV_FILE"] = ""
+    _choose_settings(may_lack_file=False)
+    execute_from_command_line(arguments)
+
+
+def _choose_settings(*, may_lack_file: bool = True) -> None:
+    env_file.load(may_be_missing=may_lack_file)
+    os.environ.setdefault(_SETTINGS, "twitter_project.settings.dev")
+
+
 def _end_for_server(error: Exception) -> None:
+    if not apps.ready:
+        sys.exit(f"a server does not answer: {one_line(error)}")
     from upkeep.unmigrated import REMEDY, is_unmigrated  # needs the settings
 
     if is_unmigrated():

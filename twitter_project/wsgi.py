@@ -12,6 +12,9 @@ from django.db import close_old_connections, reset_queries
 from django.urls import get_resolver
 from django.utils.module_loading import import_string
 
+from twitter_project import env_file
+
+env_file.load()
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "twitter_project.settings.dev")
 django.setup(set_prefix=False)
 

@@ -40,6 +40,7 @@ def make_environment(options: Options, chosen: dict[str, int]) -> dict[str, str]
         "LANG": "C.UTF-8",
         "PYTHONUNBUFFERED": "1",
         "DJANGO_SETTINGS_MODULE": "twitter_project.settings.prod",
+        "ENV_FILE": "",  # this clone's `.env` may be that of a real site
         "DATA_DIR": str(options.folder),
         "REDIS_URL": redis_url(options.redis_db),
         "RABBITMQ_URL": f"{RABBITMQ}/{options.name}",

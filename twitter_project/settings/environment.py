@@ -1,33 +1,18 @@
 """The environment's reader, and the settings that several files of this folder need."""
 
 import warnings
-from pathlib import Path
 
 from django.core.exceptions import ImproperlyConfigured
 from environs import Env
+
+from twitter_project import folders
 
 from . import tls
 
 env = Env()
 
-BASE_DIR = Path(__file__).resolve().parent.parent.parent
-
-
-def _find_data_folder() -> Path:
-    if named := env.str("DATA_DIR", ""):
-        return Path(named)
-    if (BASE_DIR / "manage.py").exists():
-        return BASE_DIR / "var"
-    # Installed: an upgrade replaces BASE_DIR.
-    from platformdirs import user_data_path
-
-    try:
-        return user_data_path("microblog", appauthor=False)
-    except RuntimeError:  # this user has no home
-        raise ImproperlyConfigured("DATA_DIR: must name a folder, as there is no HOME") from None
-
-
-DATA_DIR = _find_data_folder()
+BASE_DIR = folders.BASE_DIR
+DATA_DIR = folders.find_data_folder()
 
 # These services have no processes of their own. Each runs in its host's web processes, gRPC
 # servers and workers, and by default in its host's database.

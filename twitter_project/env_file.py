@@ -1,0 +1,96 @@
+"""The file `.env`, which holds an installation's variables. The module needs no settings.
+
+Without it, a command in a site's folder would fall back to the development settings, and pair
+the site's files with an empty database.
+"""
+
+import os
+import re
+from collections.abc import Mapping
+from pathlib import Path
+
+from django.core.exceptions import ImproperlyConfigured
+from dotenv.parser import parse_stream
+
+from twitter_project import folders
+
+SETTINGS = "DJANGO_SETTINGS_MODULE"
+_NEEDS_NO_QUOTES = re.compile(r"[\w@%+=:,./-]*", re.ASCII)
+
+_loaded: Path | None = None
+
+
+def path() -> Path:
+    """The file that ENV_FILE names, else `.env` beside manage.py or in the data folder."""
+    if named := os.environ.get("ENV_FILE"):
+        return Path(named)
+    return (folders.BASE_DIR if folders.IS_CHECKOUT else folders.find_data_folder()) / ".env"
+
+
+def load(*, may_be_missing: bool = False) -> None:
+    """Sets the file's variables that are not set yet. With an empty ENV_FILE, it reads no file.
+
+    The default file counts only if it names the settings. Compose's `.env` does not: its variables
+    are meant for the containers. `may_be_missing` is for commands that create the file.
+    """
+    global _loaded
+    named = os.environ.get("ENV_FILE")
+    if named == "":
+        return
+    file = path()
+    try:
+        text = file.read_text(encoding="utf-8-sig")
+    except (OSError, UnicodeError) as error:
+        if isinstance(error, FileNotFoundError | NotADirectoryError):
+            if may_be_missing or not named:
+                return
+        elif not named and SETTINGS in os.environ:
+            return  # systemd, for example, has read a file that only root may read
+        raise _explain_unreadable(file, error) from None
+    if not named and not re.search(rf"^\s*(export\s+)?{SETTINGS}\s*=", text, re.MULTILINE):
+        return
+    for name, value in read(file).items():
+        os.environ.setdefault(name, value)
+    _loaded = file
+
+
+def loaded() -> Path | None:
+    """The file that `load` has read, if any."""
+    return _loaded
+
+
+def read(file: Path) -> dict[str, str]:
+    """The file's variables. As in systemd, a `$` in a value is an ordinary character."""
+    with file.open(encoding="utf-8-sig") as stream:
+        lines = list(parse_stream(stream))
+    for line in lines:
+        if line.error or (line.key and line.value is None):
+            text = line.original.string  # begins with the blank lines before it
+            number = line.original.line + text[: -len(text.lstrip())].count("\n")
+            raise ImproperlyConfigured(f"{file}: line {number} must have the form NAME=value")
+    return {line.key: line.value for line in lines if line.key and line.value is not None}
+
+
+def render(variables: Mapping[str, str]) -> str:
+    """The text of a file that `read`, a shell and systemd all read alike."""
+    return "".join(f"{name}={_quote(name, value)}\n" for name, value in variables.items())
+
+
+def _quote(name: str, value: str) -> str:
+    if _NEEDS_NO_QUOTES.fullmatch(value):
+        return value
+    if not re.search(r"['\\\r\0]", value):
+        return f"'{value}'"
+    if not re.search(r"[$`\r\0]", value):
+        return '"' + re.sub(r'(["\\])', r"\\\1", value) + '"'
+    raise ImproperlyConfigured(
+        f"{name}: can't contain control characters, or $ or ` together with ' or \\"
+    )
+
+
+def _explain_unreadable(file: Path, error: OSError | UnicodeError) -> ImproperlyConfigured:
+    if isinstance(error, UnicodeError):
+        return ImproperlyConfigured(f"{file}: is not in UTF-8; save it in that encoding")
+    if isinstance(error, PermissionError):
+        return ImproperlyConfigured(f"can't read {file}: run this command as the file's owner")
+    return ImproperlyConfigured(f"ENV_FILE: can't read {file} ({error.strerror})")

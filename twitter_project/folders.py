@@ -1,0 +1,23 @@
+"""The folders of this installation. The module needs no settings."""
+
+import os
+from pathlib import Path
+
+from django.core.exceptions import ImproperlyConfigured
+
+BASE_DIR = Path(__file__).resolve().parent.parent
+# In an installed copy, an upgrade replaces BASE_DIR, so nothing may be stored there.
+IS_CHECKOUT = (BASE_DIR / "manage.py").exists()
+
+
+def find_data_folder() -> Path:
+    if named := os.environ.get("DATA_DIR"):
+        return Path(named)
+    if IS_CHECKOUT:
+        return BASE_DIR / "var"
+    from platformdirs import user_data_path
+
+    try:
+        return user_data_path("microblog", appauthor=False)
+    except RuntimeError:  # this user has no home
+        raise ImproperlyConfigured("DATA_DIR: must name a folder, as there is no HOME") from None
