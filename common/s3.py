@@ -4,6 +4,7 @@ from typing import Any
 
 from boto3.s3.transfer import TransferConfig  # type: ignore[import-untyped]
 from botocore.config import Config  # type: ignore[import-untyped]
+from botocore.exceptions import ClientError  # type: ignore[import-untyped]
 from storages.backends.s3 import S3Storage  # type: ignore[import-untyped]
 
 from common.media_limits import MEGABYTE
@@ -25,3 +26,13 @@ class Storage(S3Storage):  # type: ignore[misc]
                 response_checksum_validation="when_required",
             ),
         }
+
+    def stream(self, key: str, part: range | None = None) -> Any:
+        """The object or these bytes of it, by one request. Raises `FileNotFoundError`."""
+        wanted = {"Range": f"bytes={part[0]}-{part[-1]}"} if part else {}
+        try:
+            return self.bucket.Object(key).get(**wanted)["Body"]
+        except ClientError as error:
+            if error.response.get("Error", {}).get("Code") in ("NoSuchKey", "404"):
+                raise FileNotFoundError(key) from None
+            raise

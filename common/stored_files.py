@@ -20,11 +20,12 @@ class Part:
     def __init__(self, key: str, part: range) -> None:
         self._left = len(part)
         with reaching_storage():
-            self._stream: Any = default_storage.open(key)
-            if s3_object := getattr(self._stream, "obj", None):  # a seek would download all of it
-                self._stream = s3_object.get(Range=f"bytes={part[0]}-{part[-1]}")["Body"]
-            else:
+            storage: Any = default_storage
+            if isinstance(storage, FileSystemStorage):
+                self._stream: Any = storage.open(key)
                 self._stream.seek(part.start)
+            else:
+                self._stream = storage.stream(key, part)
 
     def read(self, size: int) -> bytes:
         block: bytes = self._stream.read(min(size, self._left))

@@ -83,3 +83,16 @@ class QueuedMessage(models.Model):
 
     def __str__(self) -> str:
         return f"{self.queue}: {self.routing_key} {self.message_id}"
+
+
+class SiteId(models.Model):
+    """The one row that names this database's site. See `messaging.pairing`."""
+
+    id = models.SmallIntegerField(primary_key=True, default=1)
+    # random; the storage and the search index carry it, too
+    value = models.CharField(max_length=32)
+    # the site had no account, tweet or picture when it got the id
+    began_empty = models.BooleanField()
+
+    def __str__(self) -> str:
+        return self.value

@@ -151,8 +151,14 @@ class Index(Protocol):
         Deletes the new index of an earlier rebuild that did not finish.
         """
 
+    def read_site_id(self) -> str | None:
+        """See `search.pairing`. A rebuild keeps the id."""
+
+    def write_site_id(self, site_id: str) -> None:
+        """Creates no index in Elasticsearch, where another program may be about to."""
+
     def clear(self) -> None:
-        """Deletes everything."""
+        """Deletes everything, the site id included."""
 
 
 class Rebuild(Protocol):

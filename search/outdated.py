@@ -5,6 +5,7 @@ earlier versions lack some traits, and nothing in them tells so. Therefore new t
 with the index for a day after an upgrade.
 """
 
+import logging
 from datetime import timedelta
 
 from django.core.cache import cache
@@ -13,11 +14,16 @@ from django.utils import timezone
 from common.batches import batched
 from common.errors import Unavailable
 from common.ids import created_at, first_id_at
+from common.observability.metrics import SITE_MISMATCHES
 from grpc_services.clients import tweets
 from grpc_services.clients.calls import MAX_IDS
+from messaging.pairing.rules import Mismatch
+from search import pairing
 from search.audit import rewrite
 from search.index import index
 from search.rebuild import documents_of
+
+log = logging.getLogger(__name__)
 
 _KEY = "search:outdated:traits"
 # One process looks so often. Workers of an earlier version may still write beside it.
@@ -35,8 +41,12 @@ def rewrite_outdated() -> None:
     if not cache.add(_KEY, 1, _SECONDS):
         return
     try:
+        pairing.require()  # documents without a tweet get tombstones
         _rewrite_documents()
         _compare_new_tweets()
+    except Mismatch as mismatch:
+        log.error("%s", mismatch)
+        SITE_MISMATCHES.labels(mismatch.part).inc()
     except Unavailable:
         cache.delete(_KEY)  # services restart during an upgrade: the next call continues
         raise

@@ -12,6 +12,8 @@ from archives.services.starting import remove
 from common.batches import batched
 from common.ids import first_id_at
 from common.observability.metrics import ROWS_PRUNED
+from messaging.pairing import storage
+from messaging.pairing.rules import SAMPLE, Sample
 
 BATCH = 100
 # Longer than the time between an upload and its row.
@@ -27,24 +29,44 @@ def prune_jobs() -> None:
     delete(list(Job.objects.filter(expires_at__lte=now)[:BATCH]))
     # Until its lease ends, a worker may still write a removed job's files.
     ended = Job.objects.filter(~selectors.NEEDS_FILES, has_files=True, due_at__lte=now)
-    for job in ended[:BATCH]:
-        files.delete_folder(job.id)
-        Job.objects.filter(id=job.id).update(has_files=False)
+    if (batch := list(ended[:BATCH])) and storage.may_delete():
+        for job in batch:
+            files.delete_folder(job.id)
+            Job.objects.filter(id=job.id).update(has_files=False)
 
     if time.monotonic() >= _next_sweep:
-        for ids in batched(files.list_job_ids(), BATCH):
-            for id in find_abandoned(ids):
-                files.delete_folder(id)
+        _delete_abandoned()
         _next_sweep = time.monotonic() + ABANDONED_AFTER.total_seconds()
 
 
 def delete(jobs: Collection[Job]) -> None:
-    """With their files and problems."""
+    """With their files and problems. Beside another site's storage they only expire."""
+    if not jobs:
+        return
+    rows = Job.objects.filter(id__in=[job.id for job in jobs])
+    if not storage.may_delete():
+        now = timezone.now()
+        rows.filter(expires_at__gt=now).update(expires_at=now)
+        return
     for job in jobs:
-        remove(Job.objects.filter(id=job.id))
+        remove(rows.filter(id=job.id))
         files.delete_folder(job.id)
         job.delete()
         ROWS_PRUNED.labels("jobs").inc()
+
+
+def _delete_abandoned() -> None:
+    if storage.may_delete():
+        for ids in batched(files.list_job_ids(), BATCH):
+            for id in find_abandoned(ids):
+                files.delete_folder(id)
+
+
+def sample_files() -> Sample:
+    """Counts the folders of jobs."""
+    ids = files.list_job_ids()[:SAMPLE]
+    known = Job.objects.filter(id__in=ids).count()
+    return Sample(known, len(ids) - known)
 
 
 def find_abandoned(folder_ids: Collection[int]) -> set[int]:

@@ -46,6 +46,11 @@ UPLOADS_REFUSED = Counter(
 STORAGE_FAILURES = Counter(
     "microblog_storage_failures_total", "Files that the storage failed to take or to give"
 )
+SITE_MISMATCHES = Counter(
+    "microblog_site_mismatches_total",
+    "Periodic deletions that were skipped because a part belongs to another site",
+    ["part"],
+)
 
 JOBS_ENDED = Counter(
     "microblog_jobs_ended_total",

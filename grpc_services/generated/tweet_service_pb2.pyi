@@ -1232,3 +1232,41 @@ class GetInvolvedIdsRes(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___GetInvolvedIdsRes: _TypeAlias = GetInvolvedIdsRes  # noqa: Y015
+
+@_typing.final
+class GetSiteIdReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    def __init__(
+        self,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetSiteIdReq: _TypeAlias = GetSiteIdReq  # noqa: Y015
+
+@_typing.final
+class GetSiteIdRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    SITE_ID_FIELD_NUMBER: _builtins.int
+    BEGAN_EMPTY_FIELD_NUMBER: _builtins.int
+    site_id: _builtins.str
+    began_empty: _builtins.bool
+    """The site had no content when it got the id."""
+    def __init__(
+        self,
+        *,
+        site_id: _builtins.str = ...,
+        began_empty: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["began_empty", b"began_empty", "site_id", b"site_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetSiteIdRes: _TypeAlias = GetSiteIdRes  # noqa: Y015

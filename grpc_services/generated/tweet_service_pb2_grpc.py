@@ -131,6 +131,11 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.FromString,
                 _registered_method=True)
+        self.GetSiteId = channel.unary_unary(
+                '/tweet_service.Tweet/GetSiteId',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetSiteIdReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetSiteIdRes.FromString,
+                _registered_method=True)
         self.GetTweetsByMedia = channel.unary_unary(
                 '/tweet_service.Tweet/GetTweetsByMedia',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsByMediaReq.SerializeToString,
@@ -280,6 +285,13 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetSiteId(self, request, context):
+        """The site id of tweets' database, which the search index must carry.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def GetTweetsByMedia(self, request, context):
         """The tweets that have these pictures; 1,000 ids at most.
         """
@@ -384,6 +396,11 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.FindDraftedMedia,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.SerializeToString,
+            ),
+            'GetSiteId': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetSiteId,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetSiteIdReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetSiteIdRes.SerializeToString,
             ),
             'GetTweetsByMedia': grpc.unary_unary_rpc_method_handler(
                     servicer.GetTweetsByMedia,
@@ -905,6 +922,33 @@ class Tweet:
             '/tweet_service.Tweet/FindDraftedMedia',
             grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetSiteId(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/GetSiteId',
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetSiteIdReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetSiteIdRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -82,6 +82,8 @@ class TweetStub:
     """Those among some drafts that were not posted at their time; 1,000 ids at most."""
     FindDraftedMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.AmongIds, _tweet_service_pb2.AmongIds]
     """Those among some uploads that a draft has; 1,000 ids at most."""
+    GetSiteId: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetSiteIdReq, _tweet_service_pb2.GetSiteIdRes]
+    """The site id of tweets' database, which the search index must carry."""
     GetTweetsByMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]
     """The tweets that have these pictures; 1,000 ids at most."""
 
@@ -138,6 +140,8 @@ class TweetAsyncStub(TweetStub):
     """Those among some drafts that were not posted at their time; 1,000 ids at most."""
     FindDraftedMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.AmongIds, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
     """Those among some uploads that a draft has; 1,000 ids at most."""
+    GetSiteId: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetSiteIdReq, _tweet_service_pb2.GetSiteIdRes]  # type: ignore[assignment]
+    """The site id of tweets' database, which the search index must carry."""
     GetTweetsByMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]  # type: ignore[assignment]
     """The tweets that have these pictures; 1,000 ids at most."""
 
@@ -305,6 +309,14 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.AmongIds, _abc.Awaitable[_tweet_service_pb2.AmongIds]]:
         """Those among some uploads that a draft has; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def GetSiteId(
+        self,
+        request: _tweet_service_pb2.GetSiteIdReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.GetSiteIdRes, _abc.Awaitable[_tweet_service_pb2.GetSiteIdRes]]:
+        """The site id of tweets' database, which the search index must carry."""
 
     @_abc_1.abstractmethod
     def GetTweetsByMedia(

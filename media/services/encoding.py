@@ -17,6 +17,7 @@ from common.errors import OUTAGES, Unavailable
 from media import files, processing
 from media.models import Media, State
 from media.services.storing import in_progress, store
+from messaging.pairing import storage
 
 log = logging.getLogger(__name__)
 
@@ -88,6 +89,8 @@ def _convert(media: Media) -> dict[str, Any]:
         try:
             source = files.fetch(media.upload_key, folder)
         except FileNotFoundError:
+            if not storage.may_delete():  # the right storage may have it
+                raise Unavailable("the storage belongs to another site") from None
             log.error("%s is missing: all processes must share one storage", media.upload_key)
             return _failed(_LOST)
         try:

@@ -3,6 +3,7 @@
 import time
 from collections.abc import Collection
 from datetime import timedelta
+from itertools import islice
 
 from django.utils import timezone
 
@@ -10,10 +11,12 @@ from common import media_limits, uploads
 from common.batches import batched
 from common.observability.metrics import ROWS_PRUNED
 from grpc_services.clients import drafts, moderation
-from media import files
+from media import files, names
 from media.models import Media, State
 from media.services.changes import BATCH, remove
 from media.services.claims import reconcile
+from messaging.pairing import storage
+from messaging.pairing.rules import SAMPLE, Sample
 
 # Longer than the encoding of a video, and than the time between an upload and its row.
 ABANDONED_AFTER = timedelta(minutes=30)
@@ -23,7 +26,11 @@ _next_sweep = 0.0
 
 
 def prune_media() -> None:
-    """One batch. The worker calls it, because the relay has no access to the storage."""
+    """One batch. The worker calls it, because the relay has no access to the storage.
+
+    Its first sweep gives a storage without an id the site's. Beside another site's storage,
+    nothing is deleted.
+    """
     global _next_sweep
     _delete_removed()
     _remove_unused()
@@ -41,6 +48,8 @@ def _remove_unused() -> None:
         is_hidden=False,
     )
     ids = list(old.values_list("id", flat=True)[:BATCH])
+    if not ids or not storage.may_delete():
+        return
     # A draft's uploads get another day. Drafts come first, because one may become a tweet now.
     old.filter(id__in=drafts.find_drafted_media(ids)).update(unused_since=timezone.now())
     batch = old.filter(id__in=ids)
@@ -53,6 +62,8 @@ def _delete_removed() -> None:
     now = timezone.now()
     due = Media.objects.filter(state=State.REMOVED).exclude(kept_until__gt=now)
     ids = set(due.values_list("id", flat=True)[:BATCH])
+    if not ids or not storage.may_delete():
+        return
     reported = moderation.find_reported_media(ids)
     if reported:
         Media.objects.filter(id__in=reported).update(kept_until=now + _ASK_AGAIN_AFTER)
@@ -64,6 +75,8 @@ def _delete_removed() -> None:
 
 def delete_abandoned() -> None:
     files.delete_work_folders(ABANDONED_AFTER)
+    if not storage.may_delete():
+        return
     for keys in batched(files.iter_keys(uploads.FOLDER), BATCH):
         files.delete(find_abandoned(keys))
 
@@ -72,3 +85,16 @@ def find_abandoned(upload_keys: Collection[str]) -> list[str]:
     waiting = Media.objects.filter(state=State.PROCESSING, upload_key__in=upload_keys)
     others = set(upload_keys) - set(waiting.values_list("upload_key", flat=True))
     return [key for key in others if files.is_older(key, ABANDONED_AFTER)]
+
+
+def find_named(file_keys: Collection[str]) -> set[str]:
+    """Those of the keys that a row names."""
+    ids = {names.find_id(key.rpartition("/")[2]) or 0 for key in file_keys}
+    named = {key for one in Media.objects.filter(id__in=ids) for key in one.storage_keys}
+    return named.intersection(file_keys)
+
+
+def sample_files() -> Sample:
+    keys = list(islice(files.iter_keys(files.FOLDER), SAMPLE))
+    known = len(find_named(keys))
+    return Sample(known, len(keys) - known)

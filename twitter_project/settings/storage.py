@@ -3,6 +3,7 @@
 from pathlib import Path
 from typing import Any
 
+from .addresses import check_url
 from .environment import DATA_DIR, env
 
 _folder: str = env.str("MEDIA_DIR", "")
@@ -14,17 +15,22 @@ STORAGES: dict[str, dict[str, Any]] = {
     "staticfiles": {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"},
 }
 if S3_BUCKET:
+    if _endpoint := env.str("S3_ENDPOINT_URL", ""):
+        check_url("S3_ENDPOINT_URL", _endpoint, ("https", "http"))
     STORAGES["default"] = {
         "BACKEND": "common.s3.Storage",
         "OPTIONS": {
             "bucket_name": S3_BUCKET,
-            "endpoint_url": env.str("S3_ENDPOINT_URL", "") or None,
+            "endpoint_url": _endpoint or None,
             "region_name": env.str("S3_REGION", "") or None,
             # Without keys, boto3 looks for the role of its machine or pod.
             "access_key": env.str("S3_ACCESS_KEY", "") or None,
             "secret_key": env.str("S3_SECRET_KEY", "") or None,
         },
     }
+
+# Functions that look up some stored files in their service's tables (`messaging.pairing`).
+STORAGE_SAMPLES = ["media.services.pruning.sample_files", "archives.services.pruning.sample_files"]
 
 # None is the system's temporary folder, which may be in memory.
 ARRIVING_UPLOADS_DIR: Path | None = None if S3_BUCKET and not _folder else MEDIA_ROOT

@@ -14,8 +14,9 @@ from django.core.files.storage import default_storage
 
 from common.ids import new_id
 from common.uploads import reaching_storage
-from media import files, names
-from media.models import Media
+from media import files
+from media.services.pruning import find_named
+from messaging.pairing import storage
 
 FOLDER = "seeding"
 
@@ -29,7 +30,8 @@ class _Journal:
 @contextmanager
 def recorded(user_ids: Collection[int], file_keys: Collection[str]) -> Iterator[set[int]]:
     """The block saves these files and commits these users. It gets the users of earlier tries."""
-    earlier = {key: _read(key) for key in files.iter_keys(FOLDER)}
+    keys = [] if storage.is_of_another_site() else files.iter_keys(FOLDER)
+    earlier = {key: _read(key) for key in keys}
     own = _Journal(user_ids=list(user_ids), file_keys=list(file_keys))
     own_key = files.save(f"{FOLDER}/{new_id()}.json", io.BytesIO(orjson.dumps(own)))
 
@@ -48,6 +50,4 @@ def _read(key: str) -> _Journal:
 
 
 def _delete_files_without_row(keys: Collection[str]) -> None:
-    ids = {names.find_id(key.rpartition("/")[2]) or 0 for key in keys}
-    named = {key for row in Media.objects.filter(id__in=ids) for key in row.storage_keys}
-    files.delete(set(keys) - named)
+    files.delete(set(keys) - find_named(keys))

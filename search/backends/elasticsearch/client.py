@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from django.conf import settings
-from elasticsearch import ApiError, ConnectionTimeout, TransportError
+from elasticsearch import ApiError, ConnectionTimeout, Elasticsearch, TransportError
 from elasticsearch.helpers import ScanError
 
 from common.breakers import Breaker
@@ -26,6 +26,12 @@ BREAKER = Breaker("the search index", lambda kind, _: issubclass(kind, Connectio
 GONE = "index_not_found_exception"
 
 log = logging.getLogger(__name__)
+
+
+def read_meta(client: Elasticsearch) -> dict[str, Any]:
+    """The `_meta` of the mappings of the index in use. It holds the site id."""
+    found = client.indices.get_mapping(index=NAME, ignore_unavailable=True)
+    return next((found[name]["mappings"].get("_meta", {}) for name in found), {})
 
 
 def whole(answer: Any) -> Any:

@@ -1,11 +1,12 @@
 """The index in use, and writes to it. During a rebuild, every write goes to both indexes."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
 from functools import cached_property
 from typing import Any
 
 from django.conf import settings
-from elasticsearch import ApiError, Elasticsearch
+from elasticsearch import ApiError, Elasticsearch, NotFoundError
 from elasticsearch.dsl import connections
 
 from common.batches import batched
@@ -14,7 +15,7 @@ from common.http.pagination import Page
 from common.ids import parse_id
 from search import documents
 from search.backends.elasticsearch import bulk, sources
-from search.backends.elasticsearch.client import BREAKER, BUILDING, NAME, translated
+from search.backends.elasticsearch.client import BREAKER, BUILDING, NAME, read_meta, translated
 from search.backends.elasticsearch.hits import find_hits, retry_until_started
 from search.backends.elasticsearch.rebuild import ElasticsearchRebuild
 from search.index import Document, Entry, Found, Position
@@ -121,6 +122,18 @@ class ElasticsearchIndex:
     def rebuild(self) -> ElasticsearchRebuild:
         self.prepare()
         return ElasticsearchRebuild(self.background_client)
+
+    def read_site_id(self) -> str | None:
+        with translated():
+            site_id: str | None = read_meta(self.background_client).get("site_id")
+        return site_id
+
+    def write_site_id(self, site_id: str) -> None:
+        with translated(), suppress(NotFoundError):
+            meta = read_meta(self.background_client) | {"site_id": site_id}
+            self.background_client.indices.put_mapping(
+                index=[NAME, BUILDING], meta=meta, ignore_unavailable=True
+            )
 
     def clear(self) -> None:
         with translated():

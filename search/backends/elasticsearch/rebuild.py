@@ -10,7 +10,7 @@ from common.batches import batched
 from common.times import format_time
 from search import documents
 from search.backends.elasticsearch import bulk, sources
-from search.backends.elasticsearch.client import BUILDING, NAME, translated
+from search.backends.elasticsearch.client import BUILDING, NAME, read_meta, translated
 from search.index import TOMBSTONES_KEPT, Document, Entry, Superseded
 
 _NAME_IS_TAKEN = "invalid_alias_name_exception"
@@ -23,7 +23,9 @@ class ElasticsearchRebuild:
         with translated():
             for name in self._client.indices.get_alias(index=BUILDING, ignore_unavailable=True):
                 self._delete_unfinished(name)
-            self._client.indices.create(index=self._name, aliases={BUILDING: {}})
+            self._client.indices.create(
+                index=self._name, aliases={BUILDING: {}}, mappings={"_meta": read_meta(client)}
+            )
 
     def load(self, documents: Iterable[Document]) -> None:
         self._write(documents)

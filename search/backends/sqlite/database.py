@@ -11,6 +11,7 @@ from common.errors import Unavailable
 from search.backends.sqlite.tables import CURRENT, execute, reanalyse
 
 _TIMEOUT_SECONDS = 20.0
+_CREATE_SITE = "CREATE TABLE IF NOT EXISTS site (id TEXT NOT NULL)"
 
 log = logging.getLogger(__name__)
 
@@ -50,7 +51,7 @@ class Database:
             connection = sqlite3.connect(self._path, _TIMEOUT_SECONDS, isolation_level=None)
             connection.execute("PRAGMA journal_mode = WAL")
             connection.execute("PRAGMA synchronous = NORMAL")
-            execute(connection, CURRENT.create)
+            execute(connection, [*CURRENT.create, _CREATE_SITE])
             reanalyse(connection)
             self._thread.connection = connection
         return connection

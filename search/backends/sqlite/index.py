@@ -125,9 +125,19 @@ class SqliteIndex:
     def rebuild(self) -> SqliteRebuild:
         return SqliteRebuild(self._database)
 
+    def read_site_id(self) -> str | None:
+        with self._database.read() as connection:
+            row = connection.execute("SELECT id FROM site").fetchone()
+        return row[0] if row else None
+
+    def write_site_id(self, site_id: str) -> None:
+        with self._database.write() as connection:
+            connection.execute("DELETE FROM site")
+            connection.execute("INSERT INTO site VALUES (?)", (site_id,))
+
     def clear(self) -> None:
         with self._database.write() as connection:
-            execute(connection, [*CURRENT.drop, *NEW.drop, *CURRENT.create])
+            execute(connection, [*CURRENT.drop, *NEW.drop, *CURRENT.create, "DELETE FROM site"])
         self._snapshots.clear()
 
     def _search_snapshot(self, query: Query, position: Position, limit: int) -> Found:

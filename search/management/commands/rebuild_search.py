@@ -8,6 +8,8 @@ from rich.progress import BarColumn, Progress, TextColumn, TimeElapsedColumn
 
 from common.newer_databases import check_databases
 from grpc_services.clients.tweets import Tweet
+from messaging.pairing.rules import Mismatch
+from search import pairing
 from search.command_checks import require_search
 from search.index import Superseded
 from search.rebuild import rebuild
@@ -46,8 +48,12 @@ class Command(BaseCommand):
             bar.update(task, completed=done, day=f"{last:%Y-%m-%d}", loaded=loaded)
 
         try:
+            pairing.require()
             with bar:
                 rebuild(report)
+            pairing.require()  # the index may not have existed before
+        except Mismatch as mismatch:
+            raise CommandError(str(mismatch)) from None
         except Superseded:
             raise CommandError("another rebuild_search has started and replaces this one") from None
         self.stdout.write(f"{loaded} tweets in the new search index")

@@ -1,9 +1,12 @@
 import time
+from contextlib import suppress
 from typing import Any
 
 from django.core.management.base import CommandError
 from django.core.management.commands import migrate
-from django.db import OperationalError
+from django.db import DatabaseError, OperationalError
+
+from upkeep.pairing import give_site_id
 
 _PAUSE_SECONDS = 2.0  # in which the requests that waited behind the migration are answered
 _TRIES = 300
@@ -22,7 +25,15 @@ class Command(migrate.Command):
                 if getattr(error.__cause__, "pgcode", "") not in (_LOCK_NOT_AVAILABLE, _DEADLOCK):
                     raise
             else:
+                if not (options["check_unapplied"] or options["plan"]):
+                    _give_site_id()
                 return
             self.stderr.write(f"{_BUSY}: trying again in {_PAUSE_SECONDS:g} s")
             time.sleep(_PAUSE_SECONDS)
         raise CommandError(f"{_BUSY}: find it in pg_stat_activity and end it, then migrate again")
+
+
+def _give_site_id() -> None:
+    """Does nothing until all databases are migrated, so that they get the same id."""
+    with suppress(DatabaseError):
+        give_site_id()

@@ -1,0 +1,63 @@
+"""The site id in the databases. All databases of a site get the same one when they are migrated."""
+
+import secrets
+from collections.abc import Collection
+from contextlib import ExitStack, suppress
+
+from django.conf import settings
+from django.db import IntegrityError, connections, transaction
+
+from common.db import alias, aliases
+from messaging.models import SiteId
+from messaging.pairing.rules import Mismatch, Site
+
+
+def get_site(service: str) -> Site:
+    """The id in the service's database, which gets one if it has none."""
+    return _get(alias(service))
+
+
+def give_id(databases: Collection[str], *, began_empty: bool) -> None:
+    """Gives one new id to those of the databases that have none.
+
+    A database that joins a site later gets another id than the site's: it may be the wrong one.
+    """
+    lacking = sorted(using for using in databases if not SiteId.objects.using(using).exists())
+    value = secrets.token_hex(16)
+    # Another process may be first. The databases commit one right after the other.
+    with suppress(IntegrityError), ExitStack() as transactions:
+        for using in lacking:
+            transactions.enter_context(transaction.atomic(using))  # noqa: TID251 of no service
+            SiteId.objects.using(using).create(value=value, began_empty=began_empty)
+
+
+def require_one_site(databases: Collection[str]) -> None:
+    """Raises `Mismatch` unless they have the same id."""
+    first, *others = databases
+    for using in others:
+        if _get(using).id != _get(first).id:
+            raise Mismatch(
+                f"{describe(using)} and {describe(first)} belong to different sites",
+                part="databases",
+                variables="each service's …_DATABASE_URL",
+            )
+
+
+def adopt() -> None:
+    """Gives all databases the id of accounts' database."""
+    site = get_site("accounts")
+    for using in connections:
+        values = {"value": site.id, "began_empty": site.began_empty}
+        SiteId.objects.using(using).update_or_create(defaults=values)
+
+
+def describe(using: str) -> str:
+    return f"the database {settings.DATABASES[using]['NAME']}"
+
+
+def _get(using: str) -> Site:
+    rows = SiteId.objects.using(using)
+    if (row := rows.first()) is None:
+        give_id({using, *aliases()}, began_empty=True)  # the stricter rule of `is_evident`
+        row = rows.get()
+    return Site(row.value, row.began_empty)

@@ -1,0 +1,112 @@
+"""The site id in the storage: the file `site-id`, beside the folders of media and archives.
+
+Each function raises `Unavailable` while the storage is down.
+"""
+
+import logging
+import secrets
+import time
+from pathlib import Path
+
+from django.conf import settings
+from django.core.files.base import ContentFile
+from django.core.files.storage import FileSystemStorage, default_storage
+from django.utils.module_loading import import_string
+
+from common.db import alias, aliases
+from common.observability.metrics import SITE_MISMATCHES
+from common.stored_files import Part
+from common.uploads import reaching_storage
+from messaging.pairing import databases
+from messaging.pairing.rules import Mismatch, Sample, is_evident
+
+log = logging.getLogger(__name__)
+
+KEY = "site-id"
+_MAX_BYTES = 64
+_PAUSE_SECONDS = 60.0
+
+# The storage that `may_delete` last refused: its place, its id and the database's; and the time.
+_refused: tuple[tuple[str, str | None, str], float] | None = None
+
+
+def read_id() -> str | None:
+    try:
+        file = Part(KEY, range(_MAX_BYTES))
+    except FileNotFoundError:
+        return None
+    with reaching_storage():
+        try:
+            return file.read(_MAX_BYTES).decode(errors="replace").strip()
+        finally:
+            file.close()
+
+
+def check() -> bool:
+    """Whether the storage has its id yet. Raises `Mismatch`, and writes nothing to the storage."""
+    site, found = databases.get_site("media"), read_id()
+    database = databases.describe(alias("media"))
+    if found == site.id:
+        return True
+    if found is not None:
+        problem = f"{describe()} belongs to another site than {database}"
+    elif is_evident(site, sample := take_sample()):
+        return False
+    else:
+        problem = f"{database} has no row for {sample} sampled files in {describe()}"
+    raise Mismatch(problem, part="storage", variables="MEDIA_DIR, S3_BUCKET")
+
+
+def require() -> None:
+    """Raises `Mismatch` unless files may be deleted. Pairs a storage that is evidently ours."""
+    databases.require_one_site(aliases())
+    if not check():
+        adopt()
+
+
+def may_delete() -> bool:
+    """`require` for periodic jobs. It logs a mismatch, and samples again only after a pause."""
+    global _refused
+    state = (describe(), read_id(), databases.get_site("media").id)
+    if _refused and _refused[0] == state and time.monotonic() < _refused[1] + _PAUSE_SECONDS:
+        return False
+    try:
+        require()
+    except Mismatch as mismatch:
+        _refused = state, time.monotonic()
+        log.error("%s", mismatch)
+        SITE_MISMATCHES.labels(mismatch.part).inc()
+        return False
+    return True
+
+
+def is_of_another_site() -> bool:
+    """False for a storage without an id."""
+    return read_id() not in (None, databases.get_site("media").id)
+
+
+def adopt() -> None:
+    """Writes the id of media's database, whole or not at all."""
+    content = f"{databases.get_site('media').id}\n"
+    with reaching_storage():
+        if not isinstance(default_storage, FileSystemStorage):
+            default_storage.save(KEY, ContentFile(content.encode()))
+            return
+        path = Path(default_storage.path(KEY))
+        path.parent.mkdir(parents=True, exist_ok=True)
+        aside = path.with_name(f".{KEY}-{secrets.token_hex(8)}")
+        try:
+            aside.write_text(content)
+            aside.chmod(0o644)  # no secret: the site must read it after a command of root
+            aside.replace(path)
+        finally:
+            aside.unlink(missing_ok=True)
+
+
+def take_sample() -> Sample:
+    return sum((import_string(path)() for path in settings.STORAGE_SAMPLES), Sample())
+
+
+def describe() -> str:
+    bucket = getattr(default_storage, "bucket_name", None)
+    return f"the bucket {bucket}" if bucket else f"the folder {settings.MEDIA_ROOT}"

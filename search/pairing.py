@@ -1,0 +1,47 @@
+"""The site id in the search index. It is that of tweets' database (`messaging.pairing`).
+
+An index without an id is adopted, unless its documents are evidently another site's. Documents
+that other programs wrote don't count. A missing index stays missing.
+"""
+
+from itertools import islice
+
+from django.conf import settings
+
+from grpc_services.clients import tweets
+from messaging.pairing.rules import SAMPLE, Mismatch, Sample, Site, is_evident
+from search.index import index
+
+
+def check() -> bool:
+    """Whether the index has its id yet. Raises `Mismatch`, and writes nothing to the index."""
+    site, found = Site(*tweets.get_site_id()), index().read_site_id()
+    if found == site.id:
+        return True
+    if found is not None:
+        problem = f"{describe()} belongs to another site than the database of tweets"
+    elif is_evident(site, sample := take_sample()):
+        return False
+    else:
+        problem = f"the database has no tweet for {sample} sampled documents in {describe()}"
+    raise Mismatch(problem, part="index", variables="DATA_DIR, ELASTICSEARCH_INDEX")
+
+
+def require() -> None:
+    """Raises `Mismatch` unless documents may be deleted. Pairs an index that has no id."""
+    if not check():
+        adopt()
+
+
+def adopt() -> None:
+    index().write_site_id(Site(*tweets.get_site_id()).id)
+
+
+def take_sample() -> Sample:
+    ids = list(islice(index().iter_ids(), SAMPLE))
+    known = len(tweets.get_tweets(ids))
+    return Sample(known, len(ids) - known)
+
+
+def describe() -> str:
+    return f"the search index {settings.SEARCH_INDEX.get('path', settings.ELASTICSEARCH_INDEX)}"

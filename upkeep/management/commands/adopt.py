@@ -1,0 +1,67 @@
+import argparse
+from typing import Any
+
+from django.core.management.base import BaseCommand, CommandError
+
+from common.db import alias
+from messaging.pairing import databases, storage
+from search import pairing as index
+from upkeep.pairing import lacks_accounts
+
+
+class Command(BaseCommand):
+    help = (
+        "Declares that the storage, the search index or the other databases belong to this site, "
+        "by giving them its id. It deletes nothing, but from then on files without a row and "
+        "documents without a tweet can be deleted."
+    )
+
+    def add_arguments(self, parser: argparse.ArgumentParser) -> None:
+        parser.add_argument(
+            "parts",
+            nargs="+",
+            choices=["storage", "index", "databases"],
+            help="`databases` gives all databases the id of accounts' database",
+        )
+        parser.add_argument(
+            "--force",
+            action="store_true",
+            help="adopt it even if the database knows no more than half of its content",
+        )
+
+    def handle(self, *args: Any, **options: Any) -> None:
+        parts = options["parts"]
+        if not options["force"]:
+            _refuse_unknown_content(parts)
+        if "databases" in parts:
+            databases.adopt()
+            self.stdout.write(f"all databases have the id of {_database('accounts')}")
+        if "storage" in parts:
+            storage.adopt()
+            self.stdout.write(f"{storage.describe()} belongs to {_database('media')}")
+        if "index" in parts:
+            index.adopt()
+            self.stdout.write(f"{index.describe()} belongs to the database of tweets")
+
+
+def _refuse_unknown_content(parts: list[str]) -> None:
+    """An operator who has the wrong database may follow the advice to adopt."""
+    if "storage" in parts and not (sample := storage.take_sample()).is_mostly_known:
+        problem = f"{_database('media')} has no row for {sample} sampled files"
+        raise _refusal(f"{problem} in {storage.describe()}")
+    if "index" in parts and not (sample := index.take_sample()).is_mostly_known:
+        problem = f"the database has no tweet for {sample} sampled documents"
+        raise _refusal(f"{problem} in {index.describe()}")
+    if "databases" in parts and lacks_accounts():
+        raise _refusal(f"{_database('accounts')} has no account, but other databases have content")
+
+
+def _refusal(problem: str) -> CommandError:
+    return CommandError(
+        f"{problem}, so it is probably the wrong database: check the site's .env and "
+        "DATABASE_URL, or pass --force if that content may be deleted"
+    )
+
+
+def _database(service: str) -> str:
+    return databases.describe(alias(service))

@@ -1,0 +1,43 @@
+"""The site id in all parts of a site. `messaging.pairing` explains it."""
+
+from collections.abc import Callable, Collection
+
+from django.db import connections
+
+from accounts.models import User
+from media.models import Media
+from messaging.pairing import databases, storage
+from search import pairing as index
+from tweets.models import Tweet
+
+# Each raises `Mismatch` unless the part belongs to this site.
+_REQUIREMENTS: dict[str, Callable[[], None]] = {"storage": storage.require, "index": index.require}
+
+
+def give_site_id() -> None:
+    """Gives an id to the databases that have none. They must all be migrated."""
+    has_content = User.objects.exists() or _has_tweets_or_pictures()
+    databases.give_id(list(connections), began_empty=not has_content)
+
+
+def require(parts: Collection[str]) -> None:
+    """Raises `Mismatch` unless the databases and these parts belong to one site."""
+    databases.require_one_site(list(connections))
+    for part in parts:
+        _REQUIREMENTS[part]()
+
+
+def adopt_all() -> None:
+    """Gives the databases, the storage and the index the id of accounts' database."""
+    databases.adopt()
+    storage.adopt()
+    index.adopt()
+
+
+def lacks_accounts() -> bool:
+    """Whether tweets or pictures exist although no account does."""
+    return _has_tweets_or_pictures() and not User.objects.exists()
+
+
+def _has_tweets_or_pictures() -> bool:
+    return Tweet.objects.exists() or Media.objects.exists()
