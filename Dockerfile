@@ -23,10 +23,12 @@ COPY tweets tweets
 COPY twitter_project twitter_project
 COPY upkeep upkeep
 COPY web web
-# collectstatic with the development settings, which need no secret, into production's STATIC_ROOT.
-RUN DATA_DIR=/data /venv/bin/python -m compileall -q . \
-    && printf 'from twitter_project.settings.dev import *\nSTATIC_ROOT = "/data/static"\n' > /tmp/collect.py \
-    && PYTHONPATH=/tmp DATA_DIR=/tmp/keys DJANGO_SETTINGS_MODULE=collect /venv/bin/python manage.py collectstatic --no-input --verbosity 0
+RUN /venv/bin/python -m compileall -q .
+# The production settings require these variables. collectstatic does not use their values.
+RUN DJANGO_SETTINGS_MODULE=twitter_project.settings.prod DATA_DIR=/data SINGLE_PROCESS=on \
+    DATABASE_URL=sqlite:///:memory: REDIS_URL=redis://127.0.0.1:1 ALLOWED_HOSTS=none \
+    SECRET_KEY=none JWT_SIGNING_KEY=none JWT_VERIFYING_KEY=none \
+    /venv/bin/python manage.py collectstatic --no-input --verbosity 0
 
 FROM python:3.11-slim-bookworm
 # A new volume at /data/media gets this folder's owner.

@@ -1,9 +1,11 @@
 """The handshake of both transports: it authenticates the client and answers with its events."""
 
+import logging
 from collections.abc import AsyncIterator, Collection
 from typing import cast
 from urllib.parse import urlsplit
 
+from django.conf import settings
 from django.core.exceptions import PermissionDenied
 from django.http import StreamingHttpResponse
 from drf_spectacular.utils import OpenApiParameter, OpenApiResponse, extend_schema
@@ -23,6 +25,8 @@ from live.positions import EventId
 from live.serializers import EventsQuery
 from live.subscriber import Ended, Subscriber
 from live.topics import DEFAULT, MAX_WATCHED, check_number, parse_topics
+
+logger = logging.getLogger(__name__)
 
 
 class EventStream(StreamingHttpResponse):
@@ -89,10 +93,29 @@ class EventsView(ConnectionView):
 
 
 def _check_origin(request: Request) -> None:
-    """Refuses pages of other sites. Clients that are not browsers send no Origin."""
-    origin = request.META.get("HTTP_ORIGIN")
-    if origin is not None and urlsplit(origin).netloc != request.get_host():
-        raise PermissionDenied("pages of other sites can't connect")
+    """Refuses pages of other sites. Clients that are not browsers send no Origin.
+
+    A proxy may replace the Host header or drop its port, so the origin of SITE_URL counts, too.
+    """
+    origin, host = request.META.get("HTTP_ORIGIN"), request.get_host()
+    if origin is None or origin.partition("://")[2] == host:
+        return
+    if settings.SITE_URL and origin == _origin_of(settings.SITE_URL):
+        return
+    logger.warning(
+        "refused a live connection from the origin %.200r: expected the host %s or SITE_URL (%s)",
+        origin,
+        host,
+        settings.SITE_URL or "not set",
+    )
+    raise PermissionDenied("pages of other sites can't connect")
+
+
+def _origin_of(url: str) -> str:
+    """As a browser writes it: in lower case, without the scheme's default port."""
+    parts = urlsplit(url.lower())
+    default_port = ":443" if parts.scheme == "https" else ":80"
+    return f"{parts.scheme}://{parts.netloc.removesuffix(default_port)}"
 
 
 async def _stream(subscriber: Subscriber, after: EventId | None) -> AsyncIterator[bytes]:

@@ -5,7 +5,7 @@ from functools import cache, wraps
 from typing import Any
 
 import orjson
-from django.http import HttpRequest, HttpResponse, JsonResponse
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, JsonResponse
 from django.shortcuts import render
 from drf_spectacular.generators import SchemaGenerator
 from drf_spectacular.utils import OpenApiExample, extend_schema
@@ -13,7 +13,6 @@ from rest_framework import serializers
 from rest_framework.permissions import AllowAny
 from rest_framework.request import Request
 from rest_framework.response import Response
-from whitenoise.middleware import WhiteNoiseMiddleware
 
 from common import lifecycle
 from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
@@ -21,6 +20,7 @@ from common.http.views import APIView
 from twitter_project.errors import not_found
 from twitter_project.headers import route_headers
 from twitter_project.routes import View
+from twitter_project.static_files import StaticFiles
 from upkeep import probes
 
 # Nothing from other origins. Swagger UI uses inline styles and images.
@@ -72,15 +72,14 @@ def _schema() -> bytes:
 
 
 @_read_only
-def static_file(request: HttpRequest, path: str) -> HttpResponse:
-    answer: HttpResponse = _static_files()(request)
-    return answer
+def static_file(request: HttpRequest, path: str) -> HttpResponseBase:
+    return _static_files()(request)
 
 
 @cache
-def _static_files() -> WhiteNoiseMiddleware:
+def _static_files() -> StaticFiles:
     """Lists the files at the first request."""
-    return WhiteNoiseMiddleware(not_found)
+    return StaticFiles(not_found)
 
 
 class HealthSerializer(serializers.Serializer[Any]):

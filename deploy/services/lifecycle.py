@@ -16,7 +16,7 @@ from deploy.local.interrupts import delayed_interrupts
 from deploy.local.recorded import Process, find_recorded, spawn
 from deploy.services import installation, programs
 from deploy.services.compose import Compose, is_docker_available
-from deploy.services.needs import FURTHER, OF_SERVERS, SERVICES, Service
+from deploy.services.needs import FURTHER, OF_LONG_TESTS, OF_SERVERS, SERVICES, Service
 from deploy.services.servers import BASE_ENVIRONMENT, Server, list_servers
 
 CLONE = Path(__file__).resolve().parents[2]
@@ -68,7 +68,7 @@ def running(*, is_full: bool = False) -> Iterator[None]:
     Raises ServersUnavailable if the servers cannot be had.
     """
     services = [service for service in SERVICES if not service.is_replaced]
-    further = (*FURTHER, *OF_SERVERS) if is_full else FURTHER
+    further = (*FURTHER, *OF_LONG_TESTS, *OF_SERVERS) if is_full else FURTHER
     with _undoing() as undo:
         with _locked():
             required = further if programs.is_ci() else ()
@@ -101,7 +101,9 @@ def start_with(required: Sequence[str]) -> None:
         undo.pop_all()
 
 
-def install(required: Sequence[str] = OF_SERVERS, optional: Sequence[str] = FURTHER) -> None:
+def install(
+    required: Sequence[str] = OF_SERVERS, optional: Sequence[str] = (*FURTHER, *OF_LONG_TESTS)
+) -> None:
     """Gets programs: by default all that tests start, those of the servers included."""
     with _locked():
         _report(installation.install([*required, *optional]), required=required)

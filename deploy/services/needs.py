@@ -47,6 +47,7 @@ SERVICES = (
 OF_SERVERS = tuple(name for service in SERVICES for name in service.programs)
 # Tests start these programs themselves, also a PostgreSQL and a Redis that they may damage.
 FURTHER = (
-    *("postgres", "redis-server", "redis-cli", "haproxy", "pgbouncer"),
+    *("postgres", "redis-server", "redis-cli", "haproxy", "caddy", "pgbouncer"),
     *("promtool", "chromium", "fonts", "curl", "openssl", "ps"),
 )
+OF_LONG_TESTS = ("nginx", "systemd-analyze")

@@ -22,6 +22,9 @@ _CHOICES = {
     "jdk": [f"openjdk-{n}-jdk-headless openjdk-{n}-jre-headless" for n in (17, 21)],
     "maven": ["maven"],
     "haproxy": ["haproxy"],
+    "caddy": ["caddy"],
+    "nginx": ["nginx"],
+    "systemd": ["systemd libsystemd-shared", "systemd"],
     "pgbouncer": ["pgbouncer"],
     "promtool": ["promtool", "prometheus"],
     "chromium": ["chromium-headless-shell chromium-common libatomic1"],  # the last for Playwright

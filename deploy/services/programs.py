@@ -30,6 +30,9 @@ DOWNLOADS = {
     "jdk": ("java", "javac", "jar"),
     "maven": ("mvn",),
     "haproxy": ("haproxy",),
+    "caddy": ("caddy",),
+    "nginx": ("nginx",),
+    "systemd": ("systemd-analyze",),
     "pgbouncer": ("pgbouncer",),
     "promtool": ("promtool",),
     "chromium": ("chromium",),
@@ -96,7 +99,8 @@ def get_folder(download: str) -> Path:
 
 def list_library_folders(root: Path) -> list[Path]:
     """Those among the unpacked files of a download."""
-    patterns = ("lib/*-linux-*", "usr/lib/*-linux-*", "usr/lib/*-linux-*/pulseaudio")
+    private = ("usr/lib/*-linux-*/pulseaudio", "usr/lib/*-linux-*/systemd")
+    patterns = ("lib/*-linux-*", "usr/lib/*-linux-*", *private)
     return [folder for pattern in patterns for folder in root.glob(pattern)]
 
 

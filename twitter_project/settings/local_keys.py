@@ -35,7 +35,7 @@ def _keep(path: Path) -> Keys:
         with tempfile.NamedTemporaryFile(
             "w", dir=path.parent
         ) as file:  # readable by this user alone
-            json.dump(_generate(), file)
+            json.dump(generate(), file)
             file.flush()
             with contextlib.suppress(FileExistsError):
                 os.link(file.name, path)
@@ -43,7 +43,7 @@ def _keep(path: Path) -> Keys:
     return kept
 
 
-def _generate() -> Keys:
+def generate() -> Keys:
     private = Ed25519PrivateKey.generate()
     return {
         "secret_key": secrets.token_urlsafe(50),

@@ -58,7 +58,7 @@ if not env.str("LOG_FORMAT", ""):
     LOGGING["handlers"]["console"]["formatter"] = "json"
 
 STATIC_ROOT = DATA_DIR / "static"  # filled by `manage.py collectstatic`
-WHITENOISE_USE_FINDERS = False
+STORAGES["staticfiles"] = {"BACKEND": "twitter_project.static_files.HashedStorage"}
 SECURE_SSL_REDIRECT = env.bool("SECURE_SSL_REDIRECT", True)
 SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https")
 # Browsers refuse plain HTTP for so long, whatever the site sends later. So by default only for the

@@ -67,6 +67,31 @@ def test_pages_of_other_sites_cannot_connect(
     assert Client(process, alice, transport=transport, headers={"origin": origin}).status in status
 
 
+@pytest.mark.parametrize(
+    ("site_url", "origin", "status"),
+    [
+        ("https://example.com:8443", "https://example.com:8443", {101, 200}),
+        ("https://Example.com:443", "https://example.com", {101, 200}),
+        ("https://example.com", "http://example.com", {403}),
+        ("https://example.com", "https://example.com:8443", {403}),
+    ],
+)
+def test_pages_of_the_site_connect_through_a_proxy_that_changes_the_host(
+    process: LiveProcess, alice: User, settings, site_url: str, origin: str, status: set[int]
+) -> None:
+    settings.SITE_URL = site_url
+
+    assert Client(process, alice, headers={"origin": origin}).status in status
+
+
+def test_a_refused_origin_is_logged_with_the_expected_host(
+    process: LiveProcess, alice: User, caplog: pytest.LogCaptureFixture
+) -> None:
+    Client(process, alice, headers={"origin": "https://other.example"})
+
+    assert "'https://other.example': expected the host localhost or SITE_URL" in caplog.text
+
+
 def test_a_user_has_twenty_connections_at_most(
     process: LiveProcess, alice: User, bob: User
 ) -> None:
