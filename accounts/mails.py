@@ -1,25 +1,17 @@
-"""The texts of mails, their links, and their way to the mail server."""
+"""The texts of mails, and their links."""
 
-import logging
-import re
-import smtplib
 from collections.abc import Mapping
 from datetime import timedelta
 
 from django.conf import settings
 from django.core import signing
-from django.core.mail import send_mail
 from django.utils.crypto import salted_hmac
 
-from common.errors import Invalid, Unavailable
-
-log = logging.getLogger(__name__)
+from accounts.mail_delivery import Outcome, deliver
+from common.errors import Invalid
 
 LINK_LIFETIME = timedelta(days=3)
 _SALT = "accounts.mails"
-# Addresses may have control characters and encoded words (RFC 2047). Python's mail library fails on
-# them, or decodes them to another person's address.
-_UNDELIVERABLE = re.compile(r"=\?|[\x00-\x1f\x7f]")
 
 _CONFIRM = """\
 Confirm this address within three days. The page asks you to log in:
@@ -88,24 +80,12 @@ def can_send() -> bool:
     return bool(settings.DEFAULT_FROM_EMAIL)
 
 
-def send(kind: str, *, email: str, username: str, link: str) -> bool:
-    """Returns False if the server refuses the address for now, for example by greylisting."""
-    if _UNDELIVERABLE.search(email):
-        log.warning("no mail can reach the address of @%s", username)
-        return True
+def send(kind: str, *, email: str, username: str, link: str) -> Outcome:
     subject, *paragraphs = (
         text.format(site=settings.SITE_NAME, url=settings.SITE_URL, username=username, link=link)
         for text in TEXTS[kind]
     )
-    try:
-        send_mail(subject, "\n\n".join(paragraphs) + "\n", None, [email])
-    except smtplib.SMTPRecipientsRefused as error:
-        [(code, _)] = error.recipients.values()
-        log.warning("the mail server refuses the address of @%s with code %s", username, code)
-        return code >= 500
-    except (OSError, smtplib.SMTPException) as error:
-        raise Unavailable(f"the mail server takes no mail: {error}") from error
-    return True
+    return deliver(subject, "\n\n".join(paragraphs) + "\n", email=email, username=username)
 
 
 def make_link(user_id: int, email: str) -> str:

@@ -50,7 +50,7 @@ def _execute(arguments: list[str]) -> None:
     command = arguments[1] if len(arguments) > 1 else None
     if command in _CREATE_A_SITE:
         env_file.load(may_be_missing=True)
-        load_command_class("upkeep", command).run_from_argv(arguments)
+        load_command_class("twitter_project", command).run_from_argv(arguments)
         return
     if command == "test":
         os.environ["ENV_FILE"] = ""

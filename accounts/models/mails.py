@@ -18,6 +18,8 @@ class QueuedMail(models.Model):
     created_at = models.DateTimeField(default=timezone.now, db_index=True)
     # no relay sends it before
     try_at = models.DateTimeField(default=timezone.now, db_index=True)
+    # the mail server got it once without confirming it
+    was_unconfirmed = models.BooleanField(default=False, db_default=False)
 
     def __str__(self) -> str:
         return f"{self.kind} for {self.username}"

@@ -52,6 +52,8 @@ class ResetRequest(models.Model):
     asked_at = models.DateTimeField(default=timezone.now)
     # no relay mails the link before
     try_at = models.DateTimeField(default=timezone.now, db_index=True)
+    # the mail server got it once without confirming it
+    was_unconfirmed = models.BooleanField(default=False, db_default=False)
 
     def __str__(self) -> str:
         return f"a request of {self.asked_at:%F}"

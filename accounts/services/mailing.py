@@ -1,12 +1,14 @@
 """The queue of mails. A mail commits with its cause, and no request waits for the mail server."""
 
-from collections.abc import Iterator
-from datetime import timedelta
+from collections.abc import Callable
+from datetime import datetime, timedelta
 from typing import TypeVar
 
+from django.conf import settings
 from django.utils import timezone
 
 from accounts import mails
+from accounts.mail_delivery import Outcome
 from accounts.models import QueuedMail, ResetRequest
 from common.db import prune
 from common.errors import TooMany
@@ -14,8 +16,9 @@ from common.http.throttling import count_address, count_owner
 
 # A mail that could not be sent for so long is dropped.
 KEPT = timedelta(days=3)
-# The pause before a mail is tried again.
-_RETRY = timedelta(minutes=1)
+_SHORTEST_PAUSE, _LONGEST_PAUSE = timedelta(minutes=1), timedelta(minutes=30)
+# Longer than any delivery. The mail of a relay that was killed waits for so long.
+_LEASE = timedelta(seconds=settings.EMAIL_CONFIRMATION_SECONDS + 20 * settings.EMAIL_TIMEOUT)
 _BATCH = 100
 
 Queued = TypeVar("Queued", QueuedMail, ResetRequest)
@@ -41,19 +44,42 @@ def queue_mail(kind: str, *, email: str, username: str, user_id: int | None = No
 
 def send_mails() -> None:
     """Sends a batch of the queue. The relay calls it, and two relays share the work."""
-    for mail in take_due(QueuedMail):
-        link = mails.make_link(mail.user_id, mail.email) if mail.user_id else ""
-        if mails.send(mail.kind, email=mail.email, username=mail.username, link=link):
-            mail.delete()
+    send_due(QueuedMail, _send)
 
 
-def take_due(model: type[Queued]) -> Iterator[Queued]:
-    """A batch of due rows. Each is put off until its next try, so no other relay takes it."""
+def _send(mail: QueuedMail) -> Outcome:
+    link = mails.make_link(mail.user_id, mail.email) if mail.user_id else ""
+    return mails.send(mail.kind, email=mail.email, username=mail.username, link=link)
+
+
+def send_due(model: type[Queued], send: Callable[[Queued], Outcome]) -> None:
+    """Sends a batch of due rows. Each is leased first, so that no other relay takes it.
+
+    A mail that the server did not confirm is sent only once more, since each try may be a copy.
+    """
     due = model.objects.filter(try_at__lte=timezone.now()).order_by("try_at")
     for row in due[:_BATCH]:
-        unchanged = model.objects.filter(pk=row.pk, try_at=row.try_at)
-        if unchanged.update(try_at=timezone.now() + _RETRY):
-            yield row
+        same = model.objects.filter(pk=row.pk)
+        if not same.filter(try_at=row.try_at).update(try_at=timezone.now() + _LEASE):
+            continue
+        try:
+            outcome = send(row)
+        except Exception:
+            same.update(try_at=_choose_next_try(row))
+            raise
+        if outcome is Outcome.DEFERRED:
+            same.update(try_at=_choose_next_try(row))
+        elif outcome is Outcome.UNCONFIRMED and not row.was_unconfirmed:
+            same.update(try_at=_choose_next_try(row), was_unconfirmed=True)
+        else:
+            same.delete()
+
+
+def _choose_next_try(row: Queued) -> datetime:
+    """The pause is a quarter of the mail's age, within bounds."""
+    now = timezone.now()
+    age = now - (row.created_at if isinstance(row, QueuedMail) else row.asked_at)
+    return now + min(max(age / 4, _SHORTEST_PAUSE), _LONGEST_PAUSE)
 
 
 def prune_mails() -> int:

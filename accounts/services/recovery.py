@@ -10,8 +10,9 @@ from django.core import signing
 from django.utils import timezone
 
 from accounts import mails, tokens
+from accounts.mail_delivery import Outcome
 from accounts.models import ResetRequest, User
-from accounts.services.mailing import take_due
+from accounts.services.mailing import send_due
 from accounts.services.sessions import Session, set_password
 from common.errors import NotFound, TooMany, Unauthenticated, Unavailable
 from common.http.throttling import count_owner
@@ -41,10 +42,7 @@ def mail_links() -> None:
     Two relays share the work. A mail that fails is tried again until the request expires.
     """
     ResetRequest.objects.filter(asked_at__lt=timezone.now() - VALID).delete()
-    for request in take_due(ResetRequest):
-        user = User.objects.with_email(request.email).first()
-        if user is None or _mail(user):
-            ResetRequest.objects.filter(email=request.email).delete()
+    send_due(ResetRequest, _mail)
 
 
 def reset_password(*, link: str, new_password: str) -> Session:
@@ -64,15 +62,18 @@ def make_link(user: User) -> str:
     return signing.dumps([user.id, user.session_epoch], salt=_SALT)
 
 
-def _mail(user: User) -> bool:
+def _mail(request: ResetRequest) -> Outcome:
     """An unconfirmed address may be a stranger's. Its reader can only take it off the account.
 
     That holds for a suspended account, too: spammers register with other people's addresses.
     """
+    user = User.objects.with_email(request.email).first()
+    if user is None:
+        return Outcome.DONE
     if not user.has_trusted_email:
         kind, link = "no_reset", mails.make_link(user.id, user.email)
     elif user.is_active:
         kind, link = "reset", make_link(user)
     else:
-        return True
+        return Outcome.DONE
     return mails.send(kind, email=user.email, username=user.username, link=link)

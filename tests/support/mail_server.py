@@ -1,36 +1,106 @@
-"""An SMTP server that keeps the newest text for each recipient."""
+"""An SMTP server that keeps what it receives, and can misbehave in the ways that real ones do."""
 
+import base64
 import email
 import email.policy
-from collections.abc import Iterator
-from contextlib import contextmanager
-from socketserver import StreamRequestHandler, ThreadingTCPServer
+import ssl
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, field
+from email.message import EmailMessage
+from socketserver import BaseRequestHandler, ThreadingTCPServer
 from threading import Thread
+
+
+@dataclass
+class MailServer:
+    # Responses by command, such as {"RCPT": "550 no such user"}. "." stands for the end of the
+    # mail's text, and an empty response closes the connection.
+    responses: dict[str, str] = field(default_factory=dict)
+    certificate: tuple[str, str] | None = None  # with its key; the server then offers STARTTLS
+    begins_with_tls: bool = False
+    on_mail: Callable[[EmailMessage], None] = lambda _: None  # runs before the confirmation
+
+    port: int = 0
+    mails: list[EmailMessage] = field(default_factory=list)
+    greetings: list[str] = field(default_factory=list)
+    logins: list[tuple[str, bool]] = field(default_factory=list)  # password, and whether by TLS
+
+    @contextmanager
+    def running(self) -> Iterator["MailServer"]:
+        with ThreadingTCPServer(("127.0.0.1", 0), _Session) as server:
+            vars(server)["script"], server.daemon_threads = self, True
+            self.port = server.server_address[1]
+            Thread(target=server.serve_forever, args=[0.01]).start()
+            try:
+                yield self
+            finally:
+                server.shutdown()
+
+
+class _Session(BaseRequestHandler):
+    def handle(self) -> None:
+        self.script: MailServer = vars(self.server)["script"]
+        self.lines = self.request.makefile("rb")
+        with suppress(OSError):
+            if self.script.begins_with_tls:
+                self.encrypt()
+            self.say("220 ready")
+            while line := self.lines.readline():
+                command, _, rest = line.decode().strip().partition(" ")
+                self.respond(command.upper(), rest)
+        self.lines.close()
+        self.request.close()
+
+    def respond(self, command: str, rest: str) -> None:
+        is_encrypted = isinstance(self.request, ssl.SSLSocket)
+        usual = "250 ok"
+        if command == "EHLO":
+            self.script.greetings.append(rest)
+            offer = "250-STARTTLS\r\n" if self.script.certificate and not is_encrypted else ""
+            usual = f"250-hello\r\n{offer}250 AUTH PLAIN"
+        elif command == "STARTTLS":
+            self.say("220 go on")
+            self.encrypt()
+            return
+        elif command == "AUTH":
+            password = base64.b64decode(rest.split()[1]).split(b"\0")[2].decode()
+            self.script.logins.append((password, is_encrypted))
+            usual = "235 welcome"
+        elif command == "DATA":
+            self.say("354 go on")
+            self.read_mail()
+            command = "."
+        self.say(self.script.responses.get(command, usual))
+
+    def read_mail(self) -> None:
+        lines = []
+        while (line := self.lines.readline()) not in (b".\r\n", b""):
+            lines.append(line.removeprefix(b"."))
+        message = email.message_from_bytes(b"".join(lines), policy=email.policy.default)
+        self.script.mails.append(message)
+        self.script.on_mail(message)
+
+    def encrypt(self) -> None:
+        assert self.script.certificate
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        context.load_cert_chain(*self.script.certificate)
+        self.lines.close()
+        self.request = context.wrap_socket(self.request, server_side=True)
+        self.lines = self.request.makefile("rb")
+
+    def say(self, response: str) -> None:
+        if not response:
+            raise ConnectionAbortedError
+        self.request.sendall(f"{response}\r\n".encode())
 
 
 @contextmanager
 def receiving_mail(texts: dict[str, str]) -> Iterator[str]:
-    """Yields its URL."""
+    """Keeps the newest text for each recipient. Yields the server's URL."""
 
-    class Session(StreamRequestHandler):
-        def handle(self) -> None:
-            self.wfile.write(b"220 ready\r\n")
-            for command in self.rfile:
-                if command.strip().upper() == b"DATA":
-                    self.wfile.write(b"354 go on\r\n")
-                    self.read_message()
-                self.wfile.write(b"250 ok\r\n")
+    def keep(message: EmailMessage) -> None:
+        texts[str(message["To"])] = message.get_content()
 
-        def read_message(self) -> None:
-            lines = []
-            while (line := self.rfile.readline()) not in (b".\r\n", b""):
-                lines.append(line.removeprefix(b"."))
-            message = email.message_from_bytes(b"".join(lines), policy=email.policy.default)
-            texts[str(message["To"])] = message.get_content()
-
-    with ThreadingTCPServer(("127.0.0.1", 0), Session) as server:
-        Thread(target=server.serve_forever).start()
-        try:
-            yield f"smtp://127.0.0.1:{server.server_address[1]}"
-        finally:
-            server.shutdown()
+    with MailServer(on_mail=keep).running() as server:
+        yield f"smtp://127.0.0.1:{server.port}"

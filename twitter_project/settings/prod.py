@@ -50,7 +50,7 @@ if not (GRPC_TLS or GRPC_TOKEN_KEYS):
             )
 
 DEFAULT_FROM_EMAIL = env.str("EMAIL_FROM", "")
-EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
+EMAIL_BACKEND = "common.smtp.EmailBackend"
 SITE_URL = SITE_URL or f"https://{ALLOWED_HOSTS[0]}"
 
 ACCESS_LOG = env.bool("ACCESS_LOG", True)

@@ -1,14 +1,20 @@
-"""E-mail. Only the relay knows the mail server, so the queue shows whether that works."""
+"""E-mail. Often only the relay knows the mail server. Elsewhere the queue shows if it works."""
 
+import smtplib
 from collections.abc import Iterator
 from datetime import timedelta
 
 from django.conf import settings
+from django.core.exceptions import ImproperlyConfigured
 from django.db import Error
 from django.utils import timezone
 
-from accounts import mails
-from accounts.models import QueuedMail
+from accounts import mail_delivery, mails
+from accounts.models import QueuedMail, ResetRequest
+from common.addresses import is_loopback
+from common.errors import one_line
+from common.smtp import EmailBackend
+from twitter_project.settings.mail_checks import check_login, check_sender
 from upkeep.doctor.findings import Finding
 
 _LATE_MINUTES = 15
@@ -21,9 +27,76 @@ def check_mail() -> Iterator[Finding]:
             text += ", and applicants get no answer"
         yield Finding("mail", text, "set EMAIL_FROM and EMAIL_URL", is_warning=True)
         return
+    try:
+        sender = check_sender("EMAIL_FROM", settings.DEFAULT_FROM_EMAIL)
+        check_login("EMAIL_URL", settings.EMAIL_HOST_USER, settings.EMAIL_HOST_PASSWORD)
+    except ImproperlyConfigured as error:
+        yield Finding("mail", str(error), "correct the variable, and restart the site")
+        return
+    if settings.EMAIL_URL:
+        yield from _check_server(sender)
+    yield from _check_queue()
+
+
+def _check_server(sender: str) -> Iterator[Finding]:
+    """Goes through a delivery up to the recipient, and so sends nothing."""
+    host = settings.EMAIL_HOST
+    server = f"[{host}]:{settings.EMAIL_PORT}" if ":" in host else f"{host}:{settings.EMAIL_PORT}"
+    backend = EmailBackend()
+    try:
+        backend.open()
+        refusal = _offer_mail(backend, sender)
+    except smtplib.SMTPAuthenticationError as error:
+        response = mail_delivery.describe(error.smtp_code, error.smtp_error, sender)
+        remedy = "correct the user and password in EMAIL_URL"
+        yield Finding("mail", f"{server} refuses the log-in: {response}", remedy)
+        return
+    except OSError as error:
+        remedy = "correct EMAIL_URL; port 465 needs smtps://, and port 587 smtp+tls://"
+        if "certificate" in str(error).lower():
+            remedy = "set TLS_CA_FILE to its certificate's authority, or correct EMAIL_URL's host"
+        yield Finding("mail", f"{server} can't be used: {one_line(error)[:200]}", remedy)
+        return
+    finally:
+        backend.close()
+
+    if refusal:
+        remedy = "add a user and password to EMAIL_URL, or choose an EMAIL_FROM that it allows"
+        yield Finding("mail", f"{server} refuses this site's mail: {refusal}", remedy)
+    elif backend.why_unencrypted and (backend.password or not is_loopback(server)):
+        exposed = "the password and the mails" if backend.password else "the mails"
+        text = f"{server} gets {exposed} unencrypted, because {backend.why_unencrypted}"
+        remedy = "use smtp+tls:// or smtps:// in EMAIL_URL, with TLS_CA_FILE if it needs one"
+        yield Finding("mail", text, remedy, is_warning=True)
+    else:
+        yield Finding("mail", f"{server} accepts {'the log-in' if backend.password else 'mail'}")
+
+
+def _offer_mail(backend: EmailBackend, sender: str) -> str:
+    """The server's refusal of the site, if any."""
+    assert backend.connection
+    code, reason = backend.connection.mail(sender)
+    recipient = _find_waiting_recipient() or sender
+    if code >= 500:
+        return mail_delivery.describe(code, reason, recipient)
+    response = mail_delivery.describe(*backend.connection.rcpt(recipient), recipient)
+    return response if code < 400 and mail_delivery.blames_the_site(response) else ""
+
+
+def _find_waiting_recipient() -> str | None:
+    """A server may accept mail for its own domain, and refuse to relay it to others."""
+    try:
+        email = QueuedMail.objects.order_by("created_at").values_list("email", flat=True).first()
+    except Error:
+        return None
+    return email if email and email.isascii() and mail_delivery.is_deliverable(email) else None
+
+
+def _check_queue() -> Iterator[Finding]:
     since = timezone.now() - timedelta(minutes=_LATE_MINUTES)
     try:
         late = QueuedMail.objects.filter(created_at__lt=since).count()
+        late += ResetRequest.objects.filter(asked_at__lt=since).count()
     except Error:  # the database's own check reports it
         return
     if late:

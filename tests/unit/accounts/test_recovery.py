@@ -159,7 +159,7 @@ def test_a_site_without_a_sender_says_so(api: APIClient, alice: User, settings: 
 @pytest.fixture
 def mail_server(settings: Settings) -> Iterator[socket.socket]:
     """Listens, and answers nobody."""
-    settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
+    settings.EMAIL_BACKEND = "common.smtp.EmailBackend"
     settings.EMAIL_TIMEOUT = 0.2
     with socket.create_server(("127.0.0.1", 0)) as server:
         server.settimeout(10)

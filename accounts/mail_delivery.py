@@ -1,0 +1,83 @@
+"""Hands a mail to the mail server, and tells whose fault a refusal is."""
+
+import logging
+import re
+import smtplib
+from enum import Enum, auto
+
+from django.conf import settings
+from django.core.mail import send_mail
+
+from common.errors import Unavailable
+from common.smtp import Unconfirmed
+
+log = logging.getLogger(__name__)
+
+# Addresses may have control characters and encoded words (RFC 2047). Python's mail library fails on
+# them, or decodes them to another person's address.
+_UNDELIVERABLE = re.compile(r"=\?|[\x00-\x1f\x7f]")
+# Many servers refuse the sender, the greeting or a missing log-in only when they get the recipient.
+# The codes are from RFC 3463. The words are for servers that send no such code, for example Exim.
+_STATUS = re.compile(r"\b5\.\d+\.\d+\b")
+_STATUS_OF_THE_SITE = re.compile(r"5\.7\.\d+|5\.1\.[78]|5\.5\.2")
+_WORDS_OF_THE_SITE = re.compile(r"relay|authenticat|sender|\bhelo\b|rcpthosts", re.IGNORECASE)
+
+
+class Outcome(Enum):
+    DONE = auto()  # sent, or refused for good
+    DEFERRED = auto()  # refused for now, for example by greylisting
+    UNCONFIRMED = auto()  # perhaps sent
+
+
+def deliver(subject: str, text: str, *, email: str, username: str) -> Outcome:
+    """Raises `Unavailable` if the server or the site's configuration is at fault."""
+    if not is_deliverable(email):
+        log.warning("no mail can reach the address of @%s", username)
+        return Outcome.DONE
+    try:
+        send_mail(subject, text, None, [email])
+    except Unconfirmed as error:
+        log.warning("the mail to @%s may be lost: %s", username, error)
+        return Outcome.UNCONFIRMED
+    except smtplib.SMTPRecipientsRefused as error:
+        [(code, reason)] = error.recipients.values()
+        response = describe(code, reason, email)
+        if blames_the_site(response):
+            raise Unavailable(f"the mail server refuses this site's mail: {response}") from None
+    except smtplib.SMTPDataError as error:
+        code, response = error.smtp_code, describe(error.smtp_code, error.smtp_error, email)
+    except OSError as error:
+        raise Unavailable(f"the mail server takes no mail: {error}") from error
+    except UnicodeEncodeError:  # its message would quote the password
+        raise Unavailable("EMAIL_URL: the user and password must be ASCII") from None
+    except ValueError as error:
+        if settings.DEFAULT_FROM_EMAIL in str(error):
+            raise Unavailable(f"EMAIL_FROM: {error}") from None
+        log.warning("no mail can reach the address of @%s", username)
+        return Outcome.DONE
+    else:
+        return Outcome.DONE
+    log.warning("the mail server refuses the mail to @%s: %s", username, response)
+    return Outcome.DONE if code >= 500 else Outcome.DEFERRED
+
+
+def is_deliverable(email: str) -> bool:
+    return not _UNDELIVERABLE.search(email)
+
+
+def describe(code: int, reason: bytes | str, email: str) -> str:
+    """The server's response in one line, without the recipient, which logs must not have."""
+    text = reason.decode(errors="replace") if isinstance(reason, bytes) else reason
+    text = re.sub(re.escape(email), "recipient", text, flags=re.IGNORECASE)
+    return f"{code} {' '.join(text.split())[:300]}"
+
+
+def blames_the_site(response: str) -> bool:
+    """Whether a recipient was refused for good because of the site, and not for its address."""
+    if not response.startswith("5"):
+        return False
+    if response.startswith("530") or "sender address" in response.lower():
+        return True
+    if status := _STATUS.search(response):
+        return bool(_STATUS_OF_THE_SITE.fullmatch(status[0]))
+    return bool(_WORDS_OF_THE_SITE.search(response))

@@ -1,0 +1,127 @@
+"""The connection to the mail server, as a backend of Django's mail."""
+
+import smtplib
+import ssl
+from collections.abc import Sequence
+from contextlib import suppress
+from email.utils import make_msgid
+from functools import cached_property
+from ipaddress import ip_address
+from urllib.parse import urlsplit
+
+from django.conf import settings
+from django.core.mail import EmailMessage
+from django.core.mail.backends import smtp
+
+
+class Unconfirmed(smtplib.SMTPException):
+    """The server got the whole mail and did not respond, so it may have delivered it."""
+
+
+class _PatientSMTP(smtplib.SMTP):
+    """Waits longer for the response to a mail's text, because a retry could duplicate the mail."""
+
+    _awaits_confirmation = False
+
+    def getreply(self) -> tuple[int, bytes]:
+        if not self._awaits_confirmation:
+            code, text = super().getreply()
+            self._awaits_confirmation = code == 354  # "send the text"
+            return code, text
+        self._awaits_confirmation = False
+        assert self.sock
+        self.sock.settimeout(settings.EMAIL_CONFIRMATION_SECONDS)
+        try:
+            reply = super().getreply()
+        except smtplib.SMTPServerDisconnected as error:
+            raise Unconfirmed(f"the mail server did not confirm the mail: {error}") from error
+        self.sock.settimeout(self.timeout)
+        return reply
+
+
+class _PatientSMTPS(_PatientSMTP, smtplib.SMTP_SSL):
+    pass
+
+
+class EmailBackend(smtp.EmailBackend):
+    """Also uses STARTTLS where the server offers it, and trusts TLS_CA_FILE."""
+
+    # The reason why the open connection has no TLS; empty if it has.
+    why_unencrypted = ""
+
+    @cached_property
+    def ssl_context(self) -> ssl.SSLContext:
+        context = ssl.create_default_context()
+        if settings.TLS_CA_FILE:
+            context.load_verify_locations(settings.TLS_CA_FILE)
+        return context
+
+    def open(self) -> bool | None:
+        if self.connection:
+            return False
+        try:
+            self._connect()
+            self._encrypt()
+            if self.username and self.password and self.connection:
+                self.connection.login(self.username, self.password)
+        except BaseException as error:
+            self._disconnect()
+            if self.fail_silently and isinstance(error, OSError):
+                return None
+            raise
+        return True
+
+    def close(self) -> None:
+        """Never raises: a mail that the server has accepted must not count as failed."""
+        if self.connection:
+            with suppress(OSError):
+                self.connection.quit()
+        self._disconnect()
+
+    def send_messages(self, email_messages: Sequence[EmailMessage]) -> int:
+        for message in email_messages:
+            message.extra_headers.setdefault("Message-ID", make_msgid(domain=_name_site()))
+            # RFC 3834: no out-of-office replies
+            message.extra_headers.setdefault("Auto-Submitted", "auto-generated")
+        return super().send_messages(email_messages)
+
+    def _connect(self) -> None:
+        where, timeout = (self.host, self.port, _name_site()), self.timeout or 10
+        if self.use_ssl:
+            self.connection = _PatientSMTPS(*where, timeout=timeout, context=self.ssl_context)
+        else:
+            self.connection = _PatientSMTP(*where, timeout=timeout)
+        self.connection.ehlo_or_helo_if_needed()
+
+    def _encrypt(self) -> None:
+        """With `smtp://`, a failed STARTTLS falls back to plain text, as between mail servers."""
+        assert self.connection
+        self.why_unencrypted = ""
+        if self.use_ssl:
+            return
+        if not (self.use_tls or self.connection.has_extn("starttls")):
+            self.why_unencrypted = "the server offers no STARTTLS"
+            return
+        try:
+            self.connection.starttls(context=self.ssl_context)
+            self.connection.ehlo_or_helo_if_needed()
+        except OSError as error:
+            if self.use_tls:
+                raise
+            self.why_unencrypted = f"STARTTLS failed ({getattr(error, 'verify_message', error)})"
+            self._disconnect()
+            self._connect()
+
+    def _disconnect(self) -> None:
+        if self.connection:
+            self.connection.close()
+        self.connection = None
+
+
+def _name_site() -> str:
+    """The site's host as SMTP writes it. Servers distrust a machine's name such as `localhost`."""
+    host = urlsplit(settings.SITE_URL).hostname or "localhost"
+    try:
+        return f"[{'IPv6:' if ip_address(host).version == 6 else ''}{host}]"
+    except ValueError:
+        return host.encode("idna").decode()

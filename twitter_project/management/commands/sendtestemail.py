@@ -1,0 +1,27 @@
+from typing import Any
+
+from django.conf import settings
+from django.core.management.base import CommandError
+from django.core.management.commands import sendtestemail
+
+from common.errors import one_line
+from twitter_project.settings.mail_checks import check_login, check_sender
+from upkeep.program import PROGRAM
+
+
+class Command(sendtestemail.Command):
+    """Django's command, which also says how it ended."""
+
+    def handle(self, *args: Any, **options: Any) -> None:
+        check_sender("EMAIL_FROM", settings.DEFAULT_FROM_EMAIL)
+        check_login("EMAIL_URL", settings.EMAIL_HOST_USER, settings.EMAIL_HOST_PASSWORD)
+        try:
+            super().handle(*args, **options)
+        except (OSError, ValueError) as error:
+            raise CommandError(
+                f"the mail was not sent: {one_line(error)}; `{PROGRAM} doctor` checks EMAIL_URL"
+            ) from None
+        if ".console." in settings.EMAIL_BACKEND:
+            self.stdout.write("The mail was only printed, because EMAIL_URL is not set.")
+        elif options["verbosity"]:
+            self.stdout.write(f"{settings.EMAIL_HOST} accepted the mail.")

@@ -1,0 +1,42 @@
+"""Checks EMAIL_URL and EMAIL_FROM. The module needs no settings, so that `init` can use it.
+
+A site starts with a wrong sender or password, and keeps its mails until they are corrected.
+"""
+
+from urllib.parse import SplitResult, unquote
+
+from django.core.exceptions import ImproperlyConfigured
+
+from .addresses import check_url
+
+DEFAULT_PORTS = {"smtp": 25, "smtp+tls": 587, "smtps": 465}
+
+
+def check_email_url(name: str, url: str) -> SplitResult:
+    parts = check_url(name, url, DEFAULT_PORTS)
+    check_login(name, unquote(parts.username or ""), unquote(parts.password or ""))
+    return parts
+
+
+def check_login(name: str, user: str, password: str) -> None:
+    """Python's SMTP client can send ASCII alone."""
+    if not (user + password).isascii():
+        raise ImproperlyConfigured(
+            f"{name}: the user and password must be ASCII; choose another password at the server"
+        )
+
+
+def check_sender(name: str, sender: str) -> str:
+    """Returns the bare e-mail address."""
+    from django.core.mail.message import sanitize_address
+
+    try:
+        address = sanitize_address(sender, "utf-8").rpartition("<")[2].removesuffix(">")
+    except ValueError:
+        address = ""
+    if "@" not in address:
+        raise ImproperlyConfigured(
+            f"{name}: must be an e-mail address such as tea@example.com or Tea <tea@example.com>; "
+            'put a name with a comma in double quotes: "Tea, Inc" <tea@example.com>'
+        )
+    return address
