@@ -18,7 +18,7 @@ from django.http import HttpRequest
 from accounts import permissions, services
 from accounts.models import Application, Follow, SitePage, User, UserQuerySet
 from accounts.profiles import check_profile, is_kept
-from common.admin import LargeTableAdmin
+from common.admin import LargeTableAdmin, LongTextAdmin
 from common.errors import Invalid, ServiceError
 from common.ids import find_named_id
 
@@ -259,7 +259,7 @@ class ApplicationAdmin(LargeTableAdmin):
 
 
 @admin.register(SitePage)
-class SitePageAdmin(LargeTableAdmin):
+class SitePageAdmin(LongTextAdmin):
     staff_may = permissions.STAFF_MAY["sitepage"]
 
     def view_on_site(self, page: SitePage) -> str:

@@ -1,21 +1,29 @@
 """The services' admin pages share these classes for large tables, and grants of private files."""
 
-from collections.abc import Container
+from collections.abc import Callable, Container
+from functools import wraps
 from typing import Any, ClassVar
 
 from django.contrib import admin, messages
 from django.core import signing
 from django.core.paginator import Paginator
 from django.db.models import Model, QuerySet
-from django.forms import BooleanField
+from django.forms import BooleanField, ModelForm
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
+from django.urls import URLPattern
 from django.utils.functional import cached_property
+
+from common.errors import ServiceError
+from common.http import multipart
+from common.http.exceptions import STATUS
+from common.media_limits import MEGABYTE
 
 # Rows that the pages of a list show. Staff search or filter for others.
 MAX_ROWS = 10_000
 # Rows that an action changes in one request.
 MAX_SELECTED = 500
 _GRANT_SECONDS = 15 * 60
+_PLAIN_TEXT = "text/plain; charset=utf-8"
 
 
 class BoundedPaginator(Paginator):  # type: ignore[type-arg]
@@ -75,6 +83,39 @@ class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
             )
             return HttpResponseRedirect(request.get_full_path())
         return super().response_action(request, queryset, *args, **kwargs)
+
+
+class _UploadForm(ModelForm):  # type: ignore[type-arg]
+    def is_multipart(self) -> bool:
+        return True
+
+
+class LongTextAdmin(LargeTableAdmin):
+    """For a form whose texts may exceed `MAX_BODY_BYTES`. The browser sends it as an upload."""
+
+    form = _UploadForm
+
+    def get_urls(self) -> list[URLPattern]:
+        routes = super().get_urls()
+        for route in routes:
+            if (route.name or "").endswith(("_add", "_change")):
+                route.callback = _receive_upload(route.callback)
+        return routes
+
+
+def _receive_upload(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
+    @wraps(view)
+    def receive(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if multipart.IS_UPLOAD not in request.META:
+            return view(request, *args, **kwargs)
+        try:
+            with multipart.receiving(request, request.user.pk):
+                return view(request, *args, **kwargs)
+        except ServiceError as error:
+            text = f"Nothing was saved: {error.message}. Go back to find your text."
+            return HttpResponse(text, status=STATUS[type(error)], content_type=_PLAIN_TEXT)
+
+    return multipart.takes_files(receive, max_bytes=MEGABYTE)
 
 
 def grant_file(request: HttpRequest, media_id: int) -> str:

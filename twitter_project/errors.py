@@ -2,7 +2,7 @@
 
 from typing import cast
 
-from django.http import HttpRequest, HttpResponse, HttpResponseBase, HttpResponseRedirect
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, HttpResponseRedirect, QueryDict
 from django.urls import is_valid_path
 from django.utils.encoding import escape_uri_path
 
@@ -32,6 +32,15 @@ def forbidden(
         "this form is out of date or came from another site: load the page again, and retry"
     )
     return _answer(request, exceptions.forbidden(request), error)
+
+
+def too_large(request: HttpRequest, json: HttpResponse) -> HttpResponseBase:
+    """For a body or a query that was not read."""
+    request.POST = request.GET = QueryDict()  # type: ignore[assignment]
+    error = errors.Malformed("that was too long to send: go back and shorten it")
+    response = _answer(request, json, error)
+    response.status_code = json.status_code
+    return response
 
 
 def _answer(

@@ -1,8 +1,4 @@
-"""Security headers: a response may not be framed, sniffed or cached, and may load nothing.
-
-No API route allows other origins (CORS): it sends no Access-Control header, and OPTIONS is
-answered 405.
-"""
+"""Security headers: a response may not be framed, sniffed or cached, and may load nothing."""
 
 from collections.abc import Mapping
 from functools import wraps

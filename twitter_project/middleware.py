@@ -6,6 +6,7 @@ See docs/decisions/README.md#api-views-use-the-plain-django-request.
 
 from typing import Any, cast
 
+from django.conf import settings
 from django.core.handlers.exception import convert_exception_to_response
 from django.http import FileResponse, HttpRequest, HttpResponse, HttpResponseBase
 from django.middleware.security import SecurityMiddleware
@@ -22,7 +23,7 @@ _MAX_HOSTS = 1000
 
 
 class EveryRequest:
-    """From the outside in: security headers, probes, telemetry, HTTPS, limits, the Host header."""
+    """From the outside in: security headers, probes, telemetry, CORS, HTTPS, limits, the host."""
 
     def __init__(self, get_response: Handler) -> None:
         self._get_response = get_response
@@ -30,6 +31,10 @@ class EveryRequest:
         self._https = SecurityMiddleware(get_response)
         # The steps outside of these get an error as a response.
         self._answer = cast(Handler, convert_exception_to_response(self._redirect_or_answer))
+        if settings.CORS_ALLOWED_ORIGINS:
+            from twitter_project.cors import ApiCors
+
+            self._answer = cast(Handler, ApiCors(self._answer))
         self._answer_checked = cast(Handler, convert_exception_to_response(self._check_and_answer))
         self._allowed_hosts: set[str] = set()
 

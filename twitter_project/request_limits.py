@@ -5,7 +5,7 @@ from django.http import HttpRequest, HttpResponseBase, JsonResponse
 
 from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
 from common.http.throttling import Verdict, client_address, count_address
-from twitter_project import request_bodies
+from twitter_project import errors, request_bodies
 from twitter_project.routes import Handler
 
 
@@ -24,13 +24,15 @@ def limit(request: HttpRequest, answer: Handler) -> HttpResponseBase:
 
 def _read_and_answer(request: HttpRequest, answer: Handler) -> HttpResponseBase:
     if len(request.META.get("QUERY_STRING", "")) > settings.MAX_QUERY_BYTES:
-        return JsonResponse(error_body("too_large", "the query is too long"), status=414)
+        body = error_body("too_large", "the query is too long")
+        return errors.too_large(request, JsonResponse(body, status=414))
     try:
         request_bodies.read(request)
     except request_bodies.Refused as refused:
         body = error_body(refused.code, str(refused))
         headers = {"Retry-After": str(RETRY_AFTER_SECONDS)} if refused.status == 503 else {}
-        return JsonResponse(body, status=refused.status, headers=headers)
+        response = JsonResponse(body, status=refused.status, headers=headers)
+        return errors.too_large(request, response) if refused.status == 413 else response
     return answer(request)
 
 

@@ -3,6 +3,7 @@
 import errno
 import json
 import os
+import resource
 import signal
 import sys
 import threading
@@ -74,8 +75,7 @@ def _encode(source: Path, folder: Path) -> Processed:
     _require_ffmpeg()
     from . import videos
 
-    if sys.platform != "win32":
-        os.nice(5)  # requests and images go first
+    os.nice(5)  # requests and images go first
     return videos.encode(source, folder)
 
 
@@ -90,11 +90,6 @@ def _check_bytes(source: Path, limit: int, what: str) -> None:
 
 
 def _limit_resources() -> None:
-    """On Windows only the limits on pixels and time bound a decoder."""
-    if sys.platform == "win32":
-        return
-    import resource
-
     def watch(parent: int) -> None:
         while os.getppid() == parent:
             # macOS does not enforce RLIMIT_DATA. It counts the peak in bytes.

@@ -96,7 +96,7 @@ class _Decoder:
             self.child.kill()
 
     def _exchange(self, request: bytes, seconds: float) -> bytes:
-        """Empty if the child ends. A timer sets the limit, because Windows cannot poll a pipe."""
+        """Empty if the child ends. A timer kills a child that takes too long."""
         assert self.child.stdin
         assert self.child.stdout
         timer = threading.Timer(seconds, self.child.kill)
@@ -134,5 +134,4 @@ _idle: list[_Decoder] = []
 _slots = threading.Semaphore(limits.DECODERS)
 
 atexit.register(stop_idle_decoders)
-if sys.platform != "win32":
-    os.register_at_fork(before=stop_idle_decoders)  # two processes must not share a child
+os.register_at_fork(before=stop_idle_decoders)  # two processes must not share a child

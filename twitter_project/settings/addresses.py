@@ -13,6 +13,7 @@ from django.core.exceptions import ImproperlyConfigured
 _PORTS = range(1, 65_536)
 _ENCODE = "percent-encode user and password"
 _TARGET = re.compile(r"((dns|ipv4|ipv6):(//[^/,]*/)?)?(?P<addresses>.+)")
+_ORIGIN = re.compile(r"(?P<scheme>[a-z][a-z0-9+.-]*)://(\[[0-9a-f:.]+\]|[a-z0-9._-]+)(:\d+)?")
 _ADDRESS = re.compile(r"(\[[0-9A-Fa-f:.]+\]|[^\s:/\[\]@,]+):(?P<port>\d+)")
 
 
@@ -32,6 +33,17 @@ def check_url(name: str, url: str, schemes: Collection[str]) -> SplitResult:
     if port == 0:
         raise ImproperlyConfigured(f"{name}: must have a port from 1 to 65535")
     return parts
+
+
+def read_origin(name: str, origin: str) -> str:
+    """The origin as a browser sends it: in lower case, and without a slash or a default port."""
+    origin = origin.strip().lower().removesuffix("/")
+    found = _ORIGIN.fullmatch(origin)
+    if not found:
+        raise ImproperlyConfigured(
+            f"{name}: must list origins such as https://app.example.com, without a path or a *"
+        )
+    return origin.removesuffix({"http": ":80", "https": ":443"}.get(found["scheme"], ""))
 
 
 def check_grpc_target(name: str, target: str) -> None:

@@ -7,6 +7,7 @@ from environs import validate
 
 from common.rates import Rate
 
+from .addresses import read_origin
 from .environment import env
 
 PORT: int = env.int("PORT", 8000, validate=validate.Range(0, 65535))  # of `manage.py serve`
@@ -18,6 +19,20 @@ REGISTRATION: str = env.str(
     "REGISTRATION", "open", validate=validate.OneOf(["open", "approval", "closed"])
 )
 ALLOWED_HOSTS = env.list("ALLOWED_HOSTS", ["localhost", "127.0.0.1", "[::1]"])
+# Pages on these origins may call the API: see twitter_project/cors.py.
+CORS_ALLOWED_ORIGINS = [
+    read_origin("CORS_ALLOWED_ORIGINS", origin)
+    for origin in env.list("CORS_ALLOWED_ORIGINS", [])
+    if origin.strip()
+]
+CORS_ALLOW_HEADERS = [
+    *("authorization", "content-type", "idempotency-key", "if-none-match", "if-range"),
+    *("last-event-id", "range", "x-request-id"),
+]
+CORS_EXPOSE_HEADERS = [
+    *("RateLimit-Limit", "RateLimit-Policy", "RateLimit-Remaining", "RateLimit-Reset"),
+    *("Content-Disposition", "Content-Range", "ETag", "Retry-After", "X-Request-ID"),
+]
 ROOT_URLCONF = "twitter_project.urls"
 WSGI_APPLICATION = "twitter_project.wsgi.application"
 ASGI_APPLICATION = "twitter_project.asgi.application"
@@ -81,7 +96,7 @@ PROXY_HEADERS: str = env.str(
 # deploy/stack/haproxy.cfg.
 MAX_BODY_BYTES = 64 * 1024
 MAX_HEADER_BYTES = 32 * 1024  # request line and headers; the server refuses longer ones
-DATA_UPLOAD_MAX_MEMORY_SIZE = MAX_BODY_BYTES + 1  # Django's, which must not be reached first
+DATA_UPLOAD_MAX_MEMORY_SIZE = 1024 * 1024  # for the texts of a form that is sent as an upload
 MAX_QUERY_BYTES = 10_000  # a search for 500 characters takes up to 6,000, a cursor some hundreds
 
 REST_FRAMEWORK: dict[str, Any] = {
