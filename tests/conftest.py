@@ -24,6 +24,8 @@ from common.redis.buckets import token_buckets
 from common.redis.client import redis_client
 from deploy.local import claims
 from messaging.broker import broker, dead_queue
+from messaging.models import SiteId
+from messaging.pairing import databases, storage
 from messaging.relay import relay_all
 from messaging.worker import workers
 from tests.support.demo_data import demo_data  # noqa: F401 fixture
@@ -123,6 +125,10 @@ def django_db_setup(django_test_environment: None, django_db_blocker: Any) -> It
     """The test database, shared by the tests and every process they start."""
     with django_db_blocker.unblock():
         setup_databases(verbosity=0, interactive=False, keepdb=True)
+        # The folder var/test_media outlives test databases, and tests leave documents behind.
+        SiteId.objects.update(began_empty=False)
+        databases.adopt()
+        storage.adopt()
     yield
     with django_db_blocker.unblock():
         connections.close_all()

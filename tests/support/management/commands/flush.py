@@ -11,14 +11,16 @@ from django.contrib.contenttypes.models import ContentType
 from django.core.management.commands import flush
 from django.db import connections
 
+from messaging.models import SiteId
 from moderation import append_only
 from moderation.models import LogEntry
 
-_KEPT = {ContentType._meta.db_table, Permission._meta.db_table}
+# The storage and the index outlive a flush, and keep their site id.
+_KEPT = {model._meta.db_table for model in (ContentType, Permission, SiteId)}
 
 
 class Command(flush.Command):
-    help = "Deletes all rows but content types and permissions."
+    help = "Deletes all rows but content types, permissions and the site id."
 
     def handle(self, **options: Any) -> None:
         connection = connections[options["database"]]
