@@ -2,7 +2,7 @@
 # Secrets come from the environment or from .env; docs/operations/running.md shows how to make them.
 x-app: &app
   image: microblog:latest
-  build: .
+  pull_policy: never # the service `migrate` builds it
   restart: unless-stopped
   read_only: true
   tmpfs: [/tmp]
@@ -34,6 +34,37 @@ x-app: &app
     NUM_PROXIES: "1"
     PROXY_HEADERS: forwarded
     MONITOR_LISTEN: 0.0.0.0:9100 # for a Prometheus in this network; the port is not published
+    ADMIN_PATH:
+    MAX_FOLLOWING:
+    PRIVACY:
+    CORS_ALLOWED_ORIGINS:
+    DATABASE_DEADLINE_SECONDS:
+    DATABASE_PATIENCE_SECONDS:
+    GRPC_DEADLINE_SECONDS:
+    ELASTICSEARCH_INDEX:
+    TLS_CA_FILE:
+    LOG_LEVEL:
+    LOG_FORMAT:
+    ACCESS_LOG:
+    OTEL_EXPORTER_OTLP_ENDPOINT:
+    OTEL_TRACES_SAMPLER_ARG:
+    RATE_LIMITS:
+    ADDRESS_RATE:
+    READ_RATE:
+    WRITE_RATE:
+    SEARCH_RATE:
+    TWEET_RATE:
+    LOGIN_RATE:
+    REGISTER_RATE:
+    APPLICATION_RATE:
+    CONFIRM_RATE:
+    CONFIRM_ACCOUNT_RATE:
+    FORGOT_RATE:
+    FORGOT_ACCOUNT_RATE:
+    GUESS_RATE:
+    GUESS_ACCOUNT_RATE:
+    GUESS_SIGNED_IN_RATE:
+    GUESS_ADDRESS_RATE:
   depends_on: &servers
     postgres: { condition: service_healthy }
     redis: { condition: service_healthy }
@@ -61,19 +92,23 @@ services:
     image: haproxy:2.6-bookworm
     restart: unless-stopped
     read_only: true
+    # HAProxy reads the certificate's key as root, whoever owns it, and then becomes PROXY_USER.
+    user: "0"
     cap_drop: [ALL]
+    cap_add: [DAC_OVERRIDE, SETGID, SETUID]
     security_opt: ["no-new-privileges:true"]
     command: [haproxy, -db, -f, /etc/microblog/haproxy.cfg, -f, /etc/microblog/compose.cfg]
     volumes:
       - ./deploy/stack:/etc/microblog:ro
       - ${TLS_CERTIFICATE:-/dev/null}:/certificate.pem:ro
-    environment: { PROXY_ADMIN: "8404", TLS_CERTIFICATE: "${TLS_CERTIFICATE:-}" }
+    environment: { PROXY_ADMIN: "8404", PROXY_USER: "99", TLS_CERTIFICATE: "${TLS_CERTIFICATE:-}" }
     ports: ["${HTTP_LISTEN:-127.0.0.1:8000}:8000", "${HTTPS_LISTEN:-127.0.0.1:8443}:8443"]
     depends_on:
       web: { condition: service_healthy }
 
   migrate:
     <<: *app
+    build: .
     restart: "no"
     command: [python, manage.py, migrate_databases]
     healthcheck: { disable: true }

@@ -72,7 +72,7 @@ spec:
 ---
 # For any controller; a Gateway's HTTPRoute does the same. The controller must set X-Forwarded-For and
 # X-Forwarded-Proto, and close idle connections after 20 s or more: live updates send something every
-# 15 s. It must pass bodies of 251 MB, which some controllers refuse by default.
+# 15 s. It must pass bodies of 10,001 MB for imports, which some controllers refuse by default.
 # Add `ingressClassName` if your cluster has no default class.
 apiVersion: networking.k8s.io/v1
 kind: Ingress

@@ -36,7 +36,8 @@ data:
   NOTIFICATIONS_GRPC: dns:///notifications-grpc:50053
   MEDIA_GRPC: dns:///media-grpc:50056
 ---
-# Run before a deployment: kubectl delete job migrate --ignore-not-found && kubectl apply -f system.yaml
+# Runs before each deployment. docs/operations/upgrading.md has the commands, which also put your
+# image in the place of the name that these manifests use.
 apiVersion: batch/v1
 kind: Job
 metadata: {name: migrate, namespace: microblog}

@@ -28,6 +28,7 @@ spec:
           command: [python, manage.py, run_outbox_relay]
           envFrom:
             - configMapRef: {name: microblog}
+            - configMapRef: {name: microblog-grpc}
           env:
             - {name: DATABASE_URL, valueFrom: {secretKeyRef: {name: microblog, key: DATABASE_URL}}}
             - {name: RABBITMQ_URL, valueFrom: {secretKeyRef: {name: microblog, key: RABBITMQ_URL}}}

@@ -6,6 +6,7 @@ import subprocess
 from importlib.resources import files
 from ipaddress import IPv4Address, IPv4Network
 from pathlib import Path
+from typing import Any
 
 import jsonschema
 import pytest
@@ -14,6 +15,35 @@ import yaml
 from tests.boundaries.test_boundaries import PRODUCTION
 from tests.support.commands import ROOT, run
 from tests.support.programs import environment_with
+
+# The variables of the manual that `.env` must not change: the Compose file lays out the processes.
+_OF_THE_LAYOUT = re.compile(
+    r"\w+_DATABASE_URL|\w+_GRPC(_LISTEN)?|GRPC_TLS_\w+|ENV_FILE|SINGLE_PROCESS|PORT|DATA_DIR|LIVELY"
+    r"|OTEL_SERVICE_NAME"
+)
+
+
+def read_our_services() -> dict[str, Any]:
+    services = yaml.safe_load((ROOT / "docker-compose.yml").read_text())["services"]
+    return {name: one for name, one in services.items() if one["image"] == "microblog:latest"}
+
+
+def test_one_service_builds_the_image_and_none_pulls_it() -> None:
+    """Builds of one tag that run at the same time fail."""
+    services = read_our_services()
+
+    assert [name for name, service in services.items() if "build" in service] == ["migrate"]
+    assert {service["pull_policy"] for service in services.values()} == {"never"}
+
+
+def test_compose_passes_on_every_variable_of_the_manual() -> None:
+    manual = (ROOT / "docs/operations/configuration.md").read_text()
+    first_columns = " ".join(re.findall(r"^\| (`.+?) \|", manual, re.MULTILINE))
+    documented = set(re.findall(r"`([A-Z0-9_]+)`", first_columns))
+    passed = {name for service in read_our_services().values() for name in service["environment"]}
+
+    assert "LOG_LEVEL" in documented
+    assert {name for name in documented - passed if not _OF_THE_LAYOUT.fullmatch(name)} == set()
 
 
 @pytest.mark.parametrize("name", [file.name for file in ROOT.glob("docker-compose*.yml")])
@@ -24,9 +54,8 @@ def test_a_compose_file_is_valid(name: str) -> None:
 
 
 def test_every_process_that_uses_redis_uses_the_cluster_of_compose() -> None:
-    one = yaml.safe_load((ROOT / "docker-compose.yml").read_text())["services"]
     cluster = yaml.safe_load((ROOT / "docker-compose.cluster.yml").read_text())["services"]
-    ours = {name for name, service in one.items() if "build" in service} - {"migrate"}
+    ours = read_our_services().keys() - {"migrate"}
 
     assert {name for name, service in cluster.items() if "image" not in service} == ours
     nodes = [name for name, service in cluster.items() if "healthcheck" in service]
@@ -76,11 +105,8 @@ def test_compose_waits_for_every_container_that_ends(layers: list[str]) -> None:
 
 
 def test_only_processes_that_serve_accounts_have_the_signing_key_in_compose() -> None:
-    services = yaml.safe_load((ROOT / "docker-compose.yml").read_text())["services"]
     given = {
-        name: service["environment"]["JWT_SIGNING_KEY"]
-        for name, service in services.items()
-        if "build" in service
+        name: one["environment"]["JWT_SIGNING_KEY"] for name, one in read_our_services().items()
     }
 
     assert {name for name, key in given.items() if key != "none"} == {"web", "accounts-grpc"}

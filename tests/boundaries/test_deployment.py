@@ -1,6 +1,7 @@
 """Checks the image, the Kubernetes files, HAProxy's routes and production's settings."""
 
 import re
+import subprocess
 import tomllib
 from collections.abc import Callable
 from pathlib import Path
@@ -14,6 +15,7 @@ from django.utils.module_loading import import_string
 
 from messaging.worker import workers
 from tests.boundaries.test_boundaries import PRODUCTION
+from tests.boundaries.test_compose import read_our_services
 from tests.support.commands import ROOT, run
 from twitter_project.settings.local_keys import keys
 
@@ -190,10 +192,25 @@ def test_the_image_and_its_build_context_have_every_package() -> None:
 
 
 def test_every_process_of_compose_has_a_deployment() -> None:
-    services = yaml.safe_load((ROOT / "docker-compose.yml").read_text())["services"]
-    ours = {name for name, service in services.items() if "build" in service}
+    assert read_our_services().keys() - {"migrate"} | {"proxy"} == names("Deployment")
 
-    assert ours - {"migrate"} | {"proxy"} == names("Deployment")
+
+def test_the_documented_upgrade_gives_every_pod_the_new_image() -> None:
+    manual = (ROOT / "docs/operations/upgrading.md").read_text()
+    commands = re.findall(r"^apply\b.*", manual, re.MULTILINE)
+    script = ["IMAGE=example.com/microblog:7", "kubectl() { cat; echo ---; }", *commands]
+
+    applied = subprocess.check_output(["sh", "-c", "\n".join(script)], cwd=ROOT, text=True)
+
+    assert applied.count("image: example.com/microblog:7\n") == len(WORKLOADS)
+
+
+def test_the_relay_can_call_the_services() -> None:
+    """It posts scheduled tweets."""
+    [relay] = [doc for doc in WORKLOADS if doc["metadata"]["name"] == "relay"]
+    [container] = relay["spec"]["template"]["spec"]["containers"]
+
+    assert {"configMapRef": {"name": "microblog-grpc"}} in container["envFrom"]
 
 
 def test_each_cluster_runs_with_the_documented_options() -> None:
