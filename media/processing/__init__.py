@@ -3,7 +3,7 @@
 Only child processes import the decoders (`child.py`), so a bad file cannot end a server.
 """
 
-from .pool import encode_video, process, stop_idle_decoders
+from .pool import encode_video, make_preview, process, stop_idle_decoders
 from .results import CONTENT_TYPES, Busy, Crop, Pending, Processed, Refused
 
 __all__ = [
@@ -14,6 +14,7 @@ __all__ = [
     "Processed",
     "Refused",
     "encode_video",
+    "make_preview",
     "process",
     "stop_idle_decoders",
 ]

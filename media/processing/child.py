@@ -40,6 +40,8 @@ def _answer(job: dict[str, Any]) -> dict[str, Any]:
     try:
         if job["task"] == "encode":
             return asdict(_encode(source, folder))
+        if job["task"] == "preview":
+            return {"preview": _preview(source, folder)}
         return asdict(_process(source, folder, job["purpose"], job["crop"]))
     except Refused as refusal:
         return {"refused": str(refusal)}
@@ -77,6 +79,16 @@ def _encode(source: Path, folder: Path) -> Processed:
 
     os.nice(5)  # requests and images go first
     return videos.encode(source, folder)
+
+
+def _preview(source: Path, folder: Path) -> Path:
+    format = formats.detect(source)
+    if format not in formats.VIDEOS:
+        return images.convert(source, format, folder, None, None).preview
+    _require_ffmpeg()
+    from . import videos
+
+    return videos.describe("video", source, folder).preview
 
 
 def _require_ffmpeg() -> None:

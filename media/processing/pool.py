@@ -30,19 +30,7 @@ def process(
 
     An avatar or a header is always an image, and only these two use `crop`.
     """
-    if not _slots.acquire(timeout=limits.DECODER_WAIT_SECONDS):
-        raise Busy("too many pictures are being processed; try again in a moment")
-    try:
-        decoder = _take_decoder()
-        try:
-            job = {"task": "process", "purpose": purpose, "crop": crop}
-            answer = decoder.run(job, source, folder, limits.DECODER_IMAGE_SECONDS)
-        except BaseException:
-            decoder.close()
-            raise
-        _idle.append(decoder)
-    finally:
-        _slots.release()
+    answer = _run_quick_job({"task": "process", "purpose": purpose, "crop": crop}, source, folder)
     return Pending(**answer) if answer.keys() == {"kind"} else _result(answer, folder)
 
 
@@ -51,6 +39,13 @@ def encode_video(source: Path, folder: Path) -> Processed:
     with closing(_Decoder()) as decoder:
         answer = decoder.run({"task": "encode"}, source, folder, limits.DECODER_VIDEO_SECONDS)
     return _result(answer, folder)
+
+
+def make_preview(source: Path, folder: Path) -> Path:
+    """Make the preview or poster of a processed file in `folder`. Raises Refused or Busy."""
+    answer = _run_quick_job({"task": "preview"}, source, folder)
+    _raise_failure(answer)
+    return folder / Path(answer["preview"]).name
 
 
 def stop_idle_decoders() -> None:
@@ -111,6 +106,22 @@ class _Decoder:
             timer.cancel()
 
 
+def _run_quick_job(job: dict[str, Any], source: Path, folder: Path) -> dict[str, Any]:
+    if not _slots.acquire(timeout=limits.DECODER_WAIT_SECONDS):
+        raise Busy("too many pictures are being processed; try again in a moment")
+    try:
+        decoder = _take_decoder()
+        try:
+            answer = decoder.run(job, source, folder, limits.DECODER_IMAGE_SECONDS)
+        except BaseException:
+            decoder.close()
+            raise
+        _idle.append(decoder)
+    finally:
+        _slots.release()
+    return answer
+
+
 def _take_decoder() -> _Decoder:
     with suppress(IndexError):
         while (decoder := _idle.pop()).child.poll() is not None:
@@ -119,12 +130,16 @@ def _take_decoder() -> _Decoder:
     return _Decoder()
 
 
-def _result(answer: dict[str, Any], folder: Path) -> Processed:
+def _raise_failure(answer: dict[str, Any]) -> None:
     if "refused" in answer:
         raise Refused(answer["refused"])
     if "outage" in answer:
         logger.error("a decoder cannot use its files: %s", answer["outage"])
         raise Busy("pictures cannot be processed right now")
+
+
+def _result(answer: dict[str, Any], folder: Path) -> Processed:
+    _raise_failure(answer)
     for name in ("file", "preview"):
         answer[name] = folder / Path(answer[name]).name
     return Processed(**answer)

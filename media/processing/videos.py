@@ -53,7 +53,7 @@ def encode(source: Path, folder: Path) -> Processed:
         picture.finish()
         if sound:
             sound.finish()
-    return _describe(checked.kind, path)
+    return describe(checked.kind, path, folder)
 
 
 class _VideoTrack:
@@ -174,14 +174,15 @@ def _filter(graph: Graph, frame: av.VideoFrame | av.AudioFrame | None) -> Iterat
             return
 
 
-def _describe(kind: str, path: Path) -> Processed:
+def describe(kind: str, path: Path, folder: Path) -> Processed:
+    """Saves the poster of an encoded video in `folder`."""
     with opened(path) as (container, video, _):
         size = images.fitted((video.width, video.height), limits.PREVIEW_SIDE)
         poster = _poster(container.decode(video), size)
         return Processed(
             kind=kind,
             file=path,
-            preview=images.save(poster, path.with_name("preview")),
+            preview=images.save(poster, folder / "preview"),
             width=video.width,
             height=video.height,
             blurhash=images.blurhash_of(poster),

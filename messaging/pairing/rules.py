@@ -5,8 +5,8 @@ from dataclasses import dataclass
 SAMPLE = 200  # files or documents that are looked up in the database
 
 REMEDY = (
-    "Check that this command has the site's own variables (its .env, DATABASE_URL, {variables}). "
-    "If they are right, run the command `adopt {part}`"
+    "check that the site's own variables are set (its .env, DATABASE_URL, {variables}), "
+    "and only if they are right, run the command `adopt {part}`"
 )
 
 
@@ -16,7 +16,7 @@ class Mismatch(Exception):
     def __init__(self, problem: str, *, part: str, variables: str) -> None:
         self.problem, self.part = problem, part
         self.remedy = REMEDY.format(part=part, variables=variables)
-        super().__init__(f"{problem}, so nothing is deleted. {self.remedy}.")
+        super().__init__(f"{problem}, so nothing is deleted: {self.remedy}")
 
 
 @dataclass(frozen=True, slots=True)

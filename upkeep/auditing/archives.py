@@ -62,4 +62,7 @@ CHECK = Check(
     recheck=recheck,
     repair=repair,
     waits_for=lambda found: ["archives"] if found.problem == _LEFT else [],
+    # An export can be made again, and the worker deletes folders without a job anyway.
+    deletes=lambda found: "jobs" if found.problem == _LEFT else "",
+    paired_with="storage",
 )

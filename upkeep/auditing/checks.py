@@ -54,6 +54,11 @@ class Check:
     repair: Callable[[Sequence[Finding]], None]
     # The workers whose pending events can cause such a finding, by their names in WORKERS.
     waits_for: Callable[[Finding], Collection[str]] = every_worker
+    # The stored content that the finding's repair deletes, such as "files"; "" for derived data.
+    deletes: Callable[[Finding], str] = lambda _: ""
+    count_stored: Callable[[], int] | None = None  # limits those deletions, in place of `count`
+    # The part that must carry the databases' site id: "storage" or "index".
+    paired_with: str = ""
 
 
 def pages(rows: QuerySet[Any], size: int, after_id: int = 0) -> Iterator[list[Any]]:

@@ -10,7 +10,7 @@ from django.utils import timezone
 import accounts.selectors
 import accounts.services
 import tweets.services
-from accounts.models import Follow
+from accounts.models import Follow, User
 from accounts.services.removal import UNCOUNTED
 from common.db import alias
 from common.ids import first_id_at
@@ -103,4 +103,12 @@ def _left(user_id: int) -> list[str]:
     ]
 
 
-CHECK = Check(name="deletions", unit="users", find=find, recheck=recheck, repair=repair)
+CHECK = Check(
+    name="deletions",
+    unit="users",
+    find=find,
+    recheck=recheck,
+    repair=repair,
+    deletes=lambda _: "all rows of missing accounts",
+    count_stored=User.objects.count,
+)

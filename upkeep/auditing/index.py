@@ -34,5 +34,11 @@ def _findings(differences: Mapping[int, str]) -> list[Finding]:
 
 
 CHECK = Check(
-    name="search", unit="documents", count=count, find=find, recheck=recheck, repair=repair
+    name="search",
+    unit="documents",
+    count=count,
+    find=find,
+    recheck=recheck,
+    repair=repair,
+    paired_with="index",
 )

@@ -11,21 +11,28 @@ from common import uploads
 from common.batches import batched
 from grpc_services.clients import accounts
 from grpc_services.clients import media as client
-from media import files, names, selectors
+from media import files, selectors
 from media.models import Media, State
-from media.services import changes, claims, pruning
+from media.services import changes, claims, pruning, remaking
 from media.services.changes import BATCH
 from tweets.models import Tweet
 from tweets.services import refresh_media
 from upkeep.auditing.checks import Check, Checked, Finding, pages
 
 _NO_FILE = "has no file"
+_NO_PREVIEW = "has no preview"
+_ONLY_PREVIEW = "has only its preview"
 _NO_ROW = "has no row"
 _LEFT = "belongs to a deleted account"
 _SUSPENSION = "differs from its owner's suspension"
 _HOLDER = "has a wrong record of its use"
+_UNUSED = "has a wrong record of its use: nothing shows it"
 _STALE = "has an outdated copy in"
 _GONE = "is gone, and still shown by"
+
+# A picture that nothing shows is deleted a day after its repair.
+_LOSSES = {_NO_ROW: "files", _NO_FILE: "pictures", _LEFT: "pictures", _UNUSED: "pictures"}
+_OF_FILES = (_NO_FILE, _NO_PREVIEW, _ONLY_PREVIEW, _NO_ROW)
 
 
 def find() -> Iterator[Checked]:
@@ -57,19 +64,33 @@ def repair(findings: Sequence[Finding]) -> None:
             files.delete([finding.subject])
         elif finding.problem == _SUSPENSION:
             changes.apply_suspensions(list(row.values_list("user_id", flat=True)))
-        elif finding.problem == _HOLDER:
+        elif finding.problem in (_HOLDER, _UNUSED):
             claims.reconcile(row)
-        elif finding.problem == _LEFT or (finding.problem == _NO_FILE and _has_files()):
+        elif finding.problem in (_LEFT, _NO_FILE):
             changes.remove(row)
+        elif finding.problem in (_NO_PREVIEW, _ONLY_PREVIEW):
+            _remake(row.filter(state=State.READY).first(), finding.problem)
     # Copies are refreshed here, so that the repair needs no worker.
     for batch in batched(findings, BATCH):
-        refresh_media([one.id for one in batch])
-        refresh_pictures([one.item for one in batch])
+        ids = [one.id for one in batch]
+        of_profiles = Media.objects.filter(id__in=ids).exclude(purpose="tweet")
+        refresh_media(ids)
+        refresh_pictures(
+            [*(one.item for one in batch), *of_profiles.values_list("user_id", flat=True)]
+        )
 
 
-def _has_files() -> bool:
-    """An empty storage is rather the wrong one: a repair would remove every picture."""
-    return any(files.iter_keys(files.FOLDER))
+def _remake(media: Media | None, problem: str) -> None:
+    """A preview that is smaller than its lost file stays as it is: a backup may have the file."""
+    if media and problem == _NO_PREVIEW:
+        remaking.remake_preview(media)
+    elif media and remaking.has_whole_preview(media):
+        remaking.remake_file(media)
+
+
+def _deletes(finding: Finding) -> str:
+    """The worker deletes abandoned uploads anyway."""
+    return "" if finding.subject.startswith(uploads.FOLDER) else _LOSSES.get(finding.problem, "")
 
 
 def _holders() -> list[QuerySet[Any]]:
@@ -91,21 +112,33 @@ def _compare_rows(rows: Collection[Media]) -> list[Finding]:
         problems = {
             _LEFT: one.user_id in deleted,
             _SUSPENSION: one.user_id not in deleted and one.is_hidden != (one.user_id in hidden),
-            _NO_FILE: one.state == State.READY and not all(map(files.exists, one.storage_keys)),
-            _HOLDER: use and not one.claimed_at and use.holder_id != one.holder_id,
+            _HOLDER if use and use.holder_id else _UNUSED: (
+                use and not one.claimed_at and use.holder_id != one.holder_id
+            ),
         }
         findings += [
             Finding(f"picture {one.id}", text, one.id) for text in problems if problems[text]
         ]
+        if one.state == State.READY:
+            findings += _find_lost_files(one)
     return findings
+
+
+def _find_lost_files(media: Media) -> list[Finding]:
+    subject, has_preview = f"picture {media.id}", files.exists(media.preview_key)
+    if files.exists(media.file_key):
+        return [] if has_preview else [Finding(subject, _NO_PREVIEW, media.id)]
+    if not has_preview:
+        return [Finding(subject, _NO_FILE, media.id)]
+    remedy = f"(copy {media.file_key} from a backup, or remove the picture in the admin)"
+    detail = "" if remaking.has_whole_preview(media) else remedy
+    return [Finding(subject, _ONLY_PREVIEW, media.id, detail=detail)]
 
 
 def _compare_files(keys: Collection[str]) -> list[Finding]:
     """A row names a file before it is saved, and until it is deleted."""
     uploaded = {key for key in keys if key.startswith(uploads.FOLDER)}
-    ids = {names.find_id(key.rpartition("/")[2]) or 0 for key in keys}
-    named = {key for one in Media.objects.filter(id__in=ids) for key in one.storage_keys}
-    orphans = filter(files.exists, set(keys) - uploaded - named)
+    orphans = filter(files.exists, set(keys) - uploaded - pruning.find_named(keys))
     return [Finding(key, _NO_ROW) for key in (*orphans, *pruning.find_abandoned(uploaded))]
 
 
@@ -131,5 +164,7 @@ CHECK = Check(
     find=find,
     recheck=recheck,
     repair=repair,
-    waits_for=lambda found: [] if found.problem in (_NO_FILE, _NO_ROW) else ["media", "tweets"],
+    waits_for=lambda found: [] if found.problem in _OF_FILES else ["media", "tweets"],
+    deletes=_deletes,
+    paired_with="storage",
 )

@@ -4,6 +4,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 
+from common.batches import batched
 from messaging.draining import wait_until_drained
 from messaging.worker import workers
 from upkeep.auditing import (
@@ -24,6 +25,7 @@ from upkeep.auditing import (
     timelines,
 )
 from upkeep.auditing.checks import Check, Finding
+from upkeep.auditing.losses import Losses
 
 # The outbox comes first: a lost event causes other differences, and publishing it repairs them.
 CHECKS: tuple[Check, ...] = (
@@ -60,34 +62,60 @@ class Result:
 
 
 def run(
-    check: Check, *, seconds: float, repair: bool, advance: Callable[[int], object]
+    check: Check,
+    *,
+    seconds: float,
+    repair: bool,
+    advance: Callable[[int], object],
+    allow_mass_deletion: bool = False,
 ) -> Iterator[Result]:
     """Runs one check. `advance` receives the number of units after each page.
 
     `seconds` limits the wait for pending events, and then the rechecks, of each result.
+    Raises `MassDeletion` after the last result, and has deleted no stored content then.
     """
+    losses = Losses(check)
+    for suspects in _find_suspects(check, advance):
+        damage, uncertain = _judge(check, suspects, seconds)
+        remaining = damage
+        if repair:
+            remaining = _repair(check, damage if allow_mass_deletion else losses.hold_back(damage))
+        yield Result(damage=damage, remaining=remaining, uncertain=uncertain)
+    for held in batched(losses.release(), _MAX_SUSPECTS):
+        still = _recheck_until_certain(check, held, 0)  # the check may have taken hours
+        yield Result(damage=[], remaining=_repair(check, still), uncertain=[])
+
+
+def _find_suspects(check: Check, advance: Callable[[int], object]) -> Iterator[list[Finding]]:
     suspects: list[Finding] = []
     for page in check.find():
         suspects += page.findings
         advance(page.count)
         if len(suspects) >= _MAX_SUSPECTS:
-            yield _judge(check, suspects, seconds, repair)
+            yield suspects
             suspects = []
     if suspects:
-        yield _judge(check, suspects, seconds, repair)
+        yield suspects
 
 
-def _judge(check: Check, suspects: Sequence[Finding], seconds: float, repair: bool) -> Result:
+def _judge(
+    check: Check, suspects: Sequence[Finding], seconds: float
+) -> tuple[list[Finding], list[Finding]]:
+    """The damage, and the differences that pending events may explain."""
     names = {name for suspect in suspects for name in check.waits_for(suspect)}
     queues = [worker.queue for name, worker in workers().items() if name in names]
     are_handled = not queues or wait_until_drained(queues, seconds)
     found = _recheck_until_certain(check, suspects, seconds)
     damage = [finding for finding in found if are_handled or not check.waits_for(finding)]
-    uncertain = sorted(set(found) - set(damage))
-    if damage and repair:
-        check.repair(damage)
-        return Result(damage=damage, remaining=check.recheck(damage), uncertain=uncertain)
-    return Result(damage=damage, remaining=damage, uncertain=uncertain)
+    return damage, sorted(set(found) - set(damage))
+
+
+def _repair(check: Check, damage: Sequence[Finding]) -> list[Finding]:
+    """Returns the damage that remains."""
+    if not damage:
+        return []
+    check.repair(damage)
+    return list(check.recheck(damage))
 
 
 def _recheck_until_certain(

@@ -15,6 +15,7 @@ from upkeep.doctor.databases import check_database
 from upkeep.doctor.findings import Finding
 from upkeep.doctor.live import check_live
 from upkeep.doctor.mail import check_mail
+from upkeep.doctor.pairing import check_pairing
 from upkeep.doctor.rabbitmq import check_rabbitmq
 from upkeep.doctor.redis import check_redis
 from upkeep.doctor.servers import check_elasticsearch, check_grpc, check_server
@@ -32,6 +33,7 @@ def run_checks() -> Iterator[Finding]:
         "rabbitmq": check_rabbitmq,
         "elasticsearch": check_elasticsearch,
         "storage": check_storage,
+        "site id": check_pairing,
         "grpc": check_grpc,
         "server": check_server,
         "mail": check_mail,

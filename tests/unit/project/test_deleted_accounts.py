@@ -173,7 +173,10 @@ def test_the_audit_finds_and_repairs_rows_of_a_deleted_account(
     found = "tweets, reposts, likes, follows, followers"
     assert f"deletions: user {alice.id} is deleted but has {found}" in capsys.readouterr().out
 
-    audit(repair=True)
+    with pytest.raises(CommandError, match="--allow-mass-deletion"):
+        audit(repair=True)
+    assert Follow.objects.exists()
+    audit(repair=True, allow_mass_deletion=True)
     drain()
     assert_only(tweet)
     audit()

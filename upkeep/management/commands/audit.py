@@ -7,13 +7,21 @@ from rich.progress import Progress, TaskID
 
 from common.command_options import seconds
 from common.errors import OUTAGES, Unavailable, one_line
+from messaging.pairing.rules import Mismatch
+from upkeep import pairing
 from upkeep.auditing import runner
 from upkeep.auditing.checks import Check
+from upkeep.auditing.losses import MAX_PERCENT, MassDeletion
 from upkeep.progress_bars import progress
 from upkeep.unmigrated import REMEDY, is_unmigrated
 
 DAMAGED = 1
 UNCERTAIN = 2
+
+_ALLOW = (
+    "Check that the database and the storage are the right ones and complete. "
+    "To delete all of it, add --allow-mass-deletion"
+)
 
 
 class Command(BaseCommand):
@@ -23,12 +31,18 @@ class Command(BaseCommand):
         "timelines, search index, cached fragments and revocations. "
         "Prints a line for each difference. Users may keep writing: "
         "events in progress are waited for. Exits with 0 if there are no differences or all were "
-        "repaired, with 1 if differences remain, with 2 if events stay in progress for too long or "
+        "repaired, with 1 if differences remain or a part belongs to another site, "
+        "with 2 if events stay in progress for too long or "
         "a server is down, so that the result is uncertain."
     )
 
     def add_arguments(self, parser: argparse.ArgumentParser) -> None:
         parser.add_argument("--repair", action="store_true", help="repair the differences")
+        parser.add_argument(
+            "--allow-mass-deletion",
+            action="store_true",
+            help=f"let the repair delete over {MAX_PERCENT}%% of the stored files or rows",
+        )
         parser.add_argument(
             "--only",
             action="append",
@@ -50,10 +64,17 @@ class Command(BaseCommand):
         checks = [c for c in runner.CHECKS if not options["only"] or c.name in options["only"]]
         self.damage = self.remaining = self.uncertain = 0
         try:
+            pairing.require({check.paired_with for check in checks} - {""})
             with progress() as bars:
                 tasks = {c.name: bars.add_task(c.name, total=c.count()) for c in checks}
                 for check in checks:
                     self._check(check, options, bars, tasks[check.name])
+        except Mismatch as mismatch:
+            raise CommandError(str(mismatch), returncode=DAMAGED) from None
+        except MassDeletion as deletion:
+            raise CommandError(
+                f"{deletion}, so it has stopped. {_ALLOW}", returncode=DAMAGED
+            ) from None
         except (Unavailable, *OUTAGES, ProgrammingError) as error:
             text = REMEDY if is_unmigrated() else f"a server is down: {one_line(error)}"
             raise CommandError(text, returncode=UNCERTAIN) from None
@@ -68,7 +89,11 @@ class Command(BaseCommand):
             bars.update(task, completed=checked)
 
         for result in runner.run(
-            check, seconds=options["wait"], repair=options["repair"], advance=advance
+            check,
+            seconds=options["wait"],
+            repair=options["repair"],
+            advance=advance,
+            allow_mass_deletion=options["allow_mass_deletion"],
         ):
             for finding in sorted([*result.damage, *result.uncertain]):
                 self.stdout.write(f"{check.name}: {finding}")

@@ -3,10 +3,13 @@ from typing import Any
 
 import pytest
 from django.core.management import CommandError, call_command
+from django.utils import timezone
 
 from accounts.models import User
 from messaging import draining
-from search.index import index
+from messaging.pairing import storage
+from search import pairing
+from search.index import Tombstone, index
 from tests.support.audit import Audit, Scenario, differences
 from tests.support.timelines import Person
 
@@ -26,18 +29,22 @@ def _clear_index() -> Iterator[None]:
 @pytest.fixture
 def scenario(alice: User, bob: User, carol: User, drain: Callable[[], None]) -> Scenario:
     index().clear()
+    index().write([Tombstone(id=1, deleted_at=timezone.now())])  # creates the index
+    pairing.adopt()
     return Scenario(Person(alice), Person(bob), Person(carol), drain)
 
 
 @pytest.fixture
-def audit(capsys: pytest.CaptureFixture[str]) -> Audit:
+def audit(db: None, capsys: pytest.CaptureFixture[str]) -> Audit:
+    storage.adopt()
+
     def audit(**options: Any) -> list[str]:
         capsys.readouterr()
         with pytest.raises(CommandError, match="differences: run again with --repair") as raised:
             call_command("audit", wait=0, **options)
         assert raised.value.returncode == 1
         found = differences(capsys)
-        call_command("audit", wait=0, repair=True, **options)
+        call_command("audit", wait=0, repair=True, allow_mass_deletion=True, **options)
         assert differences(capsys) == found
         return found
 

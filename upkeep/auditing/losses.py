@@ -1,0 +1,48 @@
+"""Keeps a repair from deleting more than a small share of what people have stored.
+
+So much damage is more likely a slip, such as a storage that is only half copied.
+"""
+
+from collections import Counter
+from collections.abc import Sequence
+
+from upkeep.auditing.checks import Check, Finding
+
+MAX_PERCENT = 5
+
+
+class MassDeletion(Exception):
+    """The message says how much the repair would delete."""
+
+
+class Losses:
+    """Holds back the findings whose repair deletes something, until the check has found all."""
+
+    def __init__(self, check: Check) -> None:
+        self._check = check
+        self._counts: Counter[str] = Counter()
+        self._total: int | None = None
+        self._held: list[Finding] = []
+
+    def hold_back(self, findings: Sequence[Finding]) -> list[Finding]:
+        """Returns the other findings."""
+        losses = [finding for finding in findings if self._check.deletes(finding)]
+        self._counts.update(map(self._check.deletes, losses))
+        if losses and not self._are_many():
+            self._held += losses
+        return [finding for finding in findings if not self._check.deletes(finding)]
+
+    def release(self) -> list[Finding]:
+        """The findings that were held back. Raises `MassDeletion` if they are too many."""
+        if self._counts and self._are_many():
+            listed = " and ".join(f"{what} ({count:,})" for what, count in self._counts.items())
+            raise MassDeletion(
+                f"the repair would delete {listed}, as listed above. That is over {MAX_PERCENT}% "
+                f"of the site's {self._check.unit} ({self._total:,})"
+            )
+        return self._held
+
+    def _are_many(self) -> bool:
+        if self._total is None:
+            self._total = (self._check.count_stored or self._check.count)() or 0
+        return self._counts.total() * 100 > self._total * MAX_PERCENT
