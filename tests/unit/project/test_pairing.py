@@ -27,7 +27,7 @@ from messaging.pairing import databases, storage
 from search import outdated
 from search import pairing as index_pairing
 from search.index import Document, index
-from tests.support.commands import run, run_each
+from tests.support.commands import run_each
 from tests.support.factories import TweetFactory
 from tests.support.jobs import make_export
 from tests.support.uploads import make_picture, stored_keys
@@ -219,14 +219,17 @@ def test_databases_of_services_share_the_id_and_a_stranger_stops_the_audit(tmp_p
         "MEDIA_DATABASE_URL": f"sqlite:///{tmp_path}/media.sqlite3",
         "TWEETS_DATABASE_URL": f"sqlite:///{tmp_path}/tweets",
     }
+    commands = ["migrate_databases -v0", "audit --repair --wait 0 --only media"]
+    assert run_each(commands, environment=site).stdout.count("it succeeded") == 2
+
     forgotten = site | {"DATABASE_URL": ""}
-    commands = ["migrate_databases -v0", "audit --repair --wait 0"]
-    seeded = run_each(["migrate_databases -v0", "seed_demo"], environment=site)
-    assert seeded.stdout.count("it succeeded") == 2, seeded.stderr
+    ended = run_each([*commands, "adopt databases", commands[1]], environment=forgotten).stdout
 
-    refused = run_each([*commands, "adopt databases"], environment=forgotten)
+    assert ended.count("belong to different sites") == 1
+    assert ended.count("it succeeded") == 3
 
-    assert "belong to different sites" in refused.stdout
-    assert "has no account, but other databases have content" in refused.stdout
-    audit = run("manage.py", "audit", "--only", "media", "--wait", "0", environment=site)
-    assert audit.returncode == 0, audit.stdout + audit.stderr
+
+def test_a_database_without_accounts_adopts_no_others(db: None) -> None:
+    make_picture(1)
+    with pytest.raises(CommandError, match="has no account, but other databases have content"):
+        call_command("adopt", "databases")

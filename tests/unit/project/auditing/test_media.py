@@ -92,7 +92,8 @@ def test_a_video_gets_its_poster_again(alice: User, sign_in: Any) -> None:
 def test_the_preview_of_a_lost_file_stays(
     alice: User, large: dict[str, Any], capsys: pytest.CaptureFixture[str]
 ) -> None:
-    picture = make_picture(alice.id, **large)
+    picture = make_picture(alice.id)
+    Media.objects.update(**large)
     files.delete([picture.file_key])
 
     with pytest.raises(CommandError, match="1 of 1 differences remain"):
