@@ -100,6 +100,8 @@ def _check_origin(request: Request) -> None:
     origin, host = request.META.get("HTTP_ORIGIN"), request.get_host()
     if origin is None or origin.partition("://")[2] == host:
         return
+    if origin in settings.CORS_ALLOWED_ORIGINS:
+        return
     if settings.SITE_URL and origin == _origin_of(settings.SITE_URL):
         return
     logger.warning(

@@ -29,6 +29,14 @@ FORGERIES = [
     b"%b: 6.6.6.%d\r\nContent-Type: text/plain\r\nCookie: a=b\r\n",
 ]
 NAMES = [b"X_Forwarded_For", b"X-Forwarded_For", b"X-Forwarded-For", b"Forwarded: for=1.1.1.1, for"]
+_POST = b"POST %b HTTP/1.1\r\nHost: localhost\r\n%b\r\n\r\n%b"
+_BODY = b" " * 65_535
+STALLED_REQUESTS = {
+    "plain": _POST % (b"/users/login", b"Content-Length: 65536", _BODY),
+    "long headers": _POST
+    % (b"/users/login", b"Content-Length: 65536\r\nX: " + b"x" * 32_000, _BODY),
+    "chunked": _POST % (b"/admin/login/", b"Transfer-Encoding: chunked", b"ffff\r\n%b\r\n" % _BODY),
+}
 
 
 @pytest.fixture(scope="module")
@@ -164,7 +172,7 @@ def test_haproxy_accepts_the_configuration_of_one_server(tmp_path: Path) -> None
     subprocess.run(command, input=joined, text=True, env={"PROXY_ADMIN": "8404"}, check=True)
 
 
-class _Echo(BaseHTTPRequestHandler):
+class Echo(BaseHTTPRequestHandler):
     """Answers with the headers that it got."""
 
     protocol_version = "HTTP/1.1"
@@ -179,7 +187,7 @@ class _Echo(BaseHTTPRequestHandler):
 
 @pytest.mark.slow
 def test_the_proxy_in_kubernetes_passes_on_what_the_ingress_reports() -> None:
-    with ThreadingHTTPServer(("127.0.0.1", 0), _Echo) as behind:
+    with ThreadingHTTPServer(("127.0.0.1", 0), Echo) as behind:
         Thread(target=behind.serve_forever).start()
         address = f"127.0.0.1:{behind.server_port}"
         variables = {"WEB": address, "MEDIA": address, "LIVE": address}
@@ -219,28 +227,13 @@ def test_live_updates_pass_the_proxy(proxy: int) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("path", "headers", "body"),
-    [
-        ("/users/login", b"Content-Length: 65536", b" " * 65_535),
-        ("/users/login", b"Content-Length: 65536\r\nX: " + b"x" * 32_000, b" " * 65_535),
-        ("/admin/login/", b"Transfer-Encoding: chunked", b"ffff\r\n" + b" " * 65_535 + b"\r\n"),
-    ],
-    ids=["plain", "long headers", "chunked"],
-)
-def test_clients_that_stall_occupy_no_thread(
-    proxy: int, path: str, headers: bytes, body: bytes
-) -> None:
+@pytest.mark.parametrize("kind", STALLED_REQUESTS)
+def test_clients_that_stall_occupy_no_thread(proxy: int, kind: str) -> None:
     """The proxy keeps as much of a body as the application takes."""
-    request = b"POST %b HTTP/1.1\r\nHost: localhost\r\n%b\r\n\r\n%b" % (
-        path.encode(),
-        headers,
-        body,
-    )
     with ExitStack() as stack:
         for _ in range(THREADS):
             client = socket.create_connection(("127.0.0.1", proxy), timeout=30)
-            stack.enter_context(client).sendall(request)
+            stack.enter_context(client).sendall(STALLED_REQUESTS[kind])
 
         unknown = {"refresh": "unknown"}
         statuses = [

@@ -84,6 +84,12 @@ def test_pages_of_the_site_connect_through_a_proxy_that_changes_the_host(
     assert Client(process, alice, headers={"origin": origin}).status in status
 
 
+def test_pages_that_may_call_the_api_connect(process: LiveProcess, alice: User, settings) -> None:
+    settings.CORS_ALLOWED_ORIGINS = ["http://localhost:5173"]
+
+    assert Client(process, alice, headers={"origin": "http://localhost:5173"}).status in {101, 200}
+
+
 def test_a_refused_origin_is_logged_with_the_expected_host(
     process: LiveProcess, alice: User, caplog: pytest.LogCaptureFixture
 ) -> None:

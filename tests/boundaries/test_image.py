@@ -1,0 +1,102 @@
+"""The Dockerfile's steps in a plain folder, with this environment in place of /venv."""
+
+import os
+import re
+import shutil
+import stat
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+
+import httpx
+import pytest
+
+from deploy.local import ports
+from deploy.local.conditions import wait_until
+from deploy.local.probes import answers
+from tests.support.commands import ROOT
+from tests.support.pages_with_files import load_files
+from tests.support.redis_server import own_redis  # noqa: F401
+from twitter_project.settings.local_keys import generate
+
+DOCKERFILE = (ROOT / "Dockerfile").read_text().replace("\\\n", " ")
+# Only root can become the image's user. For other users, the test of the modes has to suffice.
+USER = int(re.findall(r"(?m)^USER (\d+)", DOCKERFILE)[0]) if os.geteuid() == 0 else None
+AS_USER = {"user": USER, "group": USER, "extra_groups": []} if USER else {}
+
+
+@pytest.fixture
+def image() -> Iterator[Path]:
+    """Not in `tmp_path`, which other users cannot enter."""
+    with tempfile.TemporaryDirectory(prefix="microblog-image-") as folder:
+        root = Path(folder)
+        root.chmod(0o755)
+        build(root)
+        yield root
+
+
+def relocate(text: str, root: Path) -> str:
+    return text.replace("/venv/bin/python", sys.executable).replace("=/data", f"={root}/data")
+
+
+def build(root: Path) -> None:
+    stage = DOCKERFILE.split("\nFROM ")[1]
+    (root / "app").mkdir()
+    for name in re.findall(r"(?m)^COPY (\S+) ", stage):
+        subprocess.run(["cp", "-R", ROOT / name, root / "app"], check=True)
+    subprocess.run(["chmod", "-R", "a+rX", root / "app"], check=True)  # as in a usual clone
+    for command in re.findall(r"(?m)^RUN (.*/venv/bin/python .*)", stage):
+        script = ["/bin/sh", "-c", relocate(command, root)]
+        subprocess.run(script, cwd=root / "app", env={}, umask=0o022, check=True)
+
+
+def can_run_python() -> bool:
+    try:
+        return subprocess.run([sys.executable, "-c", "import django"], **AS_USER).returncode == 0
+    except PermissionError:  # the environment is in root's home
+        return False
+
+
+@pytest.mark.long
+@pytest.mark.slow
+@pytest.mark.usefixtures("own_redis")
+def test_the_images_user_serves_pages_with_all_their_files(image: Path, settings) -> None:
+    collected = list((image / "data").rglob("*"))
+    assert all(path.stat().st_mode & stat.S_IROTH for path in collected)
+
+    as_user = AS_USER if can_run_python() else {}
+    volume, port, keys = image / "data/media", ports.find_free(), generate()
+    volume.mkdir()
+    if as_user:
+        shutil.chown(volume, USER)
+    of_image = relocate(re.findall(r"(?m)^ENV PATH=\S+ (.*)", DOCKERFILE)[0], image)
+    environment = dict(word.split("=") for word in of_image.split()) | {
+        "DATABASE_URL": f"sqlite:///{volume}/db.sqlite3",
+        "REDIS_URL": settings.REDIS_URL,
+        "RABBITMQ_URL": "amqp://127.0.0.1:1/",
+        "ELASTICSEARCH_URL": "http://127.0.0.1:1",
+        "ALLOWED_HOSTS": "127.0.0.1",
+        "SECURE_SSL_REDIRECT": "off",
+        "SECRET_KEY": keys["secret_key"],
+        "JWT_SIGNING_KEY": keys["signing_key"],
+        "JWT_VERIFYING_KEY": keys["verifying_key"],
+    }
+    if as_user:
+        shutil.chown(image / "data", USER)  # for the lock of SQLite, which stands in for PostgreSQL
+    command = [sys.executable, "manage.py", "serve", "--no-seed", "--port", str(port)]
+    with subprocess.Popen(command, cwd=image / "app", env=environment, **as_user) as server:
+        try:
+            address = f"http://127.0.0.1:{port}"
+            wait_until(lambda: server.poll() is not None or answers(f"{address}/health"), 180)
+            with httpx.Client(base_url=address, timeout=60) as client:
+                pages = [load_files(client, path) for path in ("/login", "/admin/login/", "/docs")]
+        finally:
+            server.terminate()
+
+    assert any(url.endswith("/composer.js") for url in pages[0])
+    for files in pages:
+        assert {(file.status_code, file.headers["Cache-Control"]) for file in files.values()} == {
+            (200, "max-age=31536000, public, immutable")
+        }

@@ -1,0 +1,181 @@
+"""A site on one server behind Caddy, nginx and HAProxy."""
+
+import json
+import re
+import socket
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, ExitStack, closing
+from http.server import ThreadingHTTPServer
+from pathlib import Path
+from threading import Event, Thread
+
+import httpx
+import pytest
+from websocket import create_connection as connect
+
+from common import media_limits as limits
+from deploy.local import ports
+from deploy.local.conditions import wait_until
+from tests.boundaries.test_proxy import STALLED_REQUESTS, THREADS, Echo
+from tests.boundaries.test_uploads import register, upload
+from tests.support import site_proxies
+from tests.support.commands import ROOT
+from tests.support.serving import QUICK, Server, start
+from tests.support.uploading import BEFORE_FILE, CONTENT_TYPE, noise
+
+pytestmark = pytest.mark.slow
+
+Proxy = Callable[[Path, int], AbstractContextManager[int]]
+BROWSER = {"Accept": "text/html,application/xhtml+xml,*/*;q=0.8"}
+LONG = pytest.mark.long
+
+
+@pytest.fixture(
+    scope="module",
+    params=["caddy", pytest.param("nginx", marks=LONG), pytest.param("haproxy", marks=LONG)],
+)
+def proxy(request: pytest.FixtureRequest) -> Proxy:
+    return getattr(site_proxies, request.param)
+
+
+@pytest.fixture(scope="module")
+def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+    folder = tmp_path_factory.mktemp("site")
+    server = start(
+        "serve", folder, "--no-seed", NUM_PROXIES="1", PROXY_HEADERS="forwarded", **QUICK
+    )
+    try:
+        server.wait_until_it_answers()
+        yield server
+    finally:
+        server.process.terminate()
+        server.process.wait()
+
+
+@pytest.fixture
+def address(proxy: Proxy, server: Server, tmp_path: Path) -> Iterator[str]:
+    with proxy(tmp_path, httpx.URL(server.address).port) as port:
+        yield f"http://127.0.0.1:{port}"
+
+
+def send(stack: ExitStack, address: str, request: bytes) -> None:
+    """Leaves the connection open."""
+    client = socket.create_connection(("127.0.0.1", httpx.URL(address).port), timeout=30)
+    stack.enter_context(client).sendall(request)
+
+
+@pytest.fixture
+def echo(proxy: Proxy, tmp_path: Path) -> Iterator[tuple[str, Event]]:
+    """The proxy before a server that echoes headers. The event is set when a POST reaches it."""
+    has_post = Event()
+
+    class Handler(Echo):
+        def do_POST(self) -> None:
+            has_post.set()
+
+    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as behind:
+        Thread(target=behind.serve_forever, args=[0.01]).start()
+        try:
+            with proxy(tmp_path, behind.server_port) as port:
+                yield f"http://127.0.0.1:{port}", has_post
+        finally:
+            behind.shutdown()
+
+
+def test_a_client_cannot_choose_its_address(echo: tuple[str, Event]) -> None:
+    names = ("X-Forwarded-For", "X_Forwarded_For", "X-Forwarded_For", "Forwarded")
+
+    received = httpx.get(echo[0], headers=dict.fromkeys(names, "for=6.6.6.6")).text
+
+    assert "\nforwarded: for=127.0.0.1;proto=http\n" in received
+    assert "6.6.6.6" not in received
+
+
+def test_an_unfinished_body_does_not_reach_the_site(echo: tuple[str, Event]) -> None:
+    address, has_post = echo
+    with ExitStack() as stack:
+        for request in STALLED_REQUESTS.values():
+            send(stack, address, request)
+
+        assert [httpx.get(address).status_code for _ in range(3)] == [200] * 3
+        assert not has_post.is_set()
+
+
+def test_browsers_get_a_page_and_programs_json_during_a_restart(
+    proxy: Proxy, tmp_path: Path
+) -> None:
+    with proxy(tmp_path, ports.find_free()) as port:
+        page = httpx.post(f"http://127.0.0.1:{port}/login", headers=BROWSER, timeout=30)
+        call = httpx.post(f"http://127.0.0.1:{port}/tweet", json={"content": "Hi"}, timeout=30)
+
+    for response in (page, call):
+        assert (response.status_code, response.headers["Retry-After"]) == (503, "1")
+    assert page.headers["Content-Type"].startswith("text/html")
+    assert "<h1>Back soon</h1>" in page.text
+    assert call.headers["Content-Type"] == "application/json"
+    assert call.json()["error"]["code"] == "unavailable"
+
+
+@LONG
+@pytest.mark.parametrize("kind", STALLED_REQUESTS)
+def test_clients_that_stall_occupy_no_thread(address: str, kind: str) -> None:
+    with ExitStack() as stack:
+        for _ in range(THREADS):
+            send(stack, address, STALLED_REQUESTS[kind])
+
+        responses = [
+            httpx.post(f"{address}/users/refresh", json={"refresh": "x"}) for _ in range(3)
+        ]
+
+    assert [response.status_code for response in responses] == [401] * 3
+
+
+@LONG
+def test_slow_uploads_are_limited_and_take_no_thread_of_others(address: str) -> None:
+    dora, each = register(address), limits.MAX_ARRIVING_PER_PERSON
+    with ExitStack() as stack:
+        for _ in range(limits.MAX_ARRIVING // each):
+            headers = {"Host": "localhost", "Content-Type": CONTENT_TYPE, **register(address)}
+            lines = "".join(f"{name}: {value}\r\n" for name, value in headers.items())
+            head = f"POST /media HTTP/1.1\r\n{lines}Content-Length: 9000000\r\n\r\n".encode()
+            for _ in range(each):
+                send(stack, address, head + BEFORE_FILE + noise())
+
+        wait_until(lambda: upload(address, dora, bytes(200_000)).status_code == 429, 30)
+        posted = httpx.post(f"{address}/tweet", json={"content": "Hi"}, headers=dora, timeout=30)
+
+    assert posted.status_code == 200
+    wait_until(lambda: upload(address, dora, noise()).status_code == 200, 30)
+
+
+@LONG
+def test_uploads_their_refusals_and_files_pass(address: str, server: Server) -> None:
+    url = upload(address, register(address), noise(1200)).json()["media"]["url"]
+
+    assert httpx.get(address + url).content == httpx.get(server.address + url).content
+    assert upload(address, {}, bytes(20 * limits.MEGABYTE)).status_code == 401
+
+
+@LONG
+def test_live_updates_pass(address: str) -> None:
+    dora = register(address)
+    url = f"{address.replace('http', 'ws')}/live"
+    with closing(connect(url, header=dora, origin=address, timeout=30)) as websocket:
+        assert json.loads(websocket.recv())["event"] == "subscribed"
+
+    with httpx.stream("GET", f"{address}/live/events", headers=dora, timeout=10) as stream:
+        lines = stream.iter_lines()
+        assert [next(lines)[:4], next(lines)] == ["id: ", "event: subscribed"]
+
+
+@LONG
+def test_pages_are_compressed(address: str) -> None:
+    page = httpx.get(f"{address}/login", headers=BROWSER | {"Accept-Encoding": "gzip"}, timeout=30)
+
+    assert (page.status_code, page.headers["Content-Encoding"]) == (200, "gzip")
+
+
+def test_haproxy_never_takes_the_only_server_out_of_rotation() -> None:
+    text = (ROOT / "deploy/stack/one_server.cfg").read_text()
+
+    assert set(re.findall(r"(?m)^ +server .* (\S+)$", text)) == {"no-check"}

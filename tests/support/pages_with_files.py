@@ -1,0 +1,23 @@
+"""Loads a page with all its static files, as a browser would."""
+
+import re
+from urllib.parse import urljoin
+
+import httpx
+
+_IN_PAGE = re.compile(r'(?:src|href)="(/static/[^"]+)"')
+_IN_FILE = re.compile(r'"(\./[\w-]+\.js)"|@import url\("(.+?)"\)')
+
+
+def load_files(client: httpx.Client, path: str) -> dict[str, httpx.Response]:
+    """The responses for the files that the page names, and for those that they import."""
+    page = client.get(path, headers={"Accept": "text/html"})
+    assert page.status_code == 200, page.text
+    waiting, loaded = set(_IN_PAGE.findall(page.text)), {}
+    while waiting:
+        url = waiting.pop()
+        loaded[url] = client.get(url)
+        if re.match(r"/static/(web|admin)\b.*\.(js|css)$", url):
+            names = map("".join, _IN_FILE.findall(loaded[url].text))
+            waiting |= {urljoin(url, name) for name in names} - set(loaded)
+    return loaded

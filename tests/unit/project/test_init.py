@@ -1,0 +1,169 @@
+"""The steps of `manage.py init`. tests/boundaries/test_one_server.py runs the whole command."""
+
+import os
+import sqlite3
+import stat
+from contextlib import closing
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from django.core.exceptions import ImproperlyConfigured
+from django.core.management.base import CommandError
+from django_otp.plugins.otp_totp.models import TOTPDevice
+
+from accounts.models import User
+from tests.support.commands import ROOT
+from tests.support.site_proxies import describe_installation
+from twitter_project.installing import administrator, existing, new_files, system_files, variables
+from twitter_project.installing.questions import Questions
+
+FLAGS = {
+    "domain": "Example.com",
+    "email_url": "smtp+tls://dora@example.com@mail.example.com",
+    "admin_username": "dora",
+    "admin_email": "dora@example.com",
+}
+PASSWORDS = {"EMAIL_PASSWORD": "a/b@c $d", "DJANGO_SUPERUSER_PASSWORD": "password"}
+REFUSALS = (ImproperlyConfigured, CommandError)
+
+
+def given(**changes: str | None) -> Questions:
+    """Names in capitals are variables, and the others flags."""
+    environment = PASSWORDS | {name: text or "" for name, text in changes.items() if name.isupper()}
+    return Questions(FLAGS | changes, environment, has_terminal=False)
+
+
+def test_a_new_site_is_closed_and_has_only_the_secrets_that_it_needs() -> None:
+    chosen = variables.ask(given())
+
+    secrets = [chosen.pop(name) for name in ("SECRET_KEY", "JWT_SIGNING_KEY", "JWT_VERIFYING_KEY")]
+    assert set(secrets).isdisjoint(variables.ask(given()).values())
+    assert chosen == {
+        "DJANGO_SETTINGS_MODULE": "twitter_project.settings.prod",
+        "SINGLE_PROCESS": "on",
+        "ALLOWED_HOSTS": "example.com",
+        "SITE_NAME": "example.com",
+        "REGISTRATION": "closed",
+        "EMAIL_URL": "smtp+tls://dora%40example.com:a%2Fb%40c%20%24d@mail.example.com",
+        "EMAIL_FROM": "microblog@example.com",
+        "NUM_PROXIES": "1",
+        "PROXY_HEADERS": "forwarded",
+        **variables.DEFAULT_URLS,
+    }
+
+
+def test_a_site_can_begin_without_mail() -> None:
+    assert {"EMAIL_URL", "EMAIL_FROM"}.isdisjoint(variables.ask(given(email_url="none")))
+
+
+def test_the_service_gets_the_folders_and_urls_of_the_shell() -> None:
+    shell = {"MEDIA_DIR": "/mnt/media", "DATABASE_URL": "postgres://a:b@127.0.0.1:1/c"}
+
+    assert shell.items() <= variables.ask(given(**shell)).items()
+
+
+@pytest.mark.parametrize(
+    ("name", "value", "message"),
+    [
+        ("domain", None, "--domain: is required"),
+        ("domain", "https://example.com", "--domain: must be a domain"),
+        ("domain", "example.com:443", "--domain: must be a domain"),
+        ("domain", "example.com\n", "--domain: must be a domain"),
+        ("domain", "example", "--domain: must be a domain"),
+        ("domain", "192.0.2.1", "--domain: must be a domain"),
+        ("domain", "bücher.example", "--domain: must be in ASCII"),
+        ("site_name", "two\nlines", "--site-name: must be one line"),
+        ("email_url", "mail.example.com", "--email-url: must begin with smtp://"),
+        ("email_url", "smtp://a:b@example.com", "--email-url: must not contain a password"),
+        ("email_from", "Tea, Inc <a@example.com>", "--email-from: must be an e-mail address"),
+        ("EMAIL_PASSWORD", "", "EMAIL_PASSWORD: is required"),
+        ("EMAIL_PASSWORD", "bär", "EMAIL_PASSWORD: the user and password must be ASCII"),
+        ("database_url", "postgres://a:b@c/d", "--database-url: must not contain a password"),
+        ("database_url", "postgres:///d?password=b", "--database-url: must not contain a pass"),
+        ("database_url", "sqlite:///db", "DATABASE_URL: must begin with postgres://"),
+        ("redis_url", "redis://:b@c/0", "--redis-url: must not contain a password"),
+        ("admin_username", "admin", "--admin-username: 'admin' is reserved"),
+        ("admin_username", "dora smith", "--admin-username: must be 1 to 30 letters"),
+        ("admin_email", "dora", "--admin-email: must be an e-mail address"),
+        ("DJANGO_SUPERUSER_PASSWORD", "short", "DJANGO_SUPERUSER_PASSWORD: must have 7 to 128"),
+    ],
+)
+def test_a_wrong_value_is_refused_by_its_name(name: str, value: str | None, message: str) -> None:
+    questions = given(**{name: value})
+
+    with pytest.raises(REFUSALS, match=f"^{message}"):
+        _ = variables.ask(questions), administrator.ask(questions)
+
+
+def test_the_administrator_has_a_second_factor(db: None) -> None:
+    assert not administrator.exists()
+
+    printed = administrator.create(administrator.ask(given()))
+
+    dora = User.objects.get(username="dora")
+    assert administrator.exists()
+    assert dora.check_password("password")
+    assert TOTPDevice.objects.get(user=dora, confirmed=True).config_url in printed
+
+
+def test_a_file_is_never_overwritten(tmp_path: Path) -> None:
+    file = tmp_path / ".env"
+
+    assert new_files.create(file, "first", mode=0o600)
+    assert not new_files.create(file, "second", mode=0o644)
+
+    assert (file.read_text(), stat.S_IMODE(file.stat().st_mode)) == ("first", 0o600)
+    assert os.listdir(tmp_path) == [".env"]
+
+
+def test_a_second_run_takes_the_same_flags_and_refuses_others() -> None:
+    written = variables.ask(given())
+
+    existing.check_env_file(Path(".env"), written, given())
+    with pytest.raises(CommandError, match=r"--domain: differs from ALLOWED_HOSTS in \.env"):
+        existing.check_env_file(Path(".env"), written, given(domain="example.org"))
+
+
+def test_the_env_file_of_compose_is_refused() -> None:
+    with pytest.raises(CommandError, match="lacks DJANGO_SETTINGS_MODULE"):
+        existing.check_env_file(Path(".env"), {"SECRET_KEY": "x"}, given())
+
+
+@pytest.mark.parametrize("name", ["RABBITMQ_URL", "TWEETS_DATABASE_URL", "DATABASE_URL"])
+def test_a_shell_that_leads_to_other_data_than_the_service_is_refused(name: str) -> None:
+    with pytest.raises(CommandError, match=f"^{name}: .* unset"):
+        existing.check_shell({name: "other"}, variables.DEFAULT_URLS)
+
+
+def test_a_folder_with_accounts_is_refused_and_an_empty_database_is_not(tmp_path: Path) -> None:
+    with closing(sqlite3.connect(tmp_path / "db.sqlite3", isolation_level=None)) as database:
+        existing.check_no_data(tmp_path, tmp_path / "media")
+        database.execute("CREATE TABLE accounts_user AS SELECT 1 AS id")
+
+    with pytest.raises(CommandError, match="holds data of the demo or of another site"):
+        existing.check_no_data(tmp_path, tmp_path / "media")
+
+
+def test_a_folder_with_media_is_refused(tmp_path: Path) -> None:
+    (tmp_path / "media/files").mkdir(parents=True)
+    (tmp_path / "media/files/1.webp").touch()
+
+    with pytest.raises(CommandError, match="media holds data"):
+        existing.check_no_data(tmp_path, tmp_path / "media")
+
+
+def test_the_service_can_write_only_its_data() -> None:
+    written = system_files.render(describe_installation())["systemd/system/microblog.service"]
+
+    for unit in (written, (ROOT / "deploy/stack/microblog.service").read_text()):
+        rules = [line for line in unit.splitlines() if line.startswith(("ProtectSy", "ReadWrite"))]
+        assert rules == ["ProtectSystem=strict", "ReadWritePaths=/srv/microblog/var"]
+
+
+def test_a_unit_can_name_an_unusual_folder_in_a_home() -> None:
+    installation = replace(describe_installation(), data_folders=[Path("/home/a/100% tea")])
+
+    unit = system_files.render(installation)["systemd/system/microblog.service"]
+
+    assert 'ProtectHome=read-only\nReadWritePaths="/home/a/100%% tea"\n' in unit

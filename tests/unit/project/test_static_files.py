@@ -1,0 +1,110 @@
+"""Static files as production collects and serves them."""
+
+import re
+import stat
+from pathlib import Path
+
+import pytest
+from django.core.management import call_command
+from django.http import HttpResponseBase, HttpResponseNotFound
+from django.test import RequestFactory
+
+from twitter_project.static_files import KEPT_VERSIONS, HashedStorage, StaticFiles
+
+APP = 'import "./dialog.js";\n//# sourceMappingURL=missing.map\n' + "// padding\n" * 100
+A_YEAR = "max-age=31536000, public, immutable"
+A_MINUTE = "max-age=60, public"
+
+
+@pytest.fixture(autouse=True)
+def sources(settings, tmp_path: Path) -> Path:
+    """Two modules that import each other."""
+    folder = tmp_path / "sources/web"
+    folder.mkdir(parents=True)
+    (folder / "app.js").write_text(APP)
+    (folder / "dialog.js").write_text('import "./app.js";')
+    settings.STATICFILES_DIRS = [folder.parent]
+    settings.STATICFILES_FINDERS = ["django.contrib.staticfiles.finders.FileSystemFinder"]
+    settings.STATIC_ROOT = tmp_path / "static"
+    settings.STATIC_ROOT.mkdir()
+    hashed = {"BACKEND": "twitter_project.static_files.HashedStorage"}
+    settings.STORAGES = settings.STORAGES | {"staticfiles": hashed}
+    return folder
+
+
+def collect(*options: str) -> str:
+    """Returns the URL that a new process gives app.js."""
+    call_command("collectstatic", "--no-input", *options, verbosity=0)
+    return HashedStorage().url("web/app.js")
+
+
+def get(url: str, **headers: str) -> tuple[HttpResponseBase, bytes]:
+    """From a new process."""
+    request = RequestFactory().get(url, headers=headers)
+    response = StaticFiles(lambda request: HttpResponseNotFound())(request)
+    content = b"".join(response)
+    if file := getattr(response, "file_to_stream", None):
+        file.close()
+    return response, content
+
+
+def test_a_file_has_a_hashed_name_is_compressed_and_is_cached_for_a_year() -> None:
+    url = collect()
+
+    response, _ = get(url, accept_encoding="gzip")
+
+    assert re.fullmatch(r"/static/web\.[0-9a-f]{12}/app\.js", url)
+    assert (response["Content-Encoding"], response["Cache-Control"]) == ("gzip", A_YEAR)
+    assert get(url.replace("app.js", "dialog.js"))[0]["Cache-Control"] == A_YEAR
+
+
+def test_an_old_page_keeps_its_version_of_an_imported_module(sources: Path) -> None:
+    old = collect()
+    (sources / "dialog.js").write_text("new")
+
+    new = collect()
+
+    assert get(old.replace("app.js", "dialog.js"))[1] == b'import "./app.js";'
+    assert get(new.replace("app.js", "dialog.js"))[1] == b"new"
+
+
+@pytest.mark.parametrize("was_collected", [False, True])
+def test_a_site_that_restarts_without_collectstatic_serves_its_new_files(
+    sources: Path, was_collected: bool
+) -> None:
+    if was_collected:
+        collect()
+    (sources / "app.js").write_text("new")
+
+    response, content = get(HashedStorage().url("web/app.js"))
+
+    assert (content, response["Cache-Control"]) == (b"new", A_MINUTE)
+
+
+def test_an_unknown_version_gets_the_current_file_for_a_minute() -> None:
+    response, content = get("/static/web.0123456789ab/app.js")
+
+    assert (content.decode(), response["Cache-Control"]) == (APP, A_MINUTE)
+    assert get("/static/web.0123456789ab/nothing.js")[0].status_code == 404
+
+
+def test_old_versions_are_deleted(sources: Path, settings) -> None:
+    for number in range(KEPT_VERSIONS + 2):
+        (sources / "app.js").write_text(str(number))
+        url = collect()
+
+    assert len(list(settings.STATIC_ROOT.glob("web.*"))) == KEPT_VERSIONS
+    assert get(url)[0]["Cache-Control"] == A_YEAR
+
+
+def test_files_are_collected_again_after_clear() -> None:
+    url = collect()
+
+    assert collect("--clear") == url
+
+
+def test_every_user_can_read_the_files(settings) -> None:
+    collect()
+
+    modes = {stat.S_IMODE(path.stat().st_mode) for path in settings.STATIC_ROOT.rglob("*")}
+    assert modes == {0o644, 0o755}

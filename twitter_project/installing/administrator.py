@@ -1,0 +1,87 @@
+"""The first administrator. Only `ask` works before the settings are loaded."""
+
+from dataclasses import dataclass, field
+from io import StringIO
+
+from django.core.exceptions import ImproperlyConfigured, ValidationError
+from django.core.management import call_command
+from django.core.management.base import CommandError
+from django.core.validators import validate_email
+from django.db import connections, router
+
+from accounts import passwords, usernames
+from twitter_project.installing.questions import Questions
+
+PASSWORD_VARIABLE = "DJANGO_SUPERUSER_PASSWORD"  # noqa: S105 as for `createsuperuser`
+_MAX_EMAIL_LENGTH = 254
+
+
+@dataclass(frozen=True)
+class Administrator:
+    username: str
+    email: str
+    password: str = field(repr=False)
+
+
+def ask(questions: Questions) -> Administrator:
+    return Administrator(
+        questions.ask("--admin-username", "Administrator's username", _check_username),
+        questions.ask("--admin-email", "Administrator's e-mail address", _check_email),
+        questions.ask_password(PASSWORD_VARIABLE, "Administrator's password", _check_password),
+    )
+
+
+def exists() -> bool:
+    from accounts.models import User
+
+    tables = connections[router.db_for_write(User)].introspection.table_names()
+    # The query names one column, because others may await their migration.
+    return User._meta.db_table in tables and User.objects.filter(is_superuser=True).exists()
+
+
+def create(administrator: Administrator) -> str:
+    """Creates the account and its second factor, or neither. Returns the lines with the key."""
+    from accounts.models import User
+    from common.db import atomic
+
+    key = StringIO()
+    try:
+        with atomic("accounts"):
+            User.objects.create_superuser(
+                administrator.username, administrator.email, administrator.password
+            )
+            call_command("enrol_staff", administrator.username, stdout=key)
+    except ValidationError as error:
+        raise CommandError(error.messages[0]) from None
+    return key.getvalue()
+
+
+def _check_username(name: str, username: str) -> str:
+    if not usernames.is_username(username):
+        raise ImproperlyConfigured(
+            f"{name}: must be 1 to {usernames.MAX_LENGTH} letters, digits or underscores"
+        )
+    if usernames.is_reserved(username):
+        raise ImproperlyConfigured(f"{name}: {username!r} is reserved; choose another")
+    return username
+
+
+def _check_email(name: str, email: str) -> str:
+    problem = ImproperlyConfigured(f"{name}: must be an e-mail address, such as you@example.com")
+    if not email.isascii() or len(email) > _MAX_EMAIL_LENGTH:
+        raise problem
+    try:
+        validate_email(email)
+    except ValidationError:
+        raise problem from None
+    return email
+
+
+def _check_password(name: str, password: str) -> str:
+    try:
+        passwords.LengthValidator().validate(password)
+    except ValidationError:
+        raise ImproperlyConfigured(
+            f"{name}: must have {passwords.MIN_LENGTH} to {passwords.MAX_LENGTH} characters"
+        ) from None
+    return password

@@ -1,0 +1,93 @@
+"""Refuses a folder or a shell in which init would make half a site, or mix two sites."""
+
+import os
+import pwd
+import re
+import sqlite3
+from collections.abc import Mapping
+from contextlib import closing
+from pathlib import Path
+
+from django.core.management.base import CommandError
+
+from twitter_project import env_file
+from twitter_project.installing.questions import Questions
+from twitter_project.installing.variables import NO_MAIL, OF_FLAGS, PRODUCTION
+
+_OF_SEVERAL_PROCESSES = re.compile(r"RABBITMQ_URL|SERVICES|[A-Z]+_GRPC")
+# The service would not get these from the shell, and would look for its data elsewhere.
+_OF_OTHER_SERVERS = re.compile(r"ELASTICSEARCH_URL|[A-Z]+_DATABASE_URL")
+
+
+def check_owner(folder: Path) -> None:
+    """The service runs as the user who runs init, and must be able to read init's files."""
+    existing = next(path for path in (folder, *folder.parents) if path.exists())
+    owner = existing.stat().st_uid
+    if owner != os.geteuid():
+        name = name_user(owner)
+        raise CommandError(f"{existing} belongs to {name}; run init with `sudo -u {name}`")
+
+
+def name_user(uid: int) -> str:
+    try:
+        return pwd.getpwuid(uid).pw_name
+    except KeyError:
+        return str(uid)
+
+
+def check_shell(environment: Mapping[str, str], written: Mapping[str, str]) -> None:
+    """`written` has the variables of `.env`, if it exists."""
+    for name, value in environment.items():
+        if value and _OF_SEVERAL_PROCESSES.fullmatch(name):
+            raise CommandError(f"{name}: init installs a site of one process; unset the variable")
+        if written.get(name, value) != value:
+            raise CommandError(f"{name}: differs between your shell and .env; unset it")
+        if value and name not in written and _OF_OTHER_SERVERS.fullmatch(name):
+            raise CommandError(f"{name}: is set in your shell, but not for the site; unset it")
+
+
+def check_env_file(file: Path, written: Mapping[str, str], questions: Questions) -> None:
+    """An existing file must be that of a site in one process, and agree with the flags."""
+    if written.get(env_file.SETTINGS) != PRODUCTION or not written.get("SINGLE_PROCESS"):
+        raise CommandError(
+            f"{file} exists, but lacks {env_file.SETTINGS}={PRODUCTION} or SINGLE_PROCESS=on; "
+            "move it away, or install in another folder"
+        )
+    for flag, name in OF_FLAGS.items():
+        given = questions.find_flag(flag)
+        stored = written.get(name, NO_MAIL if name == "EMAIL_URL" else "")
+        if given is not None and _simplify(str(given)) != _simplify(stored):
+            raise CommandError(
+                f"{flag}: differs from {name} in {file}, which init never changes; "
+                "edit that file, or leave out the flag"
+            )
+
+
+def _simplify(value: str) -> str:
+    """Without the differences between a flag and its stored form, such as a URL's password."""
+    return re.sub(r"(://[^/:]*):.*@", r"\1@", value).replace("%40", "@").lower().strip(" .")
+
+
+def check_no_data(data: Path, media: Path) -> None:
+    """A new site must not adopt the files of the demo or of another site.
+
+    Any command without `.env` leaves keys and an empty database, which do no harm.
+    """
+    has_media = any(names for _, _, names in os.walk(media))
+    if has_media or (data / "search.sqlite3").exists() or _has_accounts(data / "db.sqlite3"):
+        raise CommandError(
+            f"{media if has_media else data} holds data of the demo or of another site; "
+            "move that folder away, or put that site's .env back"
+        )
+
+
+def _has_accounts(database: Path) -> bool:
+    if not database.exists():
+        return False
+    try:
+        with closing(sqlite3.connect(database)) as connection:
+            tables = "SELECT 1 FROM sqlite_master WHERE name = 'accounts_user'"
+            queries = (tables, "SELECT 1 FROM accounts_user LIMIT 1")
+            return all(connection.execute(query).fetchone() for query in queries)
+    except sqlite3.Error:
+        return True

@@ -1,0 +1,92 @@
+"""Checks the servers that the settings name, and prepares Redis."""
+
+import redis
+from django.conf import settings
+from django.core import mail
+from django.core.management.base import CommandError
+from django.db import DatabaseError, connection
+
+from common.errors import one_line
+
+_TIMEOUT_SECONDS = 5
+
+
+def check_database(*, must_be_empty: bool) -> None:
+    try:
+        with connection.cursor() as cursor:
+            cursor.execute(
+                "SELECT current_setting('server_encoding'), "
+                "has_schema_privilege(current_schema(), 'CREATE')"
+            )
+            encoding, may_create = cursor.fetchone()
+        tables = connection.introspection.table_names()
+    except DatabaseError as error:
+        raise CommandError(
+            f"DATABASE_URL: can't connect ({one_line(error)}); "
+            "start PostgreSQL, create the user and the database, or correct the URL"
+        ) from None
+    if must_be_empty and tables:
+        raise CommandError(
+            "DATABASE_URL: the database has tables already; "
+            "put the .env of its site back, or name an empty database"
+        )
+    if not may_create:
+        raise CommandError("DATABASE_URL: the user can't create tables; make it the owner")
+    if must_be_empty and encoding != "UTF8":
+        raise CommandError(
+            f"DATABASE_URL: the database has the encoding {encoding}; create it again with UTF8"
+        )
+
+
+def check_redis(*, must_be_empty: bool) -> None:
+    try:
+        with _connect() as client:
+            keys = client.dbsize()
+    except redis.RedisError as error:
+        raise CommandError(
+            f"REDIS_URL: can't connect ({one_line(error)}); start Redis, or correct the URL"
+        ) from None
+    if must_be_empty and keys:
+        raise CommandError(
+            "REDIS_URL: the database has keys already; "
+            "end the URL with the number of an unused database, such as /1"
+        )
+
+
+def check_mail_server() -> None:
+    """Connects and logs in. It sends no mail."""
+    try:
+        with mail.get_connection():
+            pass
+    except OSError as error:
+        raise CommandError(
+            f"EMAIL_URL: can't log in to the mail server ({one_line(error)}); "
+            "correct the URL or the password, or pass --email-url none to set up mail later"
+        ) from None
+
+
+def turn_off_snapshots() -> str | None:
+    """After a crash, a snapshot would bring back outdated timelines and cached tweets.
+
+    Changes only a Redis without any keys, which no other program uses. Returns a line for the
+    operator, unless snapshots were off.
+    """
+    warning = 'Warning: Redis may keep snapshots. Add `save ""` to its configuration.'
+    try:
+        with _connect() as client:
+            if not client.config_get("save").get("save"):
+                return None
+            if client.info("keyspace"):
+                return warning
+            client.save()  # replaces an older snapshot, which Redis would load at each start
+            client.config_set("save", "")
+            client.config_rewrite()
+    except redis.ResponseError:  # CONFIG is forbidden, or the configuration is not writable
+        return warning
+    return "Turned off snapshots in Redis's configuration."
+
+
+def _connect() -> redis.Redis:
+    from common.redis.client import single_use_client  # needs the settings
+
+    return single_use_client(settings.REDIS_NODES[0], timeout=_TIMEOUT_SECONDS)

@@ -1,0 +1,69 @@
+"""The systemd units and Caddy's configuration, from the templates in `files/`."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from string import Template
+
+BACKUPS = "/var/backups/microblog"
+_TEMPLATES = Path(__file__).parent / "files"
+_UNITS = ("microblog.service", "microblog-backup.service", "microblog-backup.timer")
+_HOMES = ("/home", "/root", "/run/user")  # ProtectHome=yes hides these
+
+
+@dataclass(frozen=True)
+class Installation:
+    """All paths are absolute."""
+
+    user: str
+    python: Path
+    script: Path  # manage.py, or its installed copy
+    env_file: Path
+    data_folders: Sequence[Path]
+    domains: Sequence[str]
+    port: int
+
+    @property
+    def etc(self) -> Path:
+        """The folder for the files, which root copies to /etc."""
+        return self.env_file.parent / "etc"
+
+
+def render(installation: Installation) -> dict[str, str]:
+    """The text of each file, by its path below /etc."""
+    words = {
+        "user": installation.user,
+        "command": _join(installation.python, installation.script),
+        "backups": BACKUPS,
+        "sandbox": _render_sandbox(installation),
+    }
+    files = {f"systemd/system/{unit}": _fill(unit, words) for unit in _UNITS}
+    site = {"domains": ", ".join(installation.domains), "port": str(installation.port)}
+    return files | {"caddy/Caddyfile": _fill("Caddyfile", site)}
+
+
+def _render_sandbox(installation: Installation) -> str:
+    code, data = installation.script.parent, installation.data_folders
+    needed = [installation.python.resolve(), code, installation.env_file, *data]
+    needs_home = any(path.is_relative_to(home) for path in needed for home in _HOMES)
+    words = {
+        "user": installation.user,
+        "code": str(code).replace("%", "%%"),
+        "env_file": _join(f"ENV_FILE={installation.env_file}"),
+        "home": "read-only" if needs_home else "yes",
+        "writable": _join(*data),
+        # These may be inside the data folder. With a minus sign, the path may be missing.
+        "read_only": _join(code, installation.env_file, f"-{installation.etc}"),
+    }
+    return _fill("sandbox.conf", words)
+
+
+def _fill(template: str, words: dict[str, str]) -> str:
+    return Template((_TEMPLATES / template).read_text()).substitute(words).rstrip() + "\n"
+
+
+def _join(*words: object) -> str:
+    """Quotes each word as systemd requires."""
+    escaped = (re.sub(r'(["\\])', r"\\\1", str(word)).replace("%", "%%") for word in words)
+    return " ".join(f'"{word}"' if re.search(r"""[\s'"\\]""", word) else word for word in escaped)

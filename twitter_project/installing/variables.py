@@ -1,0 +1,152 @@
+"""The variables of a new site's `.env`, and the checks of the operator's values."""
+
+import re
+from collections.abc import Mapping
+from pathlib import Path
+from urllib.parse import quote, urlsplit
+
+from django.core.exceptions import ImproperlyConfigured
+
+from twitter_project import env_file, folders
+from twitter_project.installing.questions import Questions
+from twitter_project.settings import local_keys
+from twitter_project.settings.mail_checks import check_email_url, check_sender
+
+PRODUCTION = "twitter_project.settings.prod"
+NO_MAIL = "none"
+DEFAULT_URLS = {"DATABASE_URL": "postgres:///microblog", "REDIS_URL": "redis://127.0.0.1:6379/0"}
+# The variable in which `.env` keeps the value of each flag.
+OF_FLAGS = {
+    "--domain": "ALLOWED_HOSTS",
+    "--site-name": "SITE_NAME",
+    "--email-url": "EMAIL_URL",
+    "--email-from": "EMAIL_FROM",
+    "--database-url": "DATABASE_URL",
+    "--redis-url": "REDIS_URL",
+    "--port": "PORT",
+}
+_LABEL = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
+_DOMAIN = re.compile(rf"localhost|(?=.{{,253}}$)({_LABEL}\.)+(?=[a-z]){_LABEL}")
+# init uses these where the shell has them, so the service must get them, too.
+_PATHS = ("DATA_DIR", "MEDIA_DIR", "TLS_CA_FILE")
+_INHERITED = re.compile(r"PORT|S3_\w+")
+
+
+def ask(questions: Questions) -> dict[str, str]:
+    """Includes new secrets."""
+    servers = {
+        "DATABASE_URL": _choose_url(questions, "--database-url", "postgres"),
+        "REDIS_URL": _choose_url(questions, "--redis-url", "redis"),
+    }
+    domain = questions.ask("--domain", "Domain, such as example.com", check_domain)
+    site = {
+        env_file.SETTINGS: PRODUCTION,
+        "SINGLE_PROCESS": "on",
+        "ALLOWED_HOSTS": domain,
+        "SITE_NAME": questions.ask("--site-name", "Name of the site", _check_name, domain),
+        "REGISTRATION": "closed",
+        **_ask_for_mail(questions, domain),
+        "NUM_PROXIES": "1",
+        "PROXY_HEADERS": "forwarded",
+    }
+    port = questions.find_flag("--port")
+    own_port = {"PORT": str(port)} if port else {}
+    return site | servers | _inherit(questions.environment) | own_port | _generate_secrets()
+
+
+def check_domain(name: str, value: str) -> str:
+    """Returns it in lower case."""
+    if not value.isascii():
+        raise ImproperlyConfigured(f"{name}: must be in ASCII; use the form that begins with xn--")
+    domain = value.lower().removesuffix(".")
+    if not _DOMAIN.fullmatch(domain):
+        raise ImproperlyConfigured(
+            f"{name}: must be a domain such as example.com, without https://, a port or a path"
+        )
+    return domain
+
+
+def _check_name(name: str, value: str) -> str:
+    if not value.strip() or re.search(r"[\x00-\x1f\x7f\ud800-\udfff]", value):
+        raise ImproperlyConfigured(f"{name}: must be one line of text in UTF-8")
+    env_file.render({name: value})  # raises for a value that the file can't hold
+    return value.strip()
+
+
+def _choose_url(questions: Questions, flag: str, scheme: str) -> str:
+    """The settings check the rest of the URL."""
+    variable = OF_FLAGS[flag]
+    if url := questions.find_flag(flag):
+        _refuse_password(flag, url, f"set {variable} to the URL instead")
+    url = url or questions.environment.get(variable) or DEFAULT_URLS[variable]
+    if not url.startswith(scheme):
+        raise ImproperlyConfigured(f"{variable}: must begin with {scheme}://")
+    return url
+
+
+def _refuse_password(flag: str, url: str, remedy: str) -> None:
+    if re.search(r"://[^/:]*:.*@|[?&]password=", url):
+        raise ImproperlyConfigured(
+            f"{flag}: must not contain a password, because others can read it there; {remedy}"
+        )
+
+
+def _ask_for_mail(questions: Questions, domain: str) -> dict[str, str]:
+    if questions.find_flag("--email-url") is None and questions.environment.get("EMAIL_URL"):
+        url = questions.environment["EMAIL_URL"]
+        check_email_url("EMAIL_URL", url)
+    else:
+        question = f"Mail server, such as smtp+tls://USER@mail.example.com, or {NO_MAIL}"
+        url = questions.ask("--email-url", question, _check_mail_server)
+        if url == NO_MAIL:
+            return {}
+        url = _add_password(questions, url)
+    sender = questions.ask("--email-from", "Sender of mail", _check_sender, f"microblog@{domain}")
+    return {"EMAIL_URL": url, "EMAIL_FROM": sender}
+
+
+def _check_mail_server(name: str, url: str) -> str:
+    if url != NO_MAIL:
+        _refuse_password(name, url, "leave it out, and init asks for it")
+        check_email_url(name, url)
+    return url
+
+
+def _add_password(questions: Questions, url: str) -> str:
+    parts = urlsplit(url)
+    if not parts.username:
+        return url
+    user, host = quote(parts.username, safe="%"), parts.netloc.rpartition("@")[2]
+
+    def join(password: str) -> str:
+        return parts._replace(netloc=f"{user}:{quote(password, safe='')}@{host}").geturl()
+
+    def check(name: str, password: str) -> str:
+        check_email_url(name, join(password))
+        return password
+
+    return join(questions.ask_password("EMAIL_PASSWORD", "Password on the mail server", check))
+
+
+def _check_sender(name: str, value: str) -> str:
+    check_sender(name, value)
+    return _check_name(name, value)
+
+
+def _inherit(environment: Mapping[str, str]) -> dict[str, str]:
+    paths = {name: Path(environment[name]) for name in _PATHS if environment.get(name)}
+    if not folders.IS_CHECKOUT:  # the default depends on variables that the service lacks
+        paths["DATA_DIR"] = folders.find_data_folder()
+    others = {name: value for name, value in environment.items() if _INHERITED.fullmatch(name)}
+    inherited = {name: str(path.absolute()) for name, path in paths.items()} | others
+    return {name: value for name, value in inherited.items() if value}
+
+
+def _generate_secrets() -> dict[str, str]:
+    """One process makes no gRPC calls over the network, so it needs no GRPC_TOKEN_KEYS."""
+    keys = local_keys.generate()
+    return {
+        "SECRET_KEY": keys["secret_key"],
+        "JWT_SIGNING_KEY": keys["signing_key"].splitlines()[1],
+        "JWT_VERIFYING_KEY": keys["verifying_key"].splitlines()[1],
+    }

@@ -1,0 +1,151 @@
+import argparse
+import os
+import shlex
+import sys
+from os import environ  # noqa: TID251 the command runs before the settings, and chooses them
+from pathlib import Path
+from typing import Any
+
+from django.conf import settings
+from django.core.management import call_command
+from django.core.management.base import BaseCommand, CommandError
+
+from common import command_options as types
+from twitter_project import command_line, env_file, folders
+from twitter_project.installing import (
+    administrator,
+    existing,
+    new_files,
+    servers,
+    system_files,
+    variables,
+)
+from twitter_project.installing.questions import Questions
+from upkeep.program import PROGRAM
+
+
+class Command(BaseCommand):
+    requires_system_checks = ()  # there are no settings yet
+    help = (
+        "Installs a site on one server: writes .env, migrates, collects static files, writes the "
+        "systemd units and Caddy's configuration to etc/, and creates the first administrator. "
+        "At a terminal it asks for missing values. Otherwise it reads the passwords from "
+        "DJANGO_SUPERUSER_PASSWORD and EMAIL_PASSWORD. It overwrites no file, and can run again."
+    )
+
+    def add_arguments(self, parser: argparse.ArgumentParser) -> None:
+        defaults = variables.DEFAULT_URLS
+        for flag, text in {
+            "--domain": "the site's domain, such as example.com",
+            "--site-name": "the name in pages and mails (the domain)",
+            "--email-url": "the mail server, such as smtp+tls://USER@mail.example.com, or none",
+            "--email-from": "the sender of mails (microblog@DOMAIN)",
+            "--admin-username": "the first administrator's username",
+            "--admin-email": "the first administrator's e-mail address",
+            "--database-url": f"an empty database (DATABASE_URL, or {defaults['DATABASE_URL']})",
+            "--redis-url": f"an empty Redis database (REDIS_URL, or {defaults['REDIS_URL']})",
+        }.items():
+            parser.add_argument(flag, help=text)
+        parser.add_argument(
+            "--port", type=types.port, help="the site's port on loopback (PORT, or 8000)"
+        )
+
+    def handle(self, *args: Any, **options: Any) -> None:
+        if environ.get("ENV_FILE") == "":
+            raise CommandError("ENV_FILE: is empty; unset it, or name the file to write")
+        file = env_file.path().absolute()
+        existing.check_owner(file.parent)
+        questions = Questions(options, dict(environ), bool(sys.stdin and sys.stdin.isatty()))
+        admin = self._resume(file, questions) if file.exists() else self._begin(file, questions)
+
+        for folder in (settings.DATA_DIR, settings.MEDIA_ROOT):
+            folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        if note := servers.turn_off_snapshots():
+            self.stdout.write(note)
+        self.stdout.write("Migrating the database ...")
+        call_command("migrate_databases", verbosity=0)
+        self.stdout.write("Collecting static files ...")
+        call_command("collectstatic", interactive=False, verbosity=0)
+        installation = _describe_installation(file)
+        for name, text in system_files.render(installation).items():
+            self._write(installation.etc / name, text)
+        self._finish(installation, admin)
+
+    def _begin(self, file: Path, questions: Questions) -> administrator.Administrator:
+        """Checks the input and the servers, and only then writes `.env`."""
+        existing.check_shell(environ, {})
+        data = folders.find_data_folder()
+        existing.check_no_data(data, Path(environ.get("MEDIA_DIR") or data / "media"))
+        chosen = variables.ask(questions)
+        admin = administrator.ask(questions)
+        text = env_file.render(chosen)
+
+        environ.update({"EMAIL_URL": "", "EMAIL_FROM": ""} | chosen)
+        command_line.set_up()
+        servers.check_database(must_be_empty=True)
+        servers.check_redis(must_be_empty=True)
+        if "EMAIL_URL" in chosen:
+            servers.check_mail_server()
+
+        if not new_files.create(file, text, mode=0o600):
+            raise CommandError(f"{file} has been created meanwhile; run init again")
+        self.stdout.write(f"Wrote {file}")
+        return admin
+
+    def _resume(self, file: Path, questions: Questions) -> administrator.Administrator | None:
+        """Goes on with an existing `.env`. Returns None if the site has an administrator."""
+        written = env_file.read(file)
+        existing.check_env_file(file, written, questions)
+        existing.check_shell(environ, written)
+        command_line.set_up()
+        servers.check_database(must_be_empty=False)
+        servers.check_redis(must_be_empty=False)
+        self.stdout.write(f"Kept {file}")
+        return None if administrator.exists() else administrator.ask(questions)
+
+    def _write(self, path: Path, text: str) -> None:
+        if new_files.create(path, text, mode=0o644):
+            self.stdout.write(f"Wrote {path}")
+        elif path.read_text() == text:
+            self.stdout.write(f"Kept {path}")
+        else:
+            self.stdout.write(f"Kept {path}, which differs. To renew it, delete it and run init.")
+
+    def _finish(
+        self, installation: system_files.Installation, admin: administrator.Administrator | None
+    ) -> None:
+        if admin:
+            key = administrator.create(admin)
+            self.stdout.write(f"\nCreated {admin.username}. Add this to an authenticator app now:")
+            self.stdout.write(key)
+        else:
+            self.stdout.write(
+                "\nThe site has an administrator already. "
+                f"`{PROGRAM} enrol_staff USERNAME` prints a new key for the authenticator app."
+            )
+        if os.geteuid() == 0:
+            self.stdout.write("\nWarning: the service will run as root. Give it a user of its own.")
+        self.stdout.write(
+            "\nTo start the site behind Caddy, run as root:\n"
+            f"  cp --recursive --backup {shlex.quote(str(installation.etc))}/. /etc\n"
+            "  systemctl enable --now microblog\n"
+            "  systemctl restart caddy\n"
+            f"Then sign in at {settings.SITE_URL}/{settings.ADMIN_PATH}\n"
+            f"REGISTRATION in .env says who can register. It is `{settings.REGISTRATION}` now."
+        )
+
+
+def _describe_installation(file: Path) -> system_files.Installation:
+    data, media = settings.DATA_DIR.absolute(), settings.MEDIA_ROOT.absolute()
+    hosts = [host.strip(".") for host in settings.ALLOWED_HOSTS if host != "*"]
+    if not hosts:
+        raise CommandError(f"ALLOWED_HOSTS: names no domain; add the site's domain in {file}")
+    return system_files.Installation(
+        user=existing.name_user(os.geteuid()),
+        python=Path(sys.executable),
+        script=folders.BASE_DIR / ("manage.py" if folders.IS_CHECKOUT else "__main__.py"),
+        env_file=file,
+        data_folders=[data] if media.is_relative_to(data) else [data, media],
+        domains=list(dict.fromkeys(hosts)),
+        port=settings.PORT,
+    )
