@@ -8,13 +8,16 @@ seconds.
 import logging
 
 import redis.exceptions
+from django.db.models import F
+from django.db.models.functions import Greatest
 from django.utils import timezone
 
 from accounts import selectors
 from accounts.models import Revocation, User
-from common.db import on_commit, prune
+from common.db import atomic, on_commit, prune
 from common.errors import OUTAGES
 from common.http import revocation
+from common.ids import EPOCH
 
 log = logging.getLogger(__name__)
 
@@ -46,6 +49,18 @@ def end_all(user: User, *changed: str) -> None:
     user.session_epoch += 1
     user.save(update_fields=[*changed, "session_epoch"])
     revoke(revocation.of_user(user.id, before_epoch=user.session_epoch))
+
+
+def end_all_of_everybody() -> None:
+    """After a restore, which has forgotten the sessions that ended since the backup.
+
+    Tokens may carry later epochs than the restored rows, also from an earlier restore. So the new
+    epoch is the number of seconds since 2020, which none of them has reached.
+    """
+    seconds = int((timezone.now() - EPOCH).total_seconds())
+    with atomic("accounts"):
+        User.objects.update(session_epoch=Greatest(F("session_epoch") + 1, seconds))
+        revoke(revocation.of_everybody())
 
 
 def restore_revocations() -> None:

@@ -50,7 +50,7 @@ class Session(NamedTuple):
     @property
     def has_ended(self) -> bool:
         """Whether the session's tokens are revoked. This one may also have expired."""
-        return revocations.is_revoked(self.viewer.id, self.epoch, self.family)
+        return revocations.is_revoked(self.viewer.id, self.epoch, self.family, self.expires_at)
 
 
 class TokenAuthentication(JWTStatelessUserAuthentication):

@@ -2,7 +2,8 @@
 
 Tokens are verified without a database, so every process reads the revocations from Redis, at most
 once a second. They are members of one sorted set: *the tokens of this user before epoch n*, and
-*the tokens of this family*. The score is the time at which the last such token has expired.
+*the tokens of this family*. A restore adds *all tokens issued before this time*. The score is the
+time at which the last such token has expired.
 
 While Redis is down, processes use the last set that they read. Accounts also stores the revocations
 in its database and writes them to Redis again every few seconds, so a loss heals by itself: see
@@ -26,6 +27,7 @@ from common.redis.client import redis_client
 KEY = "revoked"
 EVERY_EPOCH = 2**31
 _FAMILY = "family"  # not a user id, so older processes ignore the member
+_EVERYBODY = "everybody"  # likewise
 REFRESH_SECONDS = 1.0
 # Threads use a set up to this age while another one reads the next. A read times out sooner, so a
 # server that hangs stops only the first requests of a process.
@@ -42,6 +44,12 @@ def of_user(user_id: int, *, before_epoch: int = EVERY_EPOCH) -> str:
 def of_family(family: str) -> str:
     """The member that revokes the access tokens of one session."""
     return f"{_FAMILY}:{family}"
+
+
+def of_everybody() -> str:
+    """The member that revokes all access tokens issued before this second, by their expiry."""
+    lifetime: timedelta = settings.SIMPLE_JWT["ACCESS_TOKEN_LIFETIME"]
+    return f"{_EVERYBODY}:{int((timezone.now() + lifetime).timestamp())}"
 
 
 def expiry() -> datetime:
@@ -73,9 +81,12 @@ class _Revocations:
         self._read_at = float("-inf")
         self._first_valid_epoch: dict[int, int] = {}
         self._ended_families: frozenset[str] = frozenset()
+        self._first_valid_expiry = 0
 
-    def is_revoked(self, user_id: int, epoch: int, family: str | None = None) -> bool:
-        """`family` is None for tokens of older versions."""
+    def is_revoked(
+        self, user_id: int, epoch: int, family: str | None = None, expires_at: int = 0
+    ) -> bool:
+        """`family` is None for tokens of older versions. `expires_at` is 0 if it is unknown."""
         age = self._age()
         if age > REFRESH_SECONDS and self._lock.acquire(blocking=age > _USABLE_SECONDS):
             try:
@@ -83,36 +94,44 @@ class _Revocations:
                     self._refresh()
             finally:
                 self._lock.release()
-        return epoch < self._first_valid_epoch.get(user_id, 0) or family in self._ended_families
+        return (
+            epoch < self._first_valid_epoch.get(user_id, 0)
+            or family in self._ended_families
+            or 0 < expires_at < self._first_valid_expiry
+        )
 
     def forget(self) -> None:
         """Restores the state of a new process. Tests use it."""
         self._read_at = float("-inf")
         self._first_valid_epoch = {}
         self._ended_families = frozenset()
+        self._first_valid_expiry = 0
 
     def _age(self) -> float:
         return time.monotonic() - self._read_at
 
     def _refresh(self) -> None:
         try:
-            self._first_valid_epoch, self._ended_families = self._read()
+            self._first_valid_epoch, self._ended_families, self._first_valid_expiry = self._read()
         except (*OUTAGES, redis.exceptions.ResponseError):
             log.warning("could not read the revoked sessions: using the last known ones")
         finally:
             self._read_at = time.monotonic()
 
-    def _read(self) -> tuple[dict[int, int], frozenset[str]]:
+    def _read(self) -> tuple[dict[int, int], frozenset[str], int]:
         epochs: dict[int, int] = {}
         families: set[str] = set()
+        first_expiry = 0
         members: Any = redis_client().zrangebyscore(KEY, time.time(), "+inf")
         for member in members:
             owner, _, value = member.decode(errors="replace").partition(":")
             if owner == _FAMILY:
                 families.add(value)
+            elif owner == _EVERYBODY and value.isdecimal():
+                first_expiry = max(int(value), first_expiry)
             elif owner.isdecimal() and value.isdecimal():
                 epochs[int(owner)] = max(int(value), epochs.get(int(owner), 0))
-        return epochs, frozenset(families)
+        return epochs, frozenset(families), first_expiry
 
 
 revocations = _Revocations()

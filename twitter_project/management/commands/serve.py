@@ -26,7 +26,7 @@ from common import lifecycle
 from common.addresses import is_loopback
 from common.newer_databases import check_databases
 from common.observability import monitor
-from upkeep import embedded_database
+from upkeep import data_lock, embedded_database
 
 _KILL_AFTER_SECONDS = 15  # how long a worker may take to finish its requests
 _WSGI = "twitter_project.wsgi.application"
@@ -149,6 +149,7 @@ def prepare(host: str, port: int | str, *, migrate: bool, seed: bool | None) -> 
     location = f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
     address, is_public = f"http://{location}", not is_loopback(location)
     settings.SITE_URL = settings.SITE_URL or address
+    data_lock.share()
     if settings.EMBEDDED_DATABASE:
         embedded_database.claim(address)
     check_databases()

@@ -1,0 +1,83 @@
+import argparse
+from pathlib import Path
+from typing import Any
+
+from django.conf import settings
+from django.core.management.base import BaseCommand, CommandError
+
+from common.command_options import count
+from twitter_project import env_file
+from upkeep import data_lock
+from upkeep.backups import creating
+from upkeep.backups import folder as folders
+from upkeep.backups.databases import Unreadable
+from upkeep.backups.manifest import MEDIA
+from upkeep.backups.reporting import Report, describe_size, explaining
+from upkeep.program import PROGRAM
+
+_NOT_MADE = "no backup was made, and the earlier ones are unchanged"
+
+
+class Command(BaseCommand):
+    help = (
+        "Copies the databases, the media files and the secrets into a new subfolder of FOLDER. "
+        "The site may run meanwhile. Files that the previous backup has take no more space."
+    )
+    requires_system_checks = ()  # they import the modules of the web process
+
+    def add_arguments(self, parser: argparse.ArgumentParser) -> None:
+        parser.add_argument(
+            "folder", type=Path, metavar="FOLDER", help="holds the backups of this site alone"
+        )
+        parser.add_argument(
+            "--keep",
+            type=count,
+            metavar="N",
+            help="after a success, delete all backups but the newest N (default: delete none)",
+        )
+        parser.add_argument(
+            "--allow-proxy",
+            action="store_true",
+            help="accept a proxy before PostgreSQL; safe only if it pools by session or not at all",
+        )
+
+    def handle(self, *args: Any, **options: Any) -> None:
+        report, folder = Report(self.stdout, self.stderr, options["verbosity"]), options["folder"]
+        try:
+            with explaining(_NOT_MADE):
+                data_lock.share()
+                creating.check_site(folder, allow_proxy=options["allow_proxy"])
+                folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+                with folders.lock_for_writing(folder):
+                    self._back_up(folder, options["keep"], report)
+        except Unreadable as error:
+            raise CommandError(f"{error}; {_NOT_MADE}") from None
+
+    def _back_up(self, folder: Path, keep: int | None, report: Report) -> None:
+        creating.check_folder(folder)
+        previous = max(folders.read_manifests(folder), default=None)
+        created = creating.create(folder, env_file.loaded(), previous and previous / MEDIA, report)
+        manifest = created.manifest
+        report.say(
+            f"Backed up {manifest.accounts:,} accounts to {created.path}: "
+            f"{manifest.files:,} files with {describe_size(manifest.bytes)}, "
+            f"of which {describe_size(created.new_bytes)} take new space."
+        )
+        if manifest.bucket:
+            report.say(
+                f"The images, videos and exports in the bucket {manifest.bucket} are NOT in this "
+                "backup. Copy the bucket with its provider's tools, or with rclone."
+            )
+        if settings.IS_PRODUCTION and not env_file.loaded():
+            report.say(
+                "No .env was read, so the backup has the site's keys, but not its other variables."
+            )
+        if manifest.lost_files:
+            raise CommandError(
+                f"the site has lost {manifest.lost_files:,} media files, so this backup lacks them "
+                f"and no older one was deleted: check MEDIA_DIR, and run {PROGRAM} audit"
+            )
+        if keep:
+            with explaining("the new backup is complete, but old ones were not deleted"):
+                for old in folders.prune(folder, manifest.identity, keep):
+                    report.say(f"Deleted the old backup {old.name}.")

@@ -1,0 +1,109 @@
+import argparse
+from pathlib import Path
+from typing import Any
+
+from django.core.management.base import BaseCommand, CommandError
+
+from twitter_project import env_file, restored_settings
+from upkeep.backups import folder as folders
+from upkeep.backups.manifest import ENV, Damaged, Manifest, verify
+from upkeep.backups.reporting import Report, describe_size, explaining
+
+_UNCHANGED = "nothing was changed"
+
+
+class Command(BaseCommand):
+    help = (
+        "Restores the newest backup in FOLDER, after it has verified it. Stop the site first. "
+        "The installation needs no .env and no migration. A backup of SQLite also restores into "
+        "PostgreSQL. If the command is interrupted, run it again."
+    )
+    requires_system_checks = ()  # there are no settings yet
+
+    def add_arguments(self, parser: argparse.ArgumentParser) -> None:
+        parser.add_argument(
+            "folder", type=Path, metavar="FOLDER", help="the folder that `backup` was given"
+        )
+        parser.add_argument("--backup", metavar="NAME", help="take this backup, not the newest")
+        parser.add_argument("--replace", action="store_true", help="replace existing data")
+        parser.add_argument(
+            "--keep-sessions",
+            action="store_true",
+            help="do not sign everybody out; for a backup that was made after the site stopped",
+        )
+        parser.add_argument(
+            "--allow-proxy",
+            action="store_true",
+            help="accept a proxy before PostgreSQL; safe only if it pools by session or not at all",
+        )
+        only = parser.add_mutually_exclusive_group()
+        only.add_argument("--list", action="store_true", help="only list the backups")
+        only.add_argument("--check", action="store_true", help="only verify the backup")
+
+    def handle(self, *args: Any, **options: Any) -> None:
+        report, folder = Report(self.stdout, self.stderr, options["verbosity"]), options["folder"]
+        with explaining(_UNCHANGED):
+            if options["list"]:
+                self._list(folder)
+                return
+            with folders.lock_for_reading(folder):
+                backup, manifest = _choose_and_verify(folder, options["backup"], report)
+                if options["check"]:
+                    report.say(f"All {manifest.files:,} files match their checksums.")
+                else:
+                    _restore(backup, manifest, options, report)
+
+    def _list(self, folder: Path) -> None:
+        backups = [folder] if folders.is_backup(folder) else folders.list_backups(folder)
+        if not backups:
+            raise CommandError(f"{folder} holds no backup: name the folder that `backup` was given")
+        for backup in backups:
+            try:
+                self.stdout.write(f"{backup.name}  {_describe(Manifest.read(backup))}")
+            except CommandError as error:
+                self.stdout.write(f"{backup.name}  {error}")
+
+
+def _choose_and_verify(folder: Path, name: str | None, report: Report) -> tuple[Path, Manifest]:
+    """Never falls back to an older backup by itself: the operator would lose more than expected."""
+    try:
+        backup = folders.choose(folder, name)
+        manifest = Manifest.read(backup)
+        with report.step(f"Verifying {backup} ({_describe(manifest)})", manifest.bytes) as advance:
+            verify(backup, manifest, advance)
+    except Damaged as error:
+        raise CommandError(
+            f"{error}; {_UNCHANGED}. Copy it again, or choose another with --list and --backup"
+        ) from None
+    return backup, manifest
+
+
+def _restore(backup: Path, manifest: Manifest, options: dict[str, Any], report: Report) -> None:
+    chosen = restored_settings.set_up(backup, manifest)
+    from upkeep.backups import restoring  # needs the settings
+
+    request = restoring.Request(
+        backup=backup,
+        manifest=manifest,
+        replace=options["replace"],
+        keep_sessions=options["keep_sessions"],
+        allow_proxy=options["allow_proxy"],
+        env=env_file.loaded() or chosen.file,
+        new_env=chosen.new_text,
+    )
+    restoring.restore(request, report)
+    if chosen.differences:
+        report.say(
+            f"{chosen.file} was kept. The backup's {backup / ENV} has other values for "
+            f"{', '.join(chosen.differences)}."
+        )
+    report.say(f"Restored the site as it was at {manifest.created_at}. You can start it now.")
+
+
+def _describe(manifest: Manifest) -> str:
+    vendors = " and ".join(sorted(manifest.vendors))
+    lost = f", lacks {manifest.lost_files:,} media files" if manifest.lost_files else ""
+    return (
+        f"{manifest.site_name}, {manifest.accounts:,} accounts, {vendors}, "
+        f"{describe_size(manifest.bytes)}{lost}"
+    )

@@ -1,0 +1,135 @@
+"""Restores a backup of SQLite into PostgreSQL.
+
+A schema beside the old tables gets the migrations that the backup has, and then its rows, table by
+table. No model is involved, so a backup of any earlier version works. The commit moves the tables
+into place.
+"""
+
+import sqlite3
+from collections.abc import Iterator, Sequence
+from contextlib import closing, contextmanager, suppress
+from pathlib import Path
+from typing import Any
+
+from django.core.management.base import CommandError
+from django.db import Error, connections
+from django.db.migrations.executor import MigrationExecutor
+from psycopg2 import Error as DriverError
+from psycopg2.extras import execute_values
+
+from common.errors import one_line
+from upkeep.backups import sqlite
+from upkeep.backups.databases import Commit
+from upkeep.backups.postgresql import OBJECTS, STAGING_SCHEMA, Postgresql
+from upkeep.backups.reporting import Advance
+
+_ROWS = 500  # in one statement
+_DROP_STAGING = f"DROP SCHEMA IF EXISTS {STAGING_SCHEMA} CASCADE"
+_SEQUENCES = """
+    SELECT attname, pg_get_serial_sequence(%(table)s, attname) FROM pg_attribute
+    WHERE attrelid = %(table)s::regclass AND attnum > 0 AND NOT attisdropped
+"""
+
+
+@contextmanager
+def load(
+    alias: str, file: Path, migrations: Sequence[str], advance: Advance, *, with_outbox: bool
+) -> Iterator[Commit]:
+    """As `Database.load`. If several databases share one backup, only one gets its outbox."""
+    with Postgresql(alias).snapshot() as old:
+        drops, schema = old.list_drops(), old.schema
+    connection = connections[alias]
+
+    def commit(_: object) -> None:
+        with connection.cursor() as cursor:
+            cursor.execute(OBJECTS.format(schema=f"'{STAGING_SCHEMA}'"))
+            moves = [f'ALTER {kind} {name} SET SCHEMA "{schema}";' for kind, name in cursor]
+            cursor.execute(f"{drops} {' '.join(moves)}")  # one query is one transaction
+
+    with _in_staging_schema(alias):
+        executor = MigrationExecutor(connection)
+        applied = {tuple(name.split(".", 1)) for name in migrations}
+        graph = executor.loader.graph
+        targets = [
+            node
+            for node in graph.nodes
+            if node in applied and not any(c.key in applied for c in graph.node_map[node].children)
+        ]
+        executor.migrate(targets)
+        with closing(sqlite.connect(file, "immutable=1")) as source:
+            _copy_tables(source, alias, advance, with_outbox=with_outbox)
+        yield commit
+
+
+@contextmanager
+def _in_staging_schema(alias: str) -> Iterator[None]:
+    """Django's connection sees only this schema, even if it reconnects."""
+    connection = connections[alias]
+    options = connection.settings_dict["OPTIONS"]
+    own = f"{options.get('options', '')} -c search_path={STAGING_SCHEMA} -c statement_timeout=0"
+    connection.close()
+    connection.settings_dict["OPTIONS"] = options | {"options": own}
+    try:
+        with connection.cursor() as cursor:
+            cursor.execute(f"{_DROP_STAGING}; CREATE SCHEMA {STAGING_SCHEMA}")
+        yield
+    finally:
+        connection.close()  # rolls back
+        with suppress(Error), connection.cursor() as cursor:
+            cursor.execute(_DROP_STAGING)
+        connection.close()
+        connection.settings_dict["OPTIONS"] = options
+
+
+def _copy_tables(
+    source: sqlite3.Connection, alias: str, advance: Advance, *, with_outbox: bool
+) -> None:
+    """In one transaction, because foreign keys are checked at its end."""
+    connection = connections[alias]
+    tables = connection.introspection.table_names()
+    with connection.connection.cursor() as cursor:
+        cursor.execute("BEGIN")
+        for table in tables:
+            if with_outbox or table not in _OUTBOX_TABLES:
+                try:
+                    _copy_rows(source, cursor, table, advance)
+                    _set_sequence(source, cursor, table)
+                except (DriverError, ValueError) as error:
+                    raise CommandError(
+                        f"PostgreSQL refuses a row of {table} ({one_line(error)[:300]}): "
+                        "correct it on the SQLite site, and back up again"
+                    ) from None
+        cursor.execute("COMMIT")
+
+
+_OUTBOX_TABLES = ("messaging_outboxevent", "messaging_refusedmessage", "messaging_queuedmessage")
+
+
+def _copy_rows(source: sqlite3.Connection, cursor: Any, table: str, advance: Advance) -> None:
+    cursor.execute(f'SELECT 1 FROM "{table}" LIMIT 1')  # noqa: S608 our names
+    if cursor.fetchone():  # written by the migrations
+        cursor.execute(f'DELETE FROM "{table}"')  # noqa: S608 our names
+    rows = source.execute(f'SELECT * FROM "{table}"')  # noqa: S608 our names
+    columns = ", ".join(f'"{column[0]}"' for column in rows.description)
+    insert = f'INSERT INTO "{table}" ({columns}) VALUES %s'  # noqa: S608 our names
+    while page := rows.fetchmany(_ROWS):
+        execute_values(cursor, insert, [[*map(_as_literal, row)] for row in page], page_size=_ROWS)
+        advance(len(cursor.query))
+
+
+def _as_literal(value: object) -> object:
+    """PostgreSQL reads a quoted literal as the column's type: a boolean, a time in UTC, JSON."""
+    return repr(value) if isinstance(value, int | float) else value
+
+
+def _set_sequence(source: sqlite3.Connection, cursor: Any, table: str) -> None:
+    """SQLite remembers the ids of deleted rows, too, and they must not be used again."""
+    last = source.execute("SELECT seq FROM sqlite_sequence WHERE name = ?", [table]).fetchone()
+    cursor.execute(_SEQUENCES, {"table": f'"{table}"'})
+    for column, sequence in cursor.fetchall():
+        if sequence:
+            highest = f'SELECT max("{column}") FROM "{table}"'  # noqa: S608 our names
+            cursor.execute(
+                f"SELECT setval(%s, nullif(greatest(({highest}), %s, 0), 0))",
+                [sequence, last[0] if last else 0],
+            )

@@ -1,0 +1,200 @@
+"""Makes a backup while the site runs."""
+
+import json
+import os
+from collections.abc import Iterator, Mapping
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass
+from io import BytesIO
+from pathlib import Path
+
+from django.conf import settings
+from django.core.management.base import CommandError
+from django.db.migrations.loader import MigrationLoader
+from django.utils import timezone
+
+from common.newer_databases import BREAKING
+from messaging.pairing import storage
+from messaging.pairing.rules import Mismatch
+from upkeep.backups import folder as folders
+from upkeep.backups import manifest as manifests
+from upkeep.backups.copying import sync_folder
+from upkeep.backups.databases import (
+    Database,
+    Snapshot,
+    count_accounts,
+    list_databases,
+    list_migrations,
+    read_identity,
+)
+from upkeep.backups.manifest import Manifest
+from upkeep.backups.media_files import MediaCopy, Outdated
+from upkeep.backups.reporting import Report
+from upkeep.backups.writing import Writer
+
+_TRIES = 10
+_WRONG_SETTINGS = "run this command in the site's folder, with the site's .env or variables"
+
+
+@dataclass(frozen=True, kw_only=True)
+class Created:
+    path: Path
+    manifest: Manifest
+    new_bytes: int  # that share no space with another backup
+
+
+def check_site(folder: Path, *, allow_proxy: bool) -> None:
+    """Raises `CommandError` if the settings look wrong."""
+    databases = list_databases()
+    for database in databases.values():
+        database.check_backup(allow_proxy=allow_proxy)
+        with database.snapshot() as snapshot:
+            if not list_migrations(snapshot):
+                raise CommandError(f"{database.place} is missing or empty: {_WRONG_SETTINGS}")
+    _check_pairing(databases)
+    if folder.resolve().is_relative_to(Path(settings.MEDIA_ROOT).resolve()):
+        raise CommandError(f"{folder} is inside the media folder: choose another folder")
+    if folders.is_backup(folder):
+        raise CommandError(f"{folder} is itself a backup: name the folder that holds it")
+
+
+def _check_pairing(databases: Mapping[str, Database]) -> None:
+    """A bucket is not asked, because the backup must work while it is down."""
+    ids = set()
+    for database in databases.values():
+        with database.snapshot() as snapshot:
+            ids.add(read_identity(snapshot).site_id)
+    if len(ids - {None}) > 1:
+        raise CommandError("the databases belong to different sites: check each …_DATABASE_URL")
+    if settings.S3_BUCKET:
+        return
+    try:
+        found = storage.read_id()
+        # Without an id in the database, `check` would need today's tables.
+        is_own = found in ids or (found is None and (None in ids or not storage.check()))
+    except Mismatch:
+        is_own = False
+    if not is_own:
+        database = databases[settings.SERVICE_DATABASES["media"]]
+        raise CommandError(
+            f"{storage.describe()} belongs to another site than {database.place}: {_WRONG_SETTINGS}"
+        )
+
+
+def check_folder(folder: Path) -> None:
+    """Raises `CommandError` unless this site continues the backups in the folder."""
+    earlier = [*folders.read_manifests(folder).values()]
+    if not earlier:
+        return
+    accounts = list_databases()[settings.SERVICE_DATABASES["accounts"]]
+    with accounts.snapshot() as snapshot:
+        identity, count = read_identity(snapshot), count_accounts(snapshot)
+    newest = earlier[-1]
+    # A move to PostgreSQL may leave a copy of the SQLite database, which has the same id.
+    is_left_over = accounts.vendor not in newest.vendors and accounts.vendor == "sqlite"
+    if not newest.identity.is_same(identity) or is_left_over or (newest.accounts and not count):
+        raise CommandError(
+            f"{folder} holds backups of another site ({newest.site_name}, {newest.accounts:,} "
+            f"accounts) than that in {accounts.place} ({count:,} accounts): {_WRONG_SETTINGS}, "
+            "or choose another folder"
+        )
+
+
+def create(folder: Path, env: Path | None, earlier: Path | None, report: Report) -> Created:
+    """The caller holds the folder's lock. `earlier` is a media folder whose files it may link."""
+    folders.delete_unfinished(folder)
+    try:
+        with only_for_owner():
+            writer = Writer(folder / folders.UNFINISHED)
+            _write_secrets(writer, env)
+            manifest = _write_data(writer, earlier, report)
+            writer.finish(manifest)
+        path = writer.folder.rename(folders.name_next(folder))
+        sync_folder(folder)
+    finally:
+        folders.delete_unfinished(folder)  # the site may need the space
+    return Created(path=path, manifest=manifest, new_bytes=writer.bytes - writer.linked_bytes)
+
+
+@contextmanager
+def only_for_owner() -> Iterator[None]:
+    before = os.umask(0o077)
+    try:
+        yield
+    finally:
+        os.umask(before)
+
+
+def read_keys() -> dict[str, str]:
+    """The keys in use, from wherever they came, in the form of the generated `keys.json`."""
+    return {
+        "secret_key": settings.SECRET_KEY,
+        "signing_key": settings.SIMPLE_JWT["SIGNING_KEY"],
+        "verifying_key": settings.SIMPLE_JWT["VERIFYING_KEY"],
+    }
+
+
+def list_known_migrations() -> set[str]:
+    return {f"{app}.{name}" for app, name in MigrationLoader(None).disk_migrations}
+
+
+def _write_secrets(writer: Writer, env: Path | None) -> None:
+    writer.write(manifests.KEYS, BytesIO(json.dumps(read_keys()).encode()))
+    if env is not None:
+        with env.open("rb") as source:
+            writer.write(manifests.ENV, source)
+
+
+def _write_data(writer: Writer, earlier: Path | None, report: Report) -> Manifest:
+    databases, known = list_databases(), list_known_migrations()
+    media = None if settings.S3_BUCKET else MediaCopy(writer, earlier, report)
+    if media:
+        with report.step(f"Copying the media files in {settings.MEDIA_ROOT}") as advance:
+            media.copy_all(advance)
+    of_media = settings.SERVICE_DATABASES["media"]
+    for _ in range(_TRIES):
+        with ExitStack() as stack:
+            now = timezone.now()
+            snapshots = {a: stack.enter_context(one.snapshot()) for a, one in databases.items()}
+            try:
+                lost = media.complete(snapshots[of_media], databases[of_media]) if media else 0
+            except Outdated:
+                continue
+            for alias, database in databases.items():
+                with report.step(f"Copying {database.place}") as advance:
+                    name = manifests.name_database(alias, database.vendor)
+                    snapshots[alias].dump(writer, name, advance)
+            accounts = snapshots[settings.SERVICE_DATABASES["accounts"]]
+            return Manifest(
+                created_at=now.isoformat(timespec="seconds"),
+                identity=read_identity(accounts),
+                site_name=settings.SITE_NAME,
+                accounts=count_accounts(accounts),
+                is_production=settings.IS_PRODUCTION,
+                has_rabbitmq=bool(settings.RABBITMQ_URL),
+                bucket=settings.S3_BUCKET,
+                databases=_describe(databases, snapshots, known),
+                services=settings.SERVICE_DATABASES,
+                files=writer.files,
+                bytes=writer.bytes,
+                lost_files=lost,
+            )
+    raise CommandError("the site deletes new files faster than they can be copied: try again")
+
+
+def _describe(
+    databases: Mapping[str, Database], snapshots: Mapping[str, Snapshot], known: set[str]
+) -> dict[str, manifests.Database]:
+    """Old code may run on a newer PostgreSQL database. It must accept its own backup of that."""
+    return {
+        alias: manifests.Database(
+            vendor=database.vendor,
+            schema=snapshots[alias].schema,
+            migrations=[
+                name
+                for name in list_migrations(snapshots[alias])
+                if name in known or database.vendor == "sqlite" or BREAKING in name
+            ],
+        )
+        for alias, database in databases.items()
+    }

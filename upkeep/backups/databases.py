@@ -1,0 +1,105 @@
+"""The configured databases, read by connections of their own.
+
+Django's connections would create a missing SQLite file, and would refuse a database of a newer
+version, which a restore must be able to replace.
+"""
+
+from collections.abc import Callable, Sequence
+from contextlib import AbstractContextManager
+from pathlib import Path
+from typing import Any, Protocol
+
+from django.conf import settings
+from django.db import connections
+
+from upkeep.backups.manifest import Identity
+from upkeep.backups.reporting import Advance
+from upkeep.backups.writing import Writer
+
+Row = tuple[Any, ...]
+
+_SITE_TABLE = "messaging_siteid"
+
+
+class Unreadable(Exception):
+    """The database exists, but it is damaged."""
+
+
+class Snapshot(Protocol):
+    """A database as it was when the snapshot was opened."""
+
+    schema: str
+    tables: set[str]
+
+    def query(self, statement: str, values: Sequence[Any] = ()) -> list[Row]:
+        """The placeholder is %s."""
+
+    def dump(self, writer: Writer, name: str, advance: Advance) -> None: ...
+
+
+# Puts the loaded data in the place of the old. Old files go to the folder that the argument
+# returns for their own folder.
+Commit = Callable[[Callable[[Path], Path]], None]
+
+
+class Database(Protocol):
+    alias: str
+    vendor: str
+    place: str  # for messages; without a password
+
+    def snapshot(self) -> AbstractContextManager[Snapshot]:
+        """A database that does not exist yet has no tables. Raises `Unreadable`."""
+
+    def check_backup(self, *, allow_proxy: bool) -> None:
+        """Raises `CommandError` if `Snapshot.dump` can't work."""
+
+    def check_restore(self, vendor: str, *, allow_proxy: bool) -> None:
+        """Raises `CommandError` if it is in use, or can't take a backup of this vendor."""
+
+    def load(self, file: Path, advance: Advance) -> AbstractContextManager[Commit]:
+        """Loads a backup beside the old data, which stays unless the block commits."""
+
+
+def list_databases() -> dict[str, Database]:
+    """By alias. Databases whose rows others refer to come last, so their snapshots are newer."""
+    last = [settings.SERVICE_DATABASES[service] for service in ("tweets", "media", "accounts")]
+    order = {alias: position for position, alias in enumerate(last)}
+    return {alias: _make(alias) for alias in sorted(connections, key=lambda a: order.get(a, -1))}
+
+
+def _make(alias: str) -> Database:
+    if connections[alias].vendor == "sqlite":
+        from upkeep.backups.sqlite import Sqlite
+
+        return Sqlite(alias, Path(connections[alias].settings_dict["NAME"]))
+    from upkeep.backups.postgresql import Postgresql  # SQLite needs no psycopg2
+
+    return Postgresql(alias)
+
+
+def count_accounts(snapshot: Snapshot) -> int:
+    if "accounts_user" not in snapshot.tables:
+        return 0
+    return int(snapshot.query("SELECT count(*) FROM accounts_user")[0][0])
+
+
+def list_migrations(snapshot: Snapshot) -> list[str]:
+    if "django_migrations" not in snapshot.tables:
+        return []
+    rows = snapshot.query("SELECT app, name FROM django_migrations ORDER BY id")
+    return [f"{app}.{name}" for app, name in rows]
+
+
+def read_identity(snapshot: Snapshot) -> Identity:
+    """Takes the snapshot of accounts' database."""
+    first, ids = [], []
+    if "django_migrations" in snapshot.tables:
+        first = snapshot.query("SELECT applied FROM django_migrations ORDER BY id LIMIT 1")
+    if _SITE_TABLE in snapshot.tables:
+        ids = snapshot.query(
+            f"SELECT value FROM {_SITE_TABLE}"  # noqa: S608 our name
+        )
+    return Identity(
+        site_id=str(ids[0][0]) if ids else None,
+        migrated_at=str(first[0][0]).removesuffix("+00:00") if first else "",
+    )

@@ -1,0 +1,69 @@
+"""Deletes the site's keys in Redis and its messages in RabbitMQ. They are newer than the backup."""
+
+import re
+
+from django.conf import settings
+from django.core.management.base import CommandError
+
+from common.batches import batched
+from common.errors import Unavailable
+from common.redis.client import redis_client
+from common.redis.commands import run_all
+from messaging.broker import aside_queue, broker, dead_queue
+from messaging.worker import workers
+
+# Every key that any version writes. Other programs may use the same Redis database.
+OUR_KEY = re.compile(
+    rb"""
+      (feed|unfollows|authored|pulls|tweet|user) (\.\d+)? : \d+
+    | .* \{(feed:\d+|live|pulled)\} .*
+    | rate : \w+ : [\w-]+
+    | :1: (known:[\w-]+ | search:[\w:]+ | (named-trends|trends|popular)(:fresh)?)
+    | revoked | pulled
+    """,
+    re.VERBOSE,
+)
+_BATCH = 1000
+
+
+def check_servers() -> None:
+    """Raises if one is down, or if workers consume the queues."""
+    if settings.REDIS_URL:
+        redis_client().ping()
+    if settings.RABBITMQ_URL and (queue := _find_consumed_queue(settings.RABBITMQ_URL)):
+        raise CommandError(
+            f"a worker consumes the queue {queue}: stop all processes of the site first, "
+            "or set RABBITMQ_URL to a virtual host that no other site uses"
+        )
+
+
+def _find_consumed_queue(url: str) -> str | None:
+    from pika.exceptions import AMQPError  # other sites need no pika
+
+    from messaging.backends.rabbitmq.connections import connect, reason, url_parameters
+
+    broker().declare(list(workers().values()))
+    try:
+        with connect(url_parameters(url, heartbeat=60)) as connection:
+            channel = connection.channel()
+            for worker in workers().values():
+                if channel.queue_declare(worker.queue, passive=True).method.consumer_count:
+                    return worker.queue
+    except AMQPError as error:
+        raise Unavailable(f"RabbitMQ: {reason(error)}") from error
+    return None
+
+
+def empty_redis() -> None:
+    if settings.REDIS_URL:
+        ours = filter(OUR_KEY.fullmatch, redis_client().scan_iter(count=_BATCH))
+        for keys in batched(ours, _BATCH):
+            run_all([("UNLINK", key) for key in keys])
+
+
+def empty_rabbitmq() -> None:
+    if settings.RABBITMQ_URL:
+        for worker in workers().values():
+            # in the order in which messages move among them
+            for queue in (aside_queue(worker.queue), worker.queue, dead_queue(worker.queue)):
+                broker().purge(queue)

@@ -1,0 +1,125 @@
+"""The folder that holds a site's backups, each in a subfolder that is named after its time."""
+
+import fcntl
+import re
+import shutil
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+from django.core.management.base import CommandError
+
+from upkeep.backups.copying import sync_folder
+from upkeep.backups.manifest import MANIFEST, SUMS, Damaged, Identity, Manifest
+
+# A backup has this name while it is written or deleted.
+UNFINISHED = ".unfinished-backup"
+_LOCK = ".backup-lock"
+_NAME_FORMAT = "%Y-%m-%dT%H%M%SZ"
+_NAME = re.compile(r"\d{4}-\d\d-\d\dT\d{6}Z", re.ASCII)
+
+
+def list_backups(folder: Path) -> list[Path]:
+    """Oldest first, whole or not."""
+    return sorted(path for path in folder.iterdir() if _find_time(path) and path.is_dir())
+
+
+def read_manifests(folder: Path) -> dict[Path, Manifest]:
+    """Oldest first, without the backups whose manifest is damaged."""
+    manifests = {}
+    for backup in list_backups(folder):
+        with suppress(Damaged):
+            manifests[backup] = Manifest.read(backup)
+    return manifests
+
+
+def is_backup(folder: Path) -> bool:
+    return (folder / "databases").is_dir() and any(
+        (folder / name).exists() for name in (MANIFEST, SUMS)
+    )
+
+
+def choose(folder: Path, name: str | None) -> Path:
+    """The named backup or the newest one. `folder` may be a backup itself."""
+    if not folder.is_dir():
+        raise CommandError(f"{folder} is not a folder: name the one that `backup` was given")
+    if name is None and is_backup(folder):
+        return folder
+    backups = {backup.name: backup for backup in list_backups(folder)}
+    if not backups and (folder / UNFINISHED).exists():
+        raise Damaged(folder / UNFINISHED, "was never finished, and there is no other backup")
+    if not backups:
+        raise CommandError(f"{folder} holds no backup: name the folder that `backup` was given")
+    if name is not None:
+        if Path(name).name not in backups:
+            raise CommandError(f"--backup: {folder} has no backup {name}; --list shows the names")
+        return backups[Path(name).name]
+    newest = backups[max(backups)]
+    identity = Manifest.read(newest).identity
+    if not all(identity.is_same(one.identity) for one in read_manifests(folder).values()):
+        raise CommandError(
+            f"{folder} holds backups of several sites: see --list, and choose one with --backup"
+        )
+    return newest
+
+
+def name_next(folder: Path) -> Path:
+    """Sorts after all other backups, even if the clock was set back."""
+    times = [time + timedelta(seconds=1) for path in folder.iterdir() if (time := _find_time(path))]
+    return folder / max([datetime.now(UTC), *times]).strftime(_NAME_FORMAT)
+
+
+@contextmanager
+def lock_for_writing(folder: Path) -> Iterator[None]:
+    (folder / _LOCK).touch(mode=0o600)
+    with (folder / _LOCK).open("a") as file:
+        try:
+            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise CommandError(f"another backup or a restore uses {folder}: wait for it") from None
+        yield
+
+
+@contextmanager
+def lock_for_reading(folder: Path) -> Iterator[None]:
+    """Keeps a backup from being pruned. Writes nothing, because the disk may be read-only."""
+    lock = (folder.parent if is_backup(folder) else folder) / _LOCK
+    if not lock.exists():
+        yield
+        return
+    with lock.open() as file:
+        try:
+            fcntl.flock(file, fcntl.LOCK_SH | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise CommandError(f"a backup is being written to {lock.parent}: wait for it") from None
+        yield
+
+
+def prune(folder: Path, identity: Identity, keep: int) -> list[Path]:
+    """Deletes the site's backups but the newest `keep`. Returns them.
+
+    A folder without a readable manifest is neither counted nor deleted.
+    """
+    own = [
+        backup
+        for backup, manifest in read_manifests(folder).items()
+        if manifest.identity.is_same(identity) and not backup.is_symlink()
+    ]
+    for backup in own[:-keep]:
+        backup.rename(folder / UNFINISHED)  # a kill must not leave half a backup under its name
+        sync_folder(folder)
+        delete_unfinished(folder)
+    return own[:-keep]
+
+
+def delete_unfinished(folder: Path) -> None:
+    with suppress(FileNotFoundError):
+        shutil.rmtree(folder / UNFINISHED)
+
+
+def _find_time(path: Path) -> datetime | None:
+    if _NAME.fullmatch(path.name):
+        with suppress(ValueError):
+            return datetime.strptime(path.name, _NAME_FORMAT).replace(tzinfo=UTC)
+    return None

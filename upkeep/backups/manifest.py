@@ -1,0 +1,159 @@
+"""The format of one backup, which is a folder:
+
+    manifest.json   the `Manifest`
+    SHA256SUMS      a line for each other file, as `sha256sum --check` reads it
+    databases/      ALIAS.sqlite3, or ALIAS.dump in pg_dump's custom format
+    media/          the files, under their storage keys
+    secrets/        keys.json, and the installation's .env as env
+
+The list of files is read line by line, because it may have millions.
+"""
+
+import hashlib
+import json
+import re
+from collections.abc import Callable, Iterator
+from dataclasses import asdict, dataclass, fields
+from pathlib import Path
+from typing import NamedTuple, Self
+
+from django.core.management.base import CommandError
+
+FORMAT = 1
+MANIFEST = "manifest.json"
+SUMS = "SHA256SUMS"
+MEDIA = "media/"
+KEYS = "secrets/keys.json"
+ENV = "secrets/env"
+
+_LINE = re.compile(r"([0-9a-f]{64})  (.+)\n")
+_MAX_LINE = 5000
+_MAX_MANIFEST_BYTES = 1_000_000
+
+
+class Damaged(CommandError):
+    def __init__(self, file: Path, problem: str) -> None:
+        super().__init__(f"the backup is damaged or incomplete: {file} {problem}")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Database:
+    vendor: str  # sqlite or postgresql
+    schema: str  # of PostgreSQL's tables
+    migrations: list[str]  # as "app.name"
+
+
+@dataclass(frozen=True, kw_only=True)
+class Identity:
+    """Tells sites apart. A database of an earlier version has no id, and gets one later."""
+
+    site_id: str | None
+    migrated_at: str  # the time of its first migration
+
+    def is_same(self, other: "Identity") -> bool:
+        pairs = (self.site_id, other.site_id), (self.migrated_at, other.migrated_at)
+        return any(own and own == others for own, others in pairs)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Manifest:
+    format: int = FORMAT
+    created_at: str  # of the databases' snapshots, in ISO 8601
+    identity: Identity
+    site_name: str
+    accounts: int
+    is_production: bool
+    has_rabbitmq: bool
+    bucket: str  # has the media files, which the backup then lacks
+    databases: dict[str, Database]  # by alias
+    services: dict[str, str]  # the alias of each service
+    files: int  # without the manifest and the list
+    bytes: int
+    lost_files: int  # that rows name, and that the site had lost before
+
+    @classmethod
+    def read(cls, backup: Path) -> Self:
+        """Ignores fields that a later version has added to the same format."""
+        file = backup / MANIFEST
+        try:
+            with file.open("rb") as stream:
+                stored = json.loads(stream.read(_MAX_MANIFEST_BYTES))
+            if stored["format"] > FORMAT:
+                raise CommandError(
+                    f"{file} has format {stored['format']}, which a newer version wrote: "
+                    "upgrade this installation"
+                )
+            values = {field.name: stored[field.name] for field in fields(cls)}
+            values["identity"] = Identity(**stored["identity"])
+            values["databases"] = {
+                alias: Database(**database) for alias, database in stored["databases"].items()
+            }
+        except FileNotFoundError:
+            raise Damaged(file, "is missing") from None
+        except (ValueError, KeyError, TypeError, AttributeError):
+            raise Damaged(file, "can't be parsed") from None
+        return cls(**values)
+
+    def render(self) -> str:
+        return json.dumps(asdict(self), indent=2) + "\n"
+
+    @property
+    def vendors(self) -> set[str]:
+        return {database.vendor for database in self.databases.values()}
+
+
+class Entry(NamedTuple):
+    digest: str
+    name: str
+
+    def render(self) -> str:
+        return f"{self.digest}  {self.name}\n"
+
+
+def name_database(alias: str, vendor: str) -> str:
+    return f"databases/{alias}.{'sqlite3' if vendor == 'sqlite' else 'dump'}"
+
+
+def is_safe(name: str) -> bool:
+    """Whether the name stays inside the backup, and fits on a line of the list."""
+    return name.isprintable() and "\\" not in name and not {"", ".", ".."} & set(name.split("/"))
+
+
+def iter_entries(backup: Path) -> Iterator[Entry]:
+    file = backup / SUMS
+    if not file.is_file():
+        raise Damaged(file, "is missing")
+    with file.open(encoding="utf-8", errors="replace", newline="\n") as stream:
+        for number, line in enumerate(iter(lambda: stream.readline(_MAX_LINE), ""), 1):
+            found = _LINE.fullmatch(line)
+            if found is None or not is_safe(found[2]):
+                raise Damaged(file, f"names no file of the backup in line {number}")
+            yield Entry(found[1], found[2])
+
+
+def verify(backup: Path, manifest: Manifest, advance: Callable[[int], object]) -> None:
+    """Reads every file. Raises `Damaged`. `advance` receives the bytes of each file."""
+    backup = backup.resolve()
+    needed = {MANIFEST, KEYS}
+    needed |= {name_database(alias, one.vendor) for alias, one in manifest.databases.items()}
+    if (backup / ENV).exists():
+        needed.add(ENV)
+    count = 0
+    for entry in iter_entries(backup):
+        file = backup / entry.name
+        if not file.is_file():
+            raise Damaged(file, "is missing")
+        if file.resolve() != file:
+            raise Damaged(file, "is behind a symbolic link")
+        if hash_file(file) != entry.digest:
+            raise Damaged(file, "does not match its checksum")
+        advance(file.stat().st_size)
+        needed.discard(entry.name)
+        count += 1
+    if needed or count != manifest.files + 1:
+        raise Damaged(backup / SUMS, "does not list all files")
+
+
+def hash_file(file: Path) -> str:
+    with file.open("rb") as stream:
+        return hashlib.file_digest(stream, "sha256").hexdigest()

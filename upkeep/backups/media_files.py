@@ -1,0 +1,169 @@
+"""Copies the media folder while the site adds and deletes files.
+
+A stored file never changes, and a new URL moves no file. So most files are copied before the
+databases' snapshots are taken. Directly afterwards, `complete` adds those that the snapshot's rows
+name. If the site has deleted one of them in that moment, the caller takes new snapshots.
+"""
+
+import os
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple
+
+from django.conf import settings
+from django.core.management.base import CommandError
+
+from archives.files import FOLDER as ARCHIVES
+from media.files import FOLDER as FILES
+from media.models import State
+from messaging.pairing.storage import KEY as SITE_ID
+from upkeep.backups.databases import Database, Snapshot
+from upkeep.backups.manifest import MEDIA, hash_file, is_safe
+from upkeep.backups.reporting import Advance, Report
+from upkeep.backups.writing import Writer
+
+_PAGE = 1000
+_MAX_WARNINGS = 20
+_COLUMNS = "id, state, due_at, upload_key, file_key, preview_key, file_bytes, preview_bytes"
+
+
+class Outdated(Exception):
+    """The site has deleted a file that the snapshot names."""
+
+
+class _Needed(NamedTuple):
+    media_id: int
+    key: str
+    size: int
+
+
+def iter_keys(root: Path, folder: str) -> Iterator[str]:
+    """The files in the folder and below it. An unreadable folder raises `OSError`."""
+    with suppress(FileNotFoundError), os.scandir(root / folder) as entries:
+        for entry in entries:
+            key = f"{folder}/{entry.name}"
+            if entry.is_dir():
+                yield from iter_keys(root, key)
+            elif entry.is_file():
+                yield key
+
+
+class MediaCopy:
+    """`earlier` is a folder with the same layout. Its equal files are linked, not copied."""
+
+    def __init__(self, writer: Writer, earlier: Path | None, report: Report) -> None:
+        self._root = Path(settings.MEDIA_ROOT)
+        self._writer, self._earlier, self._report = writer, earlier, report
+        self._warnings = 0
+
+    def copy_all(self, advance: Advance) -> None:
+        """Without `uploads/`: an original may hold the place where a photo was taken."""
+        for folder in (FILES, ARCHIVES):
+            for key in iter_keys(self._root, folder):
+                advance(self._copy(key) or 0)
+
+    def complete(self, snapshot: Snapshot, live: Database) -> int:
+        """Returns the number of files that the site had lost before. Raises `Outdated`."""
+        lost = 0
+        for needed in _iter_needed(snapshot):
+            if self._writer.find_size(MEDIA + needed.key) == needed.size:
+                continue
+            if self._copy(needed.key) is not None:
+                continue
+            with live.snapshot() as now:
+                if needed not in _read_needed(now, "id = %s", needed.media_id)[0]:
+                    raise Outdated
+            if not (self._root / SITE_ID).exists() and not any(iter_keys(self._root, FILES)):
+                raise CommandError(
+                    f"the database names media files, but {self._root} has none: "
+                    "check MEDIA_DIR, and that its disk is mounted"
+                )
+            lost += not self._carry_over(needed)
+        for key in iter_keys(self._root, ARCHIVES):
+            self._copy(key)
+        return lost
+
+    def _copy(self, key: str) -> int | None:
+        """Returns the file's size, or None if it is gone. Replaces a copy of half a file."""
+        name, file = MEDIA + key, self._root / key
+        if not is_safe(name):
+            self._warn(f"{file!r} is not copied, because the site writes no such name")
+            return None
+        try:
+            source = file.open("rb")
+        except FileNotFoundError:
+            return None
+        with source:
+            size = os.fstat(source.fileno()).st_size
+            copied = self._writer.find_size(name)
+            if copied == size:
+                return size
+            if copied is not None:
+                self._writer.remove(name)
+            if not self._link(key, size):
+                self._writer.write(name, source)
+        return size
+
+    def _link(self, key: str, size: int) -> bool:
+        earlier = self._find_earlier(key, size)
+        if earlier is None:
+            return False
+        try:
+            digest = hash_file(self._root / key)
+        except FileNotFoundError:
+            return False
+        if self._writer.link(MEDIA + key, earlier, digest):
+            return True
+        with suppress(OSError):
+            if hash_file(earlier) != digest:
+                self._warn(f"{self._root / key} differs from {earlier}: one of them is damaged")
+        return False
+
+    def _carry_over(self, needed: _Needed) -> bool:
+        """Else pruning would delete the last copy of a file that the site has lost."""
+        file, name = self._root / needed.key, MEDIA + needed.key
+        earlier = self._find_earlier(needed.key, needed.size)
+        if earlier is None or self._writer.find_size(name) is not None:
+            self._warn(f"{file} is missing")
+            return False
+        self._warn(f"{file} is missing, so the backup takes it from {earlier}")
+        if not self._writer.link(name, earlier, hash_file(earlier)):
+            with earlier.open("rb") as source:
+                self._writer.write(name, source)
+        return True
+
+    def _find_earlier(self, key: str, size: int) -> Path | None:
+        with suppress(OSError):
+            if self._earlier and is_safe(key) and (self._earlier / key).stat().st_size == size:
+                return self._earlier / key
+        return None
+
+    def _warn(self, text: str) -> None:
+        self._warnings += 1
+        if self._warnings <= _MAX_WARNINGS:
+            self._report.warn(text)
+
+
+def _iter_needed(snapshot: Snapshot) -> Iterator[_Needed]:
+    """Newest first, because these files are not copied yet."""
+    before: int | None = 2**63 - 1
+    while before is not None and "media_media" in snapshot.tables:
+        needed, before = _read_needed(snapshot, "id < %s", before)
+        yield from needed
+
+
+def _read_needed(snapshot: Snapshot, condition: str, id: int) -> tuple[list[_Needed], int | None]:
+    """The files of a page of rows, and its last id. A waiting video needs its original."""
+    rows = snapshot.query(
+        f"SELECT {_COLUMNS} FROM media_media WHERE {condition} ORDER BY id DESC LIMIT {_PAGE}",  # noqa: S608 our names
+        [id],
+    )
+    needed = []
+    for media_id, state, due_at, upload, file, preview, file_bytes, preview_bytes in rows:
+        if state == State.READY:
+            needed += [_Needed(media_id, file, file_bytes)]
+            needed += [_Needed(media_id, preview, preview_bytes)]
+        elif state == State.PROCESSING and due_at:
+            needed += [_Needed(media_id, upload, file_bytes)]
+    return [one for one in needed if one.key], rows[-1][0] if rows else None

@@ -1,0 +1,83 @@
+"""Restores the media files, into the folder or into a bucket."""
+
+import shutil
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from django.conf import settings
+from django.core.files.storage import default_storage
+
+from archives.files import FOLDER as ARCHIVES
+from common.uploads import FOLDER as UPLOADS
+from common.uploads import reaching_storage
+from media import files
+from upkeep.backups import copying
+from upkeep.backups.databases import Commit
+from upkeep.backups.manifest import MEDIA, Damaged, Entry, iter_entries
+from upkeep.backups.media_files import iter_keys
+from upkeep.backups.reporting import Advance
+
+# Anything else in the media folder stays.
+_FOLDERS = (files.FOLDER, ARCHIVES, UPLOADS)
+# Inside the media folder, which may be a disk of its own.
+_STAGING = ".restoring"
+
+
+def has_files() -> bool:
+    return any(any(iter_keys(settings.MEDIA_ROOT, folder)) for folder in _FOLDERS)
+
+
+@contextmanager
+def load(backup: Path, advance: Advance) -> Iterator[Commit]:
+    """As `Database.load`. A bucket gets the files that it lacks, and loses none."""
+    if settings.S3_BUCKET:
+        _upload(backup, advance)
+        yield lambda _: None
+        return
+    root: Path = settings.MEDIA_ROOT.resolve()
+    staging = root / _STAGING
+
+    def commit(find_old_folder: Callable[[Path], Path]) -> None:
+        for name in _FOLDERS:
+            if (root / name).exists():
+                (root / name).rename(find_old_folder(root) / name)
+            if (staging / name).exists():
+                (staging / name).rename(root / name)
+        copying.sync_folder(root)
+
+    shutil.rmtree(staging, ignore_errors=True)
+    staging.mkdir(parents=True)
+    try:
+        for key, entry in _iter_files(backup):
+            # No link leads to the backup: damage to the site's file would then destroy both.
+            if not copying.link_if_equal(root / key, staging / key, entry.digest):
+                _copy(backup / entry.name, staging / key, entry.digest)
+            advance((staging / key).stat().st_size)
+        copying.sync_folders(staging)
+        yield commit
+    finally:
+        shutil.rmtree(staging, ignore_errors=True)
+
+
+def _copy(file: Path, target: Path, digest: str) -> None:
+    with file.open("rb") as source:
+        if copying.write(source, target, settings.FILE_UPLOAD_PERMISSIONS or 0o644) != digest:
+            raise Damaged(file, "does not match its checksum")
+
+
+def _upload(backup: Path, advance: Advance) -> None:
+    for key, entry in _iter_files(backup):
+        file = backup / entry.name
+        with reaching_storage():
+            is_there = files.exists(key) and default_storage.size(key) == file.stat().st_size
+        if not is_there:
+            with file.open("rb") as source:
+                files.save(key, source)
+        advance(file.stat().st_size)
+
+
+def _iter_files(backup: Path) -> Iterator[tuple[str, Entry]]:
+    for entry in iter_entries(backup):
+        if entry.name.startswith(MEDIA):
+            yield entry.name.removeprefix(MEDIA), entry

@@ -1,0 +1,200 @@
+"""Backs up and restores a PostgreSQL database. The role needs only to own the database."""
+
+import time
+from collections.abc import Iterator, Sequence
+from contextlib import AbstractContextManager, closing, contextmanager, suppress
+from io import RawIOBase
+from pathlib import Path
+from typing import IO, Any, cast
+
+from django.core.management.base import CommandError
+from django.db import connections
+from psycopg2.extensions import make_dsn
+
+from upkeep.backups import postgresql_programs as programs
+from upkeep.backups.copying import BLOCK_BYTES
+from upkeep.backups.databases import Commit, Row
+from upkeep.backups.reporting import Advance
+from upkeep.backups.writing import Writer
+
+# Holds the tables of an SQLite backup until they are complete.
+STAGING_SCHEMA = "microblog_restoring"
+# The server may need this long to notice that a stopped process has gone.
+_CLOSING_SECONDS = 3.0
+_LOADED = b"the backup is loaded"
+
+_NO_TIMEOUTS = "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0"
+_TABLES = "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()"
+# Sessions of other roles, such as a monitor's, are not the site.
+_OTHER_SESSIONS = """
+    SELECT count(*) FROM pg_stat_activity JOIN pg_database ON pg_database.oid = datid
+    WHERE pg_database.datname = current_database() AND pid <> pg_backend_pid()
+        AND backend_type = 'client backend' AND (usename = current_user OR usesysid = datdba)
+"""
+# The tables and functions of a schema, without those of extensions. Indexes, sequences and
+# triggers belong to their tables.
+OBJECTS = """
+    SELECT kind, name FROM (
+        SELECT 'TABLE', format('%I.%I', nspname, relname), pg_class.oid, nspname
+        FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace WHERE relkind = 'r'
+        UNION ALL
+        SELECT 'FUNCTION', format('%I.%I(%s)', nspname, proname, oidvectortypes(proargtypes)),
+            pg_proc.oid, nspname
+        FROM pg_proc JOIN pg_namespace ON pg_namespace.oid = pronamespace WHERE prokind = 'f'
+    ) AS objects (kind, name, id, schema)
+    WHERE schema = {schema}
+        AND NOT EXISTS (SELECT FROM pg_depend WHERE objid = id AND deptype = 'e')
+"""
+
+
+class PostgresqlSnapshot:
+    def __init__(self, connection: Any) -> None:
+        self.connection = connection
+        connection.set_session(isolation_level="REPEATABLE READ", readonly=True)
+        self.query(f"{_NO_TIMEOUTS}; SET LOCAL TIME ZONE 'UTC'")
+        self.schema: str = self.query("SELECT current_schema()")[0][0]
+        self.tables = {name for (name,) in self.query(_TABLES)}
+
+    def query(self, statement: str, values: Sequence[Any] = ()) -> list[Row]:
+        with self.connection.cursor() as cursor:
+            cursor.execute(statement, values or None)
+            return list(cursor.fetchall()) if cursor.description else []
+
+    def dump(self, writer: Writer, name: str, advance: Advance) -> None:
+        [(snapshot,)] = self.query("SELECT pg_export_snapshot()")
+        options = f"--snapshot={snapshot}", f"--exclude-schema={STAGING_SCHEMA}"
+        with self.start("pg_dump", "--format=custom", *options) as dump:
+            writer.write(name, cast(IO[bytes], _Counting(dump.output, advance)))
+            dump.finish()
+        if not writer.find_size(name):
+            raise CommandError("pg_dump wrote nothing: check which program PATH names")
+
+    def start(self, name: str, *arguments: str) -> AbstractContextManager[programs.Running]:
+        """Connects a program to the same server. Other users can read its command line."""
+        info = self.connection.info
+        parameters = {
+            key: value
+            for key, value in info.dsn_parameters.items()
+            # The program's libpq may be older than ours, and lack some options.
+            if key in _PASSED_OPTIONS and value
+        }
+        target = make_dsn(**parameters | {"host": info.host, "port": info.port})
+        variables = {"PGPASSWORD": info.password} if info.password else {}
+        return programs.start(
+            name, "--no-password", f"--dbname={target}", *arguments, variables=variables
+        )
+
+    @property
+    def version(self) -> int:
+        return int(self.connection.server_version) // 10_000
+
+    def list_drops(self) -> str:
+        """The statements that empty the schema."""
+        objects = self.query(OBJECTS.format(schema="current_schema()"))
+        return "".join(f"DROP {kind} IF EXISTS {name} CASCADE;\n" for kind, name in objects)
+
+
+_PASSED_OPTIONS = {
+    *("dbname", "user", "hostaddr", "passfile", "options", "connect_timeout"),
+    *("sslmode", "sslrootcert", "sslcert", "sslkey", "sslcrl", "channel_binding"),
+    *("keepalives_idle", "keepalives_interval", "keepalives_count"),
+}
+
+
+class Postgresql:
+    vendor = "postgresql"
+
+    def __init__(self, alias: str) -> None:
+        self.alias = alias
+        configured = connections[alias].settings_dict
+        server = ":".join(filter(None, (configured["HOST"], str(configured["PORT"]))))
+        self.place = f"the PostgreSQL database {configured['NAME']}" + (server and f" on {server}")
+
+    @contextmanager
+    def snapshot(self) -> Iterator[PostgresqlSnapshot]:
+        wrapper = connections[self.alias]
+        with closing(wrapper.get_new_connection(wrapper.get_connection_params())) as connection:
+            yield PostgresqlSnapshot(connection)
+
+    def check_backup(self, *, allow_proxy: bool) -> None:
+        with self.snapshot() as snapshot:
+            self._require_direct(snapshot, allow_proxy)
+            programs.require("pg_dump", snapshot.version)
+
+    def check_restore(self, vendor: str, *, allow_proxy: bool) -> None:
+        with self.snapshot() as snapshot:
+            self._require_direct(snapshot, allow_proxy)
+            for name in ("pg_restore", "psql") if vendor == self.vendor else ():
+                programs.require(name, snapshot.version)
+            deadline = time.monotonic() + _CLOSING_SECONDS
+            while count := snapshot.query(_OTHER_SESSIONS)[0][0]:
+                if time.monotonic() > deadline:
+                    raise CommandError(
+                        f"other connections ({count}) use {self.place}: "
+                        "stop all processes of the site first, and PgBouncer if it has one"
+                    )
+                time.sleep(0.1)
+                snapshot.query("SELECT pg_stat_clear_snapshot()")
+
+    def _require_direct(self, snapshot: PostgresqlSnapshot, allow_proxy: bool) -> None:
+        """pg_dump clears its session's search_path, and a pooler would give it to the site next.
+
+        A pooler makes up the process id that a client receives at its log-in.
+        """
+        [(pid,)] = snapshot.query("SELECT pg_backend_pid()")
+        if pid != snapshot.connection.info.backend_pid and not allow_proxy:
+            variable = "" if self.alias == "default" else f"{self.alias.upper()}_"
+            raise CommandError(
+                f"{variable}DATABASE_URL: leads to a pooler such as PgBouncer; give this command "
+                "the URL of PostgreSQL itself, or pass --allow-proxy if the proxy pools by session"
+            )
+
+    @contextmanager
+    def load(self, file: Path, advance: Advance) -> Iterator[Commit]:
+        """One transaction drops the old tables and creates the new ones.
+
+        psql gets no COMMIT before the block asks for it, so a kill or a failure changes nothing.
+        """
+        with self.snapshot() as snapshot:
+            drops, schema = snapshot.list_drops(), snapshot.schema
+            options = "--no-psqlrc", "--quiet", "--no-align", "--tuples-only"
+            psql = snapshot.start("psql", *options, "--set=ON_ERROR_STOP=1")
+        with psql as session:
+            with suppress(BrokenPipeError):  # psql has failed, and `finish` says why
+                begin = f"BEGIN; {_NO_TIMEOUTS}; SET LOCAL client_min_messages = error;\n{drops}"
+                session.input.write(begin.encode())
+                _send_dump(file, schema, session.input)
+                session.input.write(b"\nSELECT '%s';\n" % _LOADED)
+                session.input.flush()
+            if not any(line.strip() == _LOADED for line in session.output):
+                session.finish()
+                raise CommandError("psql ended early: check which program PATH names")
+            advance(file.stat().st_size)
+
+            def commit(_: object) -> None:
+                with suppress(BrokenPipeError):
+                    session.input.write(b"COMMIT;\n")
+                session.finish()
+
+            yield commit
+
+
+def _send_dump(file: Path, schema: str, to: IO[bytes]) -> None:
+    """Leaves out owners, grants and extensions, which only a superuser could restore."""
+    options = "--no-owner", "--no-privileges", "--no-tablespaces", f"--schema={schema}"
+    with programs.start("pg_restore", *options, "--file=-", str(file), variables={}) as restore:
+        # Servers before version 17 lack this setting, which newer programs write.
+        to.write(restore.output.read(2000).replace(b"\nSET transaction_timeout = 0;\n", b"\n", 1))
+        while block := restore.output.read(BLOCK_BYTES):
+            to.write(block)
+        restore.finish()
+
+
+class _Counting(RawIOBase):
+    def __init__(self, stream: IO[bytes], advance: Advance) -> None:
+        self._stream, self._advance = stream, advance
+
+    def read(self, size: int = -1) -> bytes:
+        block = self._stream.read(size)
+        self._advance(len(block))
+        return block

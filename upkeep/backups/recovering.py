@@ -1,0 +1,103 @@
+"""Makes a site out of restored databases and files. Every step can be repeated."""
+
+from datetime import datetime, timedelta
+from pathlib import Path
+
+from django.conf import settings
+from django.core.management import call_command
+from django.db import connections
+
+from accounts.services.revocations import end_all_of_everybody, restore_revocations
+from messaging.backends.in_process import InProcessBroker
+from messaging.broker import broker, dead_queue
+from messaging.models import OutboxEvent
+from messaging.pairing import databases, storage
+from messaging.relay import relay_all
+from messaging.worker import workers
+from search import pairing as index_pairing
+from search.rebuild import rebuild
+from upkeep.auditing import runner
+from upkeep.backups import emptying
+from upkeep.backups.manifest import Manifest
+from upkeep.backups.reporting import Report
+from upkeep.program import PROGRAM
+from web.models import Session
+
+# Events that were published this shortly before the backup may still have been in RabbitMQ.
+_IN_FLIGHT = timedelta(minutes=1)
+
+
+def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
+    emptying.empty_rabbitmq()
+    emptying.empty_redis()
+    with report.step("Migrating"):
+        call_command("migrate_databases", verbosity=0, skip_checks=True)
+        databases.adopt()
+        storage.adopt()
+    if not keep_sessions:
+        with report.step("Signing everybody out"):
+            end_all_of_everybody()
+            Session.objects.all().delete()
+    restore_revocations()
+    with report.step("Rebuilding the search index"):
+        _delete_embedded_index()
+        rebuild()
+        index_pairing.adopt()
+    with report.step("Handling the backup's events, and recounting"):
+        if manifest.has_rabbitmq:
+            _publish_again(datetime.fromisoformat(manifest.created_at) - _IN_FLIGHT)
+        has_all_files = not (manifest.bucket or settings.S3_BUCKET)
+        _repair(with_files=has_all_files)
+    if manifest.bucket:
+        report.say(
+            f"The backup has no media files, because they were in the bucket {manifest.bucket}. "
+            f"Make sure that {storage.describe()} has them."
+        )
+    if not has_all_files:
+        report.say(f"No file was deleted. `{PROGRAM} audit` compares the files with the rows.")
+    if settings.STATIC_ROOT:
+        _collect_static_files(report)
+
+
+def _delete_embedded_index() -> None:
+    """It may be damaged."""
+    if path := settings.SEARCH_INDEX.get("path"):
+        for suffix in ("-wal", "-shm", ""):
+            Path(f"{path}{suffix}").unlink(missing_ok=True)
+
+
+def _publish_again(since: datetime) -> None:
+    """Handlers are idempotent. No audit could tell that a block has not yet revoked a URL."""
+    for using in connections:
+        OutboxEvent.objects.using(using).filter(published_at__gte=since).update(published_at=None)
+
+
+def _repair(*, with_files: bool) -> None:
+    """As `audit --repair`, without its waits and limits: nothing else runs."""
+    _handle_events()
+    for check in runner.CHECKS:
+        if with_files or check.paired_with != "storage":
+            for page in check.find():
+                if page.findings:
+                    check.repair(page.findings)
+            _handle_events()
+
+
+def _handle_events() -> None:
+    """Empties the outbox and the queues. Their events are as old as the rows, so they are valid."""
+    embedded = InProcessBroker() if settings.RABBITMQ_URL else broker()
+    # A repair publishes to the configured broker.
+    queues = [(one, worker) for one in {embedded, broker()} for worker in workers().values()]
+    while relay_all(embedded) + sum(one.run_once(worker) for one, worker in queues):
+        pass
+    for worker in workers().values():
+        embedded.purge(dead_queue(worker.queue))
+
+
+def _collect_static_files(report: Report) -> None:
+    """A container's image has them already, in a folder that the site can't write to."""
+    try:
+        with report.step("Collecting the static files"):
+            call_command("collectstatic", interactive=False, verbosity=0, skip_checks=True)
+    except OSError as error:
+        report.warn(f"The static files were not collected ({error}): run {PROGRAM} collectstatic")

@@ -1,0 +1,69 @@
+"""The output of `backup` and `restore`: steps, progress bars, warnings and errors."""
+
+import errno
+import sqlite3
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from functools import partial
+
+from django.core.management.base import CommandError, OutputWrapper
+
+from common.errors import one_line
+
+Advance = Callable[[int], object]
+
+
+@dataclass(frozen=True)
+class Report:
+    stdout: OutputWrapper
+    stderr: OutputWrapper
+    verbosity: int
+
+    def say(self, text: str) -> None:
+        if self.verbosity:
+            self.stdout.write(text)
+            self.stdout.flush()
+
+    def warn(self, text: str) -> None:
+        self.stderr.write(text)
+
+    @contextmanager
+    def step(self, text: str, total: int | None = None) -> Iterator[Advance]:
+        """Prints the step. A terminal also gets a bar, which the result advances by bytes."""
+        self.say(f"{text} …")
+        if not (self.verbosity and self.stderr.isatty()):
+            yield lambda _: None
+            return
+        from rich import console, progress
+
+        columns = progress.BarColumn(), progress.DownloadColumn(), progress.TimeElapsedColumn()
+        with progress.Progress(*columns, console=console.Console(stderr=True)) as bar:
+            yield partial(bar.advance, bar.add_task(text, total=total))
+
+
+def describe_size(size: int) -> str:
+    return f"{size / 1e6:,.1f} MB"
+
+
+@contextmanager
+def explaining(consequence: str) -> Iterator[None]:
+    """Turns errors of disks and databases into one sentence, which ends with `consequence`."""
+    try:
+        yield
+    except OSError as error:
+        where = f"{error.filename}: " if error.filename else ""
+        remedy = ""
+        if error.errno in (errno.ENOSPC, errno.EDQUOT):
+            remedy = "; free some space or use another disk"
+        elif isinstance(error, PermissionError):
+            remedy = "; run this command as the site's user, and give that user access"
+        raise CommandError(f"{where}{error.strerror or error}{remedy}; {consequence}") from None
+    except sqlite3.Error as error:
+        raise CommandError(f"SQLite: {error}; {consequence}") from None
+    except Exception as error:
+        driver = sys.modules.get("psycopg2")  # SQLite needs none
+        if driver and isinstance(error, driver.Error):
+            raise CommandError(f"PostgreSQL: {one_line(error)}; {consequence}") from None
+        raise

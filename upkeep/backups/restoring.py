@@ -1,0 +1,233 @@
+"""Restores a verified backup, in four stages.
+
+1. Checks that change nothing (`targets.py`).
+2. The new data is loaded beside the old. A failure or a kill leaves the site as it was.
+3. The new data takes the place of the old.
+4. The derived data is made again (`recovering.py`).
+
+A marker file exists from stage 3 to the end. It keeps the site from starting, and lets the next
+restore continue without `--replace`.
+"""
+
+import json
+import secrets
+import shutil
+from collections.abc import Mapping
+from contextlib import AbstractContextManager, ExitStack
+from dataclasses import asdict, dataclass
+from datetime import UTC, datetime
+from pathlib import Path
+
+from django.conf import settings
+from django.core.management.base import CommandError
+from django.db import connections
+
+from common.errors import OUTAGES, Unavailable, one_line
+from upkeep import data_lock
+from upkeep.backups import creating, media_loading, recovering, targets
+from upkeep.backups.copying import replace_text
+from upkeep.backups.databases import Commit, Database, Unreadable, list_databases, read_identity
+from upkeep.backups.manifest import KEYS, Manifest, name_database
+from upkeep.backups.reporting import Advance, Report, explaining
+from upkeep.backups.sqlite import Sqlite
+from upkeep.program import PROGRAM
+
+_AGAIN = "the restore is unfinished: remove the cause, and run it again"
+
+
+@dataclass(frozen=True, kw_only=True)
+class Request:
+    backup: Path
+    manifest: Manifest
+    replace: bool
+    keep_sessions: bool
+    allow_proxy: bool
+    env: Path  # the installation's
+    new_env: str | None  # the text of that file, if the restore creates it
+
+
+@dataclass(frozen=True, kw_only=True)
+class _Marker:
+    places: list[str]
+    old_name: str  # of the folders to which old files move, each beside its files
+    saved: str  # the backup of the replaced data, if one was possible
+    keeps_old: bool  # there was old data, and no backup of it
+
+
+def restore(request: Request, report: Report) -> None:
+    databases = list_databases()
+    with data_lock.exclusively():
+        targets.check(databases, request.manifest, allow_proxy=request.allow_proxy)
+        existing = targets.find_existing(databases, request.manifest)
+        marker = _find_marker(databases) or _prepare(request, databases, existing, report)
+        with ExitStack() as stack:
+            stack.callback(_forget_unless_begun, marker)
+            commits = _load(request, databases, stack, report)
+            if request.new_env is not None:
+                request.env.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+                replace_text(request.env, request.new_env)
+                report.say(f"Wrote {request.env} from the backup.")
+            has_keys = _restore_keys(request, is_same_site=existing.is_same_site)
+            replace_text(data_lock.find_marker(), json.dumps(asdict(marker)))
+            with explaining(_AGAIN):
+                _commit(commits, marker)
+        with explaining(_AGAIN):
+            _finish(request, marker, report, has_keys=has_keys)
+
+
+def _find_marker(databases: Mapping[str, Database]) -> _Marker | None:
+    """That of an interrupted restore into the same databases."""
+    try:
+        marker = _Marker(**json.loads(data_lock.find_marker().read_text()))
+    except (FileNotFoundError, ValueError, TypeError):
+        return None
+    return marker if marker.places == _list_places(databases) else None
+
+
+def _list_places(databases: Mapping[str, Database]) -> list[str]:
+    return [*(one.place for one in databases.values()), str(settings.MEDIA_ROOT.resolve())]
+
+
+def _prepare(
+    request: Request, databases: Mapping[str, Database], existing: targets.Existing, report: Report
+) -> _Marker:
+    if existing.refusal:
+        raise CommandError(existing.refusal)
+    if existing.data and not request.replace:
+        raise CommandError(f"{' and '.join(existing.data)}: pass --replace to replace this data")
+    saved = _save_old_data(request, report) if existing.has_accounts else ""
+    return _Marker(
+        places=_list_places(databases),
+        old_name=f"replaced-{datetime.now(UTC):%Y-%m-%dT%H%M%SZ}",
+        saved=saved,
+        keeps_old=bool(existing.data) and not saved,
+    )
+
+
+def _save_old_data(request: Request, report: Report) -> str:
+    """A backup that undoes the restore. It links the media files, so it needs little space.
+
+    Damaged data is a reason for a restore, so it does not stop one. A full disk does.
+    """
+    folder = Path(settings.DATA_DIR, "replaced")
+    folder.mkdir(mode=0o700, exist_ok=True)
+    env = request.env if request.new_env is None and request.env.is_file() else None
+    with report.step("Backing up the existing data"):
+        quiet = Report(report.stdout, report.stderr, verbosity=0)
+        try:
+            return str(creating.create(folder, env, settings.MEDIA_ROOT, quiet).path)
+        except (Unreadable, CommandError) as error:
+            report.warn(f"The existing data can't be backed up: {error}")
+            return ""
+
+
+def _forget_unless_begun(marker: _Marker) -> None:
+    """The old data is still in place, so its backup would only take space."""
+    if marker.saved and not data_lock.find_marker().exists():
+        shutil.rmtree(marker.saved)
+
+
+def _load(
+    request: Request, databases: Mapping[str, Database], stack: ExitStack, report: Report
+) -> list[Commit]:
+    """Files come first, because a loaded database may hold a transaction open."""
+    manifest, commits = request.manifest, []
+    if not manifest.bucket:
+        with report.step("Copying the media files") as advance:
+            commits.append(stack.enter_context(media_loading.load(request.backup, advance)))
+    for database in databases.values():
+        with report.step(f"Loading {database.place}") as advance:
+            commits.append(stack.enter_context(_load_database(request, database, advance)))
+    return commits[::-1]  # a commit of PostgreSQL is the likeliest to fail
+
+
+def _load_database(
+    request: Request, database: Database, advance: Advance
+) -> AbstractContextManager[Commit]:
+    stored = request.manifest.databases
+    alias = targets.find_source(database.alias, request.manifest)
+    file = request.backup / name_database(alias, stored[alias].vendor)
+    if stored[alias].vendor == database.vendor:
+        return database.load(file, advance)
+    from upkeep.backups import converting  # SQLite needs no psycopg2
+
+    with_outbox = len(stored) > 1 or database.alias == "default"
+    migrations = stored[alias].migrations
+    return converting.load(database.alias, file, migrations, advance, with_outbox=with_outbox)
+
+
+def _restore_keys(request: Request, *, is_same_site: bool) -> bool:
+    """Returns whether the site will have the backup's keys.
+
+    Keys that the operator has set stay, and so do the site's own: they may replace leaked ones.
+    """
+    text = (request.backup / KEYS).read_text()
+    stored, generated = json.loads(text), Path(settings.DATA_DIR, "keys.json")
+    if settings.IS_PRODUCTION or is_same_site or not stored["signing_key"]:
+        return bool(stored == creating.read_keys())
+    replace_text(generated, text)
+    return True
+
+
+def _commit(commits: list[Commit], marker: _Marker) -> None:
+    attempt = secrets.token_hex(4)  # a second attempt must not overwrite the files of the first
+
+    def find_old_folder(parent: Path) -> Path:
+        (parent / marker.old_name).mkdir(mode=0o700, exist_ok=True)
+        (parent / marker.old_name / attempt).mkdir(exist_ok=True)
+        return parent / marker.old_name / attempt
+
+    connections.close_all()
+    for commit in commits:
+        commit(find_old_folder)
+
+
+def _finish(request: Request, marker: _Marker, report: Report, *, has_keys: bool) -> None:
+    manifest = request.manifest
+    if request.keep_sessions and not has_keys:
+        report.warn("The sessions end despite --keep-sessions, because the site's keys differ.")
+    try:
+        recovering.recover(manifest, report, keep_sessions=request.keep_sessions and has_keys)
+    except (Unavailable, *OUTAGES) as error:
+        raise CommandError(f"a server failed ({one_line(error)}); {_AGAIN}") from None
+    finally:
+        connections.close_all()
+    _retire_sqlite(marker, manifest, report)
+    for folder in _list_old_folders(marker):
+        if marker.keeps_old:
+            report.say(f"The replaced files are in {folder}. Delete it when you need it no more.")
+        else:
+            shutil.rmtree(folder)
+    data_lock.find_marker().unlink()
+    if marker.saved:
+        report.say(
+            f"To undo this restore, run: {PROGRAM} restore {marker.saved} --replace\n"
+            "Delete that folder when you need it no more."
+        )
+
+
+def _retire_sqlite(marker: _Marker, manifest: Manifest, report: Report) -> None:
+    """Renames the site's SQLite database after a move to PostgreSQL.
+
+    It has the site's id. A command without the variables would use it, and delete all newer files.
+    """
+    file = Path(settings.DATA_DIR, "db.sqlite3")
+    old = Sqlite("default", file)
+    if old.place in marker.places or not file.exists():
+        return
+    try:
+        with old.snapshot() as snapshot:
+            is_same_site = read_identity(snapshot).is_same(manifest.identity)
+    except Unreadable:
+        return
+    if is_same_site:
+        folder = file.with_name(f"sqlite-{marker.old_name}")
+        folder.mkdir(mode=0o700, exist_ok=True)
+        old.move_away(lambda _: folder)
+        report.say(f"The SQLite database is no longer used, and has moved to {folder}.")
+
+
+def _list_old_folders(marker: _Marker) -> list[Path]:
+    files = [one["NAME"] for one in settings.DATABASES.values() if "sqlite" in str(one["ENGINE"])]
+    parents = {settings.MEDIA_ROOT.resolve(), *(Path(str(file)).resolve().parent for file in files)}
+    return sorted(old for parent in parents if (old := parent / marker.old_name).exists())

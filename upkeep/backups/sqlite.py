@@ -1,0 +1,125 @@
+"""Backs up and restores an SQLite database."""
+
+import sqlite3
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import closing, contextmanager
+from pathlib import Path
+from typing import Any
+
+from django.core.management.base import CommandError
+
+from upkeep.backups import copying
+from upkeep.backups.databases import Commit, Row, Unreadable
+from upkeep.backups.reporting import Advance
+from upkeep.backups.writing import Writer
+
+_PAGES = 2048  # in one step of a copy
+_TIMEOUT_SECONDS = 20
+# The database comes last: a log that stayed without it would corrupt the next database.
+_SUFFIXES = ("-wal", "-shm", "-journal", "")
+
+
+def connect(file: Path, options: str, timeout: float = _TIMEOUT_SECONDS) -> sqlite3.Connection:
+    uri = f"{file.resolve().as_uri()}?{options}"
+    return sqlite3.connect(uri, timeout, isolation_level=None, uri=True)
+
+
+class SqliteSnapshot:
+    schema = ""
+
+    def __init__(self, connection: sqlite3.Connection, place: str) -> None:
+        self._connection, self._place = connection, place
+        connection.execute("BEGIN DEFERRED")  # with a write-ahead log, it blocks no writer
+        rows = self.query("SELECT name FROM sqlite_master WHERE type = 'table'")
+        self.tables = {name for (name,) in rows}
+
+    def query(self, statement: str, values: Sequence[Any] = ()) -> list[Row]:
+        return self._connection.execute(statement.replace("%s", "?"), values).fetchall()
+
+    def dump(self, writer: Writer, name: str, advance: Advance) -> None:
+        """SQLite's backup API reads in the open transaction, so writers do not restart it."""
+        file = writer.folder / name
+        file.parent.mkdir(exist_ok=True)
+        [(pages,)], [(size,)] = self.query("PRAGMA page_count"), self.query("PRAGMA page_size")
+        copying.require_room(file.parent, pages * size)
+        with closing(sqlite3.connect(file, isolation_level=None)) as copy:
+            self._connection.backup(copy, pages=_PAGES, progress=lambda *_: advance(_PAGES * size))
+            copy.execute("PRAGMA journal_mode = DELETE")  # one file, readable on a read-only disk
+            [(result,)] = copy.execute("PRAGMA quick_check(1)")
+        if result != "ok":
+            raise Unreadable(f"{self._place} is damaged ({' '.join(result.split())})")
+        writer.add(name)
+
+
+class Sqlite:
+    vendor = "sqlite"
+
+    def __init__(self, alias: str, file: Path) -> None:
+        self.alias, self._file = alias, file.resolve()
+        self.place = f"the SQLite database {self._file}"
+
+    @contextmanager
+    def snapshot(self) -> Iterator[SqliteSnapshot]:
+        exists = self._file.exists()
+        connection = connect(self._file, "mode=rw") if exists else sqlite3.connect(":memory:")
+        with closing(connection):
+            try:
+                yield SqliteSnapshot(connection, self.place)
+            except sqlite3.DatabaseError as error:
+                if not _is_damage(error):
+                    raise
+                raise Unreadable(f"{self.place} is damaged ({error})") from None
+
+    def check_backup(self, *, allow_proxy: bool) -> None:
+        pass
+
+    def check_restore(self, vendor: str, *, allow_proxy: bool) -> None:
+        if vendor != self.vendor:
+            raise CommandError(
+                f"a backup of PostgreSQL can't be restored into {self.place}: "
+                "set DATABASE_URL to a PostgreSQL database"
+            )
+        if self.is_open():
+            raise CommandError(f"another process uses {self.place}: stop the site first")
+
+    def is_open(self) -> bool:
+        """With a write-ahead log, even an idle connection holds a shared lock."""
+        if not self._file.exists():
+            return False
+        with closing(connect(self._file, "mode=rw", timeout=0)) as connection:
+            try:
+                connection.executescript("PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; END")
+            except sqlite3.DatabaseError as error:
+                if not _is_damage(error) and error.sqlite_errorcode & 0xFF != sqlite3.SQLITE_BUSY:
+                    raise
+                return not _is_damage(error)
+        return False
+
+    @contextmanager
+    def load(self, file: Path, advance: Advance) -> Iterator[Commit]:
+        aside = self._file.with_name(f"{self._file.name}.restoring")
+
+        def commit(find_old_folder: Callable[[Path], Path]) -> None:
+            self.move_away(find_old_folder)
+            aside.rename(self._file)
+            copying.sync_folder(self._file.parent)
+
+        aside.unlink(missing_ok=True)
+        try:
+            with file.open("rb") as source:
+                copying.write(source, aside)
+            advance(file.stat().st_size)
+            yield commit
+        finally:
+            aside.unlink(missing_ok=True)
+
+    def move_away(self, find_old_folder: Callable[[Path], Path]) -> None:
+        for suffix in _SUFFIXES:
+            file = Path(f"{self._file}{suffix}")
+            if file.exists():
+                file.rename(find_old_folder(file.parent) / file.name)
+
+
+def _is_damage(error: sqlite3.Error) -> bool:
+    code = getattr(error, "sqlite_errorcode", 0) & 0xFF  # without the extended code
+    return code in (sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB)

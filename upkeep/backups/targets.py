@@ -1,0 +1,151 @@
+"""Examines the installation before a restore. It changes no data."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from django.conf import settings
+from django.core.management.base import CommandError
+
+from common.errors import OUTAGES, Unavailable, one_line
+from media import files
+from messaging.pairing import storage
+from search import pairing as index_pairing
+from search.index import index
+from upkeep.backups import emptying, media_loading
+from upkeep.backups.creating import list_known_migrations
+from upkeep.backups.databases import Database, Snapshot, Unreadable, count_accounts, read_identity
+from upkeep.backups.manifest import Manifest
+from upkeep.backups.sqlite import Sqlite
+
+# Each of our databases has one of these, unless it has only the tables that Django creates first.
+_OUR_TABLES = {
+    *("messaging_outboxevent", "accounts_spentrefresh", "archives_problem", "media_media")
+}
+_FIRST_TABLES = ("django_", "auth_", "sqlite_")
+# A database without rows in these has nothing that a restore could destroy.
+_CONTENT = ("tweets_tweet", "media_media", "notifications_notification", "moderation_logentry")
+
+
+@dataclass
+class Existing:
+    data: list[str] = field(default_factory=list)  # a phrase for each part that has some
+    refusal: str = ""  # of a part that even `--replace` leaves alone
+    has_accounts: bool = False
+    is_same_site: bool = False
+    site_id: str | None = None
+
+
+def check(databases: Mapping[str, Database], manifest: Manifest, *, allow_proxy: bool) -> None:
+    """Raises `CommandError` if the backup does not fit, the site runs, or a server is down."""
+    applied = {name for stored in manifest.databases.values() for name in stored.migrations}
+    if newer := applied - list_known_migrations():
+        raise CommandError(
+            f"the backup is of a newer version, which added {min(newer)}: "
+            "upgrade this installation first"
+        )
+    _check_layout(databases, manifest)
+    for alias, database in databases.items():
+        stored = manifest.databases[find_source(alias, manifest)]
+        database.check_restore(stored.vendor, allow_proxy=allow_proxy)
+        if stored.vendor == "postgresql":
+            with database.snapshot() as snapshot:
+                if snapshot.schema != stored.schema:
+                    raise CommandError(
+                        f"the backup's tables are in the schema {stored.schema}, but "
+                        f"{database.place} uses {snapshot.schema}: change its search_path"
+                    )
+    embedded = Sqlite("default", settings.DATA_DIR / "db.sqlite3")
+    if embedded.is_open():  # by the site that moves to PostgreSQL
+        raise CommandError(f"another process uses {embedded.place}: stop the site first")
+    try:
+        emptying.check_servers()
+    except (Unavailable, *OUTAGES) as error:
+        raise _is_down(error) from None
+
+
+def find_source(alias: str, manifest: Manifest) -> str:
+    """The database of the backup that has this one's tables."""
+    return alias if len(manifest.databases) > 1 else "default"
+
+
+def _check_layout(databases: Mapping[str, Database], manifest: Manifest) -> None:
+    """One SQLite database can be split among several of PostgreSQL. Else they must correspond."""
+    is_converted = all(one.vendor not in manifest.vendors for one in databases.values())
+    if manifest.vendors == {"sqlite"} and len(manifest.databases) == 1 and is_converted:
+        return
+    configured = settings.SERVICE_DATABASES
+    if databases.keys() == manifest.databases.keys() and all(
+        configured.get(service, alias) == alias for service, alias in manifest.services.items()
+    ):
+        return
+    groups = [
+        " and ".join(
+            f"{service.upper()}_DATABASE_URL"
+            for service, used in manifest.services.items()
+            if used == alias and manifest.services.get(settings.SERVICE_HOSTS.get(service)) != alias
+        )
+        for alias in manifest.databases.keys() - {"default"}
+    ]
+    raise CommandError(
+        "the backup's databases differ from the configured ones: set "
+        + (f"a database each for {', '.join(sorted(groups))}, and " if groups else "")
+        + "DATABASE_URL for all other services"
+    )
+
+
+def find_existing(databases: Mapping[str, Database], manifest: Manifest) -> Existing:
+    existing = Existing()
+    for database in databases.values():
+        try:
+            with database.snapshot() as snapshot:
+                _examine(database, snapshot, manifest, existing)
+        except Unreadable as error:
+            existing.data.append(str(error))
+    try:
+        _examine_paired(manifest, existing)
+    except Unavailable as error:
+        raise _is_down(error) from None
+    return existing
+
+
+def _examine(
+    database: Database, snapshot: Snapshot, manifest: Manifest, existing: Existing
+) -> None:
+    foreign = [name for name in snapshot.tables if not name.startswith(_FIRST_TABLES)]
+    if foreign and not _OUR_TABLES & snapshot.tables:
+        existing.refusal = (
+            f"{database.place} belongs to another application, which has the table "
+            f"{min(foreign)}: name an empty database"
+        )
+    elif accounts := count_accounts(snapshot):
+        existing.has_accounts = True
+        existing.data.append(f"{database.place} has {accounts:,} accounts")
+    elif any(
+        snapshot.query(f"SELECT 1 FROM {table} LIMIT 1")  # noqa: S608 our names
+        for table in snapshot.tables.intersection(_CONTENT)
+    ):
+        existing.data.append(f"{database.place} is not empty")
+    if database.alias == settings.SERVICE_DATABASES["accounts"]:
+        identity = read_identity(snapshot)
+        existing.is_same_site = identity.is_same(manifest.identity)
+        existing.site_id = identity.site_id
+
+
+def _examine_paired(manifest: Manifest, existing: Existing) -> None:
+    own_ids = (None, manifest.identity.site_id, existing.site_id)
+    if settings.S3_BUCKET or manifest.bucket:  # the restore deletes no file then
+        if storage.read_id() not in own_ids and any(files.iter_keys(files.FOLDER)):
+            existing.refusal = (
+                f"{storage.describe()} holds another site's files: check S3_BUCKET and MEDIA_DIR"
+            )
+    elif media_loading.has_files():
+        existing.data.append(f"{settings.MEDIA_ROOT} has media files")
+    if settings.ELASTICSEARCH_URL and index().read_site_id() not in own_ids:
+        existing.data.append(f"{index_pairing.describe()} belongs to another site")
+
+
+def _is_down(error: Exception) -> CommandError:
+    return CommandError(
+        f"a server of the site does not answer ({one_line(error)}): start it, or correct its URL; "
+        "nothing was changed"
+    )

@@ -1,0 +1,61 @@
+"""Writes the files of one backup, and their list."""
+
+import os
+from contextlib import suppress
+from io import BytesIO
+from pathlib import Path
+from typing import IO
+
+from upkeep.backups import copying
+from upkeep.backups.manifest import MANIFEST, SUMS, Entry, Manifest, hash_file, iter_entries
+
+
+class Writer:
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+        self.files = self.bytes = self.linked_bytes = 0
+        folder.mkdir(mode=0o700)
+
+    def find_size(self, name: str) -> int | None:
+        with suppress(FileNotFoundError):
+            return (self.folder / name).stat().st_size
+        return None
+
+    def write(self, name: str, source: IO[bytes]) -> None:
+        self._list(Entry(copying.write(source, self.folder / name), name))
+
+    def link(self, name: str, earlier: Path, digest: str) -> bool:
+        """As `copying.link_if_equal`."""
+        if not copying.link_if_equal(earlier, self.folder / name, digest):
+            return False
+        self.linked_bytes += self._list(Entry(digest, name))
+        return True
+
+    def add(self, name: str) -> None:
+        """Lists a file that the caller has written into the folder."""
+        self._list(Entry(hash_file(self.folder / name), name))
+
+    def remove(self, name: str) -> None:
+        """Rewrites the whole list, so it is for rare cases."""
+        aside = self.folder / f"{SUMS}.new"
+        with aside.open("w", encoding="utf-8") as stream:
+            stream.writelines(one.render() for one in iter_entries(self.folder) if one.name != name)
+        aside.replace(self.folder / SUMS)
+        self.files -= 1
+        self.bytes -= self.find_size(name) or 0
+        (self.folder / name).unlink()
+
+    def finish(self, manifest: Manifest) -> None:
+        self.write(MANIFEST, BytesIO(manifest.render().encode()))
+        with (self.folder / SUMS).open("rb") as stream:
+            os.fsync(stream.fileno())
+        copying.sync_folders(self.folder)
+
+    def _list(self, entry: Entry) -> int:
+        """Returns the file's size."""
+        with (self.folder / SUMS).open("a", encoding="utf-8") as stream:
+            stream.write(entry.render())
+        size = (self.folder / entry.name).stat().st_size
+        self.files += 1
+        self.bytes += size
+        return size

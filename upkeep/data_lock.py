@@ -1,0 +1,55 @@
+"""Keeps a restore apart from the servers and backups that use the same data folder.
+
+They lock the folder itself, so a server needs no right to write to it.
+"""
+
+import fcntl
+import os
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+
+from django.conf import settings
+from django.core.management.base import CommandError
+
+from upkeep.program import PROGRAM
+
+
+def find_marker() -> Path:
+    """The file that exists while the data is half restored."""
+    return Path(settings.DATA_DIR, "restoring.json")
+
+
+def share() -> None:
+    """Holds the lock until this process and its forks end. Raises unless the data is whole."""
+    with suppress(FileNotFoundError, PermissionError):
+        _lock(fcntl.LOCK_SH, f"a restore is running in {settings.DATA_DIR}: wait for it")
+    if os.path.exists(find_marker()):
+        raise CommandError(
+            f"a restore into {settings.DATA_DIR} was interrupted: run {PROGRAM} restore again"
+        )
+
+
+@contextmanager
+def exclusively() -> Iterator[None]:
+    settings.DATA_DIR.mkdir(mode=0o700, parents=True, exist_ok=True)
+    descriptor = _lock(
+        fcntl.LOCK_EX,
+        f"the site, a backup or another restore is running in {settings.DATA_DIR}: stop it first",
+    )
+    try:
+        yield
+    finally:
+        os.close(descriptor)
+
+
+def _lock(kind: int, refusal: str) -> int:
+    descriptor = os.open(settings.DATA_DIR, os.O_RDONLY)
+    try:
+        fcntl.flock(descriptor, kind | fcntl.LOCK_NB)
+    except BlockingIOError:
+        os.close(descriptor)
+        raise CommandError(refusal) from None
+    except OSError:
+        pass  # NFS can't lock a folder. A restore also looks for connections to the databases.
+    return descriptor
