@@ -1,0 +1,191 @@
+"""A folder that stands in for the server of docs/operations/one-server.md, and runs its commands.
+
+It has a PostgreSQL and a Redis of its own. In place of systemd, it starts the units' commands.
+"""
+
+import os
+import pty
+import re
+import select
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager, suppress
+from pathlib import Path
+
+from deploy.local import ports
+from deploy.local.conditions import wait_until
+from deploy.local.probes import answers
+from deploy.services.servers import PASSWORD, USER, Ports, list_servers
+from tests.support.commands import ROOT
+from tests.support.parts import server_part
+from tests.support.programs import need
+from tests.support.site_proxies import run_caddy
+
+GUIDE = (ROOT / "docs/operations/one-server.md").read_text()
+_NEED_ROOT = re.compile(r"(apt|adduser|chown) |.*[ >]/etc|/etc/|systemctl reenable")
+_SECONDS = 300
+
+
+def read_commands(section: str) -> list[list[str]]:
+    """The lines of each block of commands under this heading."""
+    text = re.split(r"\n#+ ", GUIDE.split(f"# {section}\n")[1])[0]
+    return [block.splitlines() for block in re.findall(r"```sh\n(.*?)```", text, re.DOTALL)]
+
+
+class OneServer:
+    def __init__(self, folder: Path, at: Ports) -> None:
+        self.folder, self.home, self.backups = folder, folder / "microblog", folder / "backups"
+        self.port, self.https_port = ports.find_free(), ports.find_free()
+        self.at = at
+        self.answers: list[str] = []  # to the questions of the next command
+        self._running = {"microblog": ExitStack(), "caddy": ExitStack()}
+        programs = [str(need(name).parent) for name in ("psql", "git", "make")]
+        self._environment = {"PATH": os.pathsep.join([*programs, os.defpath]), "HOME": str(folder)}
+        # init stores these. No command can reach the default servers of the machine.
+        self.variables = {
+            "DATABASE_URL": f"postgres://microblog:{PASSWORD}@127.0.0.1:{at.postgres}/microblog",
+            "REDIS_URL": f"redis://127.0.0.1:{at.redis}/0",
+            "PORT": str(self.port),
+        }
+        self.home.mkdir()
+
+    def run_all(self, commands: Sequence[str]) -> str:
+        return "".join(map(self.run, commands))
+
+    def run(self, command: str, *, status: int = 0) -> str:
+        """Returns the output."""
+        if _NEED_ROOT.match(command) or command.startswith("cd "):
+            return ""
+        if command.startswith("systemctl "):
+            self._control(*command.replace(" --now", "").split()[1:])
+            return ""
+        if command.startswith("sudo -u postgres psql "):
+            url = f"postgres://{USER}:{PASSWORD}@127.0.0.1:{self.at.postgres}/postgres"
+            password = f"ALTER USER microblog PASSWORD '{PASSWORD}'"  # in place of peer log-ins
+            command = f'{command.removeprefix("sudo -u postgres ")} -c "{password}" {url}'
+        command = self._relocate(command.removeprefix("sudo -u microblog "))
+        if command.startswith("make "):
+            self._lend_environment()
+        variables = self.variables if " init" in command else {}
+        return self._run_at_terminal(command, self._environment | variables, status)
+
+    def stop(self) -> None:
+        for stack in self._running.values():
+            stack.close()
+
+    def _relocate(self, command: str) -> str:
+        command = command.replace("REPOSITORY_URL", str(self.folder / "repository"))
+        return command.replace("/var/backups/microblog", str(self.backups))
+
+    def _lend_environment(self) -> None:
+        """This process's packages count as installed, so make downloads nothing."""
+        environment = self.home / ".venv"
+        if not environment.exists():
+            environment.mkdir()
+            for name in ("bin", "lib", "pyvenv.cfg"):
+                (environment / name).symlink_to(Path(sys.prefix, name))
+        for name in ("made", "base"):
+            (environment / name).touch()
+
+    def _run_at_terminal(self, command: str, environment: dict[str, str], status: int) -> str:
+        terminal, other_end = pty.openpty()
+        streams = dict.fromkeys(("stdin", "stdout", "stderr"), other_end)
+        words, output = shlex.split(command), ""
+        with subprocess.Popen(
+            words, cwd=self.home, env=environment, start_new_session=True, **streams
+        ) as process:
+            os.close(other_end)
+            with suppress(OSError):  # Linux raises it at the end of the output
+                while select.select([terminal], [], [], _SECONDS)[0]:
+                    if not (part := os.read(terminal, 65536)):
+                        break
+                    output += part.decode(errors="replace")
+                    if output.endswith(": ") and self.answers:
+                        os.write(terminal, f"{self.answers.pop(0)}\n".encode())
+                else:
+                    process.kill()
+        os.close(terminal)
+        assert process.returncode == status, f"{command}\n{output}"
+        return output.replace("\r\n", "\n")
+
+    def _control(self, action: str, *units: str) -> None:
+        for unit in units:
+            if unit == "microblog-backup":
+                words, environment = self._read_unit(unit)
+                subprocess.run(words, cwd=self.home, env=environment, check=True)
+            elif unit in self._running:
+                self._running[unit].close()
+                if action != "stop":
+                    service = self._caddy() if unit == "caddy" else self._serve()
+                    self._running[unit].enter_context(service)
+
+    def _read_unit(self, name: str) -> tuple[list[str], dict[str, str]]:
+        text = (self.home / f"etc/systemd/system/{name}.service").read_text()
+        [command] = re.findall(r"(?m)^ExecStart=(.+)", text)
+        variables = dict(re.findall(r"(?m)^Environment=(\w+)=(.+)", text))
+        return shlex.split(self._relocate(command)), self._environment | variables
+
+    @contextmanager
+    def _serve(self) -> Iterator[None]:
+        words, environment = self._read_unit("microblog")
+        with subprocess.Popen(words, cwd=self.home, env=environment) as process:
+            try:
+                health = f"http://127.0.0.1:{self.port}/health"
+                wait_until(lambda: process.poll() is not None or answers(health), _SECONDS)
+                assert process.poll() is None
+                yield
+            finally:
+                process.terminate()
+
+    @contextmanager
+    def _caddy(self) -> Iterator[None]:
+        caddyfile = (self.home / "etc/caddy/Caddyfile").read_text()
+        with run_caddy(self.folder, caddyfile, self.https_port, https_port=self.https_port):
+            wait_until(lambda: list(self.folder.glob(".local/share/caddy/certificates/*/*/*.json")))
+            yield
+
+
+@contextmanager
+def one_server() -> Iterator[OneServer]:
+    need("postgres")
+    with ExitStack() as stack:
+        folder = Path(tempfile.mkdtemp(prefix="microblog-one-server-", dir="/var/tmp"))
+        stack.callback(shutil.rmtree, folder, ignore_errors=True)
+        folder.chmod(0o755)  # for PostgreSQL's user
+        at = Ports(postgres=ports.find_free(), redis=ports.find_free())
+        [postgres] = [s for s in list_servers(folder, clone=folder, at=at) if s.name == "postgres"]
+        part = server_part(postgres, folder)
+        stack.callback(part.end)
+        part.start()
+
+        # With snapshots, like Debian's.
+        (folder / "redis.conf").write_text(f"bind 127.0.0.1\nport {at.redis}\ndir {folder}\n")
+        command = [need("redis-server"), folder / "redis.conf"]
+        redis = stack.enter_context(subprocess.Popen(command, stdout=subprocess.DEVNULL))
+        stack.callback(redis.kill)
+
+        _publish_working_tree(folder / "repository")
+        wait_until(lambda: postgres.is_ready() and ports.accepts(at.redis), _SECONDS)
+        server = OneServer(folder, at)
+        stack.callback(server.stop)
+        yield server
+
+
+def commit_all(repository: Path) -> None:
+    git = [need("git"), "-C", repository, "-c", "user.name=test", "-c", "user.email=a@example.com"]
+    environment = {"GIT_CONFIG_GLOBAL": os.devnull}
+    for words in (["init", "-q", "-b", "main"], ["add", "-A"], ["commit", "-qm", "test"]):
+        subprocess.run([*git, *words], env=environment, check=True)
+
+
+def _publish_working_tree(repository: Path) -> None:
+    listing = [need("git"), "ls-files", "-z", "--cached", "--others", "--exclude-standard"]
+    for name in subprocess.check_output(listing, cwd=ROOT, text=True).split("\0"):
+        if (ROOT / name).is_file() and not name.startswith(("tests/", "benchmarks/")):
+            (repository / name).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(ROOT / name, repository / name)
+    commit_all(repository)
