@@ -18,13 +18,12 @@ from deploy.local.conditions import wait_until
 from deploy.local.probes import answers
 from tests.support.commands import ROOT
 from tests.support.pages_with_files import load_files
+from tests.support.programs import need
 from tests.support.redis_server import own_redis  # noqa: F401
 from twitter_project.settings.local_keys import generate
 
 DOCKERFILE = (ROOT / "Dockerfile").read_text().replace("\\\n", " ")
-# Only root can become the image's user. For other users, the test of the modes has to suffice.
-USER = int(re.findall(r"(?m)^USER (\d+)", DOCKERFILE)[0]) if os.geteuid() == 0 else None
-AS_USER = {"user": USER, "group": USER, "extra_groups": []} if USER else {}
+USER = int(re.findall(r"(?m)^USER (\d+)", DOCKERFILE)[0])
 
 
 @pytest.fixture
@@ -52,11 +51,24 @@ def build(root: Path) -> None:
         subprocess.run(script, cwd=root / "app", env={}, umask=0o022, check=True)
 
 
-def can_run_python() -> bool:
-    try:
-        return subprocess.run([sys.executable, "-c", "import django"], **AS_USER).returncode == 0
-    except PermissionError:  # the environment is in root's home
-        return False
+def become_user(root: Path) -> list[str]:
+    """The start of a command that runs as a user who does not own the collected files.
+
+    Only root can change its user. For other users, the test of the modes has to suffice.
+    """
+    if os.geteuid() != 0:
+        return []
+    switch = [str(need("setpriv")), f"--reuid={USER}", f"--regid={USER}", "--clear-groups", "env"]
+    probe = subprocess.run([*switch, sys.executable, "-c", "import django"], check=False)
+    if probe.returncode == 0:
+        for folder in ("data", "data/media"):  # SQLite, in place of PostgreSQL, has a lock there
+            shutil.chown(root / folder, USER)
+        return switch
+    # Python is in root's home. So the two users swap places, and root gives up its privileges.
+    subprocess.run(
+        ["chown", "-R", f"{USER}:{USER}", root / "app", root / "data/static"], check=True
+    )
+    return [switch[0], "--bounding-set=-all", "--inh-caps=-all"]
 
 
 @pytest.mark.long
@@ -66,11 +78,8 @@ def test_the_images_user_serves_pages_with_all_their_files(image: Path, settings
     collected = list((image / "data").rglob("*"))
     assert all(path.stat().st_mode & stat.S_IROTH for path in collected)
 
-    as_user = AS_USER if can_run_python() else {}
     volume, port, keys = image / "data/media", ports.find_free(), generate()
     volume.mkdir()
-    if as_user:
-        shutil.chown(volume, USER)
     of_image = relocate(re.findall(r"(?m)^ENV PATH=\S+ (.*)", DOCKERFILE)[0], image)
     environment = dict(word.split("=") for word in of_image.split()) | {
         "DATABASE_URL": f"sqlite:///{volume}/db.sqlite3",
@@ -83,10 +92,10 @@ def test_the_images_user_serves_pages_with_all_their_files(image: Path, settings
         "JWT_SIGNING_KEY": keys["signing_key"],
         "JWT_VERIFYING_KEY": keys["verifying_key"],
     }
-    if as_user:
-        shutil.chown(image / "data", USER)  # for the lock of SQLite, which stands in for PostgreSQL
     command = [sys.executable, "manage.py", "serve", "--no-seed", "--port", str(port)]
-    with subprocess.Popen(command, cwd=image / "app", env=environment, **as_user) as server:
+    with subprocess.Popen(
+        [*become_user(image), *command], cwd=image / "app", env=environment
+    ) as server:
         try:
             address = f"http://127.0.0.1:{port}"
             wait_until(lambda: server.poll() is not None or answers(f"{address}/health"), 180)

@@ -11,6 +11,7 @@ from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
 
 from common import command_options as types
+from common.errors import one_line
 from twitter_project import command_line, env_file, folders
 from twitter_project.installing import (
     administrator,
@@ -21,6 +22,7 @@ from twitter_project.installing import (
     variables,
 )
 from twitter_project.installing.questions import Questions
+from upkeep import data_lock
 from upkeep.program import PROGRAM
 
 
@@ -57,7 +59,14 @@ class Command(BaseCommand):
         existing.check_owner(file.parent)
         questions = Questions(options, dict(environ), bool(sys.stdin and sys.stdin.isatty()))
         admin = self._resume(file, questions) if file.exists() else self._begin(file, questions)
+        try:
+            installation = self._install(file)
+        except OSError as error:
+            raise CommandError(f"{one_line(error)}; correct that, and run init again") from None
+        self._finish(installation, admin)
 
+    def _install(self, file: Path) -> system_files.Installation:
+        """Each step can be repeated."""
         for folder in (settings.DATA_DIR, settings.MEDIA_ROOT):
             folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         if note := servers.turn_off_snapshots():
@@ -69,7 +78,7 @@ class Command(BaseCommand):
         installation = _describe_installation(file)
         for name, text in system_files.render(installation).items():
             self._write(installation.etc / name, text)
-        self._finish(installation, admin)
+        return installation
 
     def _begin(self, file: Path, questions: Questions) -> administrator.Administrator:
         """Checks the input and the servers, and only then writes `.env`."""
@@ -82,6 +91,7 @@ class Command(BaseCommand):
 
         environ.update({"EMAIL_URL": "", "EMAIL_FROM": ""} | chosen)
         command_line.set_up()
+        data_lock.share()
         servers.check_database(must_be_empty=True)
         servers.check_redis(must_be_empty=True)
         if "EMAIL_URL" in chosen:
@@ -98,6 +108,7 @@ class Command(BaseCommand):
         existing.check_env_file(file, written, questions)
         existing.check_shell(environ, written)
         command_line.set_up()
+        data_lock.share()
         servers.check_database(must_be_empty=False)
         servers.check_redis(must_be_empty=False)
         self.stdout.write(f"Kept {file}")
