@@ -8,17 +8,13 @@ Elasticsearch, have no such tokens; Elasticsearch analyses them itself.
 import re
 import threading
 import unicodedata
-from functools import lru_cache
+from functools import cache, lru_cache
 from itertools import pairwise
-from typing import NamedTuple
-
-import snowballstemmer  # type: ignore[import-untyped]
+from typing import Any, NamedTuple
 
 from common.text import folding
 from search import segmentation
 
-# It knows exceptions: "news" and "new" have different stems, as have "university" and "universe".
-_stemmer = snowballstemmer.stemmer("english")
 _stemmer_lock = threading.Lock()  # the stemmer keeps the current word in its state
 
 # The same articles as Lucene's French elision filter.
@@ -86,4 +82,12 @@ def _stem(word: str) -> str:
     if not word.isascii():
         return word
     with _stemmer_lock:
-        return str(_stemmer.stemWord(word))
+        return str(_load_stemmer().stemWord(word))
+
+
+@cache
+def _load_stemmer() -> Any:
+    """It knows exceptions: "news" and "new" have different stems, for example."""
+    import snowballstemmer  # type: ignore[import-untyped]  # slow: it imports 30 languages
+
+    return snowballstemmer.stemmer("english")

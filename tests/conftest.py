@@ -27,18 +27,18 @@ from messaging.broker import broker, dead_queue
 from messaging.models import SiteId
 from messaging.pairing import databases, storage
 from messaging.relay import relay_all
-from messaging.worker import workers
+from messaging.worker import Worker, workers
 from tests.support.demo_data import demo_data  # noqa: F401 fixture
 from tests.support.factories import UserFactory
 from tests.support.redis_cluster import redis_cluster  # noqa: F401 fixture, started on demand
 from tests.support.redis_server import own_redis  # noqa: F401 fixture
 from tests.support.s3 import s3, s3_endpoint  # noqa: F401 fixtures
+from twitter_project import quick_start
 
 pytest_plugins = [
     f"tests.support.{name}" for name in ("distribution", "own_data", "selection", "reporting")
 ]
 
-gc.set_threshold(10_000)  # as in manage.py
 # The servers log each request themselves.
 logging.getLogger("httpx").setLevel(logging.WARNING)
 # Each client of httpx would read all of the system's certificates, which takes 40 ms.
@@ -109,6 +109,7 @@ def pytest_itemcollected(item: pytest.Item) -> None:
 def pytest_collection_finish() -> None:
     """Modules and test items live as long as the run: exempts them from garbage collection."""
     gc.freeze()
+    gc.set_threshold(quick_start.THRESHOLD)
 
 
 def pytest_sessionfinish() -> None:
@@ -175,8 +176,12 @@ def drain(empty_queues: None) -> Callable[[], None]:
     """Runs the relay and the workers until no event is left."""
 
     def drain() -> None:
-        while relay_all(broker()) + sum(broker().run_once(w) for w in workers().values()):
+        while relay_all(broker()) + sum(map(run_once, workers().values())):
             pass
+
+    def run_once(worker: Worker) -> int:
+        # RabbitMQ writes each read and purge to the queue's log. Asking for the depth is cheaper.
+        return broker().depth(worker.queue) and broker().run_once(worker)
 
     return drain
 
@@ -192,7 +197,8 @@ def empty_queues(db: None, _declared_queues: None) -> None:
     """A broker without messages."""
     for worker in workers().values():
         for queue in (worker.queue, dead_queue(worker.queue)):
-            broker().purge(queue)
+            if broker().depth(queue):
+                broker().purge(queue)
 
 
 @pytest.fixture

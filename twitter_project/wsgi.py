@@ -12,7 +12,7 @@ from django.db import close_old_connections, reset_queries
 from django.urls import get_resolver
 from django.utils.module_loading import import_string
 
-from twitter_project import env_file
+from twitter_project import env_file, quick_start
 
 env_file.load()
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "twitter_project.settings.dev")
@@ -40,8 +40,6 @@ if "search" in settings.SERVICES:
 # Objects loaded here live as long as the process: exempt them from garbage collection.
 gc.collect()
 gc.freeze()
-# An event for hundreds of sockets makes thousands of short-lived objects. At Python's threshold of
-# 700 they count as old, and cause full collections, which stop the process.
-gc.set_threshold(10_000)
+gc.set_threshold(quick_start.THRESHOLD)
 
 startup.start()

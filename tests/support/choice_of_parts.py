@@ -4,7 +4,6 @@ A run that asks for tests of the real servers, by a path or by `-m`, gets them. 
 embedded parts. `--ds` and DJANGO_SETTINGS_MODULE take precedence.
 """
 
-import gc
 import os
 from collections.abc import Iterator, Sequence
 from itertools import chain, combinations
@@ -12,6 +11,8 @@ from pathlib import Path
 
 import pytest
 from _pytest.mark.expression import Expression
+
+from twitter_project import quick_start
 
 # Tests with one of these marks need the real servers.
 REAL_MARKS = frozenset({"real", "integration", "e2e"})
@@ -22,7 +23,7 @@ _REAL_FOLDERS = [_TESTS / name for name in ("integration", "e2e", "stack")]
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) -> None:
-    gc.set_threshold(10_000)  # as manage.py does
+    quick_start.put_off_collection()
     options = early_config.known_args_namespace
     if options.ds or os.environ.get("DJANGO_SETTINGS_MODULE"):  # noqa: TID251 pytest-django's
         return

@@ -1,0 +1,48 @@
+"""Spares a starting process work that is of no use to it. The module needs no settings."""
+
+import atexit
+import gc
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+# An event for hundreds of sockets makes thousands of short-lived objects. At Python's threshold of
+# 700 they count as old, and cause full collections, which stop the process.
+THRESHOLD = 10_000
+_OBJECTS_OF_IMPORTS = 400_000
+
+
+def put_off_collection() -> None:
+    """Imports make objects that stay. The garbage collector skips them until they are all there.
+
+    With Python's defaults it would spend a third of a short command on them, also at the exit.
+    """
+
+    def resume(phase: str, _: object) -> None:
+        if phase == "stop":
+            gc.set_threshold(THRESHOLD)
+            gc.callbacks.remove(resume)
+
+    gc.set_threshold(_OBJECTS_OF_IMPORTS)
+    gc.callbacks.append(resume)
+    atexit.register(gc.freeze)
+
+
+def import_without_extras() -> None:
+    """Imports libraries without the optional packages that they load for features we do not use."""
+    with hidden("opentelemetry.sdk.metrics"):  # our metrics are Prometheus's
+        import redis  # noqa: F401
+    with hidden("requests", "pygments", "yaml"):  # for a test client and the browsable API
+        import rest_framework.compat  # noqa: F401
+
+
+@contextmanager
+def hidden(*modules: str) -> Iterator[None]:
+    """In the block, an import of these modules raises ImportError, unless they are loaded."""
+    absent = [name for name in modules if name not in sys.modules]
+    sys.modules.update(dict.fromkeys(absent))  # type: ignore[arg-type]
+    try:
+        yield
+    finally:
+        for name in absent:
+            del sys.modules[name]
