@@ -119,6 +119,9 @@ class StaticFiles(WhiteNoiseMiddleware):  # type: ignore[misc]
         path = request.path_info
         for candidate in (path, _HASH.sub("", path, count=1)):
             if file := self.files.get(candidate):
+                if not self.immutable_file_test("", candidate):
+                    # `git pull` may have changed the file's size since it was listed.
+                    file = self.find_file(candidate) or file
                 try:
                     return cast(HttpResponseBase, self.serve(file, request))
                 except FileNotFoundError:  # `collectstatic` has deleted it

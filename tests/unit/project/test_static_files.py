@@ -108,3 +108,12 @@ def test_every_user_can_read_the_files(settings) -> None:
 
     modes = {stat.S_IMODE(path.stat().st_mode) for path in settings.STATIC_ROOT.rglob("*")}
     assert modes == {0o644, 0o755}
+
+
+def test_a_running_process_serves_a_changed_file_whole(sources: Path) -> None:
+    running = StaticFiles()
+    (sources / "app.js").write_text("new")
+
+    response = running(RequestFactory().head("/static/web/app.js"))
+
+    assert response["Content-Length"] == "3"
