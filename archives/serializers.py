@@ -25,6 +25,7 @@ class ExportBody(StrictSerializer):
 class ImportBody(StrictSerializer):
     file = FileField(
         max_bytes=MAX_ARCHIVE_BYTES,
+        is_archive=True,
         help_text="a CSV file of Mastodon, our archive, or X's or its tweets.js",
     )
     file_name = TextField(

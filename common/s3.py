@@ -1,5 +1,7 @@
-"""django-storages' S3, with bounds on memory and time."""
+"""django-storages' S3, with bounds on memory and time, and without old versions of uploads."""
 
+import logging
+from datetime import datetime
 from typing import Any
 
 from boto3.s3.transfer import TransferConfig  # type: ignore[import-untyped]
@@ -8,6 +10,13 @@ from botocore.exceptions import ClientError  # type: ignore[import-untyped]
 from storages.backends.s3 import S3Storage  # type: ignore[import-untyped]
 
 from common.media_limits import MEGABYTE
+
+log = logging.getLogger(__name__)
+
+# Raw uploads, imports and exports. A photo still has its location there, so a versioned bucket must
+# not keep them after their deletion. Old versions of processed files are the operator's choice.
+TEMPORARY = ("uploads/", "archives/")
+_MAX_VERSIONS = 10_000  # that one call of `erase_versions` lists
 
 
 class Storage(S3Storage):  # type: ignore[misc]
@@ -27,12 +36,80 @@ class Storage(S3Storage):  # type: ignore[misc]
             ),
         }
 
+    @property
+    def client(self) -> Any:
+        """One for all threads. `connection` would make a session for each."""
+        return self.bucket.meta.client
+
     def stream(self, key: str, part: range | None = None) -> Any:
         """The object or these bytes of it, by one request. Raises `FileNotFoundError`."""
         wanted = {"Range": f"bytes={part[0]}-{part[-1]}"} if part else {}
         try:
-            return self.bucket.Object(key).get(**wanted)["Body"]
+            return self.client.get_object(Bucket=self.bucket_name, Key=key, **wanted)["Body"]
         except ClientError as error:
-            if error.response.get("Error", {}).get("Code") in ("NoSuchKey", "404"):
+            if error_code(error) in ("NoSuchKey", "404"):
                 raise FileNotFoundError(key) from None
             raise
+
+    def delete(self, name: str) -> None:
+        if self.hide(name) and name.startswith(TEMPORARY):
+            try:
+                self.erase_versions(name)
+            except ClientError as error:
+                log.warning("the bucket keeps an old version of %s: %s", name, error)
+
+    def hide(self, key: str) -> bool:
+        """Deletes by name. Returns whether the bucket is versioned, and so keeps the bytes."""
+        try:
+            answer = self.client.delete_object(Bucket=self.bucket_name, Key=key)
+        except ClientError as error:
+            if error_code(error) not in ("NoSuchKey", "404"):
+                raise
+            return False
+        return bool(answer.get("DeleteMarker"))
+
+    def erase_versions(self, prefix: str) -> None:
+        """Deletes the old versions and delete markers of the keys with this prefix.
+
+        Markers go last: without its marker, an old version would be the current one again.
+        """
+        versions: list[dict[str, Any]] = []
+        markers: list[dict[str, Any]] = []
+        listing = self.client.get_paginator("list_object_versions")
+        for page in listing.paginate(Bucket=self.bucket_name, Prefix=prefix):
+            versions += [one for one in page.get("Versions", ()) if not one["IsLatest"]]
+            markers += page.get("DeleteMarkers", ())
+            if len(versions) + len(markers) >= _MAX_VERSIONS:
+                markers = [one for one in markers if one["Key"] != page.get("NextKeyMarker")]
+                break
+        for one in (*versions, *markers):
+            self.client.delete_object(
+                Bucket=self.bucket_name, Key=one["Key"], VersionId=one["VersionId"]
+            )
+
+    def abort_uploads(self, begun_before: datetime) -> None:
+        """Aborts the multipart uploads that killed processes left. No listing shows their parts."""
+        listing = self.client.get_paginator("list_multipart_uploads")
+        for prefix in (*TEMPORARY, "files/"):
+            for page in listing.paginate(Bucket=self.bucket_name, Prefix=prefix):
+                for one in page.get("Uploads", ()):
+                    if one.get("Initiated", begun_before) < begun_before:
+                        self.client.abort_multipart_upload(
+                            Bucket=self.bucket_name, Key=one["Key"], UploadId=one["UploadId"]
+                        )
+
+    def sweep(self, uploads_before: datetime) -> None:
+        """Deletes what no listing of files shows, as far as the key and the server allow it."""
+        try:
+            self.abort_uploads(uploads_before)
+        except ClientError as error:
+            log.info("unfinished multipart uploads stay: %s", error)
+        try:
+            for prefix in TEMPORARY:
+                self.erase_versions(prefix)
+        except ClientError as error:
+            log.info("old versions of uploads stay, if the bucket has any: %s", error)
+
+
+def error_code(error: ClientError) -> str:
+    return str(error.response.get("Error", {}).get("Code", ""))

@@ -74,7 +74,10 @@ def open_seekable(key: str) -> BinaryIO:
 
 
 def move(key: str, new_key: str) -> None:
-    """The bytes stay in the storage."""
+    """The bytes stay in the storage. A bucket moves 5 GB at most.
+
+    Only processes of an earlier version leave a file to move in a bucket.
+    """
     storage: Any = default_storage
     with reaching_storage():
         if isinstance(storage, FileSystemStorage):
@@ -83,5 +86,5 @@ def move(key: str, new_key: str) -> None:
             Path(storage.path(key)).rename(target)
         else:
             source = {"Bucket": storage.bucket_name, "Key": key}
-            storage.bucket.copy(source, new_key, Config=storage.transfer_config)
+            storage.client.copy_object(Bucket=storage.bucket_name, Key=new_key, CopySource=source)
             storage.delete(key)

@@ -7,6 +7,9 @@ A call between processes is one JSON message. So the file goes into the storage 
         media.upload(file=key)
 
 After a call that succeeds, the service deletes the file.
+
+With a bucket, an archive is stored under its job's key at once. A picture skips the bucket if media
+runs in this process, which saves three requests and keeps the original out of it.
 """
 
 import logging
@@ -22,10 +25,12 @@ from typing import IO, Any
 
 from django.conf import settings
 from django.core.files import File
-from django.core.files.storage import default_storage
+from django.core.files.storage import FileSystemStorage, default_storage
 
+from common import storage_threads
 from common.breakers import Breaker
-from common.errors import Unavailable
+from common.errors import ServiceError, Unavailable
+from common.ids import new_id
 from common.media_limits import MEGABYTE
 from common.observability.metrics import STORAGE_FAILURES
 
@@ -33,25 +38,54 @@ log = logging.getLogger(__name__)
 
 FOLDER = "uploads"
 KEY = re.compile(rf"{FOLDER}/[0-9a-f]{{32}}")
+ARCHIVE_KEY = re.compile(r"archives/(?P<job_id>[1-9][0-9]{0,18})/upload")
 
 _SPARE_BYTES = 2000 * MEGABYTE  # the database may be on the same disk
 _TIMEOUTS = ("ConnectTimeoutError", "ReadTimeoutError")  # of S3's client
 _breaker = Breaker("the storage", lambda kind, _: kind.__name__ in _TIMEOUTS)
 
 
+# Uploads that are not in the bucket, because this process takes them itself.
+_at_hand: dict[str, "File[Any]"] = {}
+
+
 @contextmanager
-def stored(file: "File[Any]") -> Iterator[str]:
-    """Streams the file into the storage, and gives its key. Deletes it if the block raises."""
-    key = f"{FOLDER}/{secrets.token_hex(16)}"
+def stored(file: "File[Any]", *, is_archive: bool = False) -> Iterator[str]:
+    """Gives the file's key, for media or for archives. Deletes the file if the block raises."""
+    is_bucket = not isinstance(default_storage, FileSystemStorage)
+    is_final = is_bucket and is_archive  # a bucket can't rename
+    key = f"archives/{new_id()}/upload" if is_final else f"{FOLDER}/{secrets.token_hex(16)}"
     try:
-        with reaching_storage():
-            # Without the client's name and type, which S3 would keep.
-            default_storage.save(key, File(file))
+        if is_bucket and not is_archive and settings.UPLOADS_STAY_IN_PROCESS:
+            _at_hand[key] = file
+        else:
+            _save(key, file)
         yield key
-    except Exception:
-        with suppress(Unavailable), reaching_storage():
-            default_storage.delete(key)
+    except Exception as error:
+        is_refused = isinstance(error, ServiceError) and not isinstance(error, Unavailable)
+        # After another error, a job may have the archive. The worker's sweep decides then.
+        if key not in _at_hand and (is_refused or not is_final):
+            with suppress(Unavailable), reaching_storage():
+                default_storage.delete(key)
         raise
+    finally:
+        _at_hand.pop(key, None)
+
+
+def find_at_hand(key: str) -> "File[Any] | None":
+    """The upload, if it is in this process and not in the storage."""
+    return _at_hand.get(key)
+
+
+def keep(key: str) -> None:
+    """Makes sure that the upload is in the storage, for another process."""
+    if (file := _at_hand.pop(key, None)) is not None:
+        _save(key, file)
+
+
+def _save(key: str, file: "File[Any]") -> None:
+    with reaching_storage():
+        default_storage.save(key, File(file))  # without the client's name and type, which S3 keeps
 
 
 def temporary_file() -> IO[bytes]:
@@ -74,7 +108,7 @@ def _temporary_folder() -> Path:
 def reaching_storage() -> Iterator[None]:
     """Raises `Unavailable` if the storage is full or down. A missing file keeps its own error."""
     try:
-        with _breaker.guard():
+        with storage_threads.taking_turn(), _breaker.guard():
             yield
     except FileNotFoundError:
         raise

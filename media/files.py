@@ -4,16 +4,16 @@ import secrets
 import shutil
 import tempfile
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from datetime import timedelta
 from pathlib import Path
-from typing import IO
+from typing import IO, Any
 
 from django.core.files import File
 from django.core.files.storage import FileSystemStorage, default_storage
 from django.utils import timezone
 
-from common.uploads import reaching_storage
+from common.uploads import find_at_hand, reaching_storage
 
 FOLDER = "files"
 _SUBFOLDERS = 1021  # keeps each listing short
@@ -31,12 +31,18 @@ def save(key: str, content: IO[bytes]) -> str:
 
 def fetch(key: str, folder: Path) -> Path:
     """The file on this machine: itself, or a copy in `folder`. Raises `FileNotFoundError`."""
-    with reaching_storage(), default_storage.open(key) as stored:
-        if isinstance(default_storage, FileSystemStorage):
-            return Path(default_storage.path(key))
+    storage: Any = default_storage
+    with reaching_storage():
+        if isinstance(storage, FileSystemStorage):
+            with storage.open(key):
+                return Path(storage.path(key))
         path = folder / "upload"
         with path.open("wb") as copy:
-            shutil.copyfileobj(stored.obj.get()["Body"], copy)  # type: ignore[attr-defined]
+            if (file := find_at_hand(key)) is not None:
+                copy.writelines(file.chunks())
+            else:
+                with closing(storage.stream(key)) as body:
+                    shutil.copyfileobj(body, copy)
         return path
 
 
@@ -44,6 +50,14 @@ def delete(keys: Iterable[str]) -> None:
     with reaching_storage():
         for key in filter(None, keys):
             default_storage.delete(key)
+
+
+def sweep_bucket(upload_age: timedelta) -> None:
+    """Deletes old versions of uploads, and unfinished multipart uploads of this age."""
+    storage: Any = default_storage
+    if not isinstance(storage, FileSystemStorage):
+        with reaching_storage():
+            storage.sweep(timezone.now() - upload_age)
 
 
 def exists(key: str) -> bool:

@@ -16,6 +16,7 @@ from typing import Any
 from django.conf import settings
 from django.http import HttpRequest, UnreadablePostError
 
+from common import storage_threads
 from common.http import multipart, transfers
 
 _MAX_LENGTH_DIGITS = 15
@@ -37,6 +38,7 @@ def leave_one_free(threads: int, *, for_files_too: bool) -> None:
     _readers = Semaphore(max(threads - 1, 1))
     if for_files_too:
         transfers.share_threads(max(threads // 2, 1), _readers)
+        storage_threads.leave_one_free(threads)
 
 
 class Refused(Exception):

@@ -4,10 +4,13 @@ Long-lived connections need an ASGI server, and HTTP is many times faster by WSG
 ASGI handler. So a process that serves both hands its HTTP requests to the WSGI
 application, which reads bodies and streams answers as on a WSGI server.
 
-Uploads have a pool of their own, and a client that reads slowly occupies no thread.
+Uploads have a pool of their own, and so have downloads of stored files: a hanging storage stops no
+other request. A client that reads slowly occupies no thread.
 """
 
 import asyncio
+import json
+import re
 import sys
 import time
 from collections.abc import Awaitable, Callable, Iterable, Iterator
@@ -19,7 +22,9 @@ from typing import Any, NamedTuple
 from django.conf import settings
 
 from common import media_limits
+from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
 from common.http.streaming import HAS_EVENT_LOOP
+from common.observability.metrics import STORAGE_FAILURES
 from twitter_project import request_bodies
 
 Scope = dict[str, Any]
@@ -34,6 +39,10 @@ _READ_SECONDS = 0.01
 _READ_BYTES = 256 * 1024
 # Two threads are left to refuse uploads.
 _UPLOAD_THREADS = media_limits.MAX_ARRIVING + 2
+# Each of these threads may hold a connection to the database.
+_FILE_THREADS = 4
+# Further requests for files get 503 while so many wait for a thread or for the storage.
+MAX_WAITING_FILES = 500
 # Refused uploads are read for so long. They take turns with a pause, so that hundreds of them leave
 # the event loop to other requests.
 _LINGER_SECONDS = 5.0
@@ -62,6 +71,9 @@ class ThreadedWSGI:
         self._application = application
         self._pool = ThreadPoolExecutor(threads, thread_name_prefix="request")
         self._upload_pool = ThreadPoolExecutor(_UPLOAD_THREADS, thread_name_prefix="upload")
+        self._file_pool = ThreadPoolExecutor(_FILE_THREADS, thread_name_prefix="file")
+        self._file_paths = re.compile(settings.FILE_PATHS)
+        self._waiting_files = 0
         self._dropping = asyncio.Lock()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -71,8 +83,12 @@ class ThreadedWSGI:
         # It is not asked for yet, so a client that expects `100 Continue` sends no refused file.
         is_large = is_upload and (length is None or length > settings.MAX_BODY_BYTES)
         body = _Body(b"", receive, loop) if is_large else await _read_body(length, receive)
-        pool = self._upload_pool if is_upload else self._pool
-        status, headers, content = await loop.run_in_executor(pool, self._run, scope, body)
+        if scope["method"] == "GET" and self._file_paths.search(scope["path"]):
+            pool = self._file_pool
+            status, headers, content = await self._open_file(scope, body)
+        else:
+            pool = self._upload_pool if is_upload else self._pool
+            status, headers, content = await loop.run_in_executor(pool, self._run, scope, body)
         if is_large and body.has_more:
             await self._refuse_upload(Answer(status, headers, content), receive, send)
             return
@@ -82,12 +98,23 @@ class ThreadedWSGI:
         elif content.is_async:
             await _send_until_disconnected(content, receive, send)
         else:
-            await self._send_parts(content, receive, send)
+            await _send_parts(content, pool, receive, send)
 
     async def ask(self, scope: Scope) -> Answer:
         """The application's answer to a request without a body, as soon as a thread is free."""
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self._pool, self._run, scope, BytesIO())
+
+    async def _open_file(self, scope: Scope, body: Any) -> Answer:
+        if self._waiting_files >= MAX_WAITING_FILES:
+            STORAGE_FAILURES.inc()
+            return _refuse_file()
+        self._waiting_files += 1
+        try:
+            loop = asyncio.get_running_loop()
+            return await loop.run_in_executor(self._file_pool, self._run, scope, body)
+        finally:
+            self._waiting_files -= 1
 
     def _run(self, scope: Scope, body: Any) -> Answer:
         started: list[Any] = []
@@ -116,19 +143,31 @@ class ThreadedWSGI:
                         await asyncio.sleep(_DROP_PAUSE_SECONDS)
         await send({"type": "http.response.body"})
 
-    async def _send_parts(self, response: Any, receive: Receive, send: Send) -> None:
-        loop = asyncio.get_running_loop()
-        parts: Iterator[bytes] = iter(response)
-        disconnect = asyncio.create_task(_wait_for_disconnect(receive))
-        try:
-            while part := await loop.run_in_executor(self._pool, _join_next, parts):
-                if disconnect.done():
-                    return
-                await _send_part(part, send)
-            await send({"type": "http.response.body"})
-        finally:
-            disconnect.cancel()
-            await loop.run_in_executor(self._pool, response.close)
+
+async def _send_parts(
+    response: Any, pool: ThreadPoolExecutor, receive: Receive, send: Send
+) -> None:
+    loop = asyncio.get_running_loop()
+    parts: Iterator[bytes] = iter(response)
+    disconnect = asyncio.create_task(_wait_for_disconnect(receive))
+    try:
+        while part := await loop.run_in_executor(pool, _join_next, parts):
+            if disconnect.done():
+                return
+            await _send_part(part, send)
+        await send({"type": "http.response.body"})
+    finally:
+        disconnect.cancel()
+        await loop.run_in_executor(pool, response.close)
+
+
+def _refuse_file() -> Answer:
+    body = json.dumps(error_body("unavailable", "too many files are being read: try again"))
+    headers = [
+        (b"content-type", b"application/json"),
+        (b"retry-after", b"%d" % RETRY_AFTER_SECONDS),
+    ]
+    return Answer(503, headers, [body.encode()])
 
 
 def _is_upload(scope: Scope) -> bool:

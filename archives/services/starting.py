@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from archives import files, reading, selectors
 from archives.models import KEPT, UNFINISHED, Job, Kind, Problem, State
-from common import stored_files
+from common import stored_files, uploads
 from common.db import atomic, lock
 from common.errors import Conflict, Invalid, TooMany, Unavailable
 from common.idempotency import check_key, reused_key
@@ -47,8 +47,15 @@ def start_import(
     visibility: str | None,
     key: str | None,
 ) -> Job:
-    """Takes the file with the key `upload`. Reads only enough of it to recognise it."""
+    """Takes the file with the key `upload`. Reads only enough of it to recognise it.
+
+    A key in the folder of a job gives the job its id.
+    """
     job = _new_job(user_id, Kind.IMPORT, key)
+    if is_final := uploads.ARCHIVE_KEY.fullmatch(upload):
+        job.id = int(is_final["job_id"])
+        if Job.objects.filter(id=job.id).exists():  # the call was repeated
+            return selectors.get_own(job.id, user_id=user_id)
     job.file_name = "".join(filter(str.isprintable, file_name))
     job.visibility = visibility or ""
     try:
@@ -63,7 +70,8 @@ def start_import(
     except FileNotFoundError:  # the processes don't share one storage
         raise Unavailable("the upload was lost: try again later") from None
 
-    stored_files.move(upload, files.upload_key(job.id))
+    if not is_final:
+        stored_files.move(upload, files.upload_key(job.id))
     try:
         saved = _save(job)
     except (Conflict, Invalid, TooMany):  # after other errors the row may exist

@@ -67,12 +67,15 @@ class FileField(TextField):
 
     default_error_messages = {"wrong_type": "must be a file"}  # noqa: RUF012
 
-    def __init__(self, *, max_bytes: int = limits.MAX_VIDEO_BYTES, **options: Any) -> None:
+    def __init__(
+        self, *, max_bytes: int = limits.MAX_VIDEO_BYTES, is_archive: bool = False, **options: Any
+    ) -> None:
         super().__init__(**options)
-        self.max_bytes = max_bytes
+        self.max_bytes, self.is_archive = max_bytes, is_archive
 
     def to_internal_value(self, data: Any) -> str:
-        if not (isinstance(data, str) and uploads.KEY.fullmatch(data)):
+        forms = (uploads.KEY, uploads.ARCHIVE_KEY) if self.is_archive else (uploads.KEY,)
+        if not (isinstance(data, str) and any(form.fullmatch(data) for form in forms)):
             self.fail("wrong_type")
         return data
 

@@ -192,6 +192,14 @@ groups:
           summary: "pictures and videos can't be stored or read"
           runbook: docs/runbooks.md#storagefails
 
+      - alert: SiteMismatch
+        expr: sum by (part) (increase(microblog_site_mismatches_total[1h])) > 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "the site id of the {{ $labels.part }} differs, so nothing is deleted there"
+          runbook: docs/runbooks.md#sitemismatch
+
       - alert: UploadsRefused
         expr: sum(rate(microblog_uploads_refused_total[5m])) > 0.1
         for: 10m

@@ -329,6 +329,19 @@ tests:
               summary: 2 uploads a second find no free thread
               runbook: docs/runbooks.md#uploadsrefused
 
+  - name: the storage belongs to another site
+    interval: 1m
+    input_series:
+      - { series: 'microblog_site_mismatches_total{part="storage"}', values: "0+1x20" }
+    alert_rule_test:
+      - alertname: SiteMismatch
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: { severity: ticket, part: storage }
+            exp_annotations:
+              summary: the site id of the storage differs, so nothing is deleted there
+              runbook: docs/runbooks.md#sitemismatch
+
   - name: a scheduled tweet is minutes overdue
     interval: 1m
     input_series:

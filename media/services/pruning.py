@@ -20,6 +20,7 @@ from messaging.pairing.rules import SAMPLE, Sample
 
 # Longer than the encoding of a video, and than the time between an upload and its row.
 ABANDONED_AFTER = timedelta(minutes=30)
+_MULTIPART_LASTS = timedelta(days=1)  # longer than storing the largest archive takes
 _ASK_AGAIN_AFTER = timedelta(hours=1)
 
 _next_sweep = 0.0
@@ -79,6 +80,7 @@ def delete_abandoned() -> None:
         return
     for keys in batched(files.iter_keys(uploads.FOLDER), BATCH):
         files.delete(find_abandoned(keys))
+    files.sweep_bucket(_MULTIPART_LASTS)
 
 
 def find_abandoned(upload_keys: Collection[str]) -> list[str]:

@@ -11,6 +11,7 @@ from django.db.models import Count, F, Q, Sum
 from django.utils import timezone
 
 from common import media_limits as limits
+from common import uploads
 from common.db import atomic, lock, with_new_id
 from common.errors import OUTAGES, Invalid, TooMany, Unavailable
 from common.idempotency import check_key, reused_key
@@ -48,11 +49,12 @@ def upload(
             result = _process(source, folder, purpose, box)
             draft.kind = result.kind
             if isinstance(result, processing.Pending):
+                uploads.keep(upload_key)
                 draft.upload_key, draft.file_bytes = upload_key, source.stat().st_size
             else:
                 draft.file_bytes = result.file.stat().st_size
             media = _create(draft, result, key)
-    if media.upload_key != upload_key:
+    if media.upload_key != upload_key and uploads.find_at_hand(upload_key) is None:
         with suppress(Unavailable):  # then the worker deletes it
             files.delete([upload_key])
     return media

@@ -29,6 +29,13 @@ if S3_BUCKET:
         },
     }
 
+# Whether media takes the uploads that this process receives without a call to another process.
+UPLOADS_STAY_IN_PROCESS = not env.str("MEDIA_GRPC", "")
+# The paths whose responses are read from the storage. They have threads of their own.
+FILE_PATHS = (
+    r"^/(media/files/|users/me/export$|settings/data/export$)|/media/media/\d+/(file|reported)/$"
+)
+
 # Functions that look up some stored files in their service's tables (`messaging.pairing`).
 STORAGE_SAMPLES = ["media.services.pruning.sample_files", "archives.services.pruning.sample_files"]
 

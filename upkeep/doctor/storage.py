@@ -1,9 +1,11 @@
 """The storage of pictures and videos: it takes files, and has those of the other processes."""
 
+import secrets
 import shutil
 from collections.abc import Iterator
 from contextlib import suppress
 from datetime import timedelta
+from typing import Any, cast
 
 from django.conf import settings
 from django.core.files.base import ContentFile
@@ -30,13 +32,20 @@ def check_storage() -> Iterator[Finding]:
         return
     place = f"the bucket {settings.S3_BUCKET}" if settings.S3_BUCKET else str(settings.MEDIA_ROOT)
     try:
-        with uploads.stored(ContentFile(b"doctor")) as key, uploads.reaching_storage():
-            default_storage.delete(key)
+        with uploads.reaching_storage():
+            key = f"{uploads.FOLDER}/{secrets.token_hex(16)}"
+            default_storage.delete(default_storage.save(key, ContentFile(b"doctor")))
     except Unavailable as error:
         text = f"{place} takes no files: {one_line(error.__cause__ or error)[:200]}"
         yield Finding(_PART, text, "correct MEDIA_DIR and its owner, or the S3_… variables")
         return
-    yield Finding(_PART, f"{place} takes files") if settings.S3_BUCKET else _check_space()
+    if settings.S3_BUCKET:
+        from upkeep.doctor.bucket import check_bucket  # imports boto3
+
+        yield Finding(_PART, f"{place} takes files")
+        yield from check_bucket(cast(Any, default_storage))
+    else:
+        yield _check_space()
     with suppress(DatabaseError):  # the database has a check of its own
         yield from _check_shared(place)
         yield from _check_videos()

@@ -1,0 +1,40 @@
+"""Keeps one thread of a WSGI server away from the storage, so that a hanging one stops no page.
+
+granian's WSGI server has one pool for all requests. The last free thread waits a moment for its
+turn. If none comes, it refuses further work on files at once, until a call has ended.
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from threading import Event, Semaphore
+
+from common.errors import Unavailable
+from common.observability.metrics import STORAGE_FAILURES
+
+_WAIT_SECONDS = 1.0  # below the 2 s that load balancers give a probe
+
+_turns: Semaphore | None = None  # None where files have threads of their own
+_is_stalled = Event()
+
+
+def leave_one_free(threads: int) -> None:
+    global _turns
+    _turns = Semaphore(max(threads - 1, 1))
+
+
+@contextmanager
+def taking_turn() -> Iterator[None]:
+    """Wraps a call to the storage. Raises `Unavailable`. Blocks must not be nested."""
+    turns = _turns
+    if turns is None:
+        yield
+        return
+    if not turns.acquire(timeout=0 if _is_stalled.is_set() else _WAIT_SECONDS):
+        _is_stalled.set()
+        STORAGE_FAILURES.inc()
+        raise Unavailable("the storage of files is slow: try again later")
+    try:
+        yield
+    finally:
+        turns.release()
+        _is_stalled.clear()

@@ -1,0 +1,88 @@
+"""A real S3 server on loopback. SeaweedFS is optional, because Debian has no package of it."""
+
+import json
+import shutil
+import subprocess
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Any
+
+import pytest
+
+from deploy.local import ports
+from deploy.local.conditions import wait_until
+
+ADMIN = "admin"
+UNLISTING = "unlisting"  # may read and write, but not list
+_ACTIONS = {ADMIN: ["Admin", "Read", "Write", "List"], UNLISTING: ["Read", "Write"]}
+_SECRET = "secret of the tests"
+
+
+@pytest.fixture(scope="module")
+def seaweedfs(tmp_path_factory: pytest.TempPathFactory) -> Iterator[int]:
+    """The port of its S3 API."""
+    program = shutil.which("weed")
+    if program is None:
+        pytest.skip("weed is not on PATH: install the package seaweedfs from conda-forge")
+    folder = tmp_path_factory.mktemp("seaweedfs")
+    identities = [
+        {"name": key, "credentials": [{"accessKey": key, "secretKey": _SECRET}], "actions": actions}
+        for key, actions in _ACTIONS.items()
+    ]
+    (folder / "s3.json").write_text(json.dumps({"identities": identities}))
+    listeners = [
+        f"{part}.port{kind}"
+        for part in ("s3", "master", "volume", "filer")
+        for kind in ("", ".grpc")
+    ]
+    free: set[int] = set()
+    while len(free) < len(listeners):
+        free.add(ports.find_free())
+    options = dict(zip(listeners, free, strict=True))
+    command = [
+        *(program, "server", "-s3", "-s3.config=s3.json", "-dir=.", "-s3.port.iceberg=0"),
+        *("-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.telemetry=false"),
+        *("-master.volumeSizeLimitMB=64", "-volume.max=200", "-volume.minFreeSpace=0"),
+        *(f"-{name}={port}" for name, port in options.items()),
+    ]
+    with (
+        (folder / "log").open("w") as log,
+        subprocess.Popen(command, cwd=folder, stdout=log, stderr=log) as server,
+    ):
+        try:
+            wait_until(lambda: _answers(options["s3.port"]), seconds=90)
+            yield options["s3.port"]
+        finally:
+            server.kill()
+
+
+def variables(port: int, bucket: str, key: str = ADMIN) -> dict[str, str]:
+    return {
+        "S3_BUCKET": bucket,
+        "S3_ENDPOINT_URL": f"http://127.0.0.1:{port}",
+        "S3_REGION": "us-east-1",
+        "S3_ACCESS_KEY": key,
+        "S3_SECRET_KEY": _SECRET,
+        "AWS_EC2_METADATA_DISABLED": "true",
+    }
+
+
+def connect(port: int) -> Any:
+    """A client with every permission."""
+    import boto3
+
+    return boto3.client(
+        "s3",
+        endpoint_url=f"http://127.0.0.1:{port}",
+        region_name="us-east-1",
+        aws_access_key_id=ADMIN,
+        aws_secret_access_key=_SECRET,
+    )
+
+
+def _answers(port: int) -> bool:
+    from botocore.exceptions import BotoCoreError, ClientError
+
+    with suppress(BotoCoreError, ClientError):
+        return ports.accepts(port) and bool(connect(port).list_buckets())
+    return False
