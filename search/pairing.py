@@ -15,7 +15,7 @@ from search.index import index
 
 def check() -> bool:
     """Whether the index has its id yet. Raises `Mismatch`, and writes nothing to the index."""
-    site, found = Site(*tweets.get_site_id()), index().read_site_id()
+    found, site = index().read_site_id(), Site(*tweets.get_site_id())
     if found == site.id:
         return True
     if found is not None:

@@ -100,11 +100,11 @@ def test_the_requests_of_an_upload_and_of_a_view(
 def test_a_large_import_is_not_copied(bucket: Bucket, author: APIClient) -> None:
     archive = BytesIO()
     with ZipFile(archive, "w") as written:
-        written.writestr("data/tweets.js", x_file("tweets", x_tweet(1)))
+        written.writestr("data/tweets.js", x_file(x_tweet(1)))
         written.writestr("assets/padding", bytes(9 * MEGABYTE))
     requests = bucket.record_requests()
 
-    answer = start_import(author, archive.getvalue(), "x.zip")
+    answer = start_import(author, archive.getvalue(), "x.zip", visibility="public")
     assert answer.status_code == 202, answer.content
     run_jobs()
 

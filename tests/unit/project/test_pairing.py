@@ -223,7 +223,9 @@ def test_databases_of_services_share_the_id_and_a_stranger_stops_the_audit(tmp_p
     assert run_each(commands, environment=site).stdout.count("it succeeded") == 2
 
     forgotten = site | {"DATABASE_URL": ""}
-    ended = run_each([*commands, "adopt databases", commands[1]], environment=forgotten).stdout
+    ended = run_each(
+        [*commands, "adopt databases storage", commands[1]], environment=forgotten
+    ).stdout
 
     assert ended.count("belong to different sites") == 1
     assert ended.count("it succeeded") == 3
