@@ -1,6 +1,7 @@
 """Migrations on a database that serves requests."""
 
-from typing import Self
+import re
+from typing import Any, Self
 
 from django.db.backends.postgresql.schema import DatabaseSchemaEditor
 
@@ -8,12 +9,63 @@ from django.db.backends.postgresql.schema import DatabaseSchemaEditor
 # less than PostgreSQL's deadlock_timeout, so in a deadlock the migration ends, not a request.
 LOCK_MILLISECONDS = 500
 
+_QUOTED_NAME = re.compile(r'"\w+"')
+# The existing tables among these names, and those of the indexes among them.
+_TABLES = """
+    SELECT DISTINCT coalesce(indrelid, oid)::regclass::text
+    FROM pg_class LEFT JOIN pg_index ON indexrelid = oid
+    WHERE oid IN (SELECT to_regclass(unnest(%s::text[]))) AND relkind IN ('r', 'i')
+"""
+# PostgreSQL cancels autovacuum for a session that has waited for deadlock_timeout.
+_OUTWAIT_AUTOVACUUM = """
+    SELECT set_config('lock_timeout', (setting::int + 4000)::text, true)
+    FROM pg_settings WHERE name = 'deadlock_timeout'
+"""
+
+# By alias: the names that this process's last migration used, if it has failed.
+_names_of_failed: dict[str, set[str]] = {}
+
 
 class SchemaEditor(DatabaseSchemaEditor):
-    """Ends a migration that does not get a lock soon. The command `migrate` repeats it."""
+    """Ends a migration that does not get a lock soon. The command `migrate` repeats it.
+
+    Autovacuum never yields within so short a wait. So each table is first locked in the mode that
+    autovacuum holds. Requests don't conflict with that mode, so this wait may be long, but only
+    before the migration has changed a table. A migration that meets autovacuum later fails at once,
+    and its repetition locks all its tables at the start.
+    """
+
+    _locked: set[str]  # tables
 
     def __enter__(self) -> Self:
         super().__enter__()
+        self._locked = set()
         if self.atomic_migration:
-            self.execute(f"SET LOCAL lock_timeout = {LOCK_MILLISECONDS}")
+            super().execute(f"SET LOCAL lock_timeout = {LOCK_MILLISECONDS}")
         return self
+
+    def __exit__(self, exc_type: Any, exc_value: Any, traceback: Any) -> None:
+        super().__exit__(exc_type, exc_value, traceback)
+        if exc_type is None:
+            _names_of_failed.pop(self.connection.alias, None)
+
+    def execute(self, sql: Any, params: Any = ()) -> None:
+        if self.atomic_migration and self.connection.in_atomic_block and not self.collect_sql:
+            self._lock_out_autovacuum(str(sql))
+        super().execute(sql, params)
+
+    def _lock_out_autovacuum(self, statement: str) -> None:
+        names = _names_of_failed.setdefault(self.connection.alias, set())
+        names.update(_QUOTED_NAME.findall(statement))
+        with self.connection.cursor() as cursor:
+            cursor.execute(_TABLES, [list(names)])
+            tables = {table for (table,) in cursor} - self._locked
+            if not tables:
+                return
+            lock = f"LOCK TABLE {', '.join(sorted(tables))} IN SHARE UPDATE EXCLUSIVE MODE"
+            if self._locked:
+                cursor.execute(f"{lock} NOWAIT")
+            else:
+                cursor.execute(_OUTWAIT_AUTOVACUUM)
+                cursor.execute(f"{lock}; SET LOCAL lock_timeout = {LOCK_MILLISECONDS}")
+        self._locked |= tables
