@@ -1,8 +1,7 @@
-"""Backup and restore as docs/operations/data.md describes them."""
+"""`backup` and `restore` of a system of many processes, with RabbitMQ and Elasticsearch."""
 
 import random
 import re
-import shutil
 import subprocess
 import threading
 from collections.abc import Iterator
@@ -19,7 +18,7 @@ from tests.chaos.load import Person
 from tests.chaos.newcomers import Newcomers
 from tests.chaos.people import SHORT_NODES, seed_people
 from tests.chaos.verdict import find_wrong_writes, wait_for_rest
-from tests.support.programs import need
+from tests.support.programs import environment_with, need
 
 pytestmark = pytest.mark.chaos
 
@@ -35,6 +34,7 @@ def restored(deployment: Deployment) -> Iterator[Deployment]:
         "REDIS_URL": f"redis://127.0.0.1:{deployment.targets.redis_port}/1",
         "RABBITMQ_URL": deployment.environment["RABBITMQ_URL"].replace("%2F", "restored"),
         "ELASTICSEARCH_INDEX": "restored",
+        "DATA_DIR": str(deployment.folder / "restored_data"),
         "MEDIA_DIR": str(deployment.folder / "restored_test_media"),
         # the first system's gRPC servers use another database
         "USERS_GRPC": "",
@@ -67,7 +67,7 @@ def restored(deployment: Deployment) -> Iterator[Deployment]:
         management.delete("/vhosts/restored").raise_for_status()
 
 
-def test_a_dump_under_load_restores_everything(
+def test_a_backup_under_load_restores_everything(
     deployment: Deployment, restored: Deployment
 ) -> None:
     names = seed_people(deployment, random.Random(1), SHORT_NODES)
@@ -87,14 +87,20 @@ def test_a_dump_under_load_restores_everything(
 
     wait_until(lambda: posted() >= TWEETS and any(one.ledger.pictures for one in people), 60)
     wait_until(lambda: newcomers.rounds or newcomers.unexpected, 60)
-    # The backup lacks the files of jobs.
+    # Jobs go on in the restored system.
     kept = {one for one in newcomers.acknowledged.copy() if one[0] not in ("export", "import")}
     before = {text for person in people for text in person.ledger.posted}
-    dump(deployment, restored)
+    backups = str(deployment.folder / "backups")
+    succeed(with_programs(deployment), "backup", backups)
     wait_until(lambda: posted() >= len(before) + TWEETS, 60)
     stop.set()
     for thread in (*people, newcomers):
         thread.join(60)
+
+    create = ["createdb", f"--maintenance-db={deployment.targets.postgres_url}", "restored_test"]
+    subprocess.run([need(create[0]), *create[1:]], check=True, cwd="/")
+    succeed(with_programs(restored), "restore", backups)
+    assert succeed(restored, "audit", "--wait", "1").splitlines()[-1] == "no differences"
 
     acknowledged = {
         text
@@ -106,12 +112,14 @@ def test_a_dump_under_load_restores_everything(
     assert len(acknowledged) >= TWEETS / 2
     assert acknowledged <= {text for (text,) in rows}
 
-    pictures = "SELECT id FROM media_media WHERE state = 'ready' ORDER BY id"
-    dumped = restored.query(pictures)
+    assert restored.query("SELECT id FROM media_media WHERE state = 'ready'")
 
-    restore(restored)
+    for part in restored.parts:
+        part.start()
+    wait_for_rest(restored)
+    ids = restored.query("SELECT id FROM accounts_user")
+    succeed(restored, "rebuild_feed", *(str(id) for (id,) in ids))
 
-    assert restored.query(pictures) == dumped != []  # the repair removes a picture without a file
     assert find_wrong_writes(restored, newcomers, kept) == []
     with pytest.raises(psycopg2.Error):  # the log's triggers are restored, too
         restored.execute("DELETE FROM moderation_logentry")
@@ -122,31 +130,9 @@ def test_a_dump_under_load_restores_everything(
     assert int(re.findall(r"search: (\d+) documents", audit)[0]) >= 2 * len(rows)
 
 
-def restore(restored: Deployment) -> None:
-    """The steps of docs/operations/data.md."""
-    succeed(restored, "rebuild_search")
-    for part in restored.parts:
-        part.start()
-    wait_for_rest(restored)
-    ids = restored.query("SELECT id FROM accounts_user")
-    succeed(restored, "rebuild_feed", *(str(id) for (id,) in ids))
-    # counts that were in RabbitMQ, which the backup lacks
-    succeed(restored, "audit", "--repair", "--wait", "1")
-
-
-def dump(deployment: Deployment, restored: Deployment) -> None:
-    """Copies the database into a new one by pg_dump, and then the pictures."""
-    file = deployment.folder / "dump"
-    source, target = deployment.targets.postgres_url, restored.targets.postgres_url
-    for command in (
-        ["pg_dump", "--format=custom", f"--file={file}", source],
-        ["createdb", f"--maintenance-db={source}", "restored_test"],
-        ["pg_restore", "--no-owner", "--exit-on-error", f"--dbname={target}", str(file)],
-    ):
-        subprocess.run([need(command[0]), *command[1:]], check=True, cwd="/")
-    folders = [system.environment["MEDIA_DIR"] for system in (deployment, restored)]
-    # Uploads vanish meanwhile.
-    shutil.copytree(*folders, ignore=shutil.ignore_patterns("uploads", "archives"))
+def with_programs(deployment: Deployment) -> Deployment:
+    path = environment_with("pg_dump")["PATH"]
+    return replace(deployment, environment=deployment.environment | {"PATH": path})
 
 
 def succeed(deployment: Deployment, *arguments: str) -> str:

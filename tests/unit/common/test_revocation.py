@@ -88,3 +88,10 @@ def test_it_finds_the_members_that_redis_lacks():
     assert revocation.find_missing(members) == members
     revoke(members[1])
     assert revocation.find_missing(members) == [members[0], members[2]]
+
+
+def test_all_tokens_that_were_issued_before_a_restore_are_revoked():
+    expiry_of_a_new_token = int(time.time()) + 15 * 60
+    revoke(revocation.of_everybody())
+    assert revocations.is_revoked(5, 0, "f1", expiry_of_a_new_token - 1)
+    assert not revocations.is_revoked(5, 0, "f2", int(time.time()) + 15 * 60)

@@ -1,0 +1,75 @@
+from collections.abc import Callable, Iterator
+from io import StringIO
+from pathlib import Path
+
+import pytest
+from django.core.management import call_command
+from pytest_django import Settings
+
+from accounts.models import User
+from common.ids import new_id
+from media import files
+from media.models import Media, State
+from messaging.pairing import storage
+from tests.backups.installations import Installation, list_backups, owned_database
+from tests.support.factories import UserFactory
+
+
+class OwnSite:
+    """The test's own database, with a media folder and a folder for backups."""
+
+    def __init__(self, folder: Path, owner: User) -> None:
+        self.media, self.backups, self._owner = folder / "media", folder / "backups", owner
+        self.output = StringIO()
+
+    def add_picture(self, content: bytes = b"picture") -> Media:
+        id = new_id()
+        keys = {"file_key": files.new_key(id, ".jpg"), "preview_key": files.new_key(id, ".jpg")}
+        for key in keys.values():
+            (self.media / key).parent.mkdir(parents=True, exist_ok=True)
+            (self.media / key).write_bytes(content)
+        sizes = dict.fromkeys(("file_bytes", "preview_bytes"), len(content))
+        return Media.objects.create(
+            id=id, user_id=self._owner.id, state=State.READY, **keys, **sizes
+        )
+
+    def delete(self, picture: Media) -> None:
+        files.delete(picture.storage_keys)
+        picture.delete()
+
+    def back_up(self, *options: str, at_step: Callable[[str], object] = lambda _: None) -> Path:
+        """`at_step` receives each line that the command prints, before the command goes on."""
+        self.output = _Watched(at_step)
+        call_command("backup", self.backups, *options, stdout=self.output, stderr=self.output)
+        return list_backups(self.backups)[-1]
+
+
+class _Watched(StringIO):
+    def __init__(self, watch: Callable[[str], object]) -> None:
+        super().__init__()
+        self._watch = watch
+
+    def write(self, text: str) -> int:
+        self._watch(text)
+        return super().write(text)
+
+
+@pytest.fixture
+def site(transactional_db: None, settings: Settings, tmp_path: Path) -> OwnSite:
+    settings.MEDIA_ROOT = tmp_path / "media"
+    storage.adopt()
+    return OwnSite(tmp_path, UserFactory.create())
+
+
+@pytest.fixture
+def source(tmp_path: Path) -> Installation:
+    """On SQLite, with every kind of row."""
+    installation = Installation(tmp_path / "source")
+    installation.unpack()
+    return installation
+
+
+@pytest.fixture
+def empty_postgresql() -> Iterator[str]:
+    with owned_database("restored") as url:
+        yield url

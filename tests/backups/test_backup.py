@@ -1,0 +1,247 @@
+"""The command `backup`, on the test's own SQLite database."""
+
+import json
+import shutil
+import sqlite3
+import stat
+import subprocess
+from contextlib import closing
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from django.core.management import CommandError, call_command
+from django.db import connection
+from pytest_django import Settings
+
+from media.models import Media
+from tests.backups.conftest import OwnSite
+from tests.backups.installations import list_backups, read_manifest
+from upkeep.backups import folder as folders
+
+pytestmark = pytest.mark.demo
+
+
+def change_manifest(backup: Path, **values: object) -> None:
+    (backup / "manifest.json").write_text(json.dumps(read_manifest(backup) | values))
+
+
+def list_named_files(backup: Path) -> set[str]:
+    with closing(sqlite3.connect(backup / "databases/default.sqlite3")) as copy:
+        rows = copy.execute("SELECT file_key, preview_key FROM media_media")
+        return {key for row in rows for key in row}
+
+
+def test_only_the_owner_can_read_a_backup(site: OwnSite) -> None:
+    site.add_picture()
+
+    backup = site.back_up()
+
+    modes = {stat.S_IMODE(path.stat().st_mode) for path in (site.backups, *backup.rglob("*"))}
+    assert modes == {0o600, 0o700}
+
+
+@pytest.mark.skipif(not shutil.which("sha256sum"), reason="needs sha256sum")
+def test_sha256sum_reads_the_list_of_files(site: OwnSite) -> None:
+    site.add_picture()
+
+    subprocess.run(
+        ["sha256sum", "--check", "--quiet", "SHA256SUMS"], cwd=site.back_up(), check=True
+    )
+
+
+def test_an_unchanged_file_takes_no_space(site: OwnSite) -> None:
+    key = site.add_picture().file_key
+
+    first, second = site.back_up(), site.back_up()
+
+    assert (second / "media" / key).samefile(first / "media" / key)
+    assert not (second / "media" / key).samefile(site.media / key)
+
+
+def test_damage_does_not_pass_to_the_next_backup(site: OwnSite) -> None:
+    key = site.add_picture(b"picture").file_key
+    (site.back_up() / "media" / key).write_bytes(b"pIcture")
+
+    second = site.back_up()
+
+    assert (second / "media" / key).read_bytes() == b"picture"
+    assert "one of them is damaged" in site.output.getvalue()
+
+
+def test_a_file_system_without_links_gets_copies(
+    site: OwnSite, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def refuse(*_: object) -> None:
+        raise PermissionError
+
+    key = site.add_picture().file_key
+    site.back_up()
+    monkeypatch.setattr(Path, "hardlink_to", refuse)
+
+    assert (site.back_up() / "media" / key).read_bytes() == b"picture"
+
+
+def test_a_file_that_is_deleted_during_the_dump_is_in_the_backup(site: OwnSite) -> None:
+    picture = site.add_picture()
+    keys = set(picture.storage_keys)
+
+    backup = site.back_up(
+        at_step=lambda line: "Copying the SQLite" in line and site.delete(picture)
+    )
+
+    assert list_named_files(backup) == keys
+    assert all((backup / "media" / key).exists() for key in keys)
+
+
+def test_a_new_file_that_is_deleted_directly_after_the_snapshot_causes_another_snapshot(
+    site: OwnSite,
+) -> None:
+    """The warning about a lost file gives the test a moment between the snapshot and the copy."""
+    lost = site.add_picture()
+    site.back_up()
+    (site.media / lost.file_key).unlink()
+    brief = site.add_picture()
+    Media.objects.filter(id=brief.id).update(id=1)  # comes after the lost one
+    for key in brief.storage_keys:
+        (site.media / key).unlink()
+
+    backup = site.back_up(at_step=lambda line: "is missing" in line and Media(id=1).delete())
+
+    assert list_named_files(backup) == set(lost.storage_keys)
+    assert read_manifest(backup)["lost_files"] == 0
+
+
+def test_a_file_that_the_site_has_lost_stays_in_the_backups(site: OwnSite) -> None:
+    key = site.add_picture().file_key
+    site.back_up()
+    (site.media / key).unlink()
+
+    backup = site.back_up("--keep=1")
+
+    assert (backup / "media" / key).read_bytes() == b"picture"
+    assert f"{key} is missing" in site.output.getvalue()
+
+
+def test_a_backup_that_lacks_a_file_fails_and_prunes_nothing(site: OwnSite) -> None:
+    site.back_up()
+    (site.media / site.add_picture().file_key).unlink()
+
+    with pytest.raises(CommandError, match="has lost 1 media files"):
+        site.back_up("--keep=1")
+
+    assert len(list_backups(site.backups)) == 2
+
+
+def test_an_empty_media_folder_is_refused(site: OwnSite) -> None:
+    site.add_picture()
+    shutil.rmtree(site.media)
+
+    with pytest.raises(CommandError, match="check MEDIA_DIR"):
+        site.back_up()
+
+    assert list_backups(site.backups) == []
+
+
+def test_another_sites_media_folder_is_refused(site: OwnSite) -> None:
+    (site.media / "site-id").write_text("another")
+
+    with pytest.raises(CommandError, match="belongs to another site"):
+        site.back_up()
+
+    assert not site.backups.exists()
+
+
+@pytest.mark.parametrize(
+    "earlier",
+    [
+        {"identity": {"site_id": "another", "migrated_at": "2026-01-01 00:00:00"}},
+        {"databases": {"default": {"vendor": "postgresql", "schema": "", "migrations": []}}},
+    ],
+    ids=["another site", "this site on PostgreSQL"],
+)
+def test_a_folder_of_other_backups_is_refused(site: OwnSite, earlier: dict[str, object]) -> None:
+    other = site.back_up()
+    change_manifest(other, **earlier)
+
+    with pytest.raises(CommandError, match="holds backups of another site"):
+        site.back_up("--keep=1")
+
+    assert list_backups(site.backups) == [other]
+
+
+def test_a_site_that_has_got_its_id_continues_its_backups(site: OwnSite) -> None:
+    first = site.back_up()
+    change_manifest(first, identity=read_manifest(first)["identity"] | {"site_id": None})
+
+    assert [site.back_up("--keep=1")] == list_backups(site.backups)
+
+
+def test_pruning_deletes_only_the_sites_old_backups(site: OwnSite) -> None:
+    first, second = site.back_up(), site.back_up()
+    others = [site.backups / name for name in ("2001-01-01T000000Z", "2002 notes", "2003")]
+    for folder in others:
+        folder.mkdir()
+    of_another_site = shutil.copytree(first, site.backups / "2004-01-01T000000Z")
+    change_manifest(of_another_site, identity={"site_id": "another", "migrated_at": ""})
+
+    third = site.back_up("--keep=2")
+
+    assert list_backups(site.backups) == [*others, of_another_site, second, third]
+
+
+def test_a_backup_is_the_newest_even_if_the_clock_was_set_back(site: OwnSite) -> None:
+    site.back_up().rename(site.backups / "2999-01-01T000000Z")
+
+    site.back_up("--keep=1")
+
+    assert [backup.name for backup in list_backups(site.backups)] == ["2999-01-01T000001Z"]
+
+
+def test_a_second_backup_at_the_same_time_is_refused(site: OwnSite) -> None:
+    site.backups.mkdir()
+
+    with folders.lock_for_writing(site.backups), pytest.raises(CommandError, match="wait for it"):
+        site.back_up()
+
+
+def test_a_full_disk_leaves_the_earlier_backup_and_nothing_else(
+    site: OwnSite, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    first = site.back_up()
+    full = SimpleNamespace(total=10**9, free=10**6)
+
+    def fill_disk(line: str) -> None:
+        if "Copying the SQLite" in line:
+            monkeypatch.setattr(shutil, "disk_usage", lambda _: full)
+
+    with pytest.raises(CommandError, match=r"No space left on device; .* no backup was made"):
+        site.back_up("--keep=1", at_step=fill_disk)
+
+    assert {path.name for path in site.backups.iterdir()} == {first.name, ".backup-lock"}
+
+
+def test_a_folder_inside_the_media_folder_is_refused(site: OwnSite) -> None:
+    with pytest.raises(CommandError, match="inside the media folder"):
+        call_command("backup", site.media / "files/backups")
+
+
+def test_a_missing_database_is_refused_and_not_created(
+    site: OwnSite, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with monkeypatch.context() as patch:
+        patch.setitem(connection.settings_dict, "NAME", str(tmp_path / "db.sqlite3"))
+        with pytest.raises(CommandError, match="is missing or empty"):
+            site.back_up()
+
+    assert not (tmp_path / "db.sqlite3").exists()
+
+
+def test_it_says_that_a_bucket_is_not_copied(site: OwnSite, settings: Settings) -> None:
+    site.add_picture()
+    settings.S3_BUCKET = "test-pictures"
+
+    backup = site.back_up()
+
+    assert "in the bucket test-pictures are NOT in this backup" in site.output.getvalue()
+    assert not (backup / "media").exists()

@@ -1,0 +1,142 @@
+"""`backup` and `restore` as processes, on SQLite."""
+
+import json
+import sqlite3
+import stat
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+from django.core.files.base import ContentFile
+from django.core.files.storage import default_storage
+
+from deploy.local.conditions import wait_until
+from tests.backups.installations import Installation, list_backups
+from tests.backups.test_verifying import change_manifest
+from tests.formats.people import password_of
+from twitter_project import env_file
+
+pytestmark = [pytest.mark.slow, pytest.mark.demo]
+
+TWEETS = "SELECT id, content FROM tweets_tweet"
+NAMES = "SELECT username FROM accounts_user"
+RENAME = "UPDATE accounts_user SET username = 'later' WHERE username = 'alice'"
+
+
+def test_a_new_installation_gets_the_rows_files_and_secrets(
+    source: Installation, tmp_path: Path
+) -> None:
+    source.env.write_text("# mine\nSITE_NAME='Tea, Inc'\n")
+    source.succeed("backup", tmp_path / "backups", ENV_FILE=str(source.env))
+    new = Installation(tmp_path / "new")
+
+    new.succeed("restore", tmp_path / "backups", ENV_FILE=str(new.env))
+
+    assert new.query(TWEETS) == source.query(TWEETS)
+    assert new.list_files() == source.list_files() != {}
+    assert new.query("SELECT value FROM messaging_siteid") == {
+        ((new.media / "site-id").read_text().strip(),)
+    }
+    keys = [json.loads((one.data / "keys.json").read_text()) for one in (new, source)]
+    assert keys[0] == keys[1]
+    assert env_file.read(new.env) == {"SITE_NAME": "Tea, Inc", "DATA_DIR": str(new.data)}
+    assert stat.S_IMODE(new.env.stat().st_mode) == 0o600
+
+
+@pytest.mark.long
+def test_existing_data_is_replaced_only_on_request_and_can_return(
+    source: Installation, tmp_path: Path
+) -> None:
+    source.variables["ENV_FILE"] = str(source.env)
+    source.env.write_text("SITE_NAME=Before\n")
+    source.succeed("backup", tmp_path / "backups")
+    source.env.write_text("SITE_NAME=After\n")
+    source.query(RENAME)
+
+    assert "pass --replace" in source.fail("restore", tmp_path / "backups")
+    assert ("later",) in source.query(NAMES)
+
+    output = source.succeed("restore", tmp_path / "backups", "--replace")
+    assert ("alice",) in source.query(NAMES)
+    assert source.env.read_text() == "SITE_NAME=After\n"
+    assert "other values for SITE_NAME" in output
+
+    [saved] = list_backups(source.data / "replaced")
+    source.succeed("restore", saved, "--replace")
+    assert ("later",) in source.query(NAMES)
+
+
+@pytest.mark.long
+def test_a_damaged_database_is_not_backed_up_but_replaced_and_kept(
+    source: Installation, tmp_path: Path
+) -> None:
+    source.succeed("backup", tmp_path / "backups")
+    for name in ("db.sqlite3", "search.sqlite3"):
+        (source.data / name).write_bytes(b"nonsense" * 1000)
+
+    assert "is damaged" in source.fail("backup", tmp_path / "backups", "--keep=1")
+    source.succeed("restore", tmp_path / "backups", "--replace")
+
+    assert ("alice",) in source.query(NAMES)
+    [kept] = source.data.glob("replaced-*/*/db.sqlite3")
+    assert kept.read_bytes().startswith(b"nonsense")
+
+
+@pytest.mark.long
+def test_a_newer_version_and_an_open_database_are_refused(
+    source: Installation, tmp_path: Path
+) -> None:
+    source.succeed("backup", tmp_path / "backups")
+    with closing(sqlite3.connect(source.data / "db.sqlite3")) as idle:
+        idle.execute(NAMES).fetchall()
+        assert "stop the site" in source.fail("restore", tmp_path / "backups", "--replace")
+
+    newer = {"vendor": "sqlite", "schema": "", "migrations": ["tweets.9999_moods"]}
+    change_manifest(list_backups(tmp_path / "backups")[0], databases={"default": newer})
+    assert "tweets.9999_moods" in source.fail("restore", tmp_path / "backups", "--replace")
+
+
+@pytest.mark.long
+def test_sessions_that_ended_after_the_backup_stay_ended(
+    source: Installation, tmp_path: Path
+) -> None:
+    with source.serve() as site:
+        login = {"email": "alice@example.com", "password": password_of("alice")}
+        stolen = site.do("", "POST", "/users/login", **login)
+        source.succeed("backup", tmp_path / "backups")
+        site.do("", "POST", "/users/logout", refresh=stolen["refresh"])
+        site.register("newcomer")
+        newcomers_token = site._tokens["newcomer"]
+        assert "is running" in source.fail("restore", tmp_path / "backups", "--replace")
+
+    source.succeed("restore", tmp_path / "backups", "--replace")
+
+    with source.serve() as site:
+        site._tokens |= {"thief": stolen["token"], "newcomer": newcomers_token}
+        wait_until(lambda: site.ask("thief", "GET", "/feed").status_code == 401)
+        assert site.ask("newcomer", "GET", "/feed").status_code == 401
+        assert site.ask("", "POST", "/users/refresh", refresh=stolen["refresh"]).status_code == 401
+        site.log_in("alice")
+        site.post("alice", "back again")
+
+
+@pytest.mark.long
+def test_a_bucket_gets_the_files_and_loses_none(
+    source: Installation, tmp_path: Path, s3: None, s3_endpoint: str
+) -> None:
+    bucket = {
+        "S3_BUCKET": default_storage.bucket_name,
+        "S3_ENDPOINT_URL": s3_endpoint,
+        "S3_REGION": "us-east-1",
+        **dict.fromkeys(("S3_ACCESS_KEY", "S3_SECRET_KEY"), "test"),
+    }
+    moved = Installation(tmp_path / "moved", **bucket)
+    source.succeed("backup", tmp_path / "of folder")
+    moved.succeed("restore", tmp_path / "of folder")
+    moved.succeed("backup", tmp_path / "of bucket")
+    newer = default_storage.save("files/1/1-newer.jpg", ContentFile(b"newer"))
+
+    output = moved.succeed("restore", tmp_path / "of bucket", "--replace")
+
+    assert "The backup has no media files" in output
+    assert all(map(default_storage.exists, [newer, *source.list_files()]))
