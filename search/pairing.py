@@ -8,7 +8,9 @@ from itertools import islice
 
 from django.conf import settings
 
+from common.batches import batched
 from grpc_services.clients import tweets
+from grpc_services.clients.calls import MAX_IDS
 from messaging.pairing.rules import SAMPLE, Mismatch, Sample, Site, is_evident
 from search.index import index
 
@@ -39,7 +41,7 @@ def adopt() -> None:
 
 def take_sample() -> Sample:
     ids = list(islice(index().iter_ids(), SAMPLE))
-    known = len(tweets.get_tweets(ids))
+    known = sum(len(tweets.get_tweets(batch)) for batch in batched(ids, MAX_IDS))
     return Sample(known, len(ids) - known)
 
 

@@ -23,8 +23,9 @@ def give_site_id() -> None:
 def require(parts: Collection[str]) -> None:
     """Raises `Mismatch` unless the databases and these parts belong to one site."""
     databases.require_one_site(list(connections))
-    for part in parts:
-        _REQUIREMENTS[part]()
+    for part, require_part in _REQUIREMENTS.items():
+        if part in parts:
+            require_part()
 
 
 def adopt_all() -> None:

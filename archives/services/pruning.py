@@ -65,7 +65,7 @@ def _delete_abandoned() -> None:
 def sample_files() -> Sample:
     """Counts the folders of jobs."""
     ids = files.list_job_ids()[:SAMPLE]
-    known = Job.objects.filter(id__in=ids).count()
+    known = sum(Job.objects.filter(id__in=batch).count() for batch in batched(ids, BATCH))
     return Sample(known, len(ids) - known)
 
 

@@ -98,5 +98,5 @@ def find_named(file_keys: Collection[str]) -> set[str]:
 
 def sample_files() -> Sample:
     keys = list(islice(files.iter_keys(files.FOLDER), SAMPLE))
-    known = len(find_named(keys))
+    known = sum(len(find_named(batch)) for batch in batched(keys, BATCH))
     return Sample(known, len(keys) - known)

@@ -34,8 +34,9 @@ def give_id(databases: Collection[str], *, began_empty: bool) -> None:
 def require_one_site(databases: Collection[str]) -> None:
     """Raises `Mismatch` unless they have the same id."""
     first, *others = databases
+    site_id = _get(first).id
     for using in others:
-        if _get(using).id != _get(first).id:
+        if _get(using).id != site_id:
             raise Mismatch(
                 f"{describe(using)} and {describe(first)} belong to different sites",
                 part="databases",

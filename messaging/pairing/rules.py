@@ -2,7 +2,9 @@
 
 from dataclasses import dataclass
 
-SAMPLE = 200  # files or documents that are looked up in the database
+# Files or documents that are looked up in the database. Far more than the demo has: listings are
+# ordered, so a small sample could hold nothing else.
+SAMPLE = 20_000
 
 REMEDY = (
     "check that the site's own variables are set (its .env, DATABASE_URL, {variables}), "
@@ -38,15 +40,10 @@ class Sample:
     def __str__(self) -> str:
         return f"{self.unknown} of {self.known + self.unknown}"
 
-    @property
-    def is_mostly_known(self) -> bool:
-        """True for an empty sample, too."""
-        return not self.unknown or self.known > self.unknown
-
 
 def is_evident(site: Site, sample: Sample) -> bool:
     """A database that began empty must know everything.
 
     Otherwise a development database could outnumber a small site's files by its demo data.
     """
-    return not sample.unknown if site.began_empty else sample.is_mostly_known
+    return not sample.unknown or (not site.began_empty and sample.known > sample.unknown)

@@ -24,7 +24,7 @@ log = logging.getLogger(__name__)
 
 KEY = "site-id"
 _MAX_BYTES = 64
-_PAUSE_SECONDS = 60.0
+_PAUSE_SECONDS = 600.0
 
 # The storage that `may_delete` last refused: its place, its id and the database's; and the time.
 _refused: tuple[tuple[str, str | None, str], float] | None = None

@@ -31,6 +31,7 @@ from tests.support.commands import run_each
 from tests.support.factories import TweetFactory
 from tests.support.jobs import make_export
 from tests.support.uploads import make_picture, stored_keys
+from tweets.models import Tweet
 from upkeep import pairing
 from upkeep.doctor.pairing import check_pairing
 
@@ -114,7 +115,7 @@ def test_no_command_deletes_another_sites_files(db: None, has_id: bool) -> None:
 def test_a_storage_is_adopted_on_purpose(alice: User) -> None:
     storage.adopt()
     picture, _ = make_picture(alice.id), save_stray()
-    use_another_database()
+    use_another_database(began_empty=False)
     assert not storage.may_delete()
 
     call_command("adopt", "storage")
@@ -199,6 +200,17 @@ def test_the_worker_adopts_an_index_without_an_id_and_a_rebuild_keeps_it(alice: 
     index().rebuild().finish()
 
     assert index().read_site_id() == databases.get_site("tweets").id
+
+
+def test_older_tweets_of_a_new_database_do_not_hide_another_sites_document(alice: User) -> None:
+    use_another_database()
+    own = Tweet.objects.bulk_create(Tweet(id=id, user_id=alice.id) for id in range(1, 400))
+    ids = [*(tweet.id for tweet in own), new_id()]
+    index().write(Document(id=id, user_id=1, content="a", created_at=timezone.now()) for id in ids)
+
+    for command in (["rebuild_search"], ["adopt", "index"]):
+        with pytest.raises(CommandError, match="no tweet for 1 of 400"):
+            call_command(*command)
 
 
 def test_the_worker_writes_no_tombstones_into_another_sites_index(db: None) -> None:

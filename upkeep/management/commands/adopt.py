@@ -5,6 +5,7 @@ from django.core.management.base import BaseCommand, CommandError
 
 from common.db import alias
 from messaging.pairing import databases, storage
+from messaging.pairing.rules import is_evident
 from search import pairing as index
 from upkeep.pairing import lacks_accounts
 
@@ -26,7 +27,7 @@ class Command(BaseCommand):
         parser.add_argument(
             "--force",
             action="store_true",
-            help="adopt it even if the database knows no more than half of its content",
+            help="adopt it even if it has content that the database does not know",
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
@@ -46,10 +47,11 @@ class Command(BaseCommand):
 
 def _refuse_unknown_content(parts: list[str]) -> None:
     """An operator who has the wrong database may follow the advice to adopt."""
-    if "storage" in parts and not (sample := storage.take_sample()).is_mostly_known:
+    site = databases.get_site("accounts")
+    if "storage" in parts and not is_evident(site, sample := storage.take_sample()):
         problem = f"{_database('media')} has no row for {sample} sampled files"
         raise _refusal(f"{problem} in {storage.describe()}")
-    if "index" in parts and not (sample := index.take_sample()).is_mostly_known:
+    if "index" in parts and not is_evident(site, sample := index.take_sample()):
         problem = f"the database has no tweet for {sample} sampled documents"
         raise _refusal(f"{problem} in {index.describe()}")
     if "databases" in parts and lacks_accounts():
@@ -58,7 +60,7 @@ def _refuse_unknown_content(parts: list[str]) -> None:
 
 def _refusal(problem: str) -> CommandError:
     return CommandError(
-        f"{problem}, so it is probably the wrong database: check the site's .env and "
+        f"{problem}, so it may be the wrong database: check the site's .env and "
         "DATABASE_URL, or pass --force if that content may be deleted"
     )
 
