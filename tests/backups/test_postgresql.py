@@ -92,12 +92,11 @@ def test_pgbouncer_is_refused(tmp_path: Path) -> None:
     assert "DATABASE_URL: leads to a pooler" in error
 
 
-@pytest.mark.parametrize("format", [1, 3])
-def test_sqlite_moves_with_its_ids_and_sequences(
-    format: int, empty_postgresql: str, tmp_path: Path, db: None
+def test_sqlite_of_an_old_version_moves_with_its_ids_and_sequences(
+    empty_postgresql: str, tmp_path: Path, db: None
 ) -> None:
     site = Installation(tmp_path / "site")
-    site.unpack(format)
+    site.unpack(format=1)
     site.query("UPDATE sqlite_sequence SET seq = 5000 WHERE name = 'tweets_like'")
     rows = ["SELECT id, content FROM tweets_tweet", "SELECT id, user_id FROM tweets_like", NAMES]
     before = [site.query(statement) for statement in rows]

@@ -1,6 +1,7 @@
 """`backup` and `restore` as processes, on SQLite."""
 
 import json
+import shutil
 import sqlite3
 import stat
 from contextlib import closing
@@ -52,6 +53,7 @@ def test_existing_data_is_replaced_only_on_request_and_can_return(
     source.succeed("backup", tmp_path / "backups")
     source.env.write_text("SITE_NAME=After\n")
     source.query(RENAME)
+    shutil.rmtree(source.media)  # the rows must be saved all the same
 
     assert "pass --replace" in source.fail("restore", tmp_path / "backups")
     assert ("later",) in source.query(NAMES)

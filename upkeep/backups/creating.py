@@ -28,7 +28,7 @@ from upkeep.backups.databases import (
     read_identity,
 )
 from upkeep.backups.manifest import Manifest
-from upkeep.backups.media_files import MediaCopy, Outdated
+from upkeep.backups.media_files import MediaCopy, Outdated, require_files
 from upkeep.backups.reporting import Report
 from upkeep.backups.writing import Writer
 
@@ -74,11 +74,13 @@ def _check_pairing(databases: Mapping[str, Database]) -> None:
         is_own = found in ids or (found is None and (None in ids or not storage.check()))
     except Mismatch:
         is_own = False
+    database = databases[settings.SERVICE_DATABASES["media"]]
     if not is_own:
-        database = databases[settings.SERVICE_DATABASES["media"]]
         raise CommandError(
             f"{storage.describe()} belongs to another site than {database.place}: {_WRONG_SETTINGS}"
         )
+    with database.snapshot() as snapshot:
+        require_files(snapshot)
 
 
 def check_folder(folder: Path) -> None:

@@ -49,6 +49,18 @@ def iter_keys(root: Path, folder: str) -> Iterator[str]:
                 yield key
 
 
+def require_files(snapshot: Snapshot) -> None:
+    """A folder with neither files nor the site's id is the wrong one, if rows name files."""
+    root = Path(settings.MEDIA_ROOT)
+    if not ((root / SITE_ID).exists() or any(iter_keys(root, FILES))) and any(
+        _iter_needed(snapshot)
+    ):
+        raise CommandError(
+            f"the database names media files, but {root} has none: "
+            "check MEDIA_DIR, and that its disk is mounted"
+        )
+
+
 class MediaCopy:
     """`earlier` is a folder with the same layout. Its equal files are linked, not copied."""
 
@@ -74,11 +86,6 @@ class MediaCopy:
             with live.snapshot() as now:
                 if needed not in _read_needed(now, "id = %s", needed.media_id)[0]:
                     raise Outdated
-            if not (self._root / SITE_ID).exists() and not any(iter_keys(self._root, FILES)):
-                raise CommandError(
-                    f"the database names media files, but {self._root} has none: "
-                    "check MEDIA_DIR, and that its disk is mounted"
-                )
             lost += not self._carry_over(needed)
         for key in iter_keys(self._root, ARCHIVES):
             self._copy(key)

@@ -9,8 +9,9 @@ from dataclasses import dataclass
 from functools import partial
 
 from django.core.management.base import CommandError, OutputWrapper
+from django.db import Error as DatabaseError
 
-from common.errors import one_line
+from common.errors import OUTAGES, Unavailable, one_line
 
 Advance = Callable[[int], object]
 
@@ -49,7 +50,7 @@ def describe_size(size: int) -> str:
 
 @contextmanager
 def explaining(consequence: str) -> Iterator[None]:
-    """Turns errors of disks and databases into one sentence, which ends with `consequence`."""
+    """Turns errors of disks and servers into one sentence, which ends with `consequence`."""
     try:
         yield
     except OSError as error:
@@ -62,6 +63,8 @@ def explaining(consequence: str) -> Iterator[None]:
         raise CommandError(f"{where}{error.strerror or error}{remedy}; {consequence}") from None
     except sqlite3.Error as error:
         raise CommandError(f"SQLite: {error}; {consequence}") from None
+    except (DatabaseError, Unavailable, *OUTAGES) as error:
+        raise CommandError(f"a server failed ({one_line(error)}); {consequence}") from None
     except Exception as error:
         driver = sys.modules.get("psycopg2")  # SQLite needs none
         if driver and isinstance(error, driver.Error):

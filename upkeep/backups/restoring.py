@@ -22,7 +22,6 @@ from django.conf import settings
 from django.core.management.base import CommandError
 from django.db import connections
 
-from common.errors import OUTAGES, Unavailable, one_line
 from upkeep import data_lock
 from upkeep.backups import creating, media_loading, recovering, targets
 from upkeep.backups.copying import replace_text
@@ -95,7 +94,7 @@ def _prepare(
         raise CommandError(existing.refusal)
     if existing.data and not request.replace:
         raise CommandError(f"{' and '.join(existing.data)}: pass --replace to replace this data")
-    saved = _save_old_data(request, report) if existing.has_accounts else ""
+    saved = _save_old_data(request, report) if existing.has_rows else ""
     return _Marker(
         places=_list_places(databases),
         old_name=f"replaced-{datetime.now(UTC):%Y-%m-%dT%H%M%SZ}",
@@ -188,8 +187,6 @@ def _finish(request: Request, marker: _Marker, report: Report, *, has_keys: bool
         report.warn("The sessions end despite --keep-sessions, because the site's keys differ.")
     try:
         recovering.recover(manifest, report, keep_sessions=request.keep_sessions and has_keys)
-    except (Unavailable, *OUTAGES) as error:
-        raise CommandError(f"a server failed ({one_line(error)}); {_AGAIN}") from None
     finally:
         connections.close_all()
     _retire_sqlite(marker, manifest, report)

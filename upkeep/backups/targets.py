@@ -30,7 +30,7 @@ _CONTENT = ("tweets_tweet", "media_media", "notifications_notification", "modera
 class Existing:
     data: list[str] = field(default_factory=list)  # a phrase for each part that has some
     refusal: str = ""  # of a part that even `--replace` leaves alone
-    has_accounts: bool = False
+    has_rows: bool = False
     is_same_site: bool = False
     site_id: str | None = None
 
@@ -118,12 +118,13 @@ def _examine(
             f"{min(foreign)}: name an empty database"
         )
     elif accounts := count_accounts(snapshot):
-        existing.has_accounts = True
+        existing.has_rows = True
         existing.data.append(f"{database.place} has {accounts:,} accounts")
     elif any(
         snapshot.query(f"SELECT 1 FROM {table} LIMIT 1")  # noqa: S608 our names
         for table in snapshot.tables.intersection(_CONTENT)
     ):
+        existing.has_rows = True
         existing.data.append(f"{database.place} is not empty")
     if database.alias == settings.SERVICE_DATABASES["accounts"]:
         identity = read_identity(snapshot)

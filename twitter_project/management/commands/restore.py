@@ -80,6 +80,8 @@ def _choose_and_verify(folder: Path, name: str | None, report: Report) -> tuple[
 
 def _restore(backup: Path, manifest: Manifest, options: dict[str, Any], report: Report) -> None:
     chosen = restored_settings.set_up(backup, manifest)
+    if chosen.new_text is not None:
+        report.say(f"There is no {chosen.file}, so the backup's is used. Variables override it.")
     from upkeep.backups import restoring  # needs the settings
 
     request = restoring.Request(
