@@ -204,7 +204,7 @@ def test_the_worker_adopts_an_index_without_an_id_and_a_rebuild_keeps_it(alice: 
 
 def test_older_tweets_of_a_new_database_do_not_hide_another_sites_document(alice: User) -> None:
     use_another_database()
-    own = Tweet.objects.bulk_create(Tweet(id=id, user_id=alice.id) for id in range(1, 400))
+    own = Tweet.objects.bulk_create(TweetFactory.build_batch(399, user_id=alice.id))
     ids = [*(tweet.id for tweet in own), new_id()]
     index().write(Document(id=id, user_id=1, content="a", created_at=timezone.now()) for id in ids)
 
