@@ -71,3 +71,4 @@ def test_it_serves_from_any_folder_with_its_data_in_the_users(tmp_path: Path) ->
     assert process.find_in_log("The data is in (.+)") == str(server.data)
     assert (server.data / "db.sqlite3").exists()
     assert not list(folder.iterdir())
+    assert list(tmp_path.glob("environment/lib/*/*/microblog/*/installing/files/Caddyfile"))

@@ -14,7 +14,7 @@ import pytest
 from django_otp.oath import totp
 
 from deploy.local.conditions import wait_until
-from tests.support.commands import ROOT
+from tests.support.commands import ROOT, run
 from tests.support.mail_server import MailServer
 from tests.support.one_server import OneServer, commit_all, one_server, read_commands
 from tests.support.pages_with_files import load_files
@@ -34,6 +34,22 @@ def test_ten_commands_install_a_site() -> None:
     assert len(INSTALL) <= 10
     assert not re.search(r"[;|&]", "".join(INSTALL))
     assert INIT.endswith("manage.py init")  # Restore counts on its place
+
+
+def test_init_writes_nothing_if_the_database_is_down(tmp_path: Path) -> None:
+    flags = "--domain localhost --email-url none --admin-username dora --admin-email a@example.com"
+    environment = {
+        "ENV_FILE": str(tmp_path / ".env"),
+        "DATA_DIR": str(tmp_path / "var"),
+        "DATABASE_URL": "postgres://127.0.0.1:1/microblog",
+        "REDIS_URL": "redis://127.0.0.1:1/0",
+        "DJANGO_SUPERUSER_PASSWORD": DORA["password"],
+    }
+
+    result = run("manage.py", "init", *flags.split(), environment=environment)
+
+    assert re.fullmatch(r"CommandError: DATABASE_URL: can't connect .+\n", result.stderr)
+    assert not list(tmp_path.iterdir())
 
 
 @LONG

@@ -97,6 +97,7 @@ class Command(BaseCommand):
         if "EMAIL_URL" in chosen:
             servers.check_mail_server()
 
+        file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)  # it may be the data folder
         if not new_files.create(file, text, mode=0o600):
             raise CommandError(f"{file} has been created meanwhile; run init again")
         self.stdout.write(f"Wrote {file}")
