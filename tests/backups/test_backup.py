@@ -127,7 +127,7 @@ def test_a_backup_that_lacks_a_file_fails_and_prunes_nothing(site: OwnSite) -> N
     site.back_up()
     (site.media / site.add_picture().file_key).unlink()
 
-    with pytest.raises(CommandError, match="has lost 1 media files"):
+    with pytest.raises(CommandError, match="has lost 1 media file,"):
         site.back_up("--keep=1")
 
     assert len(list_backups(site.backups)) == 2

@@ -29,7 +29,7 @@ from upkeep.backups.databases import (
 )
 from upkeep.backups.manifest import Manifest
 from upkeep.backups.media_files import MediaCopy, Outdated, require_files
-from upkeep.backups.reporting import Report
+from upkeep.backups.reporting import Report, describe_count
 from upkeep.backups.writing import Writer
 
 _TRIES = 10
@@ -96,9 +96,9 @@ def check_folder(folder: Path) -> None:
     is_left_over = accounts.vendor not in newest.vendors and accounts.vendor == "sqlite"
     if not newest.identity.is_same(identity) or is_left_over or (newest.accounts and not count):
         raise CommandError(
-            f"{folder} holds backups of another site ({newest.site_name}, {newest.accounts:,} "
-            f"accounts) than that in {accounts.place} ({count:,} accounts): {_WRONG_SETTINGS}, "
-            "or choose another folder"
+            f"{folder} holds backups of another site ({newest.site_name}, "
+            f"{describe_count(newest.accounts, 'account')}) than that in {accounts.place} "
+            f"({describe_count(count, 'account')}): {_WRONG_SETTINGS}, or choose another folder"
         )
 
 

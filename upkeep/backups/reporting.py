@@ -44,6 +44,10 @@ class Report:
             yield partial(bar.advance, bar.add_task(text, total=total))
 
 
+def describe_count(count: int, noun: str) -> str:
+    return f"{count:,} {noun}{'' if count == 1 else 's'}"
+
+
 def describe_size(size: int) -> str:
     return f"{size / 1e6:,.1f} MB"
 

@@ -15,6 +15,7 @@ from upkeep.backups import emptying, media_loading
 from upkeep.backups.creating import list_known_migrations
 from upkeep.backups.databases import Database, Snapshot, Unreadable, count_accounts, read_identity
 from upkeep.backups.manifest import Manifest
+from upkeep.backups.reporting import describe_count
 from upkeep.backups.sqlite import Sqlite
 
 # Each of our databases has one of these, unless it has only the tables that Django creates first.
@@ -119,7 +120,7 @@ def _examine(
         )
     elif accounts := count_accounts(snapshot):
         existing.has_rows = True
-        existing.data.append(f"{database.place} has {accounts:,} accounts")
+        existing.data.append(f"{database.place} has {describe_count(accounts, 'account')}")
     elif any(
         snapshot.query(f"SELECT 1 FROM {table} LIMIT 1")  # noqa: S608 our names
         for table in snapshot.tables.intersection(_CONTENT)

@@ -12,7 +12,7 @@ from upkeep.backups import creating
 from upkeep.backups import folder as folders
 from upkeep.backups.databases import Unreadable
 from upkeep.backups.manifest import MEDIA
-from upkeep.backups.reporting import Report, describe_size, explaining
+from upkeep.backups.reporting import Report, describe_count, describe_size, explaining
 from upkeep.program import PROGRAM
 
 _NOT_MADE = "no backup was made, and the earlier ones are unchanged"
@@ -59,7 +59,7 @@ class Command(BaseCommand):
         created = creating.create(folder, env_file.loaded(), previous and previous / MEDIA, report)
         manifest = created.manifest
         report.say(
-            f"Backed up {manifest.accounts:,} accounts to {created.path}: "
+            f"Backed up {describe_count(manifest.accounts, 'account')} to {created.path}: "
             f"{manifest.files:,} files with {describe_size(manifest.bytes)}, "
             f"of which {describe_size(created.new_bytes)} take new space."
         )
@@ -74,8 +74,9 @@ class Command(BaseCommand):
             )
         if manifest.lost_files:
             raise CommandError(
-                f"the site has lost {manifest.lost_files:,} media files, so this backup lacks them "
-                f"and no older one was deleted: check MEDIA_DIR, and run {PROGRAM} audit"
+                f"the site has lost {describe_count(manifest.lost_files, 'media file')}, "
+                "which this backup lacks, so no older one was deleted: "
+                f"check MEDIA_DIR, and run {PROGRAM} audit"
             )
         if keep:
             with explaining("the new backup is complete, but old ones were not deleted"):

@@ -7,7 +7,7 @@ from django.core.management.base import BaseCommand, CommandError
 from twitter_project import env_file, restored_settings
 from upkeep.backups import folder as folders
 from upkeep.backups.manifest import ENV, Damaged, Manifest, verify
-from upkeep.backups.reporting import Report, describe_size, explaining
+from upkeep.backups.reporting import Report, describe_count, describe_size, explaining
 
 _UNCHANGED = "nothing was changed"
 
@@ -104,8 +104,8 @@ def _restore(backup: Path, manifest: Manifest, options: dict[str, Any], report: 
 
 def _describe(manifest: Manifest) -> str:
     vendors = " and ".join(sorted(manifest.vendors))
-    lost = f", lacks {manifest.lost_files:,} media files" if manifest.lost_files else ""
+    lost = ", lacks some media files" if manifest.lost_files else ""
     return (
-        f"{manifest.site_name}, {manifest.accounts:,} accounts, {vendors}, "
+        f"{manifest.site_name}, {describe_count(manifest.accounts, 'account')}, {vendors}, "
         f"{describe_size(manifest.bytes)}{lost}"
     )
