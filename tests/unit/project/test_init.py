@@ -35,7 +35,7 @@ def given(**changes: str | None) -> Questions:
 
 
 def test_a_new_site_is_closed_and_has_only_the_secrets_that_it_needs() -> None:
-    chosen = variables.ask(given())
+    chosen, encoded = variables.ask(given()), "a%2Fb%40c%20%24d"
 
     secrets = [chosen.pop(name) for name in ("SECRET_KEY", "JWT_SIGNING_KEY", "JWT_VERIFYING_KEY")]
     assert set(secrets).isdisjoint(variables.ask(given()).values())
@@ -45,7 +45,7 @@ def test_a_new_site_is_closed_and_has_only_the_secrets_that_it_needs() -> None:
         "ALLOWED_HOSTS": "example.com",
         "SITE_NAME": "example.com",
         "REGISTRATION": "closed",
-        "EMAIL_URL": "smtp+tls://dora%40example.com:a%2Fb%40c%20%24d@mail.example.com",
+        "EMAIL_URL": f"smtp+tls://dora%40example.com:{encoded}@mail.example.com",
         "EMAIL_FROM": "microblog@example.com",
         "NUM_PROXIES": "1",
         "PROXY_HEADERS": "forwarded",
