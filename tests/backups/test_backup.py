@@ -12,9 +12,10 @@ from types import SimpleNamespace
 import pytest
 from django.core.management import CommandError, call_command
 from django.db import connection
+from django.utils import timezone
 from pytest_django import Settings
 
-from media.models import Media
+from media.models import Media, State
 from tests.backups.conftest import OwnSite
 from tests.backups.installations import list_backups, read_manifest
 from upkeep.backups import folder as folders
@@ -110,6 +111,31 @@ def test_a_new_file_that_is_deleted_directly_after_the_snapshot_causes_another_s
 
     assert list_named_files(backup) == set(lost.storage_keys)
     assert read_manifest(backup)["lost_files"] == 0
+
+
+def test_a_file_that_was_half_written_at_first_is_copied_again(site: OwnSite) -> None:
+    key, lost = site.add_picture().file_key, site.add_picture().file_key
+    site.back_up()
+    (site.media / lost).unlink()  # its warning comes after the first copy
+    (site.media / key).write_bytes(b"pic")
+
+    backup = site.back_up(
+        at_step=lambda line: "is missing" in line and (site.media / key).write_bytes(b"picture")
+    )
+
+    assert (backup / "media" / key).read_bytes() == b"picture"
+    call_command("restore", backup, "--check", verbosity=0)
+
+
+def test_of_the_uploads_only_a_waiting_video_is_copied(site: OwnSite) -> None:
+    (site.media / "uploads").mkdir()
+    for name in ("video", "photo with its place"):
+        (site.media / "uploads" / name).write_bytes(b"picture")
+    Media.objects.filter(id=site.add_picture().id).update(
+        state=State.PROCESSING, upload_key="uploads/video", due_at=timezone.now()
+    )
+
+    assert [file.name for file in site.back_up().glob("media/uploads/*")] == ["video"]
 
 
 def test_a_file_that_the_site_has_lost_stays_in_the_backups(site: OwnSite) -> None:
