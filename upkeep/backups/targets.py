@@ -83,7 +83,8 @@ def _check_layout(databases: Mapping[str, Database], manifest: Manifest) -> None
         " and ".join(
             f"{service.upper()}_DATABASE_URL"
             for service, used in manifest.services.items()
-            if used == alias and manifest.services.get(settings.SERVICE_HOSTS.get(service)) != alias
+            if used == alias
+            and manifest.services.get(settings.SERVICE_HOSTS.get(service, "")) != alias
         )
         for alias in manifest.databases.keys() - {"default"}
     ]
