@@ -11,4 +11,4 @@ class ApiCors(CorsMiddleware):
     def is_enabled(self, request: HttpRequest) -> bool:
         """The pages and the admin use cookies, so other origins must never read them."""
         match = is_valid_path(request.path_info)
-        return bool(match) and issubclass(getattr(match.func, "cls", object), APIView)
+        return issubclass(getattr(match.func, "cls", object), APIView) if match else False

@@ -36,7 +36,7 @@ def forbidden(
 
 def too_large(request: HttpRequest, json: HttpResponse) -> HttpResponseBase:
     """For a body or a query that was not read."""
-    request.POST = request.GET = QueryDict()  # type: ignore[assignment]
+    request.POST = request.GET = QueryDict()
     error = errors.Malformed("that was too long to send: go back and shorten it")
     response = _answer(request, json, error)
     response.status_code = json.status_code

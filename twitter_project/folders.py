@@ -10,8 +10,9 @@ BASE_DIR = Path(__file__).resolve().parent.parent
 IS_CHECKOUT = (BASE_DIR / "manage.py").exists()
 
 
-def find_data_folder() -> Path:
-    if named := os.environ.get("DATA_DIR"):
+def find_data_folder(named: str | None = None) -> Path:
+    """`named` is the value of DATA_DIR, if the caller has read it."""
+    if named := named or os.environ.get("DATA_DIR"):
         return Path(named)
     if IS_CHECKOUT:
         return BASE_DIR / "var"

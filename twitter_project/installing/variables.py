@@ -3,14 +3,15 @@
 import re
 from collections.abc import Mapping
 from pathlib import Path
-from urllib.parse import quote, urlsplit
+from urllib.parse import quote, unquote, urlsplit
 
 from django.core.exceptions import ImproperlyConfigured
 
+from common.mail_checks import check_login, check_sender
 from twitter_project import env_file, folders
 from twitter_project.installing.questions import Questions
 from twitter_project.settings import local_keys
-from twitter_project.settings.mail_checks import check_email_url, check_sender
+from twitter_project.settings.addresses import SMTP_PORTS, check_url
 
 PRODUCTION = "twitter_project.settings.prod"
 NO_MAIL = "none"
@@ -94,7 +95,7 @@ def _refuse_password(flag: str, url: str, remedy: str) -> None:
 def _ask_for_mail(questions: Questions, domain: str) -> dict[str, str]:
     if questions.find_flag("--email-url") is None and questions.environment.get("EMAIL_URL"):
         url = questions.environment["EMAIL_URL"]
-        check_email_url("EMAIL_URL", url)
+        _check_email_url("EMAIL_URL", url)
     else:
         question = f"Mail server, such as smtp+tls://USER@mail.example.com, or {NO_MAIL}"
         url = questions.ask("--email-url", question, _check_mail_server)
@@ -108,7 +109,7 @@ def _ask_for_mail(questions: Questions, domain: str) -> dict[str, str]:
 def _check_mail_server(name: str, url: str) -> str:
     if url != NO_MAIL:
         _refuse_password(name, url, "leave it out, and init asks for it")
-        check_email_url(name, url)
+        _check_email_url(name, url)
     return url
 
 
@@ -122,10 +123,15 @@ def _add_password(questions: Questions, url: str) -> str:
         return parts._replace(netloc=f"{user}:{quote(password, safe='')}@{host}").geturl()
 
     def check(name: str, password: str) -> str:
-        check_email_url(name, join(password))
+        _check_email_url(name, join(password))
         return password
 
     return join(questions.ask_password("EMAIL_PASSWORD", "Password on the mail server", check))
+
+
+def _check_email_url(name: str, url: str) -> None:
+    parts = check_url(name, url, SMTP_PORTS)
+    check_login(name, unquote(parts.username or ""), unquote(parts.password or ""))
 
 
 def _check_sender(name: str, value: str) -> str:

@@ -10,6 +10,7 @@ from urllib.parse import SplitResult, urlsplit
 
 from django.core.exceptions import ImproperlyConfigured
 
+SMTP_PORTS = {"smtp": 25, "smtp+tls": 587, "smtps": 465}  # the default of each scheme
 _PORTS = range(1, 65_536)
 _ENCODE = "percent-encode user and password"
 _TARGET = re.compile(r"((dns|ipv4|ipv6):(//[^/,]*/)?)?(?P<addresses>.+)")

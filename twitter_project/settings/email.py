@@ -2,9 +2,8 @@
 
 from urllib.parse import unquote
 
-from .addresses import check_url
+from .addresses import SMTP_PORTS, check_url
 from .environment import env
-from .mail_checks import DEFAULT_PORTS
 
 # The sender. Without one the site sends no e-mail, and a forgotten password is lost.
 DEFAULT_FROM_EMAIL: str = env.str("EMAIL_FROM", "microblog@localhost")
@@ -12,10 +11,10 @@ EMAIL_URL: str | None = env.str("EMAIL_URL", "") or None
 EMAIL_TIMEOUT = 10  # seconds
 EMAIL_CONFIRMATION_SECONDS = 600  # for the response to a mail's text: RFC 5321, 4.5.3.2.6
 if EMAIL_URL:
-    _parts = check_url("EMAIL_URL", EMAIL_URL, DEFAULT_PORTS)
+    _parts = check_url("EMAIL_URL", EMAIL_URL, SMTP_PORTS)
     EMAIL_BACKEND = "common.smtp.EmailBackend"
     EMAIL_HOST = _parts.hostname
-    EMAIL_PORT: int = _parts.port or DEFAULT_PORTS[_parts.scheme]
+    EMAIL_PORT: int = _parts.port or SMTP_PORTS[_parts.scheme]
     EMAIL_HOST_USER = unquote(_parts.username or "")
     EMAIL_HOST_PASSWORD = unquote(_parts.password or "")
     EMAIL_USE_TLS, EMAIL_USE_SSL = _parts.scheme == "smtp+tls", _parts.scheme == "smtps"

@@ -12,7 +12,7 @@ from . import tls
 env = Env()
 
 BASE_DIR = folders.BASE_DIR
-DATA_DIR = folders.find_data_folder()
+DATA_DIR = folders.find_data_folder(env.str("DATA_DIR", ""))
 
 # These services have no processes of their own. Each runs in its host's web processes, gRPC
 # servers and workers, and by default in its host's database.

@@ -20,10 +20,9 @@ REGISTRATION: str = env.str(
 )
 ALLOWED_HOSTS = env.list("ALLOWED_HOSTS", ["localhost", "127.0.0.1", "[::1]"])
 # Pages on these origins may call the API: see twitter_project/cors.py.
+_origins: list[str] = env.list("CORS_ALLOWED_ORIGINS", [])
 CORS_ALLOWED_ORIGINS = [
-    read_origin("CORS_ALLOWED_ORIGINS", origin)
-    for origin in env.list("CORS_ALLOWED_ORIGINS", [])
-    if origin.strip()
+    read_origin("CORS_ALLOWED_ORIGINS", origin) for origin in _origins if origin.strip()
 ]
 CORS_ALLOW_HEADERS = [
     *("authorization", "content-type", "idempotency-key", "if-none-match", "if-range"),

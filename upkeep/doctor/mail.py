@@ -13,8 +13,8 @@ from accounts import mail_delivery, mails
 from accounts.models import QueuedMail, ResetRequest
 from common.addresses import is_loopback
 from common.errors import one_line
+from common.mail_checks import check_login, check_sender
 from common.smtp import EmailBackend
-from twitter_project.settings.mail_checks import check_login, check_sender
 from upkeep.doctor.findings import Finding
 
 _LATE_MINUTES = 15
@@ -40,7 +40,7 @@ def check_mail() -> Iterator[Finding]:
 
 def _check_server(sender: str) -> Iterator[Finding]:
     """Goes through a delivery up to the recipient, and so sends nothing."""
-    host = settings.EMAIL_HOST
+    host = str(settings.EMAIL_HOST)
     server = f"[{host}]:{settings.EMAIL_PORT}" if ":" in host else f"{host}:{settings.EMAIL_PORT}"
     backend = EmailBackend()
     try:

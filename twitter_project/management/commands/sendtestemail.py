@@ -5,7 +5,7 @@ from django.core.management.base import CommandError
 from django.core.management.commands import sendtestemail
 
 from common.errors import one_line
-from twitter_project.settings.mail_checks import check_login, check_sender
+from common.mail_checks import check_login, check_sender
 from upkeep.program import PROGRAM
 
 

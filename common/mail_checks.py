@@ -1,21 +1,10 @@
-"""Checks EMAIL_URL and EMAIL_FROM. The module needs no settings, so that `init` can use it.
+"""Checks the sender and the log-in for the mail server. The module needs no settings.
 
 A site starts with a wrong sender or password, and keeps its mails until they are corrected.
 """
 
-from urllib.parse import SplitResult, unquote
-
 from django.core.exceptions import ImproperlyConfigured
-
-from .addresses import check_url
-
-DEFAULT_PORTS = {"smtp": 25, "smtp+tls": 587, "smtps": 465}
-
-
-def check_email_url(name: str, url: str) -> SplitResult:
-    parts = check_url(name, url, DEFAULT_PORTS)
-    check_login(name, unquote(parts.username or ""), unquote(parts.password or ""))
-    return parts
+from django.core.mail.message import sanitize_address
 
 
 def check_login(name: str, user: str, password: str) -> None:
@@ -28,8 +17,6 @@ def check_login(name: str, user: str, password: str) -> None:
 
 def check_sender(name: str, sender: str) -> str:
     """Returns the bare e-mail address."""
-    from django.core.mail.message import sanitize_address
-
     try:
         address = sanitize_address(sender, "utf-8").rpartition("<")[2].removesuffix(">")
     except ValueError:
