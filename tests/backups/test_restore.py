@@ -111,6 +111,10 @@ def test_sessions_that_ended_after_the_backup_stay_ended(
         newcomers_token = site._tokens["newcomer"]
         assert "is running" in source.fail("restore", tmp_path / "backups", "--replace")
 
+    # An upgrade has failed meanwhile, which the restore undoes, too.
+    source.query(
+        "INSERT INTO django_migrations VALUES (9999, 'tweets', '9999_moods', '2030-01-01')"
+    )
     source.succeed("restore", tmp_path / "backups", "--replace")
 
     with source.serve() as site:
