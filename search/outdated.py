@@ -42,6 +42,9 @@ def rewrite_outdated() -> None:
         return
     try:
         pairing.require()  # documents without a tweet get tombstones
+        if index().read_site_id() is None:  # no index yet: it gets the id right after its creation
+            cache.delete(_KEY)
+            return
         _rewrite_documents()
         _compare_new_tweets()
     except Mismatch as mismatch:

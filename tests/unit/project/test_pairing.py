@@ -194,6 +194,7 @@ def test_no_command_empties_another_sites_index(
 
 @pytest.mark.embedded
 def test_the_worker_adopts_an_index_without_an_id_and_a_rebuild_keeps_it(alice: User) -> None:
+    outdated.rewrite_outdated()  # Elasticsearch has no index yet
     write_document(TweetFactory.create(user_id=alice.id).id)
 
     outdated.rewrite_outdated()
