@@ -14,7 +14,7 @@ from django.db.models import QuerySet
 
 from common import embedded_parts
 from common.backoff import waits
-from common.db import atomic, on_commit
+from common.db import atomic, execute, on_commit
 from common.errors import OUTAGES, Unavailable
 from messaging import loop_health
 from messaging.broker import Message, dead_queue
@@ -22,6 +22,7 @@ from messaging.models import QueuedMessage
 from messaging.worker import Delivery, Worker, workers
 
 _TIMER_SECONDS = 1.0
+_ANY_MESSAGE = "SELECT 1 FROM messaging_queuedmessage WHERE queue = %s ORDER BY id LIMIT 1"
 
 log = logging.getLogger(__name__)
 
@@ -79,7 +80,7 @@ class InProcessBroker:
             try:
                 close_old_connections()
                 seen = self._arrivals
-                if not self.run_once(worker):
+                if not (self._has_messages(worker.queue) and self.run_once(worker)):
                     with self._arrived:
                         self._arrived.wait_for(partial(self._has_arrivals, seen), _TIMER_SECONDS)
                 loop_health.mark(worker.queue, up=True)
@@ -122,6 +123,10 @@ class InProcessBroker:
 
     def _queue(self, queue: str) -> QuerySet[QueuedMessage]:
         return QueuedMessage.objects.filter(queue=queue)
+
+    def _has_messages(self, queue: str) -> bool:
+        """Each consumer asks after every event and every second, so this avoids the ORM's cost."""
+        return bool(execute("messaging", _ANY_MESSAGE, [queue]))
 
     def _has_arrivals(self, seen: int) -> bool:
         return self._arrivals != seen
