@@ -10,7 +10,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from deploy.local.errors import DeployError
-from deploy.services import elasticsearch_build, packages, programs, unpacking
+from deploy.services import elasticsearch_build, packages, programs, seaweedfs, unpacking
 
 # On the disk of a minimal Debian 12. A system that has some of the dependencies needs less.
 _MEGABYTES = {
@@ -24,6 +24,7 @@ _MEGABYTES = {
     "caddy": 40,
     "nginx": 10,
     "systemd": 30,
+    "seaweedfs": 200,
     "pgbouncer": 10,
     "promtool": 100,
     "chromium": 540,
@@ -48,6 +49,8 @@ def can_have(name: str) -> bool:
         return True
     if name == "elasticsearch":
         return all(map(can_have, elasticsearch_build.TOOLS))
+    if name == "weed":
+        return seaweedfs.find_installer() is not None
     return name in programs.DOWNLOAD_OF and packages.is_offered(programs.DOWNLOAD_OF[name])
 
 
@@ -77,7 +80,10 @@ def install(names: Sequence[str], other_steps: Iterable[Step] = ()) -> dict[str,
 
 def _plan(names: Sequence[str], apt: packages.Apt) -> list[Step]:
     def download(name: str) -> None:
-        unpacking.unpack(name, apt.fetch(name))
+        if name == "seaweedfs":
+            seaweedfs.download()
+        else:
+            unpacking.unpack(name, apt.fetch(name))
 
     missing = [name for name in names if programs.find(name) is None and can_have(name)]
     builds = []

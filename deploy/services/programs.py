@@ -33,6 +33,7 @@ DOWNLOADS = {
     "caddy": ("caddy",),
     "nginx": ("nginx",),
     "systemd": ("systemd-analyze",),
+    "seaweedfs": ("weed",),
     "pgbouncer": ("pgbouncer",),
     "promtool": ("promtool",),
     "chromium": ("chromium",),
@@ -70,6 +71,8 @@ def describe_missing(name: str) -> str:
         return f"chromium is missing: run {playwright}, or on Debian {command}"
     if name == "elasticsearch":
         return f"elasticsearch is missing: {command} builds it with a JDK and Maven"
+    if name == "weed":
+        return f"weed is missing: put SeaweedFS on PATH, or install micromamba and run {command}"
     download = f", or on Debian and Ubuntu run {command}" if name in DOWNLOAD_OF else ""
     if name == "fonts":
         return f"the fonts DejaVu and Noto Color Emoji are missing: install them{download}"

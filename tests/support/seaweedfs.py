@@ -1,7 +1,6 @@
-"""A real S3 server on loopback. SeaweedFS is optional, because Debian has no package of it."""
+"""A real S3 server on loopback."""
 
 import json
-import shutil
 import subprocess
 from collections.abc import Iterator
 from contextlib import suppress
@@ -11,6 +10,7 @@ import pytest
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
+from tests.support.programs import need
 
 ADMIN = "admin"
 UNLISTING = "unlisting"  # may read and write, but not list
@@ -21,9 +21,7 @@ _SECRET = "secret of the tests"
 @pytest.fixture(scope="module")
 def seaweedfs(tmp_path_factory: pytest.TempPathFactory) -> Iterator[int]:
     """The port of its S3 API."""
-    program = shutil.which("weed")
-    if program is None:
-        pytest.skip("weed is not on PATH: install the package seaweedfs from conda-forge")
+    program = need("weed")
     folder = tmp_path_factory.mktemp("seaweedfs")
     identities = [
         {"name": key, "credentials": [{"accessKey": key, "secretKey": _SECRET}], "actions": actions}
