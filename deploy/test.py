@@ -1,4 +1,4 @@
-"""`make test`: runs the tests on the real servers and on embedded backends.
+"""`make test`: runs the tests on the real servers, and then on embedded backends.
 
 Starts the four servers unless they are running, and stops the servers that it started, even after a
 failure or an interrupt. Where the servers can't be had, it runs the tests that need none.
@@ -9,16 +9,11 @@ import os
 import signal
 import subprocess
 import sys
-from collections.abc import Iterator, Sequence
-from contextlib import ExitStack, contextmanager, suppress
-from dataclasses import dataclass
-from functools import cache
+from collections.abc import Sequence
+from contextlib import ExitStack, suppress
 from pathlib import Path
-from shutil import get_terminal_size
 from tempfile import TemporaryDirectory
-from typing import BinaryIO
 
-from deploy.local.cores import count_cores
 from deploy.local.errors import DeployError, ServersUnavailable
 from deploy.local.interrupts import Interrupted, raise_on_interrupts
 from deploy.results import Results, summarise
@@ -40,7 +35,7 @@ def main() -> int:
         with ExitStack() as stack:
             problem = None if arguments.no_services else _start_servers(stack, arguments.full)
             runs = plan(is_full=arguments.full, has_servers=problem is None)
-            results = test(runs, at_once=not arguments.full, has_coverage=arguments.coverage)
+            results = test(runs, has_coverage=arguments.coverage)
     except Interrupted as error:
         return error.exit_status
     except (DeployError, OSError) as error:
@@ -83,92 +78,53 @@ def _start_servers(stack: ExitStack, is_full: bool) -> str | None:
 
 
 def plan(*, is_full: bool, has_servers: bool) -> dict[str, list[str]]:
-    """The arguments of each run of pytest."""
+    """The arguments of each run of pytest. The runs follow each other, and each uses all cores."""
     full = ["--full"] if is_full else []
-    real = ["--ds", "settings.test", *full, *_ignore("boundaries", "released")]
     embedded = ["--ds", "settings.test_embedded", *full]
     if not has_servers:
         return {EMBEDDED: embedded}
-    if is_full:
-        return {REAL: real, EMBEDDED: embedded}
-    # The short runs share the cores. The one on the real servers has three fifths of the work.
-    cores = count_cores()
-    real += [*_ignore("browser", "chaos"), f"--maxprocesses={cores + 1}"]
-    embedded += [*_ignore("chaos", "e2e", "integration", "stack"), "-m", "embedded or demo"]
-    return {REAL: real, EMBEDDED: [*embedded, f"--maxprocesses={cores // 2 + 1}"]}
+    real = ["--ds", "settings.test", *full, *_ignore("boundaries", "released")]
+    if not is_full:
+        real += _ignore("browser", "chaos")
+        embedded += [*_ignore("chaos", "e2e", "integration", "stack"), "-m", "embedded or demo"]
+    return {REAL: real, EMBEDDED: embedded}
 
 
 def _ignore(*folders: str) -> list[str]:
-    """A run takes no test from these folders, and each worker would import them."""
+    """For folders from which a run takes no test. Each worker would import them."""
     return [f"--ignore=tests/{folder}" for folder in folders]
 
 
-def test(runs: dict[str, list[str]], *, at_once: bool, has_coverage: bool) -> dict[str, Results]:
-    """Runs that start at once fill each other's waits. Their outputs still follow each other."""
+def test(runs: dict[str, list[str]], *, has_coverage: bool) -> dict[str, Results]:
     results = {}
-    with TemporaryDirectory() as temporary, ExitStack() as stack:
-        folders = {name: Path(temporary, str(number)) for number, name in enumerate(runs)}
-
-        @cache
-        def start(name: str) -> Child:
-            folder = folders[name]
-            folder.mkdir()
-            command, environment = [*PYTEST, *runs[name], f"--results={folder}/results.json"], {}
+    with TemporaryDirectory() as folder:
+        for number, (name, arguments) in enumerate(runs.items()):
+            print(f"\nTests {name}: pytest {' '.join(arguments)}", flush=True)
+            file = Path(folder, f"results-{number}.json")
+            command, environment = [*PYTEST, *arguments, f"--results={file}"], {}
             if has_coverage:
                 command += ["--cov", "--cov-report="]
-                environment["COVERAGE_FILE"] = f"{temporary}/.coverage.{folder.name}"
-            return stack.enter_context(running(command, folder / "output", **environment))
-
-        for name in runs if at_once else ():
-            start(name)
-        for name, arguments in runs.items():
-            print(f"\nTests {name}: pytest {' '.join(arguments)}", flush=True)
-            status = start(name).follow()
-            results[name] = Results.read(folders[name] / "results.json", status=status)
+                environment["COVERAGE_FILE"] = f"{folder}/.coverage.{number}"
+            results[name] = Results.read(file, status=run(command, **environment))
         if has_coverage:
-            for words in (["combine", "--quiet", temporary], ["report"]):
-                subprocess.run([*COVERAGE, *words], cwd=ROOT, check=False)
+            run([*COVERAGE, "combine", "--quiet", folder])
+            run([*COVERAGE, "report"])
     return results
 
 
-@dataclass(frozen=True)
-class Child:
-    process: "subprocess.Popen[bytes]"
-    output: BinaryIO
-
-    def follow(self) -> int:
-        """Prints its output from the beginning until it ends. Returns its exit status."""
-        while True:
-            with suppress(subprocess.TimeoutExpired):
-                self.process.wait(0.5)
-            status = self.process.returncode
-            sys.stdout.buffer.write(self.output.read())
-            sys.stdout.buffer.flush()
-            if status is not None:
-                return status
-
-
-@contextmanager
-def running(command: Sequence[str], log: Path, **environment: str) -> Iterator[Child]:
+def run(command: Sequence[str], **environment: str) -> int:
     """Runs the command in its own session, so that an interrupt reaches it once, from here."""
     # Tests start hundreds of processes. Without byte code each would compile the project again.
     environment = {**os.environ, "PYTHONDONTWRITEBYTECODE": "", **environment}
-    if sys.stdout.isatty():
-        environment = {"PY_COLORS": "1", "COLUMNS": str(get_terminal_size().columns), **environment}
-    with log.open("wb") as file:
-        process = subprocess.Popen(
-            command, cwd=ROOT, env=environment, stdout=file, stderr=file, start_new_session=True
-        )
-    with log.open("rb") as output:
-        child = Child(process, output)
-        try:
-            yield child
-        finally:
-            while process.poll() is None:
-                with suppress(Interrupted, OSError):  # the next interrupt is passed on, too
-                    os.killpg(process.pid, signal.SIGINT)
-                    process.wait()
-                    child.follow()
+    process = subprocess.Popen(command, cwd=ROOT, env=environment, start_new_session=True)
+    try:
+        return process.wait()
+    except Interrupted:
+        while process.poll() is None:
+            with suppress(Interrupted, ProcessLookupError):  # the next interrupt is passed on, too
+                os.killpg(process.pid, signal.SIGINT)
+                process.wait()
+        raise
 
 
 if __name__ == "__main__":

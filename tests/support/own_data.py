@@ -15,7 +15,6 @@ import pytest
 from django.conf import settings
 
 from deploy.local import claims
-from deploy.local.cores import count_cores
 from deploy.local.errors import DeployError
 from deploy.local.readiness import find_server_problem
 
@@ -34,7 +33,8 @@ def pytest_xdist_auto_num_workers() -> int | None:
     """More than there are cores, because tests wait for deadlines, and for real servers."""
     if "PYTEST_XDIST_AUTO_NUM_WORKERS" in os.environ:  # noqa: TID251 pytest-xdist reads it
         return None
-    return min(count_cores() + (2 if settings.RABBITMQ_URL else 1), _count_possible_workers())
+    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
+    return min((cores or 1) + (2 if settings.RABBITMQ_URL else 1), _count_possible_workers())
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:
