@@ -24,6 +24,6 @@ def check_sender(name: str, sender: str) -> str:
     if "@" not in address:
         raise ImproperlyConfigured(
             f"{name}: must be an e-mail address such as tea@example.com or Tea <tea@example.com>; "
-            'put a name with a comma in double quotes: "Tea, Inc" <tea@example.com>'
+            f"quote a name with a comma: {name}='\"Tea, Inc\" <tea@example.com>'"
         )
     return address

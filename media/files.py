@@ -65,6 +65,15 @@ def exists(key: str) -> bool:
         return default_storage.exists(key)
 
 
+def find_size(key: str) -> int | None:
+    """None if there is no such file."""
+    with reaching_storage():
+        try:
+            return default_storage.size(key)
+        except FileNotFoundError:
+            return None
+
+
 def is_older(key: str, age: timedelta) -> bool:
     try:
         with reaching_storage():

@@ -4,16 +4,17 @@ import os
 import sys
 from collections.abc import Sequence
 from importlib.metadata import version
+from pathlib import Path
 
 import django
 from django.apps import apps
 from django.core.exceptions import ImproperlyConfigured
-from django.core.management import execute_from_command_line, load_command_class
+from django.core.management import CommandError, execute_from_command_line, load_command_class
 from django.db import DatabaseError
 from environs import EnvError
 
 from common.errors import OUTAGES, ServiceError, one_line
-from twitter_project import env_file
+from twitter_project import env_file, folders
 from upkeep.program import INSTALLED, PROGRAM
 
 _SETTINGS = env_file.SETTINGS
@@ -54,8 +55,24 @@ def _execute(arguments: list[str]) -> None:
         return
     if command == "test":
         os.environ["ENV_FILE"] = ""
+    has_settings = _SETTINGS in os.environ
     _choose_settings(may_lack_file=False)
+    if (file := env_file.loaded()) and not has_settings:
+        _protect_site(file, command)
     execute_from_command_line(arguments)
+
+
+def _protect_site(file: Path, command: str | None) -> None:
+    """For a command that reaches a real site only because it was run in that site's folder."""
+    try:
+        folders.refuse_root(file)
+    except CommandError as error:
+        sys.exit(str(error))
+    if command == "seed_demo" and os.environ[_SETTINGS].endswith(".prod"):
+        sys.exit(
+            f"{file} is that of a real site, and the demo's passwords are public: "
+            f"to add the demo there anyway, set {_SETTINGS} in your shell"
+        )
 
 
 def _choose_settings(*, may_lack_file: bool = True) -> None:

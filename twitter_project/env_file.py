@@ -49,7 +49,8 @@ def load(*, may_be_missing: bool = False) -> None:
         raise _explain_unreadable(file, error) from None
     if not named and not re.search(rf"^\s*(export\s+)?{SETTINGS}\s*=", text, re.MULTILINE):
         return
-    for name, value in read(file).items():
+    # A service has its variables already, perhaps from a line that only systemd can read.
+    for name, value in read(file, skip_malformed=SETTINGS in os.environ).items():
         os.environ.setdefault(name, value)
     _loaded = file
 
@@ -59,15 +60,17 @@ def loaded() -> Path | None:
     return _loaded
 
 
-def read(file: Path) -> dict[str, str]:
+def read(file: Path, *, skip_malformed: bool = False) -> dict[str, str]:
     """The file's variables. As in systemd, a `$` in a value is an ordinary character."""
     with file.open(encoding="utf-8-sig") as stream:
         lines = list(parse_stream(stream))
     for line in lines:
-        if line.error or (line.key and line.value is None):
+        if not skip_malformed and (line.error or (line.key and line.value is None)):
             text = line.original.string  # begins with the blank lines before it
             number = line.original.line + text[: -len(text.lstrip())].count("\n")
-            raise ImproperlyConfigured(f"{file}: line {number} must have the form NAME=value")
+            raise ImproperlyConfigured(
+                f"{file}: line {number} must have the form NAME=value or NAME='value'"
+            )
     return {line.key: line.value for line in lines if line.key and line.value is not None}
 
 
@@ -92,5 +95,7 @@ def _explain_unreadable(file: Path, error: OSError | UnicodeError) -> Improperly
     if isinstance(error, UnicodeError):
         return ImproperlyConfigured(f"{file}: is not in UTF-8; save it in that encoding")
     if isinstance(error, PermissionError):
-        return ImproperlyConfigured(f"can't read {file}: run this command as the file's owner")
+        return ImproperlyConfigured(
+            f"can't read {file}: run this command as the site's user, who must own that file"
+        )
     return ImproperlyConfigured(f"ENV_FILE: can't read {file} ({error.strerror})")

@@ -3,6 +3,7 @@
 
 import os
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -14,6 +15,7 @@ from upkeep.backups.manifest import ENV, Manifest
 
 _PRODUCTION = "twitter_project.settings.prod"
 _ALL_SERVICES = "accounts,tweets,feed,search,notifications,media,live,web"
+_SHARED = ("REDIS_URL", "RABBITMQ_URL", "ELASTICSEARCH_URL", "MEDIA_DIR", "S3_BUCKET")
 # The variables that say where the data is.
 _PLACES = re.compile(
     r"(\w+_)?DATABASE_URL|(REDIS|RABBITMQ|ELASTICSEARCH)_URL|ELASTICSEARCH_INDEX|S3_\w+"
@@ -31,7 +33,7 @@ class Chosen:
 def set_up(backup: Path, manifest: Manifest) -> Chosen:
     """Loads the settings, and writes no `.env` yet: the restore may still be refused."""
     chosen = _choose(backup / ENV, manifest)
-    _require_owner()
+    folders.refuse_root(folders.find_data_folder())
     if not apps.ready:
         # No other process runs, so this one does the work of all services.
         os.environ |= {name: "" for name in os.environ if name.endswith("_GRPC")}
@@ -48,6 +50,8 @@ def _choose(stored_file: Path, manifest: Manifest) -> Chosen:
     stored = env_file.read(stored_file)
     if os.path.lexists(file):
         own = env_file.read(file) if env_file.loaded() else os.environ
+        if env_file.loaded():
+            _refuse_half_a_site(own)
         differences = sorted(name for name in stored if stored[name] != own.get(name))
         return Chosen(file=file, new_text=None, differences=differences)
 
@@ -59,11 +63,13 @@ def _choose(stored_file: Path, manifest: Manifest) -> Chosen:
     return Chosen(file=file, new_text=text, differences=[])
 
 
-def _require_owner() -> None:
-    """The site could not write to the files that root has restored."""
-    data = folders.find_data_folder().resolve()
-    nearest = next(folder for folder in (data, *data.parents) if folder.exists())
-    if os.geteuid() == 0 and nearest.stat().st_uid != 0:
+def _refuse_half_a_site(own: Mapping[str, str]) -> None:
+    """With another DATA_DIR, the restore would not notice that the site of `.env` is running."""
+    folder = folders.find_data_folder().resolve()
+    usual = Path(own.get("DATA_DIR") or folders.BASE_DIR / "var").resolve()
+    shared = [name for name in _SHARED if own.get(name) and own[name] == os.environ.get(name)]
+    if shared and folder not in (usual, env_file.path().resolve().parent):
         raise CommandError(
-            f"{nearest} belongs to another user than root: run this command as the site's user"
+            f"DATA_DIR differs from that of {env_file.path()}, but {shared[0]} is still that "
+            "site's: unset DATA_DIR, or for a trial also set ENV_FILE to an empty value"
         )

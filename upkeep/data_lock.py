@@ -24,6 +24,10 @@ def share() -> None:
     """Holds the lock until this process and its forks end. Raises unless the data is whole."""
     with suppress(FileNotFoundError, PermissionError):
         _lock(fcntl.LOCK_SH, f"a restore is running in {settings.DATA_DIR}: wait for it")
+    require_whole()
+
+
+def require_whole() -> None:
     if os.path.exists(find_marker()):
         raise CommandError(
             f"a restore into {settings.DATA_DIR} was interrupted: run {PROGRAM} restore again"

@@ -18,7 +18,9 @@ from pytest_django import Settings
 from media.models import Media, State
 from tests.backups.conftest import OwnSite
 from tests.backups.installations import list_backups, read_manifest
+from upkeep import data_lock
 from upkeep.backups import folder as folders
+from upkeep.doctor.configuration import check_restore
 
 pytestmark = pytest.mark.demo
 
@@ -149,6 +151,51 @@ def test_a_file_that_the_site_has_lost_stays_in_the_backups(site: OwnSite) -> No
     assert f"{key} is missing" in site.output.getvalue()
 
 
+@pytest.mark.parametrize("damaged", [b"", b"\0\0cture"], ids=["truncated", "overwritten"])
+def test_a_damaged_file_does_not_replace_its_good_copy(site: OwnSite, damaged: bytes) -> None:
+    key = site.add_picture(b"picture").file_key
+    site.back_up()
+    (site.media / key).write_bytes(damaged)
+
+    site.back_up("--keep=1")
+    backup = site.back_up("--keep=1")
+
+    assert (backup / "media" / key).read_bytes() == b"picture"
+    assert "so the backup takes it from" in site.output.getvalue()
+    call_command("restore", backup, "--check", verbosity=0)
+
+
+def test_a_truncated_file_without_a_good_copy_fails_the_backup(site: OwnSite) -> None:
+    (site.media / site.add_picture().file_key).write_bytes(b"pic")
+
+    with pytest.raises(CommandError, match="has lost 1 media file,"):
+        site.back_up()
+
+    assert "has 3 bytes in place of 7" in site.output.getvalue()
+
+
+def test_a_site_continues_its_backups_beside_a_newer_one_of_another(site: OwnSite) -> None:
+    """As after `init` and a night's backup on a new server, and then a restore."""
+    site.back_up()
+    other = site.back_up()
+    change_manifest(other, identity={"site_id": "another", "migrated_at": ""})
+
+    assert [other, site.back_up("--keep=1")] == list_backups(site.backups)
+
+
+def test_an_interrupted_restore_stops_the_audit_and_shows_in_doctor(
+    site: OwnSite, settings: Settings, tmp_path: Path
+) -> None:
+    settings.DATA_DIR = tmp_path
+    assert list(check_restore()) == []
+    data_lock.find_marker().write_text("{}")
+
+    with pytest.raises(CommandError, match="was interrupted"):
+        call_command("audit", "--repair")
+
+    assert next(check_restore()).is_problem
+
+
 def test_a_backup_that_lacks_a_file_fails_and_prunes_nothing(site: OwnSite) -> None:
     site.back_up()
     (site.media / site.add_picture().file_key).unlink()
@@ -172,7 +219,7 @@ def test_an_empty_media_folder_is_refused(site: OwnSite) -> None:
 def test_another_sites_media_folder_is_refused(site: OwnSite) -> None:
     (site.media / "site-id").write_text("another")
 
-    with pytest.raises(CommandError, match="belongs to another site"):
+    with pytest.raises(CommandError, match=r"belongs to another site .* adopt storage`"):
         site.back_up()
 
     assert not site.backups.exists()

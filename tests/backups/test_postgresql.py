@@ -66,6 +66,10 @@ def test_a_restore_that_is_refused_or_fails_keeps_the_old_data(
         assert "stop all processes" in installation.fail(*command)
     cut = path_with(tmp_path / "bin", "pg_restore", '$REAL "$@" | head -c 70000; exit 1')
     assert "pg_restore failed" in installation.fail(*command, PATH=cut)
+    killed = path_with(
+        tmp_path / "other", "pg_dump", '[ "$1" = --version ] && exec $REAL "$@"; exit 1'
+    )
+    assert "--no-undo" in installation.fail(*command, PATH=killed)
     assert "set DATABASE_URL" in installation.fail(*command, DATABASE_URL="")
     with owned_database("shop") as shop:
         postgresql.query(shop, "CREATE TABLE orders (id int)")
@@ -158,6 +162,20 @@ def test_only_the_sites_keys_leave_redis(
     assert {
         key for key, value in zip(used, own_redis.mget(used), strict=True) if value == b"stale"
     } == others
+
+
+def test_a_restore_on_a_new_server_turns_off_snapshots(
+    source: Installation, own_redis: redis.Redis, tmp_path: Path
+) -> None:
+    source.env.write_text("SITE_NAME=Tea\n")
+    source.succeed("backup", tmp_path / "backups", ENV_FILE=str(source.env))
+    own_redis.flushall()
+    own_redis.config_set("save", "3600 1")
+    new = Installation(tmp_path / "new", REDIS_URL=settings.REDIS_URL)
+
+    new.succeed("restore", tmp_path / "backups", ENV_FILE=str(new.env))
+
+    assert own_redis.config_get("save") == {"save": ""}
 
 
 def test_a_queued_deletion_does_not_reach_the_restored_account(

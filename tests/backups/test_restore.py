@@ -146,3 +146,24 @@ def test_a_bucket_gets_the_files_and_loses_none(
 
     assert "The backup has no media files" in output
     assert all(map(default_storage.exists, [newer, *source.list_files()]))
+
+
+@pytest.mark.long
+def test_a_trial_with_half_of_the_sites_variables_is_refused(
+    source: Installation, tmp_path: Path
+) -> None:
+    source.succeed("backup", tmp_path / "backups")
+    source.env.write_text(env_file.render({"MEDIA_DIR": str(source.media)}))
+    trial = Installation(tmp_path / "trial", ENV_FILE=str(source.env))
+
+    assert "MEDIA_DIR is still that site's" in trial.fail(
+        "restore", tmp_path / "backups", "--replace"
+    )
+
+
+@pytest.mark.long
+def test_the_demo_is_not_written_to_the_site_of_an_env_file(tmp_path: Path) -> None:
+    site = Installation(tmp_path, ENV_FILE=str(tmp_path / ".env"))
+    site.env.write_text("DJANGO_SETTINGS_MODULE=twitter_project.settings.prod\n")
+
+    assert "is that of a real site" in site.fail("seed_demo", "--admin")

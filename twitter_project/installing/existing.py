@@ -1,7 +1,6 @@
 """Refuses a folder or a shell in which init would make half a site, or mix two sites."""
 
 import os
-import pwd
 import re
 import sqlite3
 from collections.abc import Mapping
@@ -11,6 +10,7 @@ from pathlib import Path
 from django.core.management.base import CommandError
 
 from twitter_project import env_file
+from twitter_project.folders import name_user
 from twitter_project.installing.questions import Questions
 from twitter_project.installing.variables import NO_MAIL, OF_FLAGS, PRODUCTION
 
@@ -23,16 +23,13 @@ def check_owner(folder: Path) -> None:
     """The service runs as the user who runs init, and must be able to read init's files."""
     existing = next(path for path in (folder, *folder.parents) if path.exists())
     owner = existing.stat().st_uid
-    if owner != os.geteuid():
-        name = name_user(owner)
-        raise CommandError(f"{existing} belongs to {name}; run init with `sudo -u {name}`")
-
-
-def name_user(uid: int) -> str:
-    try:
-        return pwd.getpwuid(uid).pw_name
-    except KeyError:
-        return str(uid)
+    if owner == os.geteuid():
+        return
+    if owner == 0:  # for example after a command that root ran
+        user = name_user(os.geteuid())
+        raise CommandError(f"{existing} belongs to root; give it to {user} with `chown -R`")
+    name = name_user(owner)
+    raise CommandError(f"{existing} belongs to {name}; run init with `sudo -u {name}`")
 
 
 def check_shell(environment: Mapping[str, str], written: Mapping[str, str]) -> None:

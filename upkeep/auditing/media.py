@@ -22,6 +22,7 @@ from upkeep.auditing.checks import Check, Checked, Finding, pages
 _NO_FILE = "has no file"
 _NO_PREVIEW = "has no preview"
 _ONLY_PREVIEW = "has only its preview"
+_DAMAGED = "has a file of the wrong size"
 _NO_ROW = "has no row"
 _LEFT = "belongs to a deleted account"
 _SUSPENSION = "differs from its owner's suspension"
@@ -32,7 +33,7 @@ _GONE = "is gone, and still shown by"
 
 # A picture that nothing shows is deleted a day after its repair.
 _LOSSES = {_NO_ROW: "files", _NO_FILE: "pictures", _LEFT: "pictures", _UNUSED: "pictures"}
-_OF_FILES = (_NO_FILE, _NO_PREVIEW, _ONLY_PREVIEW, _NO_ROW)
+_OF_FILES = (_NO_FILE, _NO_PREVIEW, _ONLY_PREVIEW, _DAMAGED, _NO_ROW)
 
 
 def find() -> Iterator[Checked]:
@@ -125,12 +126,16 @@ def _compare_rows(rows: Collection[Media]) -> list[Finding]:
 
 
 def _find_lost_files(media: Media) -> list[Finding]:
-    subject, has_preview = f"picture {media.id}", files.exists(media.preview_key)
-    if files.exists(media.file_key):
-        return [] if has_preview else [Finding(subject, _NO_PREVIEW, media.id)]
-    if not has_preview:
-        return [Finding(subject, _NO_FILE, media.id)]
+    subject, size = f"picture {media.id}", files.find_size(media.file_key)
+    preview_size = files.find_size(media.preview_key)
     remedy = f"(copy {media.file_key} from a backup, or remove the picture in the admin)"
+    if size == media.file_bytes:
+        is_whole = preview_size == media.preview_bytes
+        return [] if is_whole else [Finding(subject, _NO_PREVIEW, media.id)]
+    if size is not None:
+        return [Finding(subject, _DAMAGED, media.id, detail=remedy)]
+    if preview_size is None:
+        return [Finding(subject, _NO_FILE, media.id)]
     detail = "" if remaking.has_whole_preview(media) else remedy
     return [Finding(subject, _ONLY_PREVIEW, media.id, detail=detail)]
 

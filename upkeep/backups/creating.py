@@ -31,6 +31,7 @@ from upkeep.backups.manifest import Manifest
 from upkeep.backups.media_files import MediaCopy, Outdated, require_files
 from upkeep.backups.reporting import Report, describe_count
 from upkeep.backups.writing import Writer
+from upkeep.program import PROGRAM
 
 _TRIES = 10
 _WRONG_SETTINGS = "run this command in the site's folder, with the site's .env or variables"
@@ -77,29 +78,34 @@ def _check_pairing(databases: Mapping[str, Database]) -> None:
     database = databases[settings.SERVICE_DATABASES["media"]]
     if not is_own:
         raise CommandError(
-            f"{storage.describe()} belongs to another site than {database.place}: {_WRONG_SETTINGS}"
+            f"{storage.describe()} belongs to another site than {database.place}: "
+            f"{_WRONG_SETTINGS}, and only if they are right, run `{PROGRAM} adopt storage`"
         )
     with database.snapshot() as snapshot:
         require_files(snapshot)
 
 
-def check_folder(folder: Path) -> None:
-    """Raises `CommandError` unless this site continues the backups in the folder."""
-    earlier = [*folders.read_manifests(folder).values()]
+def find_previous(folder: Path) -> Path | None:
+    """This site's newest backup. Raises `CommandError` if the folder has only those of others."""
+    earlier = folders.read_manifests(folder)
     if not earlier:
-        return
+        return None
     accounts = list_databases()[settings.SERVICE_DATABASES["accounts"]]
     with accounts.snapshot() as snapshot:
         identity, count = read_identity(snapshot), count_accounts(snapshot)
-    newest = earlier[-1]
+    own = [backup for backup, one in earlier.items() if one.identity.is_same(identity)]
+    previous = max(own or earlier)
+    newest = earlier[previous]
     # A move to PostgreSQL may leave a copy of the SQLite database, which has the same id.
     is_left_over = accounts.vendor not in newest.vendors and accounts.vendor == "sqlite"
-    if not newest.identity.is_same(identity) or is_left_over or (newest.accounts and not count):
+    if not own or is_left_over or (newest.accounts and not count):
         raise CommandError(
             f"{folder} holds backups of another site ({newest.site_name}, "
             f"{describe_count(newest.accounts, 'account')}) than that in {accounts.place} "
-            f"({describe_count(count, 'account')}): {_WRONG_SETTINGS}, or choose another folder"
+            f"({describe_count(count, 'account')}): {_WRONG_SETTINGS}, "
+            "or move those backups to another folder"
         )
+    return previous
 
 
 def create(folder: Path, env: Path | None, earlier: Path | None, report: Report) -> Created:

@@ -8,6 +8,7 @@ name. If the site has deleted one of them in that moment, the caller takes new s
 import os
 from collections.abc import Iterator
 from contextlib import suppress
+from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
@@ -19,7 +20,7 @@ from media.files import FOLDER as FILES
 from media.models import State
 from messaging.pairing.storage import KEY as SITE_ID
 from upkeep.backups.databases import Database, Snapshot
-from upkeep.backups.manifest import MEDIA, hash_file, is_safe
+from upkeep.backups.manifest import MEDIA, Damaged, hash_file, is_safe, iter_entries
 from upkeep.backups.reporting import Advance, Report
 from upkeep.backups.writing import Writer
 
@@ -76,12 +77,12 @@ class MediaCopy:
                 advance(self._copy(key) or 0)
 
     def complete(self, snapshot: Snapshot, live: Database) -> int:
-        """Returns the number of files that the site had lost before. Raises `Outdated`."""
+        """Returns the number of lost or truncated files without a good copy. Raises `Outdated`."""
         lost = 0
         for needed in _iter_needed(snapshot):
             if self._writer.find_size(MEDIA + needed.key) == needed.size:
                 continue
-            if self._copy(needed.key) is not None:
+            if self._copy(needed.key) == needed.size:
                 continue
             with live.snapshot() as now:
                 if needed not in _read_needed(now, "id = %s", needed.media_id)[0]:
@@ -122,23 +123,46 @@ class MediaCopy:
             return False
         if self._writer.link(MEDIA + key, earlier, digest):
             return True
-        with suppress(OSError):
-            if hash_file(earlier) != digest:
-                self._warn(f"{self._root / key} differs from {earlier}: one of them is damaged")
+        try:
+            earlier_digest = hash_file(earlier)
+        except OSError:
+            return False
+        if earlier_digest == digest:  # the file system has no links
+            return False
+        if key.startswith(f"{FILES}/") and earlier_digest == self._earlier_sums.get(MEDIA + key):
+            self._warn(f"{self._root / key} is damaged, so the backup takes it from {earlier}")
+            self._take(earlier, MEDIA + key)
+            return True
+        self._warn(f"{self._root / key} differs from {earlier}: one of them is damaged")
         return False
 
+    @cached_property
+    def _earlier_sums(self) -> dict[str, str]:
+        """They tell which of two differing copies is whole. They are read only in that case."""
+        assert self._earlier
+        try:
+            return {entry.name: entry.digest for entry in iter_entries(self._earlier.parent)}
+        except Damaged:
+            return {}
+
     def _carry_over(self, needed: _Needed) -> bool:
-        """Else pruning would delete the last copy of a file that the site has lost."""
+        """Else pruning would delete the last good copy of a file that is lost or truncated."""
         file, name = self._root / needed.key, MEDIA + needed.key
-        earlier = self._find_earlier(needed.key, needed.size)
-        if earlier is None or self._writer.find_size(name) is not None:
-            self._warn(f"{file} is missing")
+        earlier, size = self._find_earlier(needed.key, needed.size), self._writer.find_size(name)
+        problem = "is missing" if size is None else f"has {size} bytes in place of {needed.size}"
+        if earlier is None:
+            self._warn(f"{file} {problem}")
             return False
-        self._warn(f"{file} is missing, so the backup takes it from {earlier}")
+        self._warn(f"{file} {problem}, so the backup takes it from {earlier}")
+        if size is not None:
+            self._writer.remove(name)
+        self._take(earlier, name)
+        return True
+
+    def _take(self, earlier: Path, name: str) -> None:
         if not self._writer.link(name, earlier, hash_file(earlier)):
             with earlier.open("rb") as source:
                 self._writer.write(name, source)
-        return True
 
     def _find_earlier(self, key: str, size: int) -> Path | None:
         with suppress(OSError):

@@ -39,6 +39,7 @@ class Request:
     backup: Path
     manifest: Manifest
     replace: bool
+    no_undo: bool
     keep_sessions: bool
     allow_proxy: bool
     env: Path  # the installation's
@@ -106,7 +107,7 @@ def _prepare(
 def _save_old_data(request: Request, report: Report) -> str:
     """A backup that undoes the restore. It links the media files, so it needs little space.
 
-    Damaged data is a reason for a restore, so it does not stop one. A full disk does.
+    Damaged data is a reason for a restore. It stops none on SQLite, whose old files are kept.
     """
     folder = Path(settings.DATA_DIR, "replaced")
     folder.mkdir(mode=0o700, exist_ok=True)
@@ -116,6 +117,12 @@ def _save_old_data(request: Request, report: Report) -> str:
         try:
             return str(creating.create(folder, env, settings.MEDIA_ROOT, quiet).path)
         except (Unreadable, CommandError) as error:
+            has_tables = any(one.vendor == "postgresql" for one in list_databases().values())
+            if has_tables and not request.no_undo:
+                raise CommandError(
+                    f"the existing data can't be backed up ({error}), so nothing was changed: "
+                    "remove the cause, or pass --no-undo to drop the existing tables for good"
+                ) from None
             report.warn(f"The existing data can't be backed up: {error}")
             return ""
 

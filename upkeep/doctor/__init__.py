@@ -10,7 +10,7 @@ from django.db import connections
 from elasticsearch import TransportError
 
 from common.errors import one_line
-from upkeep.doctor.configuration import check_secrets, check_settings
+from upkeep.doctor.configuration import check_restore, check_secrets, check_settings
 from upkeep.doctor.databases import check_database
 from upkeep.doctor.findings import Finding
 from upkeep.doctor.live import check_live
@@ -37,6 +37,7 @@ def run_checks() -> Iterator[Finding]:
         "grpc": check_grpc,
         "server": check_server,
         "mail": check_mail,
+        "restore": check_restore,
         "secrets": check_secrets,
         "settings": check_settings,
     }

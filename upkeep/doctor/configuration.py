@@ -1,5 +1,6 @@
-"""Secrets and settings."""
+"""Secrets, settings, and an unfinished restore."""
 
+import os
 from collections.abc import Iterator
 
 import jwt
@@ -7,7 +8,9 @@ from django.conf import settings
 from django.core import checks
 
 from common.errors import one_line
+from upkeep import data_lock
 from upkeep.doctor.findings import Finding
+from upkeep.program import PROGRAM
 
 MIN_SECRET_KEY_LENGTH = 50
 
@@ -31,6 +34,11 @@ def check_secrets() -> Iterator[Finding]:
         yield Finding("secrets", text, "generate them: see docs/operations/running.md")
     else:
         yield Finding("secrets", "the token keys are a pair")
+
+
+def check_restore() -> Iterator[Finding]:
+    if os.path.exists(data_lock.find_marker()):
+        yield Finding("restore", "is running or was interrupted", f"run {PROGRAM} restore again")
 
 
 def check_settings() -> Iterator[Finding]:

@@ -40,12 +40,22 @@ def check_redis_server(part: str, url: str) -> Iterator[Finding]:
         if "err" in (persistence["rdb_last_bgsave_status"], persistence["aof_last_write_status"]):
             text = "can't write to its disk, and may refuse writes because of it"
             yield Finding(part, text, 'free the disk, or start it with --save "" and no appendonly')
+        elif settings.IS_PRODUCTION and _keeps_snapshots(client):
+            text = "keeps snapshots, which would bring back outdated timelines after a crash"
+            yield Finding(part, text, 'add `save ""` to its configuration', is_warning=True)
 
         def read() -> float:
             seconds, microseconds = client.time()
             return float(seconds) + float(microseconds) / 1e6
 
         yield compare_clock(part, read)
+
+
+def _keeps_snapshots(client: redis.Redis) -> bool:
+    try:
+        return bool(client.config_get("save").get("save"))
+    except redis.ResponseError:  # hosted servers forbid CONFIG
+        return False
 
 
 def check_redis_cluster(urls: Sequence[str]) -> Iterator[Finding]:

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from django.core.exceptions import ImproperlyConfigured
+from django.core.management import CommandError
 
 from twitter_project import env_file, folders
 
@@ -94,7 +95,9 @@ def test_a_file_from_a_windows_editor_is_read(tmp_path: Path) -> None:
 def test_a_malformed_line_is_named_without_its_secret(tmp_path: Path) -> None:
     (tmp_path / ".env").write_text("A=1\n\n\nB='secret\n")
 
-    with pytest.raises(ImproperlyConfigured, match=r"\.env: line 4 must have the form NAME=value$"):
+    with pytest.raises(
+        ImproperlyConfigured, match=r"\.env: line 4 must have the form NAME=value or .{12}$"
+    ):
         env_file.read(tmp_path / ".env")
 
 
@@ -118,3 +121,25 @@ def test_a_value_that_they_would_read_differently_is_refused() -> None:
 
 def test_the_tests_and_their_processes_read_no_file() -> None:
     assert os.environ["ENV_FILE"] == ""  # noqa: TID251
+
+
+def test_a_line_that_only_systemd_reads_does_not_stop_the_service(
+    variables: dict[str, str], tmp_path: Path
+) -> None:
+    (tmp_path / ".env").write_text(f'EMAIL_FROM="Tea" <tea@example.com>\n{OF_A_SITE}')
+    variables["DJANGO_SETTINGS_MODULE"] = "twitter_project.settings.prod"
+
+    env_file.load()
+
+    assert variables["SITE_NAME"] == "My site"
+
+
+def test_root_is_kept_from_the_site_of_another_user(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    if os.geteuid() == 0:
+        os.chown(tmp_path, 65534, -1)
+    monkeypatch.setattr(os, "geteuid", lambda: 0)
+
+    with pytest.raises(CommandError, match="sudo -u"):
+        folders.refuse_root(tmp_path / "var")

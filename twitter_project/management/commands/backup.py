@@ -7,6 +7,7 @@ from django.core.management.base import BaseCommand, CommandError
 
 from common.command_options import count
 from twitter_project import env_file
+from twitter_project.folders import refuse_root
 from upkeep import data_lock
 from upkeep.backups import creating
 from upkeep.backups import folder as folders
@@ -43,6 +44,7 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         report, folder = Report(self.stdout, self.stderr, options["verbosity"]), options["folder"]
+        refuse_root(settings.DATA_DIR)
         try:
             with explaining(_NOT_MADE):
                 data_lock.share()
@@ -54,8 +56,7 @@ class Command(BaseCommand):
             raise CommandError(f"{error}; {_NOT_MADE}") from None
 
     def _back_up(self, folder: Path, keep: int | None, report: Report) -> None:
-        creating.check_folder(folder)
-        previous = max(folders.read_manifests(folder), default=None)
+        previous = creating.find_previous(folder)
         created = creating.create(folder, env_file.loaded(), previous and previous / MEDIA, report)
         manifest = created.manifest
         report.say(

@@ -57,6 +57,8 @@ class Command(BaseCommand):
             raise CommandError("ENV_FILE: is empty; unset it, or name the file to write")
         file = env_file.path().absolute()
         existing.check_owner(file.parent)
+        if (data := folders.find_data_folder()).exists():
+            existing.check_owner(data)
         questions = Questions(options, dict(environ), bool(sys.stdin and sys.stdin.isatty()))
         admin = self._resume(file, questions) if file.exists() else self._begin(file, questions)
         try:
@@ -153,7 +155,7 @@ def _describe_installation(file: Path) -> system_files.Installation:
     if not hosts:
         raise CommandError(f"ALLOWED_HOSTS: names no domain; add the site's domain in {file}")
     return system_files.Installation(
-        user=existing.name_user(os.geteuid()),
+        user=folders.name_user(os.geteuid()),
         python=Path(sys.executable),
         script=folders.BASE_DIR / ("manage.py" if folders.IS_CHECKOUT else "__main__.py"),
         env_file=file,

@@ -1,9 +1,12 @@
 import argparse
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
+from common.errors import OUTAGES
 from twitter_project import env_file, restored_settings
 from upkeep.backups import folder as folders
 from upkeep.backups.manifest import ENV, Damaged, Manifest, verify
@@ -35,6 +38,11 @@ class Command(BaseCommand):
             "--allow-proxy",
             action="store_true",
             help="accept a proxy before PostgreSQL; safe only if it pools by session or not at all",
+        )
+        parser.add_argument(
+            "--no-undo",
+            action="store_true",
+            help="with --replace, drop the existing tables even if they can't be backed up first",
         )
         only = parser.add_mutually_exclusive_group()
         only.add_argument("--list", action="store_true", help="only list the backups")
@@ -88,11 +96,14 @@ def _restore(backup: Path, manifest: Manifest, options: dict[str, Any], report: 
         backup=backup,
         manifest=manifest,
         replace=options["replace"],
+        no_undo=options["no_undo"],
         keep_sessions=options["keep_sessions"],
         allow_proxy=options["allow_proxy"],
         env=env_file.loaded() or chosen.file,
         new_env=chosen.new_text,
     )
+    if chosen.new_text is not None and settings.REDIS_URL and not settings.RABBITMQ_URL:
+        _prepare_redis(report)
     restoring.restore(request, report)
     if chosen.differences:
         report.say(
@@ -100,6 +111,15 @@ def _restore(backup: Path, manifest: Manifest, options: dict[str, Any], report: 
             f"{', '.join(chosen.differences)}."
         )
     report.say(f"Restored the site as it was at {manifest.created_at}. You can start it now.")
+
+
+def _prepare_redis(report: Report) -> None:
+    """As `init` does on a new server. After the restore, it would find Redis in use."""
+    from twitter_project.installing import servers
+
+    with suppress(*OUTAGES):  # the restore reports it
+        if not settings.REDIS_IS_CLUSTER and (note := servers.turn_off_snapshots()):
+            report.say(note)
 
 
 def _describe(manifest: Manifest) -> str:

@@ -8,7 +8,7 @@ from rich.progress import Progress, TaskID
 from common.command_options import seconds
 from common.errors import OUTAGES, Unavailable, one_line
 from messaging.pairing.rules import Mismatch
-from upkeep import pairing
+from upkeep import data_lock, pairing
 from upkeep.auditing import runner
 from upkeep.auditing.checks import Check
 from upkeep.auditing.losses import MAX_PERCENT, MassDeletion
@@ -62,6 +62,7 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         checks = [c for c in runner.CHECKS if not options["only"] or c.name in options["only"]]
+        data_lock.require_whole()
         self.damage = self.remaining = self.uncertain = 0
         try:
             pairing.require({check.paired_with for check in checks} - {""})

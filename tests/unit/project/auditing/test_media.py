@@ -103,9 +103,22 @@ def test_the_preview_of_a_lost_file_stays(
     assert (Media.objects.get().state, stored_keys()) == (State.READY, {picture.preview_key})
 
 
+def test_a_truncated_file_is_reported_and_stays(
+    picture: Media, capsys: pytest.CaptureFixture[str]
+) -> None:
+    files.delete([picture.file_key])
+    files.save(picture.file_key, BytesIO(b""))
+
+    with pytest.raises(CommandError, match="1 of 1 differences remain"):
+        call_command("audit", wait=0, only=["media"], repair=True, allow_mass_deletion=True)
+
+    assert "has a file of the wrong size" in capsys.readouterr().out
+    assert stored_keys() == set(picture.storage_keys)
+
+
 def test_a_file_that_gives_no_preview_stays(picture: Media) -> None:
     files.delete(picture.storage_keys)
-    files.save(picture.file_key, BytesIO(b"damaged"))
+    files.save(picture.file_key, BytesIO(b"x" * picture.file_bytes))
 
     with pytest.raises(CommandError, match="1 of 1 differences remain"):
         call_command("audit", wait=0, only=["media"], repair=True, allow_mass_deletion=True)
