@@ -34,6 +34,7 @@ def test_a_tweet_reaches_the_feed_only_through_the_worker(
         [
             "trap 'kill $(jobs -p); wait' EXIT",
             *lines,
+            "SECONDS=0",  # the wait is for the worker, not for the migrations and the demo
             f"until {read_feed} | grep '{TWEET}'; do ((SECONDS < 120)); sleep 0.2; done",
         ]
     )
