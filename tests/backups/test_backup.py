@@ -18,6 +18,7 @@ from pytest_django import Settings
 from media.models import Media, State
 from tests.backups.conftest import OwnSite
 from tests.backups.installations import list_backups, read_manifest
+from tests.support.programs import need
 from upkeep import data_lock
 from upkeep.backups import folder as folders
 from upkeep.doctor.configuration import check_restore
@@ -44,12 +45,11 @@ def test_only_the_owner_can_read_a_backup(site: OwnSite) -> None:
     assert modes == {0o600, 0o700}
 
 
-@pytest.mark.skipif(not shutil.which("sha256sum"), reason="needs sha256sum")
 def test_sha256sum_reads_the_list_of_files(site: OwnSite) -> None:
     site.add_picture()
 
     subprocess.run(
-        ["sha256sum", "--check", "--quiet", "SHA256SUMS"], cwd=site.back_up(), check=True
+        [need("sha256sum"), "--check", "--quiet", "SHA256SUMS"], cwd=site.back_up(), check=True
     )
 
 
