@@ -252,6 +252,7 @@ tweet_service.Tweet/FindDraftedMedia   UNAUTHENTICATED  none   none   none      
 tweet_service.Tweet/GetTweetsByMedia   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetVoterIds        UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetInvolvedIds     UNAUTHENTICATED  none   none   none       none
+tweet_service.Tweet/GetSiteId          UNAUTHENTICATED  found  found  found      found
 user_service.User/CheckPassword        UNAUTHENTICATED  none   none   UNAUTHENTICATED none
 user_service.User/GetOwnData           UNAUTHENTICATED  found  none   none       none
 tweet_service.Tweet/GetOwnData         UNAUTHENTICATED  found  none   none       none
