@@ -258,6 +258,7 @@ def test_a_feed_that_did_not_change_is_not_sent_again(alice: User) -> None:
     first = Client().get("/@alice/rss")
     headers = {"if-none-match": first["ETag"]}
 
+    assert "<lastBuildDate>Wed, 01 Jan 2020 " in first.text
     assert Client().get("/@alice/rss", headers=headers).status_code == 304
     TweetFactory.create(user_id=alice.id)
     assert Client().get("/@alice/rss", headers=headers).status_code == 200
