@@ -32,6 +32,8 @@ class Chosen:
 
 def set_up(backup: Path, manifest: Manifest) -> Chosen:
     """Loads the settings, and writes no `.env` yet: the restore may still be refused."""
+    if file := env_file.loaded():
+        _refuse_half_a_site(env_file.read(file))
     chosen = _choose(backup / ENV, manifest)
     folders.refuse_root(folders.find_data_folder())
     if not apps.ready:
@@ -50,8 +52,6 @@ def _choose(stored_file: Path, manifest: Manifest) -> Chosen:
     stored = env_file.read(stored_file)
     if os.path.lexists(file):
         own = env_file.read(file) if env_file.loaded() else os.environ
-        if env_file.loaded():
-            _refuse_half_a_site(own)
         differences = sorted(name for name in stored if stored[name] != own.get(name))
         return Chosen(file=file, new_text=None, differences=differences)
 
