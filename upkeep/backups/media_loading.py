@@ -6,7 +6,6 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from django.conf import settings
-from django.core.files.storage import default_storage
 
 from archives.files import FOLDER as ARCHIVES
 from common.uploads import FOLDER as UPLOADS
@@ -70,7 +69,7 @@ def _upload(backup: Path, advance: Advance) -> None:
     for key, entry in _iter_files(backup):
         file = backup / entry.name
         with reaching_storage():
-            is_there = files.exists(key) and default_storage.size(key) == file.stat().st_size
+            is_there = files.find_size(key) == file.stat().st_size
         if not is_there:
             with file.open("rb") as source:
                 files.save(key, source)
