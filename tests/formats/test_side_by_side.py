@@ -3,9 +3,7 @@
 import json
 import subprocess
 import sys
-import tarfile
 from datetime import timedelta
-from io import BytesIO
 from pathlib import Path
 
 import pytest
@@ -53,8 +51,7 @@ def run_old_code(folder: Path, code: str) -> object:
     archive = subprocess.run(
         ["git", "archive", FORMAT_3], cwd=ROOT, capture_output=True, check=True
     )
-    with tarfile.open(fileobj=BytesIO(archive.stdout)) as files:
-        files.extractall(folder, filter="data")
+    subprocess.run(["tar", "-xf", "-"], input=archive.stdout, cwd=folder, check=True)
     environment = {
         "PATH": environment_with()["PATH"],
         "DATA_DIR": str(folder / "var"),
