@@ -7,6 +7,7 @@ import threading
 import time
 from collections.abc import Callable
 from functools import partial
+from multiprocessing.connection import wait
 from types import FrameType
 from typing import Any
 
@@ -19,6 +20,7 @@ from granian import Granian
 from granian.constants import Interfaces
 from granian.http import HTTP1Settings
 from granian.log import LogLevels
+from granian.server.mp import WorkerProcess
 
 from accounts.demo import find_logins
 from common import command_options as types
@@ -95,6 +97,7 @@ class Command(BaseCommand):
 
         # Workers inherit Django and the settings. From Python 3.14 on, fork is not the default.
         multiprocessing.set_start_method("fork", force=True)
+        WorkerProcess.is_alive = _is_alive  # type: ignore[method-assign, assignment]
         server = Granian(
             _WSGI,
             address=host,
@@ -223,6 +226,14 @@ def _load_application(threads: int | None) -> Callable[..., Any]:
     signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGTERM])
     application: Callable[..., Any] = import_string(_WSGI)
     return application if threads is None else import_string(_ASGI_HANDLER)(application, threads)
+
+
+def _is_alive(worker: WorkerProcess) -> bool:
+    """Replaces granian's, which would warn that it kills a worker that has just ended.
+
+    Another of its threads may have collected the exit status, and not stored it yet.
+    """
+    return bool(worker.inner.is_alive()) and not wait([worker.inner.sentinel], 0)
 
 
 def _ready() -> dict[str, bool]:
