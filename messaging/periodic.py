@@ -5,24 +5,30 @@ The relay runs each in a thread of its own, so that none waits for the broker or
 
 import logging
 import threading
-from collections.abc import Callable
-from typing import TypeVar
+import time
+from collections.abc import Callable, Sequence
+from contextlib import ExitStack
+from typing import Any, TypeAlias, TypeVar
 
 from django.conf import settings
 from django.db import close_old_connections, connections
+from django.db.models import QuerySet
 from django.utils.module_loading import import_string
 
 from common.errors import OUTAGES, Unavailable
 from messaging import loop_health
+from messaging.watches import PUNCTUAL_SECONDS, SECONDS, Now, Watch, until_next_tick, watching
 
-SECONDS = 2.0
-PUNCTUAL_SECONDS = 0.5
+# A function without work is still called this often, for its gauges and its rare tasks.
+IDLE_SECONDS = 60.0
 
 log = logging.getLogger(__name__)
 
 F = TypeVar("F", bound=Callable[[], object])
+Work: TypeAlias = Callable[[Now], QuerySet[Any]]
 
 _punctual: set[Callable[[], object]] = set()
+_work: dict[Callable[[], object], Sequence[Work]] = {}
 
 
 def punctual(function: F) -> F:
@@ -31,26 +37,66 @@ def punctual(function: F) -> F:
     return function
 
 
+def when(*work: Work) -> Callable[[F], F]:
+    """Marks a periodic function that has work only while one of these queries has a row.
+
+    It is called once more after the last row has gone, so that it can reset its gauges.
+    """
+
+    def mark(function: F) -> F:
+        _work[function] = work
+        return function
+
+    return mark
+
+
 def paths() -> list[str]:
     """The functions of the services that this process serves."""
     return [path for service in settings.SERVICES for path in settings.PERIODIC.get(service, [])]
 
 
+def list_work(path: str) -> list[QuerySet[Any]]:
+    """The queries that `when` has given to the function."""
+    return [work(Now()) for work in _work.get(import_string(path), ())]
+
+
 def run(path: str, stop: threading.Event) -> None:
     """Runs until `stop` is set, whatever the function raises."""
-    function = import_string(path)
-    loop = path.rpartition(".")[2]
-    while not stop.is_set():
+    seconds = PUNCTUAL_SECONDS if import_string(path) in _punctual else SECONDS
+    with ExitStack() as stack:
+        work = list_work(path)
+        watch = stack.enter_context(watching(*work, seconds=seconds)) if work else None
+        job = Job(path, watch)
+        while not stop.is_set():
+            job.take_turn()
+            stop.wait(until_next_tick(seconds))
+    connections.close_all()
+
+
+class Job:
+    def __init__(self, path: str, watch: Watch | None) -> None:
+        self._path, self._watch = path, watch
+        self._function = import_string(path)
+        self._idle_until = 0.0  # by the monotonic clock
+
+    def take_turn(self) -> None:
+        loop = self._path.rpartition(".")[2]
         try:
             close_old_connections()
-            function()
+            self._call_if_due()
         except (Unavailable, *OUTAGES) as error:
-            log.warning("%s: a server is down, retrying: %s", path, error)
+            log.warning("%s: a server is down, retrying: %s", self._path, error)
             loop_health.mark(loop, up=False)
         except Exception:  # the relay must continue to publish
-            log.exception("%s failed", path)
+            log.exception("%s failed", self._path)
             loop_health.mark(loop, up=False)
         else:
             loop_health.mark(loop, up=True)
-        stop.wait(PUNCTUAL_SECONDS if function in _punctual else SECONDS)
-    connections.close_all()
+
+    def _call_if_due(self) -> None:
+        has_work = self._watch is None or self._watch.holds()
+        if has_work or time.monotonic() >= self._idle_until:
+            self._idle_until = 0.0
+            self._function()
+            if not has_work:
+                self._idle_until = time.monotonic() + IDLE_SECONDS

@@ -24,7 +24,7 @@ from common.db import aliases
 from common.errors import OUTAGES, Unavailable
 from common.observability import tracing
 from common.observability.metrics import OUTBOX_PUBLISHED
-from messaging import loop_health, periodic, wakeup
+from messaging import loop_health, periodic, wakeup, watches
 from messaging.broker import Broker, Message, broker
 from messaging.models import OutboxEvent, RefusedMessage
 from messaging.pruning import prune_batch
@@ -35,7 +35,7 @@ BATCH = 500
 # every worker some round trips, and each web process would wake the relay fifty times a second.
 BUSY_BATCH = 8
 GATHER_SECONDS = 0.08
-TIMER_SECONDS = 1.0  # the outbox is read this often without a wake-up
+TIMER_SECONDS = 0.5  # the outbox is checked this often without a wake-up
 RETRY_REFUSED_SECONDS = 1.0
 DECLARE_SECONDS = 60.0  # for a queue that was deleted
 PRUNE_SECONDS = 60.0
@@ -147,9 +147,19 @@ def _run_thread(loop: Callable[[], None], ended: SimpleQueue[BaseException | Non
 
 
 def _relay_database(using: str, stop: threading.Event, down: set[str]) -> None:
+    pending = OutboxEvent.objects.using(using).pending()
+    refused = RefusedMessage.objects.using(using).order_by("id")
+    with watches.watching(pending, refused, seconds=watches.PUNCTUAL_SECONDS) as watch:
+        _relay(using, watch, stop, down)
+    broker().close()
+    connections.close_all()
+
+
+def _relay(using: str, watch: watches.Watch, stop: threading.Event, down: set[str]) -> None:
     """Retries after outages of the broker and the database. All threads share the set `down`."""
     to = broker()
     pauses = waits()
+    is_woken = True
     declare_at = retry_at = prune_at = time.monotonic()
     while not stop.is_set():
         try:
@@ -157,11 +167,12 @@ def _relay_database(using: str, stop: threading.Event, down: set[str]) -> None:
             if time.monotonic() >= declare_at:
                 to.declare(list(workers().values()))
                 declare_at = time.monotonic() + DECLARE_SECONDS
-            relayed = relay_batch(using, to)
+            has_work = is_woken or watch.holds()
+            relayed = relay_batch(using, to) if has_work else 0
             may_have_more = relayed == BATCH
             down.discard(using)
             loop_health.mark(loop_health.RELAY, up=not down)
-            if time.monotonic() >= retry_at:
+            if has_work and time.monotonic() >= retry_at:
                 accepted = publish_refused(using, to)
                 may_have_more |= accepted > 0
                 retry_at = time.monotonic() + (0.0 if accepted else RETRY_REFUSED_SECONDS)
@@ -172,7 +183,7 @@ def _relay_database(using: str, stop: threading.Event, down: set[str]) -> None:
             if relayed >= BUSY_BATCH and not may_have_more:
                 stop.wait(GATHER_SECONDS)
             # an event that the batch missed wakes this thread after its commit
-            wakeup.wait(using, 0.0 if may_have_more else TIMER_SECONDS)
+            is_woken = wakeup.wait(using, 0.0 if may_have_more else TIMER_SECONDS) or may_have_more
             pauses = waits()
         except (Unavailable, *OUTAGES) as error:
             pause = next(pauses)
@@ -182,9 +193,8 @@ def _relay_database(using: str, stop: threading.Event, down: set[str]) -> None:
             )  # fmt: skip
             down.add(using)
             loop_health.mark(loop_health.RELAY, up=False)
+            is_woken = True
             stop.wait(pause)
-    to.close()
-    connections.close_all()
 
 
 def _mark(using: str, ids: Iterable[str]) -> None:

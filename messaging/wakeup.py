@@ -27,10 +27,10 @@ log = logging.getLogger(__name__)
 class Wakeup(Protocol):
     def wake(self, using: str) -> None: ...
 
-    def wait(self, using: str, timeout: float) -> None:
-        """Returns after a wake-up for the database, or after `timeout` seconds.
+    def wait(self, using: str, timeout: float) -> bool:
+        """Returns True after a wake-up for the database, or False after `timeout` seconds.
 
-        Returns at once after a new LISTEN, because earlier notifications were missed.
+        Returns True at once after a new LISTEN, because earlier notifications were missed.
         """
 
 
@@ -44,9 +44,10 @@ class InProcessWakeup:
     def wake(self, using: str) -> None:
         self._event(using).set()
 
-    def wait(self, using: str, timeout: float) -> None:
-        self._event(using).wait(timeout)
-        self._event(using).clear()
+    def wait(self, using: str, timeout: float) -> bool:
+        if is_woken := self._event(using).wait(timeout):
+            self._event(using).clear()
+        return is_woken
 
     def _event(self, using: str) -> threading.Event:
         return self._woken.setdefault(using, threading.Event())
@@ -74,17 +75,18 @@ class PostgresWakeup:
                 self._sender.start()
         self._work.set()
 
-    def wait(self, using: str, timeout: float) -> None:
+    def wait(self, using: str, timeout: float) -> bool:
         if self._listen(using):
-            return
+            return True
         connection = connections[using]
         try:
             with connection.wrap_database_errors:
                 # psycopg2 may have read a notification with a query's result; the socket stays
                 # silent then
-                if not _take_notifications(connection.connection):
-                    select.select([connection.connection], [], [], timeout)
-                    _take_notifications(connection.connection)
+                if _take_notifications(connection.connection):
+                    return True
+                select.select([connection.connection], [], [], timeout)
+                return _take_notifications(connection.connection)
         except Error:
             connection.close()
             raise
@@ -145,5 +147,5 @@ def wake(using: str) -> None:
     backend().wake(using)
 
 
-def wait(using: str, timeout: float) -> None:
-    backend().wait(using, timeout)
+def wait(using: str, timeout: float) -> bool:
+    return backend().wait(using, timeout)

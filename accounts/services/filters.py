@@ -14,7 +14,7 @@ from common.errors import Conflict, Invalid
 from common.text.phrases import normalise
 from grpc_services.clients.filters import CONTEXTS, MAX_FILTERS
 from hydration.invalidate import Change, drop_after_commit
-from messaging import outbox
+from messaging import outbox, periodic
 from messaging.events import FiltersChanged
 
 # Filters that one transaction ends.
@@ -61,14 +61,13 @@ def delete_filter(*, user_id: int, filter_id: int) -> None:
         _announce([user_id])
 
 
+@periodic.when(lambda now: Filter.objects.filter(until__lt=now).order_by("until"))
 def end_filters() -> int:
     """Deletes a batch of filters whose time is up. Returns their number.
 
     Readers ignore them from that moment; the event shows the notifications that they hid.
     """
     ended = Filter.objects.filter(until__lt=timezone.now())
-    if not ended.exists():
-        return 0
     with atomic("accounts"):
         rows = list(ended.order_by("until").select_for_update(skip_locked=True)[:_ENDED])
         ended.filter(id__in=[row.id for row in rows]).delete()

@@ -13,6 +13,7 @@ from accounts.models import QueuedMail, ResetRequest
 from common.db import prune
 from common.errors import TooMany
 from common.http.throttling import count_address, count_owner
+from messaging import periodic
 
 # A mail that could not be sent for so long is dropped.
 KEPT = timedelta(days=3)
@@ -42,6 +43,7 @@ def queue_mail(kind: str, *, email: str, username: str, user_id: int | None = No
         QueuedMail.objects.create(kind=kind, email=email, username=username, user_id=user_id)
 
 
+@periodic.when(lambda now: QueuedMail.objects.filter(try_at__lte=now).order_by("try_at"))
 def send_mails() -> None:
     """Sends a batch of the queue. The relay calls it, and two relays share the work."""
     send_due(QueuedMail, _send)

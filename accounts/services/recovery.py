@@ -16,6 +16,7 @@ from accounts.services.mailing import send_due
 from accounts.services.sessions import Session, set_password
 from common.errors import NotFound, TooMany, Unauthenticated, Unavailable
 from common.http.throttling import count_owner
+from messaging import periodic
 
 # Links expire after this, and so do requests that could not be mailed.
 VALID = timedelta(hours=1)
@@ -36,6 +37,7 @@ def forgot_password(*, email: str) -> None:
     ResetRequest.objects.bulk_create([ResetRequest(email=email)], ignore_conflicts=True)
 
 
+@periodic.when(lambda now: ResetRequest.objects.filter(try_at__lte=now).order_by("try_at"))
 def mail_links() -> None:
     """Mails a link to each account that somebody asked for. The relay calls it.
 

@@ -9,7 +9,7 @@ from accounts.services.follows import end_follow, end_request
 from accounts.services.pairs import locked_pair
 from common.db import atomic, with_new_id
 from common.privacy import check_known_everywhere
-from messaging import outbox
+from messaging import outbox, periodic
 from messaging.events import UserBlocked, UserMuted, UserUnblocked, UserUnmuted
 
 # Mutes that one transaction ends.
@@ -88,6 +88,7 @@ def unmute(*, user_id: int, target_id: int) -> None:
             )
 
 
+@periodic.when(lambda now: Mute.objects.filter(until__lt=now).order_by("until"))
 def end_mutes() -> int:
     """Deletes a batch of mutes whose time is up. Returns their number.
 

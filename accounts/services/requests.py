@@ -8,11 +8,12 @@ from accounts.services.pairs import locked_pair
 from common.db import atomic, with_new_id
 from common.errors import NotFound
 from hydration.invalidate import Change, drop_after_commit
+from messaging import periodic
 
 # Requests that one transaction accepts, and so users that it locks.
 BATCH = 200
-# Of one call of `accept_open_requests`.
-_BATCHES = 25
+# Of one call of `accept_open_requests`. Others' events wait behind those of the new follows.
+_BATCHES = 2
 
 
 def accept_request(*, user_id: int, target_id: int) -> None:
@@ -34,6 +35,7 @@ def refuse_request(*, user_id: int, target_id: int) -> None:
         end_request(target_id, user_id)
 
 
+@periodic.when(lambda now: User.objects.filter(unlocking=True).order_by("id"))
 def accept_open_requests() -> None:
     """Accepts the requests to accounts that were unlocked, in batches. The relay calls it."""
     for _ in range(_BATCHES):

@@ -18,6 +18,7 @@ from common.db import atomic, on_commit, prune
 from common.errors import OUTAGES
 from common.http import revocation
 from common.ids import EPOCH
+from messaging import periodic
 
 log = logging.getLogger(__name__)
 
@@ -63,6 +64,7 @@ def end_all_of_everybody() -> None:
         revoke(revocation.of_everybody())
 
 
+@periodic.when(lambda now: Revocation.objects.filter(expires_at__gt=now).order_by("expires_at"))
 def restore_revocations() -> None:
     """Writes all revocations to Redis again, in batches. Idempotent."""
     for expiries in selectors.iter_revocations():

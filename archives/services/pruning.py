@@ -2,8 +2,9 @@
 
 import time
 from collections.abc import Collection
-from datetime import timedelta
+from datetime import datetime, timedelta
 
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from archives import files, selectors
@@ -12,8 +13,10 @@ from archives.services.starting import remove
 from common.batches import batched
 from common.ids import first_id_at
 from common.observability.metrics import ROWS_PRUNED
+from messaging import periodic
 from messaging.pairing import storage
 from messaging.pairing.rules import SAMPLE, Sample
+from messaging.watches import Now
 
 BATCH = 100
 # Longer than the time between an upload and its row.
@@ -22,14 +25,22 @@ ABANDONED_AFTER = timedelta(minutes=30)
 _next_sweep = 0.0
 
 
+def _expired(now: datetime | Now) -> QuerySet[Job]:
+    return Job.objects.filter(expires_at__lte=now).order_by("expires_at")
+
+
+def _with_needless_files(now: datetime | Now) -> QuerySet[Job]:
+    """Until its lease ends, a worker may still write a removed job's files."""
+    return Job.objects.filter(~selectors.NEEDS_FILES, has_files=True, due_at__lte=now)
+
+
+@periodic.when(_expired, _with_needless_files)
 def prune_jobs() -> None:
     """One batch. The worker calls it, because the relay has no access to the storage."""
     global _next_sweep
     now = timezone.now()
-    delete(list(Job.objects.filter(expires_at__lte=now)[:BATCH]))
-    # Until its lease ends, a worker may still write a removed job's files.
-    ended = Job.objects.filter(~selectors.NEEDS_FILES, has_files=True, due_at__lte=now)
-    if (batch := list(ended[:BATCH])) and storage.may_delete():
+    delete(list(_expired(now)[:BATCH]))
+    if (batch := list(_with_needless_files(now)[:BATCH])) and storage.may_delete():
         for job in batch:
             files.delete_folder(job.id)
             Job.objects.filter(id=job.id).update(has_files=False)

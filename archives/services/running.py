@@ -5,6 +5,7 @@ import time
 from contextlib import suppress
 from dataclasses import dataclass
 
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from archives import reading, selectors
@@ -14,7 +15,8 @@ from archives.services.exports import export_steps
 from archives.services.imports import import_steps
 from common.errors import OUTAGES, ServiceError, Unavailable
 from common.observability.metrics import JOB_WAIT_SECONDS, JOBS_ENDED
-from messaging.periodic import punctual
+from messaging import periodic
+from messaging.watches import Now
 
 log = logging.getLogger(__name__)
 
@@ -106,13 +108,20 @@ def _end(job: Job, outcome: str, error: str = "") -> None:
 _runner = Runner()
 
 
-@punctual
+def _due_or_running(now: Now) -> QuerySet[Job]:
+    is_due = Q(state=State.WAITING, due_at__lte=now)
+    return Job.objects.filter(is_due | Q(state=State.RUNNING), has_files=True).order_by("due_at")
+
+
+@periodic.punctual
+@periodic.when(_due_or_running)
 def run_jobs() -> None:
     ends = time.monotonic() + _CALL_SECONDS
     while time.monotonic() < ends and _runner.take_turn():
         pass
 
 
+@periodic.when(_due_or_running)
 def watch_jobs() -> None:
     """Runs in another thread than the jobs, because a step may outlast a lease."""
     _runner.renew_leases()

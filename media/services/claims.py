@@ -7,11 +7,13 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from common import media_limits
+from common.batches import batched
 from common.db import atomic
 from common.errors import Invalid
 from media import permissions, selectors
 from media.models import Media, State
 from media.services.changes import BATCH, change, rename
+from messaging import periodic
 
 # A holder has written its copy by then, or its request has failed.
 CLAIM_LASTS = timedelta(minutes=2)
@@ -53,19 +55,23 @@ def _find_problem(ids: Sequence[int], own: dict[int, Media], purpose: str) -> st
     return None
 
 
+def _claimed() -> QuerySet[Media]:
+    return Media.objects.filter(claimed_at__isnull=False, is_hidden=False)
+
+
+@periodic.when(lambda now: _claimed().order_by("id"))
 def confirm_claims() -> None:
-    reconcile(Media.objects.filter(claimed_at__isnull=False, is_hidden=False))
+    reconcile(_claimed())
 
 
 def reconcile(rows: QuerySet[Media]) -> None:
     """Asks the holders about the pictures, and records their answers."""
-    after_id = 0
-    while page := list(rows.filter(id__gt=after_id).order_by("id")[:BATCH]):
+    for ids in batched(sorted(rows.values_list("id", flat=True)), BATCH):
+        page = list(rows.filter(id__in=ids))
         uses = selectors.find_uses(page)
         for one in page:
             if one.id in uses:
                 _record(one, uses[one.id])
-        after_id = page[-1].id
 
 
 def _record(media: Media, use: selectors.Use) -> None:

@@ -17,6 +17,7 @@ from common.errors import OUTAGES, Unavailable
 from media import files, processing
 from media.models import Media, State
 from media.services.storing import in_progress, store
+from messaging import periodic
 from messaging.pairing import storage
 
 log = logging.getLogger(__name__)
@@ -52,6 +53,7 @@ class _Encoder(threading.Thread):
 _encoder: _Encoder | None = None
 
 
+@periodic.when(lambda now: Media.objects.filter(state=State.PROCESSING).order_by("unused_since"))
 def encode_videos() -> None:
     """Renews the lease of the video in progress, or begins the next. Returns at once."""
     global _encoder

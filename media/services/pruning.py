@@ -2,9 +2,10 @@
 
 import time
 from collections.abc import Collection
-from datetime import timedelta
+from datetime import datetime, timedelta
 from itertools import islice
 
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from common import media_limits, uploads
@@ -15,8 +16,10 @@ from media import files, names
 from media.models import Media, State
 from media.services.changes import BATCH, remove
 from media.services.claims import reconcile
+from messaging import periodic
 from messaging.pairing import storage
 from messaging.pairing.rules import SAMPLE, Sample
+from messaging.watches import Now
 
 # Longer than the encoding of a video, and than the time between an upload and its row.
 ABANDONED_AFTER = timedelta(minutes=30)
@@ -26,6 +29,22 @@ _ASK_AGAIN_AFTER = timedelta(hours=1)
 _next_sweep = 0.0
 
 
+def _unused(now: datetime | Now) -> QuerySet[Media]:
+    """Leaves out those of suspended users: accounts does not say which pictures they use."""
+    return Media.objects.filter(
+        state__in=(State.PROCESSING, State.READY, State.FAILED),
+        unused_since__lt=now - timedelta(hours=media_limits.UNUSED_HOURS),
+        claimed_at=None,
+        is_hidden=False,
+    ).order_by("state", "unused_since")
+
+
+def _removed(now: datetime | Now) -> QuerySet[Media]:
+    due = Media.objects.filter(state=State.REMOVED).exclude(kept_until__gt=now)
+    return due.order_by("unused_since")
+
+
+@periodic.when(_unused, _removed)
 def prune_media() -> None:
     """One batch. The worker calls it, because the relay has no access to the storage.
 
@@ -41,13 +60,7 @@ def prune_media() -> None:
 
 
 def _remove_unused() -> None:
-    """Keeps those of suspended users: accounts does not say which pictures they use."""
-    old = Media.objects.filter(
-        state__in=(State.PROCESSING, State.READY, State.FAILED),
-        unused_since__lt=timezone.now() - timedelta(hours=media_limits.UNUSED_HOURS),
-        claimed_at=None,
-        is_hidden=False,
-    )
+    old = _unused(timezone.now())
     ids = list(old.values_list("id", flat=True)[:BATCH])
     if not ids or not storage.may_delete():
         return
@@ -61,8 +74,7 @@ def _remove_unused() -> None:
 def _delete_removed() -> None:
     """Keeps the files that a report shows: moderators alone can still load them."""
     now = timezone.now()
-    due = Media.objects.filter(state=State.REMOVED).exclude(kept_until__gt=now)
-    ids = set(due.values_list("id", flat=True)[:BATCH])
+    ids = set(_removed(now).values_list("id", flat=True)[:BATCH])
     if not ids or not storage.may_delete():
         return
     reported = moderation.find_reported_media(ids)

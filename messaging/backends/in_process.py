@@ -1,12 +1,12 @@
 """The embedded broker. Its queues are rows, so a restart loses no message.
 
 It publishes in the relay's transaction, so an event moves from the outbox to the queues atomically.
-It works in one process only, because a condition variable wakes the consumers.
+It works in one process only, because an event of `threading` wakes the consumers.
 """
 
 import logging
 import threading
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from functools import partial
 
 from django.db import close_old_connections
@@ -14,15 +14,14 @@ from django.db.models import QuerySet
 
 from common import embedded_parts
 from common.backoff import waits
-from common.db import atomic, execute, on_commit
+from common.db import atomic, on_commit
 from common.errors import OUTAGES, Unavailable
-from messaging import loop_health
+from messaging import loop_health, watches
 from messaging.broker import Message, dead_queue
 from messaging.models import QueuedMessage
 from messaging.worker import Delivery, Worker, workers
 
-_TIMER_SECONDS = 1.0
-_ANY_MESSAGE = "SELECT 1 FROM messaging_queuedmessage WHERE queue = %s ORDER BY id LIMIT 1"
+_TIMER_SECONDS = 1.0  # for messages from other processes, such as dead letters that are sent back
 
 log = logging.getLogger(__name__)
 
@@ -30,15 +29,14 @@ log = logging.getLogger(__name__)
 class InProcessBroker:
     def __init__(self) -> None:
         embedded_parts.register("broker", self)
-        self._arrived = threading.Condition()
-        self._arrivals = 0
+        self._arrivals: dict[str, threading.Event] = {}
 
     def declare(self, workers: Sequence[Worker]) -> None:
         pass
 
     def publish(self, messages: Sequence[Message]) -> list[Message]:
         with atomic("messaging"):
-            QueuedMessage.objects.bulk_create(
+            rows = QueuedMessage.objects.bulk_create(
                 QueuedMessage(
                     queue=worker.queue,
                     message_id=message.message_id,
@@ -50,7 +48,7 @@ class InProcessBroker:
                 for worker in workers().values()
                 if message.routing_key in worker.handlers and message.queue in (None, worker.queue)
             )
-            on_commit("messaging", self._wake_consumers)
+            on_commit("messaging", partial(self._wake_consumers, {row.queue for row in rows}))
         return []
 
     def run_once(self, worker: Worker) -> int:
@@ -75,17 +73,26 @@ class InProcessBroker:
         return len(deliveries)
 
     def consume(self, worker: Worker, stop: threading.Event) -> None:
+        waiting = self._queue(worker.queue).order_by("id")
+        with watches.watching(waiting, seconds=watches.SECONDS) as watch:
+            self._consume(worker, watch, stop)
+
+    def _consume(self, worker: Worker, watch: watches.Watch, stop: threading.Event) -> None:
         pauses = waits()
+        arrival = self._arrival_in(worker.queue)
+        arrival.set()
         while not stop.is_set():
             try:
                 close_old_connections()
-                seen = self._arrivals
-                if not (self._has_messages(worker.queue) and self.run_once(worker)):
-                    with self._arrived:
-                        self._arrived.wait_for(partial(self._has_arrivals, seen), _TIMER_SECONDS)
+                if arrival.is_set() or watch.holds():
+                    arrival.clear()
+                    if self.run_once(worker) == worker.batch:
+                        arrival.set()
                 loop_health.mark(worker.queue, up=True)
                 pauses = waits()
+                arrival.wait(_TIMER_SECONDS)
             except (Unavailable, *OUTAGES) as error:
+                arrival.set()
                 loop_health.mark(worker.queue, up=False)
                 pause = next(pauses)
                 log.warning("%s: retrying in %.1f s: %s", worker.queue, pause, error)
@@ -115,7 +122,7 @@ class InProcessBroker:
             .values_list("id", flat=True)[:limit]
         )
         count = QueuedMessage.objects.filter(id__in=list(ids)).update(queue=worker.queue)
-        self._wake_consumers()
+        self._wake_consumers([worker.queue])
         return count
 
     def close(self) -> None:
@@ -124,14 +131,9 @@ class InProcessBroker:
     def _queue(self, queue: str) -> QuerySet[QueuedMessage]:
         return QueuedMessage.objects.filter(queue=queue)
 
-    def _has_messages(self, queue: str) -> bool:
-        """Each consumer asks after every event and every second, so this avoids the ORM's cost."""
-        return bool(execute("messaging", _ANY_MESSAGE, [queue]))
+    def _wake_consumers(self, queues: Iterable[str]) -> None:
+        for queue in queues:
+            self._arrival_in(queue).set()
 
-    def _has_arrivals(self, seen: int) -> bool:
-        return self._arrivals != seen
-
-    def _wake_consumers(self) -> None:
-        with self._arrived:
-            self._arrivals += 1
-            self._arrived.notify_all()
+    def _arrival_in(self, queue: str) -> threading.Event:
+        return self._arrivals.setdefault(queue, threading.Event())

@@ -13,6 +13,7 @@ from django.utils import timezone
 from common.errors import OUTAGES, Unavailable
 from common.observability.metrics import MODERATION_WAIT
 from grpc_services.clients import enforcement
+from messaging import periodic
 from moderation.models import Action, Case, Kind
 
 _BATCH = 100
@@ -40,6 +41,7 @@ def enforce(action: Action) -> None:
     action.due_at = None
 
 
+@periodic.when(lambda now: Action.objects.exclude(due_at=None).order_by("due_at"))
 def enforce_due_actions() -> None:
     """The relay calls it. It also measures how long effects and the queue have waited."""
     due = Action.objects.exclude(due_at=None)

@@ -10,6 +10,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from common.batches import batched
@@ -17,8 +18,10 @@ from common.db import atomic, execute_with_values
 from common.ids import first_id_at
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Mention
 from hydration.invalidate import Change, drop_after_commit
+from messaging import periodic
 from messaging.events import TweetsAmended
 from messaging.outbox import publish
+from messaging.watches import Now
 from tweets import selectors
 from tweets.entities import dump_mentions, find_tags, resolve_late
 from tweets.models import Completion, Recount, ThreadMute, Tweet
@@ -58,6 +61,14 @@ def backfill_tweets(*, tweet_ids: Collection[int]) -> None:
         _backfill(list(Tweet.objects.tweets().filter(id__in=batch)))
 
 
+def _unread_in_upgrade(now: Now) -> QuerySet[Tweet]:
+    upgrade = Completion.objects.filter(version=VERSION, started_at__gt=now - UPGRADE)
+    return Tweet.objects.tweets().filter(id__gte=upgrade.values("next_id")[:1]).order_by("id")
+
+
+@periodic.when(
+    lambda now: Completion.objects.filter(version=VERSION, first_id__gt=0), _unread_in_upgrade
+)
 def complete_old_tweets() -> None:
     """Backfills some pages of tweets, unless another process does. A crash repeats one page.
 

@@ -15,9 +15,9 @@ from grpc_services.clients import polls
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.invalidate import Change, drop_after_commit
+from messaging import periodic
 from messaging.events import PollEnded, PollVoted
 from messaging.outbox import publish
-from messaging.periodic import punctual
 from tweets import permissions, selectors
 from tweets.models import OpenPoll, Tweet, Vote
 from tweets.polls import check_vote, count_vote, is_over
@@ -77,7 +77,8 @@ def remove_votes(user_id: int, tweet_ids: Collection[int]) -> None:
         _save_votes(changed, user_id)
 
 
-@punctual
+@periodic.punctual
+@periodic.when(lambda now: OpenPoll.objects.filter(expires_at__lte=now).order_by("expires_at"))
 def end_polls() -> None:
     """Ends the polls whose time has come. Any number of relays may call it: each ends once."""
     due = OpenPoll.objects.filter(expires_at__lte=timezone.now()).order_by("expires_at")

@@ -17,6 +17,7 @@ from common.db import alias
 from common.drift import Drift
 from common.ids import first_id_at
 from grpc_services.clients import accounts, tweet_counts
+from messaging import periodic
 from messaging.codec import decode
 from messaging.events import TweetCreated, TweetDeleted, TweetImported
 from messaging.models import OutboxEvent
@@ -31,6 +32,7 @@ EVENTS = 1000  # of one step
 _ROUTING_KEYS = [event.routing_key for event in (TweetCreated, TweetDeleted, TweetImported)]
 
 
+@periodic.when(lambda now: Recount.objects.filter(due_at__lte=now))
 def recount_tweets() -> None:
     """Takes some steps, unless another process does. A crash repeats one step.
 

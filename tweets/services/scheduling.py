@@ -6,10 +6,10 @@ leaves nothing to wait for, and of several relays only one deletes the row.
 
 import logging
 from collections.abc import Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
 from itertools import groupby
 
-from django.db.models import Min
+from django.db.models import Min, QuerySet
 from django.utils import timezone
 
 from common.db import atomic
@@ -20,9 +20,10 @@ from grpc_services.clients import accounts
 from grpc_services.clients.tweets import MENTIONED
 from hydration.read import load_people
 from hydration.visibility import People
+from messaging import periodic
 from messaging.events import DraftFailed
 from messaging.outbox import publish
-from messaging.periodic import punctual
+from messaging.watches import Now
 from tweets.models import Draft
 from tweets.services import drafts, threads
 
@@ -35,12 +36,16 @@ RETRY_AFTER = timedelta(seconds=1)
 log = logging.getLogger(__name__)
 
 
-@punctual
+def _overdue(now: datetime | Now) -> QuerySet[Draft]:
+    """Includes the drafts that wait for their next attempt."""
+    return Draft.objects.filter(due_at__lte=now + RETRY_AFTER, scheduled_at__lte=now)
+
+
+@periodic.punctual
+@periodic.when(lambda now: _overdue(now).order_by("due_at"))
 def post_due_drafts() -> None:
-    """Costs one query while nothing is due."""
     now = timezone.now()
-    waiting = Draft.objects.filter(due_at__lte=now + RETRY_AFTER, scheduled_at__lte=now)
-    oldest = waiting.aggregate(at=Min("scheduled_at"))["at"]
+    oldest = _overdue(now).aggregate(at=Min("scheduled_at"))["at"]
     SCHEDULED_OVERDUE.set((now - oldest).total_seconds() if oldest else 0)
     if oldest is None:
         return

@@ -1,0 +1,78 @@
+"""Loops learn of their work by one statement."""
+
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Any
+
+import pytest
+from django.utils import timezone
+
+from messaging import periodic
+from messaging.watches import Now, watching
+from messaging.worker import workers
+from tweets.models import OpenPoll
+
+pytestmark = pytest.mark.embedded
+
+LONG = 1e9  # seconds of a tick that never ends
+SHORT = 1e-6
+
+calls: list[int] = []
+
+
+@periodic.when(lambda now: OpenPoll.objects.filter(expires_at__lte=now))
+def count_polls() -> None:
+    calls.append(OpenPoll.objects.count())
+
+
+def test_the_watches_of_a_tick_share_one_statement(
+    db: None, django_assert_num_queries: Callable[..., Any]
+) -> None:
+    OpenPoll.objects.create(tweet_id=1, expires_at=timezone.now())
+    first, second = OpenPoll.objects.filter(tweet_id=1), OpenPoll.objects.filter(tweet_id=2)
+    with (
+        watching(first, seconds=LONG) as with_rows,
+        watching(second, seconds=LONG) as without,
+        watching(second, first, seconds=LONG) as either,
+        django_assert_num_queries(1),
+    ):
+        assert [one.holds() for one in (with_rows, without, either)] == [True, False, True]
+
+
+def test_now_is_the_time_of_each_tick(db: None) -> None:
+    due = OpenPoll.objects.filter(expires_at__lte=Now() - timedelta(hours=1))
+    with watching(due, seconds=SHORT) as watch:
+        OpenPoll.objects.create(tweet_id=1, expires_at=timezone.now() - timedelta(minutes=59))
+        assert not watch.holds()
+        OpenPoll.objects.update(expires_at=timezone.now() - timedelta(hours=1))
+        assert watch.holds()
+
+
+def test_no_job_has_work_on_an_empty_site(db: None) -> None:
+    paths = [*periodic.paths(), *(path for one in workers().values() for path in one.periodic)]
+    unwatched = []
+    for path in paths:
+        if work := periodic.list_work(path):
+            with watching(*work, seconds=SHORT) as watch:
+                assert not watch.holds(), path
+        else:
+            unwatched.append(path.rpartition(".")[2])
+    assert sorted(unwatched) == ["drop_incomplete_timelines", "rewrite_outdated"]  # they ask Redis
+
+
+def test_a_job_is_called_at_first_while_it_has_work_and_once_after(
+    transactional_db: None,
+) -> None:
+    calls.clear()
+    path = f"{__name__}.count_polls"
+    with watching(*periodic.list_work(path), seconds=SHORT) as watch:
+        job = periodic.Job(path, watch)
+        for change in (
+            lambda: None,
+            lambda: OpenPoll.objects.create(tweet_id=1, expires_at=timezone.now()),
+            OpenPoll.objects.all().delete,
+        ):
+            change()
+            job.take_turn()
+            job.take_turn()
+    assert calls == [0, 1, 1, 0]
