@@ -27,11 +27,14 @@ _PLAIN_TEXT = "text/plain; charset=utf-8"
 
 
 class BoundedPaginator(Paginator):  # type: ignore[type-arg]
-    """Counts up to `MAX_ROWS`. Later rows have no page."""
+    """Counts up to `MAX_ROWS`, in the list's order, which may choose its index.
+
+    Later rows have no page.
+    """
 
     @cached_property
     def count(self) -> int:
-        return int(self.object_list.order_by()[:MAX_ROWS].count())  # type: ignore[attr-defined]
+        return int(self.object_list.values("pk")[:MAX_ROWS].count())  # type: ignore[attr-defined]
 
 
 class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]

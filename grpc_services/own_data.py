@@ -19,7 +19,8 @@ _MAX_COUNTED = 100_000
 
 @dataclass(frozen=True)
 class Source:
-    select: Callable[[int], QuerySet[Any]]  # the rows of a user, by the user's id
+    # The rows of a user, by the user's id. If they have an order, it is that of their keys.
+    select: Callable[[int], QuerySet[Any]]
     show: Callable[[Sequence[Any]], Iterable[Row]]  # a page of them
     page_size: int = 500
 
@@ -34,7 +35,8 @@ def answer_own_data(request: OwnDataReq, sources: Mapping[str, Source]) -> OwnDa
     rows = source.select(parse_id(request.user_id) or 0)
     if request.count_only:
         return OwnDataRes(count=rows.values("pk")[:_MAX_COUNTED].count())
-    rows = rows.filter(pk__gt=read_cursor("after_id", request.after_id) or 0).order_by("pk")
+    rows = rows.filter(pk__gt=read_cursor("after_id", request.after_id) or 0)
+    rows = rows if rows.ordered else rows.order_by("pk")
     page = cut(list(rows[: source.page_size + 1]), source.page_size, lambda row: row.pk)
     shown = orjson.dumps(list(source.show(page.items)), option=orjson.OPT_UTC_Z)
     return OwnDataRes(rows=shown, next=format_cursor(page.next) or "")

@@ -17,8 +17,13 @@ MAX_MESSAGE_LENGTH = 2000  # in code points, of a message with stored recipients
 # The users who may start a chat with somebody: all, or those whom that user follows.
 MessagesFrom = Literal["everyone", "following"]
 
+# The audiences of a tweet: everyone; everyone, but no list of strangers' tweets shows it; the
+# author's followers and the mentioned; the mentioned. `hydration.visibility` has the rule.
 Visibility = Literal["public", "unlisted", "followers", "mentioned"]
 PUBLIC: Visibility = "public"
+UNLISTED: Visibility = "unlisted"
+FOLLOWERS: Visibility = "followers"
+MENTIONED: Visibility = "mentioned"
 WIDEST_FIRST: tuple[Visibility, ...] = get_args(Visibility)
 
 

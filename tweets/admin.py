@@ -8,7 +8,8 @@ from datetime import timedelta
 
 from django.contrib import admin, messages
 from django.contrib.admin.views.main import ChangeList
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import OuterRef, QuerySet, Subquery, Value
+from django.db.models.functions import Coalesce
 from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.html import format_html_join
@@ -16,10 +17,12 @@ from django.utils.html import format_html_join
 from common.admin import MAX_ROWS, LargeTableAdmin
 from common.errors import Unavailable
 from common.ids import first_id_at, parse_id
+from common.index_order import newest_of
 from grpc_services.clients import accounts, media, polls
 from grpc_services.clients.tweets import MENTIONED
 from tweets import permissions, services
 from tweets.models import Like, Tweet, TweetQuerySet
+from tweets.selectors.listings import select_replies
 
 
 class KindFilter(admin.SimpleListFilter):
@@ -144,7 +147,7 @@ class TweetAdmin(LargeTableAdmin):
         term = search_term.strip()
         id = parse_id(term)
         if id is not None:
-            return queryset.filter(Q(id=id) | Q(user_id=id) | Q(parent_id=id)), False
+            return _by_id(queryset, id), False
         if term.startswith("@"):
             return self._written_by(request, queryset, term[1:]), False
         if term:
@@ -169,7 +172,15 @@ class TweetAdmin(LargeTableAdmin):
                 request, "accounts is down; search by the author's id", messages.WARNING
             )
             return queryset.none()
-        return queryset.filter(user_id=author.id) if author else queryset.none()
+        return newest_of(queryset, "user_id", author.id) if author else queryset.none()
+
+
+def _by_id(queryset: QuerySet[Tweet], id: int) -> QuerySet[Tweet]:
+    """One condition for all three meanings would make PostgreSQL read the table."""
+    if newest_of(Tweet.objects.all(), "user_id", id).first():
+        return newest_of(queryset, "user_id", id)
+    reply_ids = select_replies(id).reverse().values_list("id", flat=True)[:MAX_ROWS]
+    return queryset.filter(id__in=[id, *reply_ids])
 
 
 def _oldest_searched() -> int:
@@ -186,8 +197,10 @@ class LikeAdmin(LargeTableAdmin):
     search_help_text = "the id of the tweet or of the user who likes it"
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Like]:
-        message = Tweet.objects.filter(id=OuterRef("tweet_id"), visibility=MENTIONED)
-        return Like.objects.filter(~Exists(message)).order_by("-id")
+        # PostgreSQL would turn NOT EXISTS into a join that reads all older tweets.
+        liked = Tweet.objects.filter(id=OuterRef("tweet_id")).values("visibility")
+        likes = Like.objects.alias(visibility=Coalesce(Subquery(liked), Value("")))
+        return likes.exclude(visibility=MENTIONED).order_by("-id")
 
     def get_search_results(
         self, request: HttpRequest, queryset: QuerySet[Like], search_term: str
@@ -195,5 +208,6 @@ class LikeAdmin(LargeTableAdmin):
         term = search_term.strip()
         if not term:
             return queryset, False
-        id = parse_id(term)
-        return queryset.filter(Q(tweet_id=id) | Q(user_id=id)), False
+        id = parse_id(term) or 0
+        is_tweet = newest_of(Like.objects.all(), "tweet_id", id).first() is not None
+        return newest_of(queryset, "tweet_id" if is_tweet else "user_id", id), False

@@ -29,3 +29,10 @@ def names(user_id: int) -> Q:
     The only other recipient is the parent's author, whom stored recipients always include.
     """
     return Q(recipients__contains=f'"{user_id}"') | Q(mentions__contains=f'"user_id":"{user_id}"')
+
+
+def concerns(user_id: int | None) -> Q:
+    """The user is the author or a recipient of the tweet."""
+    if user_id is None:
+        return Q(pk__in=[])
+    return Q(user_id=user_id) | Q(parent_user_id=user_id) | names(user_id)

@@ -6,9 +6,19 @@ from django.db.models import F, Q
 from django.utils import timezone
 
 from grpc_services.recipients import load as load_recipients
-from grpc_services.words import PUBLIC
+from grpc_services.words import FOLLOWERS, MENTIONED, PUBLIC
 
 _POSTED = Q(imported=False)
+
+# The conditions of the indexes for profiles: see `tweets.selectors.profiles`.
+TABS = {
+    "tweets": Q(parent_id__isnull=True),
+    "replies": Q(parent_id__isnull=False),
+    "media": ~Q(media=""),
+}
+ADDRESSES_SOMEBODY = Q(visibility=FOLLOWERS) & (~Q(mentions="") | Q(parent_id__isnull=False))
+# A note is a message for its author alone.
+MAY_BE_A_NOTE = Q(visibility=MENTIONED) & (Q(recipients__isnull=True) | Q(recipients="[]"))
 
 
 class TweetQuerySet(models.QuerySet["Tweet"]):
@@ -140,6 +150,22 @@ class Tweet(models.Model):
             ),
             models.Index(
                 fields=["user_id", "-id"], condition=~Q(media=""), name="tweets_tweet_with_media"
+            ),
+            *(
+                models.Index(
+                    fields=["user_id", "visibility", "-id"],
+                    condition=condition,
+                    name=f"tweets_tweet_{tab}_tab",
+                )
+                for tab, condition in TABS.items()
+            ),
+            models.Index(
+                fields=["user_id", "-id"],
+                condition=ADDRESSES_SOMEBODY,
+                name="tweets_tweet_addressing",
+            ),
+            models.Index(
+                fields=["user_id", "-id"], condition=MAY_BE_A_NOTE, name="tweets_tweet_notes"
             ),
         ]
 

@@ -18,7 +18,7 @@ from tweets import serializers as shapes
 from tweets.operations.shared import Cursor, lists_tweets
 from tweets.pages import Find, read_entries, read_page
 from tweets.presentation import join, show_own_page, show_page
-from tweets.selectors import listings, reveal_kept
+from tweets.selectors import listings, profiles, reveal_kept
 from tweets.selectors.listings import Listed
 from tweets.selectors.spellings import find_spellings
 
@@ -73,7 +73,7 @@ def list_of_user(
     name: str,
     cursor: Cursor = None,
     limit: int = DEFAULT_LIMIT,
-    only: listings.Only | None = None,
+    only: profiles.Only | None = None,
 ) -> bytes:
     """A user's tweets.
 
@@ -90,7 +90,7 @@ def list_of_user(
         return show_page(Page([], None), pinned=join([]))
     author = orjson.loads(people.show(author_id))  # None while accounts is down
     find = partial(
-        listings.of_author,
+        profiles.of_author,
         author_id,
         viewer_id=viewer_id,
         follows=people.follows(author_id),
@@ -118,7 +118,7 @@ def list_public_of_user(
     viewer_id, author_id = caller.viewer_id, selectors.get_author_id(name)
     if not load_people([author_id], viewer_id=viewer_id).may_see(None, author_id=author_id):
         raise no_such("user")
-    find = partial(listings.public_of_author, author_id)
+    find = partial(profiles.public_of_author, author_id)
     return show_page(read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit))
 
 

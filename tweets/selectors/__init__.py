@@ -13,7 +13,6 @@ from tweets.selectors.listings import (
     find_ids_by_media,
     get_author_id,
     list_bookmarked_ids,
-    list_entries,
     list_reply_ids,
     pinned_by,
 )
@@ -37,4 +36,5 @@ from tweets.selectors.threads import (
     list_involved_ids,
     list_reactors,
 )
+from tweets.selectors.timelines import list_entries
 from tweets.selectors.versions import list_versions

@@ -7,6 +7,7 @@ from django.db.models import Exists, F, OuterRef
 
 from common.errors import no_such
 from common.ids import MAX_ID
+from common.index_order import newest_of
 from tweets.models import ChatMember, ChatMute, ChatTweet, Tweet
 from tweets.recipients import chat_of, recipients_of
 from tweets.selectors.listings import Listed
@@ -71,5 +72,5 @@ def find_written(chat_ids: Collection[int]) -> dict[int, dict[int, int]]:
 
 
 def tweets_of(chat_id: int, key: int | None, limit: int) -> list[Listed]:
-    rows = ChatTweet.objects.filter(chat_id=chat_id, id__lt=key or MAX_ID).order_by("-id")
+    rows = newest_of(ChatTweet.objects.filter(id__lt=key or MAX_ID), "chat_id", chat_id)
     return [Listed(id, id) for id in rows.values_list("id", flat=True)[:limit]]

@@ -9,6 +9,7 @@ from django.db.models import F
 
 from common.db import alias
 from common.ids import MAX_ID
+from common.index_order import by_index
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from tweets.models import Gap, Tweet
 from tweets.selectors.threads import MAX_ANCESTORS, Ancestors
@@ -32,9 +33,11 @@ WITH RECURSIVE chain (id, depth) AS (
 )
 SELECT id FROM chain WHERE id IS NOT NULL ORDER BY depth DESC
 """
+# The subqueries hide their values from the planner: see `common.index_order`.
 _REPLIES = """
 SELECT id, parent_id FROM (
-    SELECT id, parent_id FROM tweets_tweet WHERE parent_id = %s AND {rest} LIMIT %s
+    SELECT id, parent_id FROM tweets_tweet
+    WHERE parent_id = (SELECT %s) AND {rest} LIMIT (SELECT %s)
 ) replies
 """
 _OLDEST = _REPLIES.format(rest="id > %s ORDER BY id")
@@ -83,12 +86,10 @@ def find_ancestors_with_gaps(tweet: TweetRecord) -> Ancestors:
 
 def find_parts(tweet: TweetRecord, gaps: Gaps) -> list[int]:
     """The author's replies to the tweet, to those replies, and so on, oldest first."""
-    continuations = Tweet.objects.filter(
-        root_id=tweet.root_id or tweet.id,
-        id__gt=tweet.id,
-        user_id=tweet.user_id,
-        parent_user_id=F("user_id"),
-    ).order_by("id")
+    own = Tweet.objects.filter(
+        root_id=tweet.root_id or tweet.id, id__gt=tweet.id, parent_user_id=F("user_id")
+    )
+    continuations = by_index(own, "user_id", tweet.user_id, ("user_id", "id"))
     parts: list[int] = []
     for id, parent_id in continuations.values_list("id", "parent_id")[:_MAX_CONTINUATIONS]:
         if len(parts) < MAX_PARTS and parent_id and gaps.skip(parent_id) in (tweet.id, *parts):

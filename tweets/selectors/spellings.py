@@ -12,9 +12,11 @@ from grpc_services.clients.calls import MAX_IDS
 from hydration.read import load_people
 
 _NEWEST = 30
+# The subqueries hide their values from the planner: see `common.index_order`.
 _USES_OF_ONE = """
 SELECT * FROM (
-    SELECT tag, tweet_id FROM tweets_tweettag WHERE tag = %s ORDER BY tweet_id DESC LIMIT %s
+    SELECT tag, tweet_id FROM tweets_tweettag
+    WHERE tag = (SELECT %s) ORDER BY tweet_id DESC LIMIT (SELECT %s)
 ) newest
 """
 _FIND = """

@@ -9,11 +9,13 @@ from django.db.models import Q
 from common.db import alias, execute_with_values
 from common.http.pagination import Page, cut
 from common.ids import MAX_ID
+from common.index_order import newest_of
 from grpc_services.clients.tweets import ReactionKind, ThreadMute
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from tweets import models
 from tweets.models import Tweet
 from tweets.recipients import chat_of
+from tweets.selectors.listings import select_replies
 
 MAX_ANCESTORS = 40
 
@@ -105,9 +107,13 @@ def list_involved_ids(tweet_id: int, *, before_id: int | None, limit: int) -> Pa
     index: a popular tweet's million entries are never sorted.
     """
     found: set[tuple[int, int]] = set()
-    for column in _INVOLVING:
-        entries = Tweet.objects.filter(**{column: tweet_id}, id__lt=before_id or MAX_ID)
-        found.update(entries.order_by("-id").values_list("id", "user_id")[: limit + 1])
+    for entries in (
+        newest_of(Tweet.objects.all(), "repost_of_id", tweet_id),
+        newest_of(Tweet.objects.all(), "quote_of", tweet_id),
+        select_replies(tweet_id).reverse(),
+    ):
+        older = entries.filter(id__lt=before_id or MAX_ID)
+        found.update(older.values_list("id", "user_id")[: limit + 1])
     page = cut(sorted(found, reverse=True), limit, key=lambda entry: entry[0])
     return Page([user_id for _, user_id in page.items], page.next)
 
@@ -122,10 +128,10 @@ def find_involved_ids(tweet_id: int, *, among: Collection[int], before_id: int |
 def list_reactors(tweet_id: int, *, kind: Kind, before_id: int | None, limit: int) -> Page[int]:
     """The users who like or reposted the tweet, the last one first."""
     rows = (
-        models.Like.objects.filter(tweet_id=tweet_id)
+        newest_of(models.Like.objects.all(), "tweet_id", tweet_id)
         if kind == "likes"
-        else Tweet.objects.filter(repost_of=tweet_id)
+        else newest_of(Tweet.objects.all(), "repost_of_id", tweet_id)
     )
-    newest = rows.filter(id__lt=before_id or MAX_ID).order_by("-id").values_list("id", "user_id")
+    newest = rows.filter(id__lt=before_id or MAX_ID).values_list("id", "user_id")
     page = cut(list(newest[: limit + 1]), limit, key=lambda row: row[0])
     return Page([user_id for _, user_id in page.items], page.next)

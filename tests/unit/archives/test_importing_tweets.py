@@ -35,7 +35,7 @@ from tests.support.factories import TweetFactory
 from tests.support.timelines import Person
 from tweets import handlers, services, trends
 from tweets.models import Origin, Tweet
-from tweets.selectors import listings
+from tweets.selectors import listings, timelines
 from tweets.services import importing
 
 THREAD = x_file(
@@ -133,7 +133,7 @@ def test_timelines_read_indexes_without_them(alice):
     database = connections[Tweet.objects.db]
     with CaptureQueriesContext(database) as queries:
         listings.public(None, 20)
-        listings.list_entries([alice.id], tags=[FollowedTag(tag="snow", after_id=0)], limit=20)
+        timelines.list_entries([alice.id], tags=[FollowedTag(tag="snow", after_id=0)], limit=20)
     assert len(queries) == 3
     with database.cursor() as cursor:
         if database.vendor == "postgresql":  # it reads so small a table as a whole

@@ -11,7 +11,7 @@ from accounts.models import User
 from common.ids import new_id
 from tests.support.factories import TweetFactory, UserFactory
 from tests.support.tweets import write
-from tweets.selectors import listings
+from tweets.selectors import profiles
 
 BEYOND_ALL_IDS = "9" * 19
 
@@ -99,7 +99,7 @@ def test_a_users_public_tweets_have_replies_but_no_reposts_or_imports(
 def test_public_tweets_are_sought_among_the_newest_entries_only(
     api: APIClient, alice: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(listings, "PUBLIC_DEPTH", 2)
+    monkeypatch.setattr(profiles, "PUBLIC_DEPTH", 2)
     write(alice, "too deep")
     write(alice, "found")
     write(alice, "unlisted", visibility="unlisted")

@@ -1,0 +1,47 @@
+"""Makes PostgreSQL read one owner's rows by the owner's index, however many the owner has.
+
+For `WHERE user_id = 7 ORDER BY id DESC LIMIT 20`, the planner assumes that a frequent value is
+spread evenly, and walks the primary key until it has found 20 rows. If the user stopped writing two
+years ago, that reads two years of everybody's rows.
+
+A range of one value has the same rows. But the planner then needs the column in the order, too,
+which only the owner's index provides.
+
+Statements that are written by hand put the value and the limit into subqueries instead. The planner
+then knows neither, and chooses the index that yields its first row soonest.
+"""
+
+from typing import Any, TypeVar
+
+from django.db.models import F, Lookup, QuerySet, Value
+
+Rows = TypeVar("Rows", bound=QuerySet[Any])
+
+
+class _Is(Lookup):
+    """Equality. SQLite keeps the plain form: after a range, it would not seek to a cursor."""
+
+    def as_sql(self, compiler: Any, connection: Any) -> tuple[str, tuple[Any, ...]]:
+        column, _ = self.process_lhs(compiler, connection)
+        _, values = self.process_rhs(compiler, connection)
+        if connection.vendor == "postgresql":
+            return f"{column} BETWEEN %s AND %s", (*values, *values)
+        return f"{column} = %s", tuple(values)
+
+
+def by_index(rows: Rows, column: str, value: int | str, order: tuple[str, str]) -> Rows:
+    """The rows whose column has the value.
+
+    `order` has the column and the key, as an index has them or both reversed.
+    """
+    return rows.filter(_Is(F(column), Value(value))).order_by(*order)
+
+
+def newest_of(rows: Rows, column: str, value: int | str) -> Rows:
+    """For an index on the column and the descending id."""
+    return by_index(rows, column, value, (column, "-id"))
+
+
+def oldest_of(rows: Rows, column: str, value: int | str) -> Rows:
+    """For the same index as `newest_of`."""
+    return by_index(rows, column, value, (f"-{column}", "id"))

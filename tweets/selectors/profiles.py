@@ -1,0 +1,106 @@
+"""An author's entries, newest first. As in `listings`, callers apply the rule of who may see them.
+
+Each tab of a profile has an index by author and visibility. A page merges the visibilities that the
+viewer may read, so it steps over no tweet of another tab, no message and no hidden tweet.
+"""
+
+from collections.abc import Iterator
+from typing import Literal
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models.expressions import RawSQL
+
+from common.db import execute
+from common.ids import MAX_ID
+from common.index_order import newest_of
+from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
+from tweets.models import ChatTweet, Tweet
+from tweets.models.tweets import ADDRESSES_SOMEBODY, MAY_BE_A_NOTE, TABS
+from tweets.recipients import concerns
+from tweets.selectors.listings import Listed
+from tweets.selectors.unions import select_newest
+
+PUBLIC_DEPTH = 10_000  # the newest entries of an author, among which public tweets are sought
+
+# The tabs of a profile. Tweets include reposts. No tab has messages.
+Only = Literal["tweets", "replies", "media"]
+
+# The exceptions are sought only as far down as the page reaches without them.
+_WITH_EXCEPTIONS = """
+WITH usual (id) AS ({usual})
+SELECT id FROM usual UNION ALL SELECT * FROM ({exceptions}) exceptions ORDER BY 1 DESC LIMIT %s
+"""
+_END_OF_PAGE = "SELECT CASE WHEN count(*) < %s THEN 0 ELSE min(id) END FROM usual"
+
+# The subqueries hide their values from the planner, which then reads only as far as the page needs.
+_PUBLIC = """
+SELECT id FROM (
+    SELECT id, visibility, repost_of_id FROM tweets_tweet
+    WHERE user_id = (SELECT %s) AND NOT imported ORDER BY id DESC LIMIT (SELECT %s)
+) posted
+WHERE visibility = %s AND repost_of_id IS NULL AND id < %s ORDER BY id DESC LIMIT %s
+"""
+
+
+def of_author(
+    author_id: int,
+    key: int | None,
+    limit: int,
+    *,
+    viewer_id: int | None,
+    follows: bool,
+    is_locked: bool = False,
+    only: Only | None = None,
+) -> list[Listed]:
+    """Tweets, replies and reposts. `follows` says whether the viewer follows the author.
+
+    Reposts of a locked account are for its followers.
+    """
+    is_own = viewer_id == author_id
+    is_close = follows or is_own
+    entries = Tweet.objects.filter(id__lt=key or MAX_ID)
+    if is_locked and not is_close:
+        entries = entries.filter(repost_of=None)
+    readable = [PUBLIC, UNLISTED, *[FOLLOWERS] * is_close, *[MENTIONED] * (is_own and not only)]
+    tabs = [TABS[only]] if only else [TABS["tweets"], TABS["replies"]]
+    own = entries.filter(user_id=author_id)
+    usual = [newest_of(own.filter(tab), "visibility", one) for tab in tabs for one in readable]
+    statement, values = select_newest(usual, "id", limit)
+
+    if exceptions := list(_exceptions(entries, author_id, viewer_id, follows=follows, only=only)):
+        above = Q(id__gt=RawSQL(_END_OF_PAGE, [limit]))  # noqa: S611 a constant
+        others, more = select_newest([rows.filter(above) for rows in exceptions], "id", limit)
+        statement = _WITH_EXCEPTIONS.format(usual=statement, exceptions=others)
+        values += [*more, limit]
+    return [Listed(id, id) for (id,) in execute("tweets", statement, values)]
+
+
+def _exceptions(
+    entries: QuerySet[Tweet],
+    author_id: int,
+    viewer_id: int | None,
+    *,
+    follows: bool,
+    only: Only | None,
+) -> Iterator[QuerySet[Tweet]]:
+    """The entries that the viewer may read for another reason than their visibility."""
+    if viewer_id is None:
+        return
+    is_own = viewer_id == author_id
+    in_tab = entries.filter(TABS[only]) if only else entries
+    if not (follows or is_own):
+        addressed = in_tab.filter(ADDRESSES_SOMEBODY, concerns(viewer_id))
+        yield newest_of(addressed, "user_id", author_id)
+    if is_own and only:
+        notes = in_tab.filter(MAY_BE_A_NOTE, ~Exists(ChatTweet.objects.filter(id=OuterRef("id"))))
+        yield newest_of(notes, "user_id", author_id)
+    if not (is_own or only):
+        received = entries.filter(concerns(viewer_id), user_id=author_id)
+        for tab in (TABS["tweets"], TABS["replies"]):
+            yield newest_of(received.filter(tab), "visibility", MENTIONED)
+
+
+def public_of_author(author_id: int, key: int | None, limit: int) -> list[Listed]:
+    """The author's tweets and replies for everyone, without reposts and imported ones."""
+    rows = execute("tweets", _PUBLIC, [author_id, PUBLIC_DEPTH, PUBLIC, key or MAX_ID, limit])
+    return [Listed(id, id) for (id,) in rows]

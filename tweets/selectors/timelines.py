@@ -1,0 +1,81 @@
+"""The newest entries of many authors and hashtags, from which feed builds its timelines."""
+
+from collections.abc import Collection, Iterable
+from typing import Any
+
+from django.db import connections
+from django.db.models import Q, QuerySet
+from django.db.models.expressions import RawSQL
+
+from common.db import alias, execute
+from common.ids import MAX_ID
+from grpc_services.clients.tweets import MENTIONED, Entry, FollowedTag
+from tweets.models import Tweet
+from tweets.recipients import concerns
+from tweets.selectors.listings import select_tagged
+from tweets.selectors.unions import select_newest
+
+_COLUMNS = ("id", "user_id", "repost_of_id")
+
+# With a list of authors, PostgreSQL reads either everybody's newest tweets until it has enough, or
+# all that the authors have ever written. This statement reads a few entries of each author. They
+# show how far down the result can reach, and only the authors with more above that are read on.
+# The subqueries hide the limits from the planner, which would sort all of an author's entries.
+_OF_AUTHORS = """
+WITH
+first AS (
+    SELECT entry.* FROM unnest(%s::bigint[]) author (id), LATERAL ({first} LIMIT (SELECT %s)) entry
+),
+lowest AS (SELECT coalesce((SELECT id FROM first ORDER BY id DESC OFFSET %s LIMIT 1), 0) AS id),
+author AS (
+    SELECT user_id AS id, min(id) AS read_to FROM first GROUP BY user_id
+    HAVING count(*) = %s AND min(id) > (SELECT id FROM lowest)
+)
+SELECT * FROM first
+UNION ALL SELECT entry.* FROM author, LATERAL ({rest} LIMIT (SELECT %s)) entry
+ORDER BY id DESC LIMIT %s
+"""
+
+
+def list_entries(
+    author_ids: Collection[int],
+    *,
+    viewer_id: int | None = None,
+    tags: Collection[FollowedTag] = (),
+    before_id: int | None = None,
+    limit: int,
+) -> list[Entry]:
+    """The authors' tweets and reposts, and the hashtags' public tweets, without imported ones.
+
+    Messages are left out, unless the viewer wrote or received them.
+    """
+    posted = Tweet.objects.filter(imported=False).order_by("-id")
+    shown = posted.filter(~Q(visibility=MENTIONED) | concerns(viewer_id))
+    rows = _of_authors(shown, set(author_ids), before_id or MAX_ID, limit) if author_ids else []
+    if tags:
+        rows += Tweet.objects.filter(id__in=_tagged(tags, before_id, limit)).values_list(*_COLUMNS)
+        rows = sorted(set(rows), reverse=True)[:limit]
+    return [Entry(id=id, user_id=user_id, tweet_id=of or id) for id, user_id, of in rows]
+
+
+def _of_authors(
+    shown: QuerySet[Tweet], author_ids: Collection[int], before_id: int, limit: int
+) -> list[tuple[Any, ...]]:
+    using = alias("tweets")
+    if connections[using].vendor != "postgresql":  # SQLite stops early for each author by itself
+        rows = shown.filter(user_id__in=author_ids, id__lt=before_id)
+        return list(rows.values_list(*_COLUMNS)[:limit])
+    own = shown.filter(user_id=RawSQL("author.id", [])).values_list(*_COLUMNS)
+    first, first_values = own.filter(id__lt=before_id).query.get_compiler(using).as_sql()
+    below = Q(id__lt=RawSQL("author.read_to", []), id__gt=RawSQL("SELECT id FROM lowest", []))
+    rest, rest_values = own.filter(below).query.get_compiler(using).as_sql()
+    each = min(2 * limit // len(author_ids) + 1, limit)
+    ids = f"{{{','.join(map(str, author_ids))}}}"
+    values = [ids, *first_values, each, limit - 1, each, *rest_values, limit - each, limit]
+    return execute("tweets", _OF_AUTHORS.format(first=first, rest=rest), values)
+
+
+def _tagged(tags: Iterable[FollowedTag], before_id: int | None, limit: int) -> list[int]:
+    """One query, which reads `limit` rows of each hashtag at most, however many tweets it has."""
+    parts = (select_tagged(tag, before_id).filter(imported=False) for tag in tags)
+    return [id for (id,) in execute("tweets", *select_newest(parts, "tweet_id", limit))]
