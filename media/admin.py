@@ -13,6 +13,7 @@ from django.utils.html import format_html
 from common.admin import LargeTableAdmin, is_granted
 from common.errors import NotFound, Unavailable
 from common.ids import created_at, parse_id
+from common.index_order import by_index
 from grpc_services.clients import accounts, moderation
 from grpc_services.clients.tweets import MENTIONED
 from media import names, permissions, views
@@ -70,9 +71,11 @@ class MediaAdmin(LargeTableAdmin):
         if not term:
             return queryset, False
         if term.startswith("@"):
-            return queryset.filter(user_id=self._find_user_id(request, term[1:]) or 0), False
+            return _of_user(queryset, self._find_user_id(request, term[1:]) or 0), False
         id = names.find_id(term.rpartition("/")[2]) or 0
-        return queryset.filter(Q(id=id) | Q(user_id=id) | Q(holder_id=id)), False
+        if (own := _of_user(queryset, id)).first():
+            return own, False
+        return queryset.filter(Q(id=id) | Q(holder_id=id)), False
 
     def delete_model(self, request: HttpRequest, obj: Media) -> None:
         changes.remove_as_staff(Media.objects.filter(id=obj.id), moderator=str(request.user))
@@ -135,3 +138,7 @@ class MediaAdmin(LargeTableAdmin):
 def _may_be_private(media: Media) -> bool:
     """An upload without a known tweet may be in a message that is a draft, just sent or deleted."""
     return media.purpose == "tweet" and media.visibility in ("", MENTIONED)
+
+
+def _of_user(rows: QuerySet[Media], user_id: int) -> QuerySet[Media]:
+    return by_index(rows, "user_id", user_id, ("-user_id", "-id"))

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 
-from grpc_services.clients.tweets import FOLLOWERS
 from media.models import Media
 from media.services import changes, url_rotation
 from messaging import events
@@ -21,12 +20,17 @@ def rename_after_edits(batch: Sequence[events.TweetEdited]) -> None:
 
 
 def rename_after_unfollows(batch: Sequence[events.UserUnfollowed]) -> None:
-    url_rotation.rename_of_authors({event.following_id for event in batch}, [FOLLOWERS])
+    url_rotation.rename_of_authors({(event.following_id, None) for event in batch})
 
 
 def rename_after_blocks(batch: Sequence[events.UserBlocked]) -> None:
-    both = {id for event in batch for id in (event.user_id, event.blocked_id)}
-    url_rotation.rename_of_authors(both, url_rotation.RESTRICTED)
+    pairs = {(event.user_id, event.blocked_id) for event in batch}
+    url_rotation.rename_of_authors(pairs | {(second, first) for first, second in pairs})
+
+
+def rename_more(batch: Sequence[events.RenamingSliced]) -> None:
+    for user_id, other_id, before_id in {(e.user_id, e.other_id, e.before_id) for e in batch}:
+        url_rotation.rename_slice(user_id, other_id=other_id, before_id=before_id)
 
 
 def release_from_profiles(batch: Sequence[events.UserUpdated]) -> None:
@@ -61,4 +65,7 @@ WORKER = Worker(
         "media.services.encoding.encode_videos",
         "media.services.pruning.prune_media",
     ),
+)
+SLICES = Worker(
+    queue="media_slices", handlers={events.RenamingSliced.routing_key: rename_more}, batch=20
 )

@@ -5,6 +5,11 @@ import secrets
 from django.db import models
 from django.db.models import Q
 
+from grpc_services.words import FOLLOWERS, MENTIONED
+
+# The picture's tweet is not for everyone.
+RESTRICTED = Q(visibility__in=(FOLLOWERS, MENTIONED))
+
 
 class State(models.TextChoices):
     PROCESSING = "processing"  # a video waits for the worker
@@ -76,6 +81,12 @@ class Media(models.Model):
             models.Index(
                 fields=("id",), condition=Q(claimed_at__isnull=False), name="media_claimed"
             ),
+            models.Index(fields=("user_id", "-id"), condition=RESTRICTED, name="media_restricted"),
+            models.Index(
+                fields=("user_id",), condition=~Q(purpose="tweet"), name="media_of_profile"
+            ),
+            # finds the pictures that were posted again after a tweet
+            models.Index(fields=("user_id", "holder_id", "id"), name="media_by_use"),
         )
 
     def __str__(self) -> str:

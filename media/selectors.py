@@ -3,7 +3,10 @@
 from collections.abc import Collection
 from typing import NamedTuple
 
+from django.db.models import QuerySet
+
 from common.errors import no_such
+from common.index_order import by_index
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.own_data import Row, show_picture
@@ -69,9 +72,11 @@ def _show_own(media: Media) -> Row:
     return {"key": media.file_key, **show_picture(attachment_of(media))}
 
 
-OWN_DATA = {
-    "media": Source(lambda id: Media.objects.filter(user_id=id, state=State.READY), each(_show_own))
-}
+def _select_own(user_id: int) -> QuerySet[Media]:
+    return by_index(Media.objects.filter(state=State.READY), "user_id", user_id, ("user_id", "id"))
+
+
+OWN_DATA = {"media": Source(_select_own, each(_show_own))}
 
 
 def find_uses(rows: Collection[Media]) -> dict[int, Use]:

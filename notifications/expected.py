@@ -13,14 +13,12 @@ from hydration.audiences import load_for_viewers
 from hydration.filters import find_filters
 from hydration.visibility import People, audience_of
 from messaging.events import TweetCreated
-from notifications.models import ADDRESSED, NO_CHAT, State
+from notifications.models import ADDRESSED, NO_CHAT, POSTS, State
 
 # Keys that one call of `find_expected` takes, because RPCs take as many.
 BATCH = 1000
 
 REACTIONS: tuple[ReactionKind, ...] = ("like", "repost")
-# The kinds whose tweet the actor wrote.
-POSTS: tuple[Kind, ...] = ("mention", "reply", "quote", "edited", "poll")
 ABOUT_TWEETS: tuple[Kind, ...] = (*REACTIONS, *POSTS)
 # The kinds whose actor may be the recipient.
 _ABOUT_ONESELF: tuple[Kind, ...] = ("poll", "draft_failed", "moderation")

@@ -15,6 +15,8 @@ from grpc_services.words import NotificationKind as Kind
 KINDS: tuple[Kind, ...] = get_args(Kind)
 # The kinds of a tweet that addresses the recipient. Those of a direct message have a chat.
 ADDRESSED: tuple[Kind, ...] = ("mention", "reply", "quote")
+# The kinds whose tweet the actor wrote.
+POSTS: tuple[Kind, ...] = (*ADDRESSED, "edited", "poll")
 NO_CHAT = 0
 
 
@@ -144,6 +146,12 @@ class Notification(models.Model):
                 fields=["user_id", "-id"],
                 condition=Q(kind__in=ADDRESSED, chat_id__isnull=True),
                 name="notifications_unfiled",
+            ),
+            # also the hidden ones, for a change of muted words
+            models.Index(
+                fields=["user_id", "-id"],
+                condition=Q(kind__in=POSTS),
+                name="notifications_of_posts",
             ),
         ]
 

@@ -7,10 +7,20 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from common.db import execute, execute_with_values
 from common.ids import MAX_ID
+from common.index_order import newest_of
 from grpc_services.clients.accounts import Pair
 from grpc_services.clients.notifications import Kind, Unread
-from notifications.expected import ABOUT_TWEETS, POSTS, GroupKey, Key
-from notifications.models import ADDRESSED, KINDS, NO_CHAT, Inbox, Notification, ReadChat, State
+from notifications.expected import ABOUT_TWEETS, GroupKey, Key
+from notifications.models import (
+    ADDRESSED,
+    KINDS,
+    NO_CHAT,
+    POSTS,
+    Inbox,
+    Notification,
+    ReadChat,
+    State,
+)
 
 _FIND_GROUPS = """
 WITH asked (user_id, kind, subject_id) AS ({rows})
@@ -153,8 +163,8 @@ def find_addressed(tweet_ids: Collection[int]) -> list[Key]:
 
 def find_posts_to(user_id: int, *, before_id: int, limit: int) -> list[tuple[int, Key]]:
     """The user's notifications of others' tweets with their ids, the newest first."""
-    rows = Notification.objects.filter(group__user_id=user_id, group__kind__in=POSTS)
-    found = rows.filter(id__lt=before_id).order_by("-id").values_list("id", *_KEY)[:limit]
+    rows = Notification.objects.filter(kind__in=POSTS, id__lt=before_id)
+    found = newest_of(rows, "user_id", user_id).values_list("id", *_KEY)[:limit]
     return [(id, Key(*key)) for id, *key in found]
 
 
@@ -175,12 +185,16 @@ def find_caused(
     return [(id, Key(*key)) for id, *key in found]
 
 
-def find_unfiled(*, user_id: int | None, limit: int) -> list[Key]:
-    """Some notifications whose chat is not known, of this recipient or of any."""
+def unfiled() -> QuerySet[Notification]:
+    """The notifications whose chat is not known."""
     rows = Notification.objects.filter(kind__in=ADDRESSED, chat_id__isnull=True)
-    if user_id is not None:
-        rows = rows.filter(user_id=user_id)
-    return [Key(*row) for row in rows.order_by("user_id", "-id").values_list(*_KEY)[:limit]]
+    return rows.order_by("user_id", "-id")
+
+
+def find_unfiled(*, user_id: int | None, limit: int) -> list[Key]:
+    """Some of `unfiled`, of this recipient or of any."""
+    rows = unfiled() if user_id is None else unfiled().filter(user_id=user_id)
+    return [Key(*row) for row in rows.values_list(*_KEY)[:limit]]
 
 
 def read_in_chats() -> QuerySet[Notification]:

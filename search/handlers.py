@@ -39,6 +39,8 @@ from search.rebuild import read_documents
 BATCH = 500
 # An author's tweets that one message hides or shows. An `AuthorSliced` event continues.
 SLICE = 5_000
+# The first slice is smaller, because new tweets wait behind it.
+FIRST_SLICE = 500
 
 log = logging.getLogger(__name__)
 
@@ -116,7 +118,8 @@ def _update(after_ids: Mapping[int, int | None]) -> None:
     hidden = accounts.find_hidden(after_ids, with_limited=True)
     index().refresh()  # a tweet that is written later is checked by `_hide_unseen`
     for user_id, after_id in after_ids.items():
-        page = index().find_by_author(user_id, after_id=after_id, limit=SLICE)
+        limit = min(FIRST_SLICE, SLICE) if after_id is None else SLICE
+        page = index().find_by_author(user_id, after_id=after_id, limit=limit)
         index().write(
             replace(document, hidden=user_id in hidden.user_ids, version=hidden.as_of_us)
             for document in page.items

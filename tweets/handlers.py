@@ -30,8 +30,9 @@ from messaging.worker import Handler, Worker
 from tweets import services
 from tweets.counting import Counted, increments_of
 
-# The batches of a deleted account's or tweet's rows that one message deletes, in about a second.
-BATCHES = 25
+# The batches of a deleted account's or tweet's rows that one message deletes. The next message
+# waits behind their events, so no other event finds more than these in front of it in any queue.
+BATCHES = 2
 
 
 def count_created(events: Sequence[TweetCreated]) -> None:

@@ -203,6 +203,8 @@ spec:
       metadata: {hostFromEnv: RABBITMQ_URL, protocol: amqp, queueName: general_tweets, mode: QueueLength, value: "1000"}
     - type: rabbitmq
       metadata: {hostFromEnv: RABBITMQ_URL, protocol: amqp, queueName: feed_slices, mode: QueueLength, value: "100"}
+    - type: rabbitmq
+      metadata: {hostFromEnv: RABBITMQ_URL, protocol: amqp, queueName: feed_bulk, mode: QueueLength, value: "1000"}
 ---
 apiVersion: apps/v1
 kind: Deployment

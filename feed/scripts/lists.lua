@@ -73,14 +73,16 @@ local function trim(key, shown)
   end
 end
 
+-- Whether a list must be dropped after a removal, so that its next reader builds it: the database has older
+-- entries and fewer than `enough` are left, but pages by offset must not end early. A list that was short
+-- before the removal was filled by another program and is never dropped.
+local function ends_early(last, length, left, shown, enough)
+  return last ~= '0' and not is_building(last) and length >= shown * 0.9 and left < enough
+end
+
 -- Replaces `list` by `left`, the part of it that remains after a removal.
--- If the database has older entries and fewer than `enough` are left, the list is dropped, and its next
--- reader builds it: pages by offset must not end early. A list that was short before the removal was
--- filled by another program and is never dropped.
 local function shorten(key, list, left, shown, enough)
-  local last = list[#list]
-  local has_older = last ~= '0' and not is_building(last)
-  if has_older and #list >= shown * 0.9 and #left < enough then
+  if ends_early(list[#list], #list, #left, shown, enough) then
     redis.call('DEL', key)
   else
     rewrite(key, left, #left)

@@ -59,10 +59,10 @@ def remove_as_staff(rows: QuerySet[Media], *, moderator: str) -> None:
 
 def change(rows: QuerySet[Media], **values: Any) -> None:
     """Updates the rows and publishes `media.changed`, a batch a transaction, the newest first."""
-    rows = rows.exclude(state=State.REMOVED).order_by("-id")
-    for ids in batched(list(rows.values_list("id", flat=True)), BATCH):
+    rows = rows.exclude(state=State.REMOVED)
+    for ids in batched(sorted(rows.values_list("id", flat=True), reverse=True), BATCH):
         with atomic("media"):
-            locked = list(rows.filter(id__in=ids).select_for_update())
+            locked = list(rows.filter(id__in=ids).order_by("-id").select_for_update())
             Media.objects.filter(id__in=[one.id for one in locked]).update(
                 version=F("version") + 1, **values
             )

@@ -3,19 +3,23 @@
 A needless new name only makes readers load the tweet again, so every doubt leads to one.
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 
 from django.db.models import Q
 from django.utils import timezone
 
+from common.db import atomic
 from common.errors import Unavailable
-from grpc_services.clients.tweets import FOLLOWERS, MENTIONED
-from media.models import Media
-from media.services.changes import remove, rename
+from common.ids import MAX_ID
+from common.index_order import newest_of
+from grpc_services.clients import tweets
+from grpc_services.clients.tweets import FOLLOWERS
+from media.models import RESTRICTED, Media
+from media.services.changes import BATCH, remove, rename
 from media.services.claims import reconcile, release
-
-RESTRICTED = (FOLLOWERS, MENTIONED)
+from messaging.events import RenamingSliced
+from messaging.outbox import publish
 
 
 def release_from_tweets(authors: Mapping[int, int], *, moderated: Collection[int]) -> None:
@@ -28,17 +32,50 @@ def release_from_tweets(authors: Mapping[int, int], *, moderated: Collection[int
     for tweet_id, user_id in authors.items():
         posted_again |= Q(user_id=user_id, id__lt=tweet_id, holder_id__gt=tweet_id)
     remove(own.filter(holder_id__in=moderated))
-    _rename(set(authors.values()), posted_again)
+    _rename_claimed(set(authors.values()))
+    rename(own.filter(posted_again))
     release(own.filter(holder_id__in=list(authors)))
 
 
 def rename_in_tweets(authors: Mapping[int, int]) -> None:
     """`authors` maps tweets that lost a mention to their authors."""
-    _rename(set(authors.values()), Q(holder_id__in=list(authors), visibility__in=RESTRICTED))
+    _rename_claimed(set(authors.values()))
+    rename(Media.objects.filter(RESTRICTED, holder_id__in=list(authors)))
 
 
-def rename_of_authors(user_ids: Collection[int], visibilities: Collection[str]) -> None:
-    _rename(user_ids, Q(visibility__in=visibilities))
+def rename_of_authors(losses: Collection[tuple[int, int | None]]) -> None:
+    """Each loss is an author, and the user who is blocked or blocks; None for a lost follower."""
+    _rename_claimed({user_id for user_id, _ in losses})
+    for user_id, other_id in losses:
+        rename_slice(user_id, other_id=other_id)
+
+
+def rename_slice(user_id: int, *, other_id: int | None, before_id: int = MAX_ID) -> None:
+    """Renames among the author's next pictures, newest first, and publishes the next slice.
+
+    A lost follower could see all pictures for followers. A block ends follows by their own events,
+    so it concerns only the tweets that address the other user.
+    """
+    rows = newest_of(Media.objects.filter(RESTRICTED, id__lt=before_id), "user_id", user_id)
+    if other_id is None:
+        rows = rows.filter(visibility=FOLLOWERS)
+    ids = list(rows.values_list("id", flat=True)[:BATCH])
+    rename(Media.objects.filter(id__in=ids if other_id is None else _shown_to(other_id, ids)))
+    if len(ids) == BATCH:
+        now = timezone.now()
+        following = RenamingSliced(user_id=user_id, other_id=other_id, before_id=ids[-1], at=now)
+        with atomic("media"):
+            publish(following, service="media")
+
+
+def _shown_to(user_id: int, media_ids: Sequence[int]) -> set[int]:
+    """Leaves out the pictures of tweets that do not address the user."""
+    try:
+        found = tweets.get_tweets_by_media(media_ids)
+    except Unavailable:  # new names do not wait for the end of an outage
+        found = []
+    others = (tweet for tweet in found if user_id not in tweet.recipient_ids)
+    return set(media_ids).difference(copy.id for tweet in others for copy in tweet.media)
 
 
 def release_from_profiles(user_ids: Collection[int]) -> None:
@@ -49,10 +86,9 @@ def release_from_profiles(user_ids: Collection[int]) -> None:
         reconcile(rows)
 
 
-def _rename(user_ids: Collection[int], concerned: Q) -> None:
-    """Also renames the users' claimed pictures whose tweet is unknown."""
-    own = Media.objects.filter(purpose="tweet", user_id__in=user_ids)
-    claimed = Q(claimed_at__isnull=False)
-    with suppress(Unavailable):  # new names do not wait for the end of an outage
-        reconcile(own.filter(claimed))
-    rename(own.filter(concerned | claimed))
+def _rename_claimed(user_ids: Collection[int]) -> None:
+    """Finds the tweets of the users' claimed pictures, and renames those whose tweet is unknown."""
+    claimed = Media.objects.filter(purpose="tweet", user_id__in=user_ids, claimed_at__isnull=False)
+    with suppress(Unavailable):
+        reconcile(claimed)
+    rename(claimed)

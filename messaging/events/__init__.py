@@ -9,7 +9,9 @@ from messaging.events.base import Event
 from messaging.events.slices import (
     AuthorCheckDeferred,
     AuthorSliced,
+    BuildDeferred,
     EditSliced,
+    EntryRemovalSliced,
     FanOutSliced,
     FilteringSliced,
     MergeSliced,
@@ -18,6 +20,7 @@ from messaging.events.slices import (
     PullEnded,
     RemainsSliced,
     RemovalSliced,
+    RenamingSliced,
 )
 from messaging.events.tweets import (
     ChatRead,

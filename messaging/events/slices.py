@@ -31,7 +31,7 @@ class FanOutSliced(Event):
     """For feed only: the next slice of a large author's followers must get an entry."""
 
     routing_key = "feed.sliced"
-    action: str  # push or remove
+    action: str  # push; earlier versions also publish remove
     entry_id: int
     author_id: int
     after_id: int  # followers up to this id are done
@@ -51,7 +51,7 @@ class PullEnded(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class MergeSliced(Event):
-    """For feed only: more timelines need the entries of a restored author."""
+    """For feed only: more timelines lack the entries of a restored author."""
 
     routing_key = "feed.merge_sliced"
     author_id: int
@@ -124,4 +124,36 @@ class EditSliced(Event):
     tweet_id: int
     before_id: int  # those who reacted by this entry or later ones are done
     mentioned_ids: tuple[int, ...] = ()  # the users who are notified of a mention
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class EntryRemovalSliced(Event):
+    """For feed only: more followers of an author or of hashtags may have these deleted entries."""
+
+    routing_key = "feed.removal_sliced"
+    ids: tuple[int, ...]
+    author_id: int | None = None
+    tags: tuple[str, ...] = ()
+    after_id: int | None = None  # followers up to this id are done
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class BuildDeferred(Event):
+    """For feed only: a user who followed somebody, among many others, needs a timeline."""
+
+    routing_key = "feed.build_deferred"
+    user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class RenamingSliced(Event):
+    """For media only: more of an author's pictures may need new names."""
+
+    routing_key = "media.renaming_sliced"
+    user_id: int
+    other_id: int | None = None  # the other user of a block; None after a lost follower
+    before_id: int  # this picture and newer ones are done
     at: datetime

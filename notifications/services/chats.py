@@ -3,6 +3,7 @@
 from django.db.models.functions import Greatest
 
 from common.db import atomic
+from messaging import periodic
 from notifications import selectors
 from notifications.announcing import announce_unread
 from notifications.expected import BATCH, find_chat_ids
@@ -32,6 +33,7 @@ def mark_chat_read(*, user_id: int, chat_id: int, up_to: int) -> None:
     announce_unread([user_id])
 
 
+@periodic.when(lambda now: selectors.unfiled())
 def file_in_chats(user_id: int | None = None) -> None:
     """Stores the chats of some notifications that older versions wrote, for this user or any.
 

@@ -1,6 +1,6 @@
 """Changes that concern many notifications.
 
-A message handles some thousand, and the next message continues. So others do not wait for a large
+A message handles a thousand, and the next message continues. So others do not wait for a large
 account, and a crash repeats little work.
 """
 
@@ -20,16 +20,15 @@ from notifications.selectors import Row
 from notifications.services.writing import Changes, refresh
 
 # Notifications that one message changes.
-SLICE = 10 * BATCH
+SLICE = BATCH
 
 
 def refresh_about(tweet_ids: Collection[int]) -> None:
     """Deletes the notifications about deleted tweets."""
-    for _ in range(SLICE // BATCH):
-        keys = selectors.find_about(tweet_ids, limit=BATCH)
-        refresh(keys)
-        if len(keys) < BATCH:
-            return
+    keys = selectors.find_about(tweet_ids, limit=SLICE)
+    refresh(keys)
+    if len(keys) < SLICE:
+        return
     groups = Group.objects.filter(subject_id__in=tweet_ids, kind__in=ABOUT_TWEETS)
     left = groups.values_list("subject_id", flat=True).distinct()
     _publish(*(NotificationsSliced(tweet_id=id, at=timezone.now()) for id in left))
@@ -48,10 +47,7 @@ def refresh_caused(actor_id: int, *, user_id: int | None = None, after: Sequence
 
 
 def refresh_filtered(user_id: int, *, before_id: int = MAX_ID) -> None:
-    """Hides or shows the user's notifications, as the muted words are now.
-
-    A slice is smaller than others, because it reads every tweet.
-    """
+    """Hides or shows the user's notifications, as the muted words are now."""
     found = selectors.find_posts_to(user_id, before_id=before_id, limit=BATCH)
     refresh(key for _, key in found)
     if len(found) == BATCH:
@@ -61,14 +57,17 @@ def refresh_filtered(user_id: int, *, before_id: int = MAX_ID) -> None:
 
 def delete_received(user_id: int) -> None:
     """Deletes what a deleted account got."""
-    rows = Notification.objects.filter(group__user_id=user_id)
-    for _ in range(SLICE // BATCH):
-        with atomic("notifications"):
-            changes = Changes([user_id])
-            found = list(rows.values_list("id", "group_id", "user_id", "state")[:BATCH])
-            changes.delete([Row(*row) for row in found])
-            changes.save()
-            if len(found) < BATCH:
+    groups = Group.objects.filter(user_id=user_id).order_by("kind", "-newest_id")
+    with atomic("notifications"):
+        changes = Changes([user_id])
+        group_ids = list(groups.values_list("id", flat=True)[:SLICE])
+        rows = Notification.objects.filter(group_id__in=group_ids).order_by("group_id", "actor_id")
+        found = list(rows.values_list("id", "group_id", "user_id", "state")[:SLICE])
+        changes.delete([Row(*row) for row in found])
+        changes.save()
+        if len(found) < SLICE:
+            Group.objects.filter(id__in=group_ids).delete()  # any that had no notification
+            if len(group_ids) < SLICE:
                 ReadChat.objects.filter(user_id=user_id).delete()
                 Inbox.objects.filter(user_id=user_id).delete()
                 return

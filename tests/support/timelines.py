@@ -13,13 +13,13 @@ from accounts import tokens
 from accounts.models import Block, Follow, Mute, TagFollow, User
 from common.db import aliases
 from common.ids import MAX_ID
-from feed.handlers import SLICES, WORKER
+from feed.handlers import BULK, SLICES, WORKER
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED
 from messaging.models import OutboxEvent
 from messaging.worker import Delivery
 from tweets.models import Tweet
 
-WORKER_OF = {key: worker for worker in (WORKER, SLICES) for key in worker.handlers}
+WORKER_OF = {key: worker for worker in (WORKER, SLICES, BULK) for key in worker.handlers}
 
 
 class Person:
@@ -142,7 +142,8 @@ def deliver_again(deliveries: Sequence[Delivery]) -> None:
 
 
 def deliver_all() -> None:
-    deliver(pending())
+    while deliveries := pending():
+        deliver(deliveries)
 
 
 def expected_entries(user_id: int) -> list[int]:

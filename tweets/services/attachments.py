@@ -5,7 +5,7 @@ from collections.abc import Collection
 from django.utils import timezone
 
 from common.batches import batched
-from common.db import atomic
+from common.db import atomic, execute_with_values
 from grpc_services.clients import media
 from hydration.invalidate import Change, drop
 from messaging.events import TweetsAmended
@@ -15,6 +15,13 @@ from tweets.models import Tweet, TweetMedia
 
 # The pictures of one transaction.
 BATCH = 200
+
+# `bulk_update` takes twice as long.
+_UPDATE = """
+WITH copies (id, media) AS ({rows})
+UPDATE tweets_tweet SET media = (SELECT media FROM copies WHERE copies.id = tweets_tweet.id)
+WHERE id IN (SELECT id FROM copies)
+"""
 
 
 def refresh_media(media_ids: Collection[int]) -> None:
@@ -30,7 +37,7 @@ def _refresh(tweet_ids: Collection[int], media_ids: Collection[int]) -> None:
         tweets = Tweet.objects.lock(tweet_ids).values()
         for tweet in tweets:
             tweet.media = media.dump(media.refreshed(media.load(tweet.media), current))
-        Tweet.objects.bulk_update(tweets, ["media"])
+        execute_with_values("tweets", _UPDATE, [(tweet.id, tweet.media) for tweet in tweets])
         if emptied := tuple(tweet.id for tweet in tweets if not tweet.media):
             publish(TweetsAmended(ids=emptied, at=timezone.now()), service="tweets")
     drop(Change(entries=tweet_ids))

@@ -17,6 +17,7 @@ from common.batches import batched
 from common.db import atomic
 from common.errors import no_such
 from common.ids import MAX_ID
+from common.index_order import newest_of
 from grpc_services.clients.tweets import MENTIONED
 from hydration.invalidate import Change, drop, drop_after_commit
 from messaging.events import RemainsSliced, RemovalSliced, TweetDeleted
@@ -83,7 +84,7 @@ def clear_remains(authors: Mapping[int, int], batches: int, replies_before: int 
     SensitiveMark.objects.filter(tweet_id__in=list(gone)).delete()
     replies_before = _drop_replies(list(gone), batches, replies_before)
     if _clear(gone, batches) or replies_before:
-        _publish_remains(gone, replies_before)
+        _publish_remains(gone, replies_before or 1)  # an event's ids begin at 1
 
 
 def _drop_replies(parent_ids: Collection[int], batches: int, before_id: int) -> int:
@@ -119,7 +120,7 @@ def remove_user_batch(user_id: int) -> bool:
     The counters of others' tweets are exact after each batch. Likes and reposts of deleted tweets
     are left to `clear_remains`.
     """
-    written = Tweet.objects.tweets().filter(user_id=user_id).order_by("-id")
+    written = newest_of(Tweet.objects.tweets(), "user_id", user_id)
     if ids := list(written.values_list("id", flat=True)[:BATCH]):
         remove_tweets(ids)
         return True

@@ -121,14 +121,14 @@ class TestManyFollowers:
         for _ in range(2):
             deliver(restored)
             found = [reads.read(person.id) for person in followers]
-            assert [timeline.ids for timeline in found if timeline] == [[tweet]] * 2 + [[]] * 3
+            assert [timeline and timeline.ids for timeline in found] == [None] * 2 + [[]] * 3
         drain()
         assert [person.feed_ids() for person in followers] == [[tweet]] * 5
 
     def test_a_repeated_slice_changes_nothing(self, writer, followers, drain):
         drain()
         tweet = writer.post()
-        deliver_all()
+        deliver(pending())
         sliced = OutboxEvent.objects.using(alias("feed")).pending().get(routing_key="feed.sliced")
         event = decode(sliced.routing_key, sliced.body.encode())
         assert isinstance(event, FanOutSliced)

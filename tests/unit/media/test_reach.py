@@ -11,7 +11,7 @@ from rest_framework.test import APIClient
 from accounts import services as accounts
 from accounts.models import User
 from media import handlers
-from media.services import claims, pruning
+from media.services import claims, pruning, url_rotation
 from messaging.events import TweetDeleted, UserSuspended
 from tests.support.uploads import (
     loads,
@@ -142,3 +142,40 @@ def test_only_staff_with_the_permission_see_hidden_files(staff: Client, alice: U
     assert staff.head(address).status_code == 200
     User.objects.update(is_superuser=False)
     assert staff.head(address).status_code == 403
+
+
+@pytest.mark.parametrize("is_blocker", [True, False])
+def test_a_block_renames_only_what_a_stranger_could_see(
+    author: APIClient,
+    alice: User,
+    bob: User,
+    carol: User,
+    drain: Drain,
+    monkeypatch: pytest.MonkeyPatch,
+    is_blocker: bool,
+) -> None:
+    monkeypatch.setattr(url_rotation, "BATCH", 2)
+    tweets = [
+        post_picture(author, make_picture(alice.id), content=content, visibility=visibility)
+        for content in ("@bob", "@carol", "nobody")
+        for visibility in ("followers", "mentioned")
+    ]
+    claims.confirm_claims()
+    user, target = (bob, alice) if is_blocker else (alice, bob)
+    accounts.block(user_id=user.id, target_id=target.id)
+    drain()
+    assert [loads(url_of(one)) for one in tweets] == [False, False, True, True, True, True]
+
+
+def test_a_lost_follower_renames_the_pictures_of_every_slice(
+    author: APIClient, alice: User, bob: User, drain: Drain, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(url_rotation, "BATCH", 2)
+    accounts.follow(follower_id=bob.id, following_id=alice.id)
+    tweets = [
+        post_picture(author, make_picture(alice.id), visibility="followers") for _ in range(5)
+    ]
+    accounts.unfollow(follower_id=bob.id, following_id=alice.id)
+    drain()
+    assert not any(loads(url_of(one)) for one in tweets)
+    assert all(loads(url_of(reread(author, one))) for one in tweets)

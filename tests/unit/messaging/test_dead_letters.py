@@ -28,9 +28,11 @@ def test_list_shows_the_number_of_each_queue(dead_letter, capsys):
     call_command("dead_letters", "list")
     assert set(capsys.readouterr().out.splitlines()) == {
         "feed_slices\t0",
+        "feed_bulk\t0",
         "general_tweets\t1",
         "live\t1",
         "media\t1",
+        "media_slices\t0",
         "moderation\t0",
         "archives\t0",
         "notifications\t1",

@@ -111,6 +111,8 @@ def test_every_bound_queue_gets_the_event(db, empty_queues):
     assert relay_all(broker()) == 2
     assert {w.queue: broker().depth(w.queue) for w in workers().values()} == {
         "feed_slices": 0,
+        "feed_bulk": 0,
+        "media_slices": 0,
         "general_tweets": 2,
         "notifications": 2,
         "live": 2,

@@ -30,4 +30,4 @@ def test_any_service_runs_the_worker_of_one_that_it_hosts(settings: Settings, ho
 def test_a_host_runs_the_second_worker_of_a_service_too(settings: Settings) -> None:
     settings.SERVICE_HOSTS = {"feed": "live"}
 
-    assert list_queues("live") == ["live", "general_tweets", "feed_slices"]
+    assert list_queues("live") == ["live", "general_tweets", "feed_slices", "feed_bulk"]

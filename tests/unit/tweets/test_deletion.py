@@ -161,6 +161,17 @@ def test_one_message_deletes_a_limited_number_of_batches(
     assert len(events_of("tweets.remains_sliced")) == 2
 
 
+def test_the_likes_of_a_tweet_without_replies_go_in_several_messages(
+    alice: User, monkeypatch: pytest.MonkeyPatch, drain: Callable[[], None]
+) -> None:
+    monkeypatch.setattr(deletion, "BATCH", 2)
+    tweet = TweetFactory.create(user_id=alice.id)
+    make_popular(tweet, 2 * handlers.BATCHES + 5)
+    services.remove_tweets([tweet.id])
+    drain()
+    assert (Like.objects.count(), Tweet.objects.count()) == (0, 0)
+
+
 def test_the_number_of_queries_does_not_grow_with_likes_and_reposts(alice: User) -> None:
     numbers = set()
     for rows in (deletion.BATCH, 3 * deletion.BATCH):

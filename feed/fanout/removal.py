@@ -1,0 +1,110 @@
+"""Removes deleted entries from timelines.
+
+Pages have hidden them since the deletion, so this only frees their positions. It can wait: all but
+the first followers of an author are handled on the queue `feed_bulk`, where no new tweet waits
+behind them. There the entries of one author share a pass over the followers.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
+from typing import TypeGuard
+
+from django.utils import timezone
+
+from common.batches import batched
+from common.http.pagination import Page
+from feed import expected, reads, writes
+from feed.fanout import recipients, slices
+from feed.writes import Delivery
+from grpc_services.clients import accounts
+from grpc_services.clients.accounts import MAX_TAGS
+from grpc_services.clients.tweets import MAX_ENTRIES, MENTIONED
+from messaging.events import EntryRemovalSliced, TweetDeleted, TweetUnreposted
+
+# An author's followers who are handled at once, and those of each message after that.
+FIRST_FOLLOWERS = 200
+SLICE_FOLLOWERS = 2000
+# In one call of the script, which blocks Redis for less than a millisecond.
+_ENTRIES = 200
+
+
+def remove_entries(events: Sequence[TweetDeleted] | Sequence[TweetUnreposted]) -> None:
+    """Skips deleted accounts, because `user.followers_removed` drops their followers' timelines."""
+    deleted = accounts.find_deleted({event.user_id for event in events})
+    by_author = defaultdict(list)
+    deliveries = []
+    for event in events:
+        if _is_message(event):
+            deliveries.append(Delivery(None, [event.id], [event.user_id, *event.mentioned_ids]))
+        elif event.user_id not in deleted:
+            by_author[event.user_id].append(event.id)
+
+    later = list(_for_tag_followers(event for event in events if isinstance(event, TweetDeleted)))
+    for author_id, page in _first_followers(by_author):
+        deliveries.append(Delivery(author_id, by_author[author_id], [author_id, *page.items]))
+        if page.next is not None:
+            later.append(_slice(by_author[author_id], author_id=author_id, after_id=page.next))
+    writes.remove(deliveries)
+    slices.publish_all(later)  # after the work, so that retries do not publish them twice
+
+
+def _is_message(event: TweetDeleted | TweetUnreposted) -> TypeGuard[TweetDeleted]:
+    return isinstance(event, TweetDeleted) and event.visibility == MENTIONED
+
+
+def _first_followers(author_ids: Collection[int]) -> Iterator[tuple[int, Page[int]]]:
+    return accounts.iter_first_follower_ids(list(author_ids), limit=FIRST_FOLLOWERS)
+
+
+def _for_tag_followers(events: Iterable[TweetDeleted]) -> Iterator[EntryRemovalSliced]:
+    by_tags = defaultdict(list)
+    for id, tags in recipients.keep_followed({event.id: event.tags for event in events}).items():
+        by_tags[tuple(sorted(tags)[:MAX_TAGS])].append(id)
+    return (_slice(ids, tags=tags) for tags, ids in by_tags.items())
+
+
+def _slice(
+    entry_ids: Iterable[int],
+    *,
+    author_id: int | None = None,
+    tags: tuple[str, ...] = (),
+    after_id: int | None = None,
+) -> EntryRemovalSliced:
+    return EntryRemovalSliced(
+        ids=tuple(entry_ids), author_id=author_id, tags=tags, after_id=after_id, at=timezone.now()
+    )
+
+
+def remove_slices(events: Sequence[EntryRemovalSliced]) -> None:
+    """Removes entries for one slice of followers, and publishes the next slice."""
+    by_followers = defaultdict(list)
+    for event in events:
+        by_followers[event.author_id, event.tags, event.after_id].append(event)
+    following = []
+    for same in by_followers.values():
+        listed = _may_be_listed({id for event in same for id in event.ids}, same[0].author_id)
+        if not listed:
+            continue
+        page = _followers(same[0])
+        user_ids = reads.materialised(page.items)
+        for ids in batched(listed, _ENTRIES):
+            writes.remove([Delivery(None, ids, user_ids)])
+            if page.next is not None:
+                following.append(replace(same[0], ids=tuple(ids), after_id=page.next))
+    slices.publish_all(following)
+
+
+def _may_be_listed(entry_ids: Collection[int], author_id: int | None) -> list[int]:
+    """Leaves out the entries that the author's own newer ones have pushed out of every timeline."""
+    newest = expected.entries_of(author_id) if author_id else []
+    return sorted(id for id in entry_ids if len(newest) < MAX_ENTRIES or id > newest[-1])
+
+
+def _followers(event: EntryRemovalSliced) -> Page[int]:
+    after_id = event.after_id or 0
+    if event.author_id is None:
+        return accounts.get_tag_follower_ids(event.tags, after_id=after_id, limit=SLICE_FOLLOWERS)
+    return accounts.get_follower_ids(
+        user_id=event.author_id, after_id=after_id, limit=SLICE_FOLLOWERS
+    )
