@@ -6,7 +6,8 @@ from dataclasses import replace
 
 from common.ids import parse_id
 from common.times import format_time, from_ms
-from search.backends.sqlite.query import render, render_operators, render_words
+from search.backends.sqlite.query import Sql, render_words
+from search.backends.sqlite.streams import select_hits
 from search.index import IN_A_ROW, WINDOW, Found, Hit, Position, end_of_hour_ms, freshness
 from search.query import Query
 
@@ -24,14 +25,10 @@ def rank(connection: sqlite3.Connection, query: Query, position: Position) -> Ra
     """
     now_ms = end_of_hour_ms(position.hour)
     seen = {parse_id(key) for key in position.seen}
-    operators, values = render_operators(query) if query.has_operators else ("", ())
-    # The plus keeps SQLite from running the MATCH once for each id that an operator names.
-    join = f"CROSS JOIN entries ON id = +words.rowid AND {operators}" if operators else ""
     relevance, row = (_RAISED, [f" {query.in_a_row} "]) if query.in_a_row else (_BM25, [])
+    hits, values = select_hits(connection, query)
     rows = connection.execute(
-        f"SELECT {relevance}, words.created_ms, words.rowid FROM words {join}"  # noqa: S608
-        " WHERE words MATCH ? ORDER BY words.rowid DESC LIMIT ?",
-        (*row, *values, render_words(query), WINDOW),
+        f"SELECT {relevance}, words.created_ms, words.rowid {hits} LIMIT ?", (*row, *values, WINDOW)
     )
     return sorted(
         (
@@ -46,20 +43,29 @@ def rank(connection: sqlite3.Connection, query: Query, position: Position) -> Ra
 def find_newest(
     connection: sqlite3.Connection, query: Query, position: Position, limit: int
 ) -> Found:
-    condition, values = render(query)
-    matching = f"SELECT 0.0, created_ms, id FROM entries WHERE {condition}"  # noqa: S608
-    counting = f"SELECT count(*) FROM ({matching} LIMIT ?)"  # noqa: S608
-    (total,) = connection.execute(counting, (*values, WINDOW)).fetchone()
-    older = "AND (created_ms, id) < (?, ?)" if position.after else ""
-    ranked = connection.execute(
-        f"{matching} {older} ORDER BY created_ms DESC, id DESC LIMIT ? OFFSET ?",
-        (*values, *position.after, limit + 1, position.offset),
-    ).fetchall()
+    """Sorts the hits with the highest ids by time. Only some imported tweets change places."""
+    end = position.offset + limit + 1
+    newest = _read_newest(connection, query, max(WINDOW, end))
+    total = min(len(newest), WINDOW)
+    if position.after:
+        older = Sql("(entries.created_ms, entries.id) < (?, ?)", position.after)
+        newest = _read_newest(connection, query, end + WINDOW, older)
+    ranked = sorted(newest, reverse=True)[position.offset : end]
     hits = read_hits(connection, ranked[:limit])
     if len(ranked) <= limit:
         return Found(hits=hits, total=total)
     _, created_ms, id = ranked[limit - 1]
     return Found(hits=hits, total=total, next=replace(position, offset=0, after=(created_ms, id)))
+
+
+def _read_newest(
+    connection: sqlite3.Connection, query: Query, limit: int, *conditions: Sql
+) -> Ranked:
+    hits, values = select_hits(connection, query, *conditions)
+    columns = (
+        "words.created_ms, words.rowid" if render_words(query) else "entries.created_ms, entries.id"
+    )
+    return connection.execute(f"SELECT 0.0, {columns} {hits} LIMIT ?", (*values, limit)).fetchall()
 
 
 def read_hits(connection: sqlite3.Connection, ranked: Ranked) -> list[Hit]:

@@ -32,6 +32,7 @@ class SqliteIndex:
         embedded_parts.register("search", self)
         self._database = Database(path)
         self._snapshots = Snapshots()
+        self._may_be_outdated = True
 
     def prepare(self) -> None:
         with self._database.write():
@@ -103,11 +104,20 @@ class SqliteIndex:
         return self._iter_ids("deleted_ms IS NULL")
 
     def iter_outdated_ids(self) -> Iterator[int]:
-        """Those without traits. `reanalyse` writes outdated words when the file is opened."""
-        return self._iter_ids(
+        """Those without traits. `reanalyse` writes outdated words when the file is opened.
+
+        A pass that finds none is the last, because only one process at a time serves the file.
+        """
+        if not self._may_be_outdated:
+            return
+        is_current = True
+        for id in self._iter_ids(
             "deleted_ms IS NULL AND NOT EXISTS"
             " (SELECT 1 FROM traits WHERE id = entries.id AND version = entries.version)"
-        )
+        ):
+            is_current = False
+            yield id
+        self._may_be_outdated = not is_current
 
     def _iter_ids(self, condition: str) -> Iterator[int]:
         after = 0
@@ -139,6 +149,7 @@ class SqliteIndex:
         with self._database.write() as connection:
             execute(connection, [*CURRENT.drop, *NEW.drop, *CURRENT.create, "DELETE FROM site"])
         self._snapshots.clear()
+        self._may_be_outdated = True
 
     def _search_snapshot(self, query: Query, position: Position, limit: int) -> Found:
         start = position.after[0] if position.after else position.offset

@@ -7,11 +7,11 @@ import orjson
 
 from search.query import Filter, Phrase, Query
 
-_MATCHES = "id IN (SELECT rowid FROM words WHERE words MATCH ?)"
+_MATCHES = "entries.id IN (SELECT rowid FROM words WHERE words MATCH ?)"
 
 
-class Condition(NamedTuple):
-    """On a row of `entries`. The SQL consists of constants: all input is in `values`."""
+class Sql(NamedTuple):
+    """A part of a statement. The SQL consists of constants: all input is in `values`."""
 
     sql: str
     values: Sequence[str | int] = ()
@@ -23,13 +23,9 @@ def render_words(query: Query) -> str:
     return " AND ".join([*words, *(_column("hashtags", name) for name in query.hashtags)])
 
 
-def render_operators(query: Query) -> Condition:
-    return _join("AND", [Condition("NOT hidden"), *_conditions(query)])
-
-
-def render(query: Query) -> Condition:
-    operators, words = render_operators(query), render_words(query)
-    return _join("AND", [Condition(_MATCHES, [words]), operators]) if words else operators
+def render_operators(query: Query) -> Sql:
+    """A condition on one row of `entries`. It has no words if the query wants some."""
+    return join(" AND ", [Sql("NOT entries.hidden"), *_conditions(query)])
 
 
 def _any_form(phrase: Phrase) -> str:
@@ -37,39 +33,40 @@ def _any_form(phrase: Phrase) -> str:
     return f"({' OR '.join(forms)})"
 
 
-def _conditions(query: Query) -> Iterator[Condition]:
-    if query.without:
-        unwanted = " OR ".join(f"({render_words(one)})" for one in query.without)
-        yield Condition(f"NOT {_MATCHES}", [unwanted])
+def _conditions(query: Query) -> Iterator[Sql]:
+    if query.without and not render_words(query):
+        unwanted = " OR ".join(map(render_words, query.without))
+        yield Sql(f"NOT {_MATCHES}", [unwanted])
     for one in query.filters:
-        sql, values = _join("OR", list(_alternatives(one)) or [Condition("FALSE")])
-        yield Condition(f"NOT {sql}" if one.is_negated else sql, values)
+        sql, values = join(" OR ", list(_alternatives(one)) or [Sql("FALSE")])
+        yield Sql(f"NOT ({sql})" if one.is_negated else f"({sql})", values)
     if query.since_ms is not None:
-        yield Condition("entries.created_ms >= ?", [query.since_ms])
+        yield Sql("entries.created_ms >= ?", [query.since_ms])
     if query.until_ms is not None:
-        yield Condition("entries.created_ms < ?", [query.until_ms])
+        yield Sql("entries.created_ms < ?", [query.until_ms])
 
 
-def _alternatives(one: Filter) -> Iterator[Condition]:
+def _alternatives(one: Filter) -> Iterator[Sql]:
+    """Each plus keeps SQLite from using an index for the condition: `streams` chooses the index."""
     if one.author_ids:
-        yield _among("user_id", one.author_ids)
+        yield among("+entries.user_id", one.author_ids)
     if one.tweet_ids:
-        yield _among("id", one.tweet_ids)
+        yield among("+entries.id", one.tweet_ids)
     if one.traits:
-        sql, values = _among("trait", one.traits)
-        yield Condition(f"id IN (SELECT id FROM traits WHERE {sql})", values)  # noqa: S608
+        marks = ", ".join("?" * len(one.traits))
+        own = f"SELECT 1 FROM traits WHERE traits.id = entries.id AND trait IN ({marks})"  # noqa: S608
+        yield Sql(f"EXISTS ({own})", one.traits)
     if one.hashtags:
-        yield Condition(_MATCHES, [" OR ".join(_column("hashtags", tag) for tag in one.hashtags)])
+        yield Sql(f"+{_MATCHES}", [" OR ".join(_column("hashtags", tag) for tag in one.hashtags)])
 
 
-def _among(column: str, values: Sequence[str | int]) -> Condition:
+def among(column: str, values: Sequence[str | int]) -> Sql:
     sql = f"{column} IN (SELECT value FROM json_each(?))"  # noqa: S608
-    return Condition(sql, [orjson.dumps(values).decode()])
+    return Sql(sql, [orjson.dumps(values).decode()])
 
 
-def _join(word: str, conditions: Sequence[Condition]) -> Condition:
-    sql = f" {word} ".join(condition.sql for condition in conditions)
-    return Condition(f"({sql})", [value for one in conditions for value in one.values])
+def join(word: str, parts: Sequence[Sql]) -> Sql:
+    return Sql(word.join(one.sql for one in parts), [v for one in parts for v in one.values])
 
 
 def _column(name: str, phrase: str) -> str:

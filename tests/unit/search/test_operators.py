@@ -21,7 +21,7 @@ from search.operators import find_terms
 from search.rebuild import read_documents
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
 from tests.support.responses import assert_refused
-from tests.support.search import INDEX, Write, document
+from tests.support.search import INDEX, Write, document, tweet_id
 from tests.support.uploads import make_picture
 from tests.unit.search.operator_queries import BOOKMARKED, QUERIES, TWEETS
 from tweets import services as tweets
@@ -55,10 +55,10 @@ def numbers(alice: User, bob: User, carol: User, write: Write) -> dict[str, str]
             options["media_ids"] = [make_picture(users[one.author]).id]
         if one.has == "poll":
             options["poll"] = {"options": ["yes", "no"], "expires_in": 3600}
-        ids[number] = tweets.post_tweet(content=one.content, **options).id
-        Tweet.objects.filter(id=ids[number]).update(
-            created_at=parse_time(f"{one.at}Z"), parent_user_id=users.get(one.to)
-        )
+        posted = Tweet.objects.filter(id=tweets.post_tweet(content=one.content, **options).id)
+        at = parse_time(f"{one.at}Z")
+        ids[number] = tweet_id(number, at)
+        posted.update(id=ids[number], created_at=at, parent_user_id=users.get(one.to))
     for number in BOOKMARKED:
         tweets.bookmark(tweet_id=ids[number], user_id=bob.id)
     tweets.bookmark(tweet_id=ids[1], user_id=carol.id)

@@ -1,0 +1,95 @@
+"""Reads a query's hits by descending id, so that a search can stop after the newest.
+
+SQLite has no statistics for these tables. This module therefore chooses what to read: the words,
+the filter with the fewest tweets, or all entries. The other conditions are checked row by row.
+"""
+
+import sqlite3
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from common.ids import EPOCH_MS, MAX_ID, RANDOM_BITS
+from search.backends.sqlite.query import Sql, among, join, render_operators, render_words
+from search.index import WINDOW
+from search.query import Query
+
+# The time in an id differs from its tweet's by less than this. Tweets from before the epoch of the
+# ids have those of its first day.
+_DAY_MS = 86_400_000
+
+
+class _Range(NamedTuple):
+    """The rows of an index that pass a filter."""
+
+    table: str
+    column: str
+    values: Sequence[str | int]
+
+    def select_ids(self) -> Sql:
+        sql, values = among(self.column, self.values)
+        return Sql(f"SELECT id FROM {self.table} WHERE {sql}", values)  # noqa: S608
+
+
+def select_hits(connection: sqlite3.Connection, query: Query, *conditions: Sql) -> Sql:
+    """The statement from `FROM` on. It has `entries` unless the query has words alone."""
+    operators = join(" AND ", [render_operators(query), *conditions])
+    size, narrowest = min(_measure_filters(connection, query), default=(WINDOW, None))
+    few = narrowest.select_ids() if narrowest and size < WINDOW else None
+    if words := render_words(query):
+        # Each plus keeps SQLite from running the MATCH once for each id.
+        id, source, where = "words.rowid", "words", list(_match(query, words))
+        if few:
+            where.append(Sql(f"+words.rowid IN ({few.sql})", few.values))
+        if query.has_operators or conditions:
+            source += " CROSS JOIN entries ON entries.id = +words.rowid"
+            where.append(operators)
+    elif narrowest and not few and len(narrowest.values) == 1:
+        id = "found.id"
+        source = f"{narrowest.table} AS found CROSS JOIN entries ON entries.id = found.id"
+        where = [Sql(f"found.{narrowest.column} = ?", narrowest.values), operators]
+    else:
+        id, source, where = "entries.id", "entries NOT INDEXED", [operators]
+        if few:
+            where.append(Sql(f"entries.id IN ({few.sql})", few.values))
+    sql, values = join(" AND ", [*where, *_bounds(id, query)])
+    return Sql(f"FROM {source} WHERE {sql} ORDER BY {id} DESC", values)
+
+
+def _match(query: Query, words: str) -> Iterator[Sql]:
+    unwanted = " OR ".join(map(render_words, query.without))
+    if not unwanted:
+        yield Sql("words MATCH ?", [words])
+    elif query.newest:
+        yield Sql("words MATCH ?", [f"({words}) NOT ({unwanted})"])
+    else:  # the ranking reads all tweets of each word in its MATCH, also of an unwanted one
+        both = "SELECT rowid FROM words WHERE words MATCH ?"
+        yield Sql(
+            f"words MATCH ? AND +words.rowid NOT IN ({both})",
+            [words, f"({words}) AND ({unwanted})"],
+        )
+
+
+def _measure_filters(connection: sqlite3.Connection, query: Query) -> Iterator[tuple[int, _Range]]:
+    """The filters that one index serves, each with its number of tweets, up to `WINDOW`."""
+    for one in query.filters:
+        ranges = [
+            _Range("entries", "user_id", one.author_ids),
+            _Range("entries", "id", one.tweet_ids),
+            _Range("traits", "trait", one.traits),
+        ]
+        used = [found for found in ranges if found.values] or ranges[:1]
+        if len(used) == 1 and not (one.is_negated or one.hashtags):
+            sql, values = used[0].select_ids()
+            counting = f"SELECT count(*) FROM ({sql} LIMIT ?)"  # noqa: S608
+            yield connection.execute(counting, (*values, WINDOW)).fetchone()[0], used[0]
+
+
+def _bounds(id: str, query: Query) -> Iterator[Sql]:
+    if query.since_ms is not None:
+        yield Sql(f"{id} >= ?", [_id_at(query.since_ms - _DAY_MS)])
+    if query.until_ms is not None:
+        yield Sql(f"{id} <= ?", [_id_at(max(query.until_ms, EPOCH_MS) + _DAY_MS)])
+
+
+def _id_at(ms: int) -> int:
+    return min(max(ms - EPOCH_MS, 0) << RANDOM_BITS, MAX_ID)
