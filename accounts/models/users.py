@@ -93,14 +93,14 @@ class UserQuerySet(models.QuerySet["User"]):
             lower_display_name__lt=Lower(Value(prefix + _LAST_CHARACTER)),
         )
 
-    def with_words(self, text: str) -> "UserQuerySet":
+    def with_words(self, text: str, *, uses_index: bool = True) -> "UserQuerySet":
         """Each word of the text begins a word of the username or display name, ignoring case."""
         prefixes = [word for word in re.split(_SEPARATOR, text) if word]
         # A single letter matches too much of the index, and signs are not in it.
         if not re.search(r"[^\W_][^ ._-]", text):
             return self.none()
         users = self.alias(names=_NAMES)
-        if connections[self.db].vendor == "postgresql":
+        if uses_index and connections[self.db].vendor == "postgresql":
             users = users.filter(HasPrefixes(Words(_NAMES), prefixes))
         for prefix in prefixes:
             users = users.filter(names__iregex=f"(^|{_SEPARATOR}){re.escape(prefix)}")

@@ -13,6 +13,7 @@ from accounts.selectors.people import Person, get_people, without_blocked
 from common.db import alias, execute, execute_with_values
 from common.http.pagination import Page, cut
 from common.ids import MAX_ID
+from common.index_order import newest_of
 from grpc_services.clients.accounts import MAX_TAGS, Follow
 
 # The side of a follow on which a list's users are.
@@ -50,7 +51,8 @@ def get_followers(
     user_id: int, *, viewer_id: int | None = None, cursor: int | None, limit: int
 ) -> Page[Follow]:
     """The follows of the user's followers, newest first, without those whom blocks hide."""
-    rows = models.Follow.objects.filter(following_id=user_id, follower__suspended_at=None)
+    rows = models.Follow.objects.filter(follower__suspended_at=None)
+    rows = newest_of(rows, "following_id", user_id)
     return _page(without_blocked(rows, listed="follower_id", viewer_id=viewer_id), cursor, limit)
 
 
@@ -58,7 +60,8 @@ def get_following(
     user_id: int, *, viewer_id: int | None = None, cursor: int | None, limit: int
 ) -> Page[Follow]:
     """The user's own follows, newest first, without those whom blocks hide from the viewer."""
-    rows = models.Follow.objects.filter(follower_id=user_id, following__suspended_at=None)
+    rows = models.Follow.objects.filter(following__suspended_at=None)
+    rows = newest_of(rows, "follower_id", user_id)
     return _page(without_blocked(rows, listed="following_id", viewer_id=viewer_id), cursor, limit)
 
 
@@ -84,7 +87,7 @@ def list_follows(
 def _page(rows: QuerySet[models.Follow], cursor: int | None, limit: int) -> Page[Follow]:
     if cursor is not None:
         rows = rows.filter(id__lt=cursor)
-    found = rows.order_by("-id").values("id", "follower_id", "following_id", "created_at")
+    found = rows.values("id", "follower_id", "following_id", "created_at")
     return cut([Follow(**row) for row in found[: limit + 1]], limit, key=lambda follow: follow.id)
 
 

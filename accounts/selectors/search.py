@@ -24,8 +24,10 @@ def find_people(text: str, *, viewer_id: int, limit: int) -> list[Person]:
     by_display_name = active.shown_as(text).order_by("lower_display_name")
     followed = Follow.objects.filter(follower_id=viewer_id).values("following_id")
     ranks: dict[int, tuple[bool, bool, int]] = {}
-    for users in (by_username, by_display_name, active.with_words(text)):
-        for is_followed, kind in ((True, users.filter(id__in=followed).order_by()), (False, users)):
+    # PostgreSQL would look up every match of the words' index among the follows.
+    by_words = (active.with_words(text), active.with_words(text, uses_index=False))
+    for users, among in ((by_username, by_username), (by_display_name, by_display_name), by_words):
+        for is_followed, kind in ((True, among.filter(id__in=followed).order_by()), (False, users)):
             rows = kind.values_list("id", "username", "num_followers")[:_CANDIDATES]
             for id, username, num_followers in rows:
                 rank = (not is_followed, username.lower() != text.lower(), -num_followers)

@@ -1,11 +1,12 @@
 """Suggests users to follow: those whom the followed users follow, and popular ones."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from itertools import chain
 
 import orjson
+from django.core.cache import cache
 from django.db import connections
 from django.utils import timezone
 
@@ -23,6 +24,8 @@ _FRIENDS = 100
 _FOLLOWS = 50
 # More candidates are read than shown, in case the viewer mutes or blocks some.
 _SPARE = 50
+# The candidates are cached, because finding them reads up to 5,000 follows.
+_KEPT_SECONDS = 600
 # The follows that decide who is popular. The number bounds the time on large sites.
 _RECENT = timedelta(days=90)
 _MOST_FOLLOWS = 200_000
@@ -33,7 +36,7 @@ _FIND = """
 SELECT following_id, (
     SELECT {join}(CAST(following_id AS text), ',') FROM (
         SELECT following_id FROM accounts_follow
-        WHERE follower_id = friend.following_id ORDER BY id DESC LIMIT %s
+        WHERE follower_id = friend.following_id ORDER BY id DESC LIMIT (SELECT %s)
     ) AS newest
 )
 FROM accounts_follow AS friend WHERE follower_id = %s ORDER BY id DESC LIMIT %s
@@ -59,17 +62,28 @@ def suggest(viewer_id: int, *, limit: int) -> list[Suggestion]:
 
     Takes five queries. Leaves out whom the viewer blocks, mutes, follows or asks to follow.
     """
+    key = f"candidates:{viewer_id}:{limit}"
+    if (kept := cache.get(key)) and len(found := _check(viewer_id, kept, limit)) == limit:
+        return found
     friend_ids = _find_candidates(viewer_id, limit + _SPARE)
+    if len(friend_ids) == limit + _SPARE:  # a newcomer's few change with each follow
+        cache.set(key, friend_ids, _KEPT_SECONDS)
     if len(friend_ids) < limit:
         popular = once_a_minute("popular", _find_popular)
         new = [id for id in popular if id != viewer_id and id not in friend_ids]
         friend_ids |= {id: [] for id in new[: limit + _SPARE]}
+    return _check(viewer_id, friend_ids, limit)
+
+
+def _check(viewer_id: int, friend_ids: Mapping[int, Sequence[int]], limit: int) -> list[Suggestion]:
+    """Applies the current relations to the candidates and their friends, which may be older."""
     users = get_users({*friend_ids, *chain(*friend_ids.values())})
-    relations = get_relations(viewer_id, friend_ids)
+    relations = get_relations(viewer_id, users)
+    followed = {id for id in users if relations[id].following}
     suggestions = [
         Suggestion(
             person=Person(user=users[id], relation=relations[id]),
-            friends=[users[friend] for friend in ids if friend in users],
+            friends=[users[friend] for friend in ids if friend in followed],
         )
         for id, ids in friend_ids.items()
         if id in users and not users[id].limited and _is_new(relations[id])

@@ -1,6 +1,7 @@
 """Pages that change while somebody looks at them."""
 
 from collections.abc import Callable
+from urllib.parse import urlsplit
 
 import pytest
 from playwright.sync_api import Locator, WebSocket, expect
@@ -248,3 +249,23 @@ def test_a_request_to_follow_is_offered(alice: Visitor, open_browser: OpenBrowse
 
     alice.page.get_by_role("button", name="1 new request").click()
     expect(alice.page.get_by_role("main").get_by_text(f"@{carol.username}")).to_be_visible()
+
+
+def test_a_later_view_asks_for_the_page_and_a_ticket_alone(alice: Visitor) -> None:
+    page = alice.page
+
+    def list_requests() -> set[str]:
+        page.goto("about:blank")
+        paths: list[str] = []
+        page.on("request", lambda request: paths.append(urlsplit(request.url).path))
+        with page.expect_websocket():
+            page.goto("/home")
+        wait_until(lambda: page.evaluate("JSON.parse(localStorage.getItem('panels'))?.at"), 30.0)
+        cached = ("/static/", "/avatars/", "/media/files/")
+        return {path for path in paths if not path.startswith(cached)}
+
+    list_requests()
+    assert list_requests() == {"/home", "/ticket"}
+
+    alice.post("A change")
+    assert list_requests() == {"/home", "/ticket", "/sidebar"}

@@ -112,6 +112,25 @@ def test_a_suspended_friend_is_no_reason(
     assert suggested(sign_in(alice)) == [("carol", [])]
 
 
+def test_cached_candidates_follow_the_viewers_relations(
+    sign_in: SignIn, alice: User, bob: User, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(suggestions, "_SPARE", 1)
+    third, second, first = UserFactory.create_batch(3)
+    follow(alice, bob)
+    make_follows(bob, first, second, third)
+    client = sign_in(alice)
+    assert suggested(client, limit=1) == [(first.username, ["bob"])]
+
+    make_follows(bob, newest := UserFactory.create())
+    services.block(user_id=alice.id, target_id=first.id)
+    assert suggested(client, limit=1) == [(second.username, ["bob"])]  # from the cache
+    follow(alice, second)
+    assert suggested(client, limit=1) == [(newest.username, ["bob"])]  # the cached ones ran out
+    services.unfollow(follower_id=alice.id, following_id=bob.id)
+    assert suggested(client, limit=1) == [(newest.username, [])]
+
+
 def test_only_the_newest_follows_of_the_newest_friends_count(
     alice: User, monkeypatch: pytest.MonkeyPatch, django_assert_num_queries: Callable[[int], Any]
 ) -> None:
