@@ -106,7 +106,7 @@ def _measure_row(row: Row, testbed: Testbed, progress: Progress) -> Result:
         comparison = row.prepare(testbed)
         for one in measure(comparison, row):
             rounds.append(one)
-            progress.advance(task)
+            progress.update(task, advance=1, total=max(row.rounds, len(rounds)))
         if text := comparison.describe():
             progress.console.print(f"{row.name}: {text}")
     return Result(row=row, rounds=rounds)

@@ -6,17 +6,23 @@ if neither figure is. Rounds are short and many, because the load of such a mach
 Where other processes keep a core busy, rates also depend on how well each side uses two cores. CPU
 times hardly do, so there the ratio of CPU times is compared with gate and goal. A latency is the
 lower quartile of the rounds, because other processes can only add to it.
+
+A row takes further rounds while its gate lies within the interval of its figure.
 """
 
+import math
 import statistics
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import Enum
+from itertools import accumulate
 
 from benchmarks.samples import Measure, Sample
 from benchmarks.testbed import Testbed
 
 BUSY_CORES = 0.25  # kept busy by other processes: above this, a machine counts as busy
+MOST_ROUNDS = 4  # times the row's own number
+_RISK = 0.05  # that the true figure lies beyond one end of its interval
 
 
 class Sense(Enum):
@@ -113,11 +119,15 @@ class Result:
     @property
     def cpu_ratio(self) -> float | None:
         """The limit's CPU time / ours: 0.5 means that our unit of work takes twice as much."""
-        return find_median(
+        return find_median(self._cpu_ratios)
+
+    @property
+    def _cpu_ratios(self) -> list[float]:
+        return [
             one.limit.cost.micros / one.ours.cost.micros
             for one in self.rounds
             if one.ours.cost and one.limit and one.limit.cost
-        )
+        ]
 
     @property
     def other_cores(self) -> float | None:
@@ -130,6 +140,20 @@ class Result:
         """Whether the ratio of CPU times is compared with gate and goal."""
         is_busy = (self.other_cores or 0) > BUSY_CORES
         return self.row.sense is Sense.SHARE and self.cpu_ratio is not None and is_busy
+
+    @property
+    def interval(self) -> tuple[float, float]:
+        """A 90 % confidence interval of the compared figure. Few rounds give their range."""
+        found = sorted(self._cpu_ratios if self.is_by_cpu else self.figures)
+        share = 0.25 if self._is_latency else 0.5
+        return found[_count_beyond(len(found), share)], found[
+            -1 - _count_beyond(len(found), 1 - share)
+        ]
+
+    @property
+    def is_in_doubt(self) -> bool:
+        low, high = self.interval
+        return self.row.gate is not None and low < self.row.gate < high
 
     def reaches(self, mark: float | None) -> bool | None:
         """None if there is no such mark."""
@@ -148,8 +172,12 @@ def measure(comparison: Comparison, row: Row) -> Iterator[Round]:
     """The rounds that count. Ours and the limit take turns in going first."""
     if row.warm_up:
         _measure_round(comparison, ours_first=True)
-    for number in range(row.rounds):
-        yield _measure_round(comparison, ours_first=number % 2 == 0)
+    rounds: list[Round] = []
+    for number in range(MOST_ROUNDS * row.rounds):
+        if number >= row.rounds and not Result(row=row, rounds=rounds).is_in_doubt:
+            break
+        rounds.append(_measure_round(comparison, ours_first=number % 2 == 0))
+        yield rounds[-1]
     comparison.check()
 
 
@@ -169,6 +197,12 @@ def _figure(sense: Sense, one: Round) -> float:
     assert one.limit is not None
     ours, limit = one.ours.figure, one.limit.figure
     return ours - limit if sense is Sense.ADDED else ours / limit
+
+
+def _count_beyond(rounds: int, share: float) -> int:
+    """How many of the lowest rounds lie outside the interval of this quantile."""
+    chances = (math.comb(rounds, n) * share**n * (1 - share) ** (rounds - n) for n in range(rounds))
+    return max(sum(total <= _RISK for total in accumulate(chances)) - 1, 0)
 
 
 def find_median(values: Iterable[float]) -> float | None:

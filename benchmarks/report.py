@@ -5,7 +5,7 @@ from rich.table import Table
 from benchmarks.harness import Result, Row, Sense
 
 _COLUMNS = (
-    "row", "unit", "limit", "ours", "ratio", "spread", "CPU µs: limit", "ours", "ratio", "others",
+    "row", "unit", "limit", "ours", "ratio", "interval", "CPU µs: limit", "ours", "ratio", "others",
     "gate", "goal", "held",
 )  # fmt: skip
 
@@ -19,7 +19,7 @@ def table() -> Table:
 
 def add(to: Table, result: Result) -> None:
     row = result.row
-    low, high = min(result.figures), max(result.figures)
+    low, high = result.interval
     to.add_row(
         row.name,
         row.unit,

@@ -10,7 +10,7 @@ from benchmarks.datasets import token
 from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.http_load import Answer, bearer, expect_bodies, request
 from benchmarks.rows.feed import PAGE, READERS
-from benchmarks.samples import CheckFailed
+from benchmarks.samples import CheckFailed, Measure
 from benchmarks.testbed import Testbed
 from common.live import presence
 from web.visitors import sign_in
@@ -45,6 +45,24 @@ def prepare(testbed: Testbed) -> Comparison:
     )
 
 
+def prepare_conversations(testbed: Testbed) -> Comparison:
+    readers = [bearer(token(user)) for user in testbed.social_graph.readers(READERS)]
+    testbed.defer(testbed.social_graph.make_replies())
+    address, process = testbed.web(threads=4)
+    connection = testbed.connect(address)
+
+    def timed(path: str) -> Measure:
+        feeds = [request("GET", path, headers=headers) for headers in readers]
+        check = expect_bodies([connection.ask(feed).body for feed in feeds])
+        return partial(testbed.time_requests, connection, feeds, check)
+
+    return Comparison(
+        ours=timed(f"/feed?view=conversations&limit={PAGE}"),
+        limit=timed(f"/feed?limit={PAGE}"),
+        pid=process.pid,
+    )
+
+
 def cookies_of(user: User) -> str:
     """Of a browser that comes from another page, which had live updates."""
     response = HttpResponse()
@@ -54,14 +72,27 @@ def cookies_of(user: User) -> str:
     return f"session={response.cookies['session'].value}; live={user.id}.0.{position}"
 
 
-ROW = Row(
-    name="home",
-    quantity="home page in a browser, signed in, p50",
-    limit="the same tweets as JSON, from the same process",
-    unit="ms",
-    sense=Sense.SIZE,
-    gate=3.0,
-    goal=2.0,
-    prepare=prepare,
-    rounds=15,
-)
+ROWS = [
+    Row(
+        name="home",
+        quantity="home page in a browser, signed in, p50",
+        limit="the same tweets as JSON, from the same process",
+        unit="ms",
+        sense=Sense.SIZE,
+        gate=3.0,
+        goal=2.0,
+        prepare=prepare,
+        rounds=15,
+    ),
+    Row(
+        name="conversations",
+        quantity="feed as conversations, p50",
+        limit="the plain feed, from the same process",
+        unit="ms",
+        sense=Sense.SIZE,
+        gate=3.0,
+        goal=2.0,
+        prepare=prepare_conversations,
+        rounds=15,
+    ),
+]

@@ -1,4 +1,7 @@
-"""Scheduled tweets are posted once and in time, by relays that are killed. `-s` shows delays."""
+"""Scheduled tweets are posted once and never early, by relays that are killed.
+
+The benchmark `scheduled` holds their delay.
+"""
 
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta
@@ -17,7 +20,6 @@ from tests.support.system import System
 
 pytestmark = [pytest.mark.integration, pytest.mark.long]
 
-PROMISED_SECONDS = 2
 StartRelay = Callable[[], Process]
 
 
@@ -62,17 +64,13 @@ class Scheduled:
         rows = "SELECT content, created_at FROM tweets_tweet WHERE content ~ %s"
         return self._query(rows, self._word)
 
-    def measure_delay(self) -> float:
-        """Until the last tweet is committed. Expects that each is posted once, and none early."""
+    def expect_each_once_and_none_early(self) -> None:
         left = "SELECT id FROM tweets_draft WHERE parts::text ~ %s LIMIT 1"
         wait_until(lambda: not self._query(left, self._word))
-        last = (now() - self.time).total_seconds()
         posted = self.find_posted()
         assert sorted(text for text, _ in posted) == sorted(self._texts)
         delays = [(moment - self.time).total_seconds() for _, moment in posted]
-        print(f"{len(delays)} tweets, {min(delays):.2f} to {last:.2f} s late")  # noqa: T201
         assert min(delays) > -0.001  # ids have milliseconds
-        return last
 
 
 def now() -> datetime:
@@ -89,7 +87,7 @@ async def test_two_relays_post_many_of_the_same_second(
     scheduled = Scheduled(tweets_db)
     await scheduled.save(http, authors=4, each=50, parts=1)
     scheduled.make_due_in(1)
-    assert scheduled.measure_delay() < PROMISED_SECONDS
+    scheduled.expect_each_once_and_none_early()
 
 
 async def test_a_relay_is_killed_a_second_before(
@@ -101,8 +99,7 @@ async def test_a_relay_is_killed_a_second_before(
     scheduled.make_due_in(1)
     relay.kill_all()
     wait_for_relay(start_relay())
-    late_start = (now() - scheduled.time).total_seconds()  # a slow start is an outage
-    assert scheduled.measure_delay() < max(late_start, 0) + PROMISED_SECONDS
+    scheduled.expect_each_once_and_none_early()
 
 
 async def test_a_relay_is_killed_while_it_posts(
@@ -117,4 +114,4 @@ async def test_a_relay_is_killed_while_it_posts(
     assert len(scheduled.find_posted()) in range(20, 360, 20)  # some whole threads
 
     start_relay()
-    scheduled.measure_delay()
+    scheduled.expect_each_once_and_none_early()

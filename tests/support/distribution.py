@@ -11,7 +11,13 @@ _TOGETHER = {"stack": "tests/stack/", "chaos": "tests/chaos/", "integration": _G
 # Slow tests start first, so that all workers end at about the same time.
 _SLOWEST = (
     *("tests/chaos/", "tests/stack/", "/test_properties.py", "/test_any_order.py", "/test_fuzz.py"),
-    *("/test_message_model.py", "tests/browser/", "tests/boundaries/", "tests/formats/"),
+    *(
+        "/test_message_model.py",
+        "/test_growth.py",
+        "tests/browser/",
+        "tests/boundaries/",
+        "tests/formats/",
+    ),
 )
 
 

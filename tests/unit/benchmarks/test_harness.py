@@ -98,4 +98,24 @@ def test_a_failed_check_ends_the_measurement():
         raise CheckFailed("a delivery is missing")
 
     with pytest.raises(CheckFailed):
-        list(measure(Comparison(ours=lambda: Sample(1.0), check=check), row(Sense.SHARE)))
+        list(measure(Comparison(ours=lambda: Sample(1.0), check=check), row(Sense.WITHIN)))
+
+
+@pytest.mark.parametrize(
+    ("count", "interval"), [(3, (1, 3)), (7, (1, 7)), (9, (2, 8)), (20, (6, 15))]
+)
+def test_the_interval_of_a_median_narrows_with_the_rounds(count, interval):
+    rounds = [(number, 1) for number in range(1, count + 1)]
+
+    assert result(Sense.SIZE, *rounds).interval == interval
+
+
+@pytest.mark.parametrize(
+    ("figures", "taken"),
+    [([0.6, 0.7] * 20, 5), ([0.4, *[0.6] * 39], 8), ([0.4, 0.6] * 20, 20)],
+)
+def test_a_row_takes_more_rounds_while_its_gate_is_in_doubt(figures, taken):
+    samples = map(Sample, [0.5, *figures])
+    comparison = Comparison(ours=lambda: next(samples), limit=lambda: Sample(1.0))
+
+    assert len(list(measure(comparison, row(Sense.SHARE, rounds=5)))) == taken

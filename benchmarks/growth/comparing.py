@@ -1,0 +1,73 @@
+"""Measures two sites, each in a process and a database of its own."""
+
+import json
+import os
+import subprocess
+import sys
+from dataclasses import dataclass
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from urllib.parse import urlsplit
+
+from django.conf import settings
+
+from benchmarks.growth import cases
+from benchmarks.growth.visiting import Cost
+from benchmarks.samples import CheckFailed
+
+SCALE = 10
+GATE = 3.0
+# Fewer buffers count as this many. An index with one more level makes four buffers of two.
+FEW_BUFFERS = 100
+
+
+@dataclass(frozen=True, order=True)
+class Growth:
+    """The cost of a case on both sites."""
+
+    ratio: float
+    name: str
+    small: float
+    large: float
+    is_cpu: bool
+
+    def __str__(self) -> str:
+        unit = "ms" if self.is_cpu else "buffers"
+        return f"{self.ratio:.1f}x {self.name}: {self.small:,.0f} to {self.large:,.0f} {unit}"
+
+
+def compare(people: int, *, few_buffers: int = FEW_BUFFERS) -> list[Growth]:
+    """The worst case first. The smaller site has so many people. It empties the Redis database."""
+    if missing := cases.find_missing([*cases.list_reads(), *cases.list_writes()]):
+        raise CheckFailed(f"benchmarks/growth has no case for {', '.join(missing)}")
+    pairs = zip(measure(people, 1), measure(people, SCALE), strict=True)
+    return sorted((_grow(small, large, few_buffers) for small, large in pairs), reverse=True)
+
+
+def _grow(small: Cost, large: Cost, few_buffers: int) -> Growth:
+    least = small.figure if small.is_cpu else max(small.figure, small.cap, few_buffers)
+    ratio = large.figure / least / (SCALE if small.is_linear else 1)
+    return Growth(ratio, small.name, small.figure, large.figure, small.is_cpu)
+
+
+def measure(people: int, scale: int) -> list[Cost]:
+    database = urlsplit(settings.DATABASE_URL)
+    with TemporaryDirectory(prefix="growth-") as folder:
+        file = Path(folder, "costs.json")
+        variables = {
+            "DJANGO_SETTINGS_MODULE": "benchmarks.growth.settings",
+            "DATABASE_URL": database._replace(path=f"{database.path}_growth").geturl(),
+            "REDIS_URL": str(settings.REDIS_URL),
+            "DATA_DIR": folder,
+        }
+        ended = subprocess.run(
+            [sys.executable, "-m", "benchmarks.growth", str(people), str(scale), file],
+            cwd=settings.BASE_DIR,
+            env={**os.environ, **variables},  # noqa: TID251 for a child
+            capture_output=True,
+            text=True,
+            check=False,
+        )
+        if ended.returncode:
+            raise CheckFailed(ended.stderr.strip())
+        return [Cost(*cost) for cost in json.loads(file.read_text())]

@@ -1,0 +1,108 @@
+"""Fills an empty database by site.sql, and then the search index."""
+
+import hmac
+import sqlite3
+import time
+from contextlib import closing
+from functools import cache
+from pathlib import Path
+from string import Template
+
+from django.conf import settings
+from django.contrib.auth.hashers import make_password
+from django.db import connection
+from PIL import Image
+
+from common.db import atomic, execute
+from common.ids import EPOCH_MS, RANDOM_BITS
+from search import analysis
+from search.backends.sqlite.tables import CURRENT
+from search.index import index
+from tweets.services import backfill
+
+ENTRIES_PER_PERSON = 20
+PASSWORD = "password"
+
+_AGE_MS = 3 * 365 * 86_400_000
+_FILE = "files/1-same.jpg"  # of all pictures
+
+# Pairs of statements for before and after the load. Required columns get a default, so that
+# site.sql names only those that matter. The indexes of large tables are built at the end.
+_AROUND = """
+SELECT
+    format('ALTER TABLE %s ALTER %I SET DEFAULT %L', table_name, column_name,
+        CASE WHEN data_type ~ 'text|char' THEN '' ELSE '0' END),
+    format('ALTER TABLE %s ALTER %I DROP DEFAULT', table_name, column_name)
+FROM information_schema.columns
+WHERE table_name ~ '^(accounts|tweets|notifications|media|moderation)_' AND is_nullable = 'NO'
+    AND column_default IS NULL AND is_identity = 'NO' AND data_type !~ 'time|json'
+UNION ALL
+SELECT 'DROP INDEX ' || indexrelid::regclass, pg_get_indexdef(indexrelid) FROM pg_index
+WHERE indrelid::regclass::text ~ '^(tweets_|notifications_|media_|accounts_follow$)'
+    AND indexrelid NOT IN (SELECT conindid FROM pg_constraint)
+UNION ALL
+SELECT format('ALTER TABLE %I SET (autovacuum_enabled = off)', tablename), 'SELECT'
+FROM pg_tables WHERE schemaname = 'public'
+"""
+_PUBLIC_TWEETS = """
+SELECT id, user_id, content, media <> '', parent_user_id FROM tweets_tweet
+WHERE visibility = 'public' AND repost_of_id IS NULL AND id > %s ORDER BY id LIMIT 20000
+"""
+
+
+def fill(*, people: int, smallest: int) -> None:
+    """`smallest` is the number of people on the smallest site that this one is compared with."""
+    _fill_database(people, smallest)
+    _fill_index()
+
+
+def _fill_database(people: int, smallest: int) -> None:
+    picture = Path(settings.MEDIA_ROOT, _FILE)
+    picture.parent.mkdir(parents=True, exist_ok=True)
+    Image.radial_gradient("L").resize((640, 480)).save(picture)
+    entries = ENTRIES_PER_PERSON * people
+    script = Template(Path(__file__).with_name("site.sql").read_text()).substitute(
+        N=people,
+        B=smallest,
+        T=entries,
+        ROOT=entries // 2,
+        START=int(time.time() * 1000) - EPOCH_MS - _AGE_MS,
+        STEP=_AGE_MS // entries,
+        BACKFILL=backfill.VERSION,
+        PASSWORD=make_password(PASSWORD),
+        KEY=_FILE,
+        BYTES=picture.stat().st_size,
+        SIGNATURE=hmac.digest(b"same", f"0 {_FILE}".encode(), "sha256")[:16].hex(),
+    )
+    with atomic("tweets"), connection.cursor() as cursor:
+        cursor.execute("SET LOCAL work_mem = '200MB'; SET LOCAL maintenance_work_mem = '200MB'")
+        cursor.execute("SET LOCAL jit = off; SET CONSTRAINTS ALL IMMEDIATE")
+        cursor.execute(_AROUND)
+        before, after = zip(*cursor.fetchall(), strict=True)
+        for statement in filter(str.strip, [*before, *script.split(";\n"), *after]):
+            cursor.execute(statement)
+    with connection.cursor() as cursor:
+        cursor.execute("DISCARD TEMP")
+        cursor.execute("VACUUM ANALYZE")
+
+
+def _fill_index() -> None:
+    """Writes the rows that `rebuild_search` would, but analyses each word only once."""
+    index().prepare()
+    tokens = cache(lambda word: " ".join(analysis.tokens(word)))
+    with closing(sqlite3.connect(settings.SEARCH_INDEX["path"])) as file:
+        after_id = 0
+        while rows := execute("tweets", _PUBLIC_TWEETS, [after_id]):
+            entries, words, traits = [], [], []
+            for id, user_id, content, has_media, to in rows:
+                ms = (id >> RANDOM_BITS) + EPOCH_MS
+                entries.append((id, 1, False, user_id, content, ms, None))
+                tag = content.partition("#")[2]
+                words.append((id, " ".join(map(tokens, content.split())), tag, ms))
+                has = {"has:media": has_media, "has:link": "://" in content, f"to:{to}": to}
+                traits += [(id, trait, 1) for trait in ("lang:und", *filter(has.get, has))]
+            file.executemany(CURRENT.write_entry, entries)
+            file.executemany(CURRENT.insert_words, words)
+            file.executemany(CURRENT.insert_trait, traits)
+            after_id = rows[-1][0]
+        file.commit()

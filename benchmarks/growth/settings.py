@@ -1,0 +1,11 @@
+"""One server: PostgreSQL and Redis, with the embedded broker and the embedded search."""
+
+import os
+
+os.environ.update(RABBITMQ_URL="", ELASTICSEARCH_URL="", MONITOR_LISTEN="", LOG_LEVEL="ERROR")  # noqa: TID251 settings read the environment
+
+from twitter_project.settings.test import *  # noqa: F403
+
+ALLOWED_HOSTS = ["testserver"]
+ADMIN_TWO_FACTOR = False
+EMAIL_BACKEND = "django.core.mail.backends.dummy.EmailBackend"

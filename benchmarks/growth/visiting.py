@@ -1,0 +1,236 @@
+"""Runs all cases on one site, in this process and without its threads."""
+
+import json
+import sys
+import time
+from collections.abc import Callable, Iterator
+from functools import cache, partial, reduce
+from importlib import import_module
+from pathlib import Path
+from string import Template
+from typing import Any, NamedTuple
+
+import redis
+from django.conf import settings
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.core.management import call_command
+from django.db import connection
+from django.test import Client
+from django.utils.module_loading import import_string
+
+from accounts import mails, tokens
+from accounts.models import User
+from accounts.services import recovery, restrictions
+from archives.models import UNFINISHED, Job
+from archives.services.running import run_jobs
+from benchmarks.growth import cases, filling
+from benchmarks.growth.cases import Case
+from common.db import execute
+from deploy.local import claims
+from media.services.claims import confirm_claims
+from messaging import periodic, relay
+from messaging.broker import broker
+from messaging.pairing import storage
+from messaging.watches import watching
+from messaging.worker import workers
+
+# Work under these caps grows until it reaches them. They are lowered here, so that both sites do.
+CAPS = {
+    "tweets.trends._MOST_USES": 10,
+    "tweets.selectors.listings.MAX_RANKED": 100,
+    "accounts.selectors.suggestions._MOST_FOLLOWS": 200,
+    "tweets.services.deletion.BATCH": 50,
+    "common.admin.MAX_ROWS": 100,
+    "tweets.admin.MAX_ROWS": 100,
+}
+
+_BUFFERS = """
+SELECT sum(pg_stat_get_blocks_fetched(oid))::bigint FROM pg_class
+WHERE relnamespace = 'public'::regnamespace
+"""
+_SEARCHES = 5  # of which the quickest counts
+_IN_SQL = {
+    "root": "(SELECT tweet_id FROM moderation_snapshot LIMIT 1)",
+    "middle": "(SELECT tweet_id FROM moderation_snapshot LIMIT 1) - 1",
+    "day": "at(tid(0))::date + 700",
+    "small": "tid(77)",
+    "tomorrow": "to_json(now() + '1 day') #>> '{}'",
+    "oldest": "min(id) FROM tweets_tweet WHERE user_id = uid(1) AND visibility = 'public'"
+    " AND repost_of_id IS NULL",
+    "star": "uid(1)",
+    "plain": "uid(5)",
+    "listener": "uid(9)",
+    "warned": "name_of(26)",
+    "warning": "tid(26)",
+    "asking": "username FROM accounts_user WHERE id = (SELECT max(user_id)"
+    " FROM accounts_followrequest)",
+    "draft": "max(id) FROM tweets_draft",
+    "filter": "max(id) FROM accounts_filter",
+    "job": "max(id) FROM archives_job",
+    "media": "max(id) FROM media_media WHERE user_id = uid(1)",
+    "file": "substring(picture(uid(1) + 1) FROM 'files/([^\"]*)')",
+    "chat": "chat_id FROM tweets_chatmember WHERE user_id = uid(8)"
+    " ORDER BY written_id DESC LIMIT 1",
+    "notification": "max(id) FROM notifications_notification WHERE state = 0 AND user_id = uid(1)",
+}
+
+
+_refused: dict[str, str] = {}  # the responses, by case
+
+
+class Cost(NamedTuple):
+    name: str
+    figure: float  # buffers, or milliseconds of CPU
+    is_linear: bool = False
+    is_cpu: bool = False
+    cap: int = 0
+
+
+class _Names(dict[str, Any]):
+    """The values that cases have kept. Others are looked up each time."""
+
+    def __missing__(self, name: str) -> Any:
+        if name in _IN_SQL:
+            return execute("tweets", f"SELECT {_IN_SQL[name]}", [])[0][0]
+        user = User.objects.get(username="joiner")
+        if name == "reset":
+            return recovery.make_link(user)
+        return mails.make_link(user.id, {"confirm": user.new_email or user.email}[name])
+
+
+def main(smallest: int, scale: int, file: Path) -> None:
+    for path, value in CAPS.items():
+        module, _, name = path.rpartition(".")
+        vars(import_module(module))[name] = min(value, import_string(path))
+    with claims.claim([claims.Database(settings.DATABASE_URL, is_temporary=True)]):
+        call_command("migrate", verbosity=0)
+        storage.may_delete()  # gives the empty storage this site's id
+        filling.fill(people=smallest * scale, smallest=smallest)
+        # With parallel workers, the plans would depend on the server's cores.
+        execute("tweets", "SET max_parallel_workers_per_gather = 0", [])
+        connection.close_at = None
+        file.write_text(json.dumps(list(_measure_all(_Names()))))
+        connection.close()
+    if _refused:
+        sys.exit("\n".join(f"{case}: {response}" for case, response in _refused.items()))
+
+
+def _measure_all(names: _Names) -> Iterator[Cost]:
+    writes = list(cases.list_writes())
+    first = next(number for number, case in enumerate(writes) if case.method == "READS")
+    yield from _measure_writes(writes[:first], names)
+    for case in cases.list_reads():
+        yield from _measure_read(case, names)
+    for path in [*_list_periodic(), *(path for own in settings.PRUNES.values() for path in own)]:
+        import_string(path)()  # the rows that are due grow with the site
+        yield Cost(path, _count_buffers(partial(_run_idle, path)))
+    yield from _measure_writes(writes[first + 1 :], names)
+
+
+def _measure_read(case: Case, names: _Names) -> Iterator[Cost]:
+    send = _prepare(case, names)
+    claims.empty_redis(_redis())
+    yield Cost(f"{case} (cold)", _count_buffers(send), case.is_linear, cap=case.cap)
+    yield Cost(str(case), _count_buffers(send), case.is_linear, cap=case.cap)
+    if case.path.startswith("/search?"):
+        ms = min(_time(send) for _ in range(_SEARCHES))
+        yield Cost(f"{case} (CPU)", ms, case.is_linear, is_cpu=True)
+
+
+def _measure_writes(writes: list[Case], names: _Names) -> Iterator[Cost]:
+    for case in writes:
+        yield Cost(str(case), _count_buffers(_prepare(case, names)))
+        yield Cost(f"{case} (handlers)", _count_buffers(_handle_all), case.is_linear)
+        execute("tweets", "VACUUM messaging_queuedmessage, messaging_outboxevent", [])
+
+
+def _prepare(case: Case, names: _Names) -> Callable[[], None]:
+    """Looks up all that the request needs, so that only the request is measured."""
+    person, path, body = (
+        Template(one).substitute(names) for one in (case.person, case.path, case.body)
+    )
+    if case.method in ("SUSPEND", "RESTORE"):
+        user_id = User.objects.get(username=path).id
+        return partial(getattr(restrictions, case.method.lower()), user_id=user_id)
+    client = _browser(person) if case.client == "page" else _api(person)
+    if body.startswith("@"):
+        request = partial(client.post, path, {"file": _upload(body[1:])})
+    else:
+        request = partial(client.generic, case.method, path, body, "application/json")
+
+    def send() -> None:
+        response = request()
+        if response.status_code >= 400:
+            _refused[str(case)] = f"{response.status_code} {response.content[:200]!r}"
+        elif case.keeps:
+            name, source = case.keeps
+            names[name] = reduce(lambda found, key: found[key], source.split("."), response.json())
+
+    return send
+
+
+def _upload(name: str) -> SimpleUploadedFile:
+    if name.endswith(".csv"):
+        return SimpleUploadedFile(name, b"Account address\nbot\nretired\n")
+    return SimpleUploadedFile(name, next(Path(settings.MEDIA_ROOT).glob("files/1-*")).read_bytes())
+
+
+def _api(person: str) -> Client:
+    if person == "anybody":
+        return Client()
+    token = tokens.issue(User.objects.get(username=person)).token
+    return Client(headers={"Authorization": f"Bearer {token}"})
+
+
+@cache
+def _browser(person: str) -> Client:
+    client = Client(headers={"Accept": "text/html"})
+    if person == "boss":
+        client.force_login(User.objects.get(username=person))
+    elif person != "anybody":
+        client.post("/login", {"email": f"{person}@example.com", "password": filling.PASSWORD})
+    return client
+
+
+@cache
+def _redis() -> redis.Redis:
+    return redis.Redis.from_url(str(settings.REDIS_URL))
+
+
+def _list_periodic() -> list[str]:
+    return [*periodic.paths(), *(path for worker in workers().values() for path in worker.periodic)]
+
+
+def _run_idle(path: str) -> None:
+    if work := periodic.list_work(path):
+        with watching(*work, seconds=1.0) as watch:
+            watch.holds()
+    import_string(path)()
+
+
+def _handle_all() -> None:
+    """Runs the jobs and handles the events that a write has caused."""
+    unfinished = Job.objects.filter(state__in=UNFINISHED)
+    while unfinished.exists():
+        run_jobs()
+    confirm_claims()
+    while relay.relay_all(broker()) + sum(map(broker().run_once, workers().values())):
+        pass
+
+
+def _count_buffers(work: Callable[[], None]) -> int:
+    before = _read_buffers()
+    work()
+    return _read_buffers() - before
+
+
+def _read_buffers() -> int:
+    """Those of our tables and indexes that this database's connections have read so far."""
+    execute("tweets", "SELECT pg_stat_force_next_flush()", [])
+    return int(execute("tweets", _BUFFERS, [])[0][0])
+
+
+def _time(work: Callable[[], None]) -> float:
+    begun = time.process_time()
+    work()
+    return (time.process_time() - begun) * 1000

@@ -1,0 +1,53 @@
+"""The delay of scheduled tweets, when many people have chosen the same second."""
+
+import time
+from datetime import timedelta
+
+from django.utils import timezone
+
+from benchmarks.datasets import write_users
+from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.samples import CheckFailed, Sample, wait_until
+from benchmarks.testbed import Testbed
+from common.ids import new_ids
+from tweets.models import Draft, Tweet
+
+AUTHORS, EACH = 4, 50
+_AHEAD = timedelta(seconds=1)
+
+
+def prepare(testbed: Testbed) -> Comparison:
+    user_ids = [user.id for user in write_users("scheduling", AUTHORS)]
+    posted = Tweet.objects.filter(user_id__in=user_ids)
+    testbed.defer(posted.delete)
+    testbed.relay()
+
+    def ours() -> Sample:
+        before, due = posted.count(), timezone.now() + _AHEAD
+        times = {"scheduled_at": due, "due_at": due, "updated_at": due}
+        Draft.objects.bulk_create(
+            Draft(id=id, position=id, user_id=user_id, parts=[{"content": "Snow."}], **times)
+            for id, user_id in zip(new_ids(AUTHORS * EACH), user_ids * EACH, strict=True)
+        )
+        waiting = Draft.objects.filter(user_id__in=user_ids)
+        wait_until(
+            lambda: not waiting.exists(), problem="drafts were not posted", poll_seconds=0.02
+        )
+        late = time.time() - due.timestamp()
+        if posted.count() - before != AUTHORS * EACH:
+            raise CheckFailed("the scheduled tweets were not posted once each")
+        return Sample(late * 1000)
+
+    return Comparison(ours=ours)
+
+
+ROW = Row(
+    name="scheduled",
+    quantity="delay of the last of 200 tweets that are scheduled for the same moment",
+    unit="ms",
+    sense=Sense.WITHIN,
+    gate=2000,
+    goal=1000,
+    prepare=prepare,
+    rounds=5,
+)
