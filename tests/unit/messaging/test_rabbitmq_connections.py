@@ -87,8 +87,9 @@ def test_heartbeats_are_sent_while_a_handler_runs(
     with rabbitmq_proxy() as (url, proxy):
 
         def handle(events: Sequence[TweetLiked]) -> None:
-            stop.set()
             deliveries.extend(event.tweet_id for event in events)
+            if 2 in deliveries:  # the two messages may come in one batch or in two
+                stop.set()
             proxy.start_counting(HEARTBEAT)
             wait_until(lambda: proxy.count >= 8, seconds=10)
 
