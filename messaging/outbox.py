@@ -35,6 +35,13 @@ def publish(*events: Event, service: str) -> None:
         on_commit(service, lambda: wakeup.wake(using))
 
 
+def publish_alone(*events: Event, service: str) -> None:
+    """Writes events that describe no change in the database, such as the next slice of a task."""
+    if events:
+        with db.atomic(service):
+            publish(*events, service=service)
+
+
 def write_and_publish(
     *rows: Row, event: Event, service: str, counted: Increment | None = None
 ) -> int | None:

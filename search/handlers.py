@@ -11,7 +11,6 @@ from dataclasses import replace
 
 from django.utils import timezone
 
-from common.db import atomic
 from common.errors import Unavailable
 from common.observability.metrics import INDEX_LAG
 from grpc_services.clients import accounts
@@ -29,7 +28,7 @@ from messaging.events import (
     UserRestored,
     UserSuspended,
 )
-from messaging.outbox import publish
+from messaging.outbox import publish_alone
 from messaging.worker import Handler, Worker
 from search import traits
 from search.index import Document, Tombstone, index
@@ -127,8 +126,7 @@ def _update(after_ids: Mapping[int, int | None]) -> None:
         if page.next is not None:
             # Published after the write, so that a retry of the write doesn't publish it again.
             event = AuthorSliced(user_id=user_id, after_id=page.next, at=timezone.now())
-            with atomic("search"):
-                publish(event, service="search")
+            publish_alone(event, service="search")
 
 
 def _hide_unseen(documents: Sequence[Document]) -> None:
@@ -145,8 +143,7 @@ def _hide_unseen(documents: Sequence[Document]) -> None:
         log.warning("the authors of %d new tweets are checked later: %s", len(documents), error)
         ids = tuple(document.id for document in documents)
         event = AuthorCheckDeferred(ids=ids, user_ids=user_ids, at=timezone.now())
-        with atomic("search"):
-            publish(event, service="search")
+        publish_alone(event, service="search")
         return
     index().write(
         replace(document, hidden=True, version=hidden.as_of_us)

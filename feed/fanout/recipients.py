@@ -29,15 +29,20 @@ def deliveries_by_tags(tags: Mapping[int, Collection[str]]) -> Iterator[Delivery
 
     Tweets with the same hashtags are delivered together. Readers drop an entry that arrives twice.
     """
-    tweet_ids: dict[frozenset[str], list[int]] = {}
-    for tweet_id, names in tags.items():
-        tweet_ids.setdefault(frozenset(names), []).append(tweet_id)
-    for names, ids in tweet_ids.items():
+    for names, ids in group_by_tags(tags).items():
         after_id: int | None = 0
         while names and after_id is not None:
-            page = accounts.get_tag_follower_ids(sorted(names)[:MAX_TAGS], after_id=after_id)
+            page = accounts.get_tag_follower_ids(names, after_id=after_id)
             yield Delivery(None, ids, page.items)
             after_id = page.next
+
+
+def group_by_tags(tags: Mapping[int, Collection[str]]) -> dict[tuple[str, ...], list[int]]:
+    """The ids of the tweets that have the same hashtags."""
+    tweet_ids: dict[tuple[str, ...], list[int]] = {}
+    for tweet_id, names in tags.items():
+        tweet_ids.setdefault(tuple(sorted(set(names))[:MAX_TAGS]), []).append(tweet_id)
+    return tweet_ids
 
 
 def keep_followed(tags: Mapping[int, Collection[str]]) -> dict[int, set[str]]:

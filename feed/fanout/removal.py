@@ -15,12 +15,12 @@ from django.utils import timezone
 from common.batches import batched
 from common.http.pagination import Page
 from feed import expected, reads, writes
-from feed.fanout import recipients, slices
+from feed.fanout import recipients
 from feed.writes import Delivery
 from grpc_services.clients import accounts
-from grpc_services.clients.accounts import MAX_TAGS
 from grpc_services.clients.tweets import MAX_ENTRIES, MENTIONED
 from messaging.events import EntryRemovalSliced, TweetDeleted, TweetUnreposted
+from messaging.outbox import publish_alone
 
 # An author's followers who are handled at once, and those of each message after that.
 FIRST_FOLLOWERS = 200
@@ -46,7 +46,7 @@ def remove_entries(events: Sequence[TweetDeleted] | Sequence[TweetUnreposted]) -
         if page.next is not None:
             later.append(_slice(by_author[author_id], author_id=author_id, after_id=page.next))
     writes.remove(deliveries)
-    slices.publish_all(later)  # after the work, so that retries do not publish them twice
+    publish_alone(*later, service="feed")  # after the work, so that retries don't repeat it
 
 
 def _is_message(event: TweetDeleted | TweetUnreposted) -> TypeGuard[TweetDeleted]:
@@ -58,10 +58,8 @@ def _first_followers(author_ids: Collection[int]) -> Iterator[tuple[int, Page[in
 
 
 def _for_tag_followers(events: Iterable[TweetDeleted]) -> Iterator[EntryRemovalSliced]:
-    by_tags = defaultdict(list)
-    for id, tags in recipients.keep_followed({event.id: event.tags for event in events}).items():
-        by_tags[tuple(sorted(tags)[:MAX_TAGS])].append(id)
-    return (_slice(ids, tags=tags) for tags, ids in by_tags.items())
+    followed = recipients.keep_followed({event.id: event.tags for event in events})
+    return (_slice(ids, tags=tags) for tags, ids in recipients.group_by_tags(followed).items())
 
 
 def _slice(
@@ -92,7 +90,7 @@ def remove_slices(events: Sequence[EntryRemovalSliced]) -> None:
             writes.remove([Delivery(None, ids, user_ids)])
             if page.next is not None:
                 following.append(replace(same[0], ids=tuple(ids), after_id=page.next))
-    slices.publish_all(following)
+    publish_alone(*following, service="feed")
 
 
 def _may_be_listed(entry_ids: Collection[int], author_id: int | None) -> list[int]:

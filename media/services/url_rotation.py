@@ -9,7 +9,6 @@ from contextlib import suppress
 from django.db.models import Q
 from django.utils import timezone
 
-from common.db import atomic
 from common.errors import Unavailable
 from common.ids import MAX_ID
 from common.index_order import newest_of
@@ -19,7 +18,7 @@ from media.models import RESTRICTED, Media
 from media.services.changes import BATCH, remove, rename
 from media.services.claims import reconcile, release
 from messaging.events import RenamingSliced
-from messaging.outbox import publish
+from messaging.outbox import publish_alone
 
 
 def release_from_tweets(authors: Mapping[int, int], *, moderated: Collection[int]) -> None:
@@ -64,8 +63,7 @@ def rename_slice(user_id: int, *, other_id: int | None, before_id: int = MAX_ID)
     if len(ids) == BATCH:
         now = timezone.now()
         following = RenamingSliced(user_id=user_id, other_id=other_id, before_id=ids[-1], at=now)
-        with atomic("media"):
-            publish(following, service="media")
+        publish_alone(following, service="media")
 
 
 def _shown_to(user_id: int, media_ids: Sequence[int]) -> set[int]:

@@ -11,8 +11,8 @@ from django.utils import timezone
 from common.db import atomic
 from common.ids import MAX_ID
 from grpc_services.clients import tweets
-from messaging.events import EditSliced, Event, FilteringSliced, NotificationsSliced, PollSliced
-from messaging.outbox import publish
+from messaging.events import EditSliced, FilteringSliced, NotificationsSliced, PollSliced
+from messaging.outbox import publish_alone
 from notifications import selectors
 from notifications.expected import ABOUT_TWEETS, BATCH, Key
 from notifications.models import Group, Inbox, Notification, ReadChat
@@ -31,7 +31,10 @@ def refresh_about(tweet_ids: Collection[int]) -> None:
         return
     groups = Group.objects.filter(subject_id__in=tweet_ids, kind__in=ABOUT_TWEETS)
     left = groups.values_list("subject_id", flat=True).distinct()
-    _publish(*(NotificationsSliced(tweet_id=id, at=timezone.now()) for id in left))
+    publish_alone(
+        *(NotificationsSliced(tweet_id=id, at=timezone.now()) for id in left),
+        service="notifications",
+    )
 
 
 def refresh_caused(actor_id: int, *, user_id: int | None = None, after: Sequence[int] = ()) -> None:
@@ -43,7 +46,7 @@ def refresh_caused(actor_id: int, *, user_id: int | None = None, after: Sequence
         next = NotificationsSliced(
             actor_id=actor_id, user_id=user_id, after=(last.user_id, last_id), at=timezone.now()
         )
-        _publish(next)
+        publish_alone(next, service="notifications")
 
 
 def refresh_filtered(user_id: int, *, before_id: int = MAX_ID) -> None:
@@ -52,7 +55,10 @@ def refresh_filtered(user_id: int, *, before_id: int = MAX_ID) -> None:
     refresh(key for _, key in found)
     if len(found) == BATCH:
         last_id, _ = found[-1]
-        _publish(FilteringSliced(user_id=user_id, before_id=last_id, at=timezone.now()))
+        publish_alone(
+            FilteringSliced(user_id=user_id, before_id=last_id, at=timezone.now()),
+            service="notifications",
+        )
 
 
 def delete_received(user_id: int) -> None:
@@ -71,7 +77,7 @@ def delete_received(user_id: int) -> None:
                 ReadChat.objects.filter(user_id=user_id).delete()
                 Inbox.objects.filter(user_id=user_id).delete()
                 return
-    _publish(NotificationsSliced(user_id=user_id, at=timezone.now()))
+    publish_alone(NotificationsSliced(user_id=user_id, at=timezone.now()), service="notifications")
 
 
 def notify_of_edit(tweet_id: int, *, before_id: int, mentioned_ids: Collection[int]) -> None:
@@ -93,7 +99,7 @@ def notify_of_edit(tweet_id: int, *, before_id: int, mentioned_ids: Collection[i
                 mentioned_ids=tuple(mentioned_ids),
                 at=timezone.now(),
             )
-            _publish(next)
+            publish_alone(next, service="notifications")
 
 
 def notify_of_poll(tweet_id: int, *, author_id: int, after_id: int = 0) -> None:
@@ -103,9 +109,7 @@ def notify_of_poll(tweet_id: int, *, author_id: int, after_id: int = 0) -> None:
     refresh(Key(user_id, "poll", tweet_id, author_id) for user_id in user_ids)
     if page.next is not None:
         now = timezone.now()
-        _publish(PollSliced(tweet_id=tweet_id, author_id=author_id, after_id=page.next, at=now))
-
-
-def _publish(*events: Event) -> None:
-    with atomic("notifications"):
-        publish(*events, service="notifications")
+        publish_alone(
+            PollSliced(tweet_id=tweet_id, author_id=author_id, after_id=page.next, at=now),
+            service="notifications",
+        )

@@ -21,7 +21,7 @@ from common.index_order import newest_of
 from grpc_services.clients.tweets import MENTIONED
 from hydration.invalidate import Change, drop, drop_after_commit
 from messaging.events import RemainsSliced, RemovalSliced, TweetDeleted
-from messaging.outbox import publish
+from messaging.outbox import publish, publish_alone
 from tweets import permissions, selectors
 from tweets.entities import find_tags
 from tweets.models import (
@@ -157,8 +157,7 @@ def remove_likes(user_id: int, tweet_ids: Collection[int]) -> None:
 def publish_next_removals(user_ids: Collection[int]) -> None:
     """Publishes a message for each deleted account that has rows left."""
     now = timezone.now()
-    with atomic("tweets"):
-        publish(*(RemovalSliced(user_id=id, at=now) for id in user_ids), service="tweets")
+    publish_alone(*(RemovalSliced(user_id=id, at=now) for id in user_ids), service="tweets")
 
 
 def _publish_remains(authors: Mapping[int, int], replies_before: int) -> None:
@@ -171,9 +170,7 @@ def _publish_remains(authors: Mapping[int, int], replies_before: int) -> None:
         or Tweet.objects.filter(repost_of=id).exists()
         or Tweet.objects.filter(parent_id=id, id__lt=replies_before).exists()
     ]
-    if left:
-        with atomic("tweets"):
-            publish(*left, service="tweets")
+    publish_alone(*left, service="tweets")
 
 
 def _remove(tweet_ids: Collection[int], by_moderator: bool) -> int:
