@@ -8,7 +8,7 @@ from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 
 from common.errors import Unavailable
-from search.backends.sqlite.tables import CURRENT, execute, reanalyse
+from search.backends.sqlite.tables import CREATE_SCRATCH, CURRENT, execute, reanalyse
 
 _TIMEOUT_SECONDS = 20.0
 _CREATE_SITE = "CREATE TABLE IF NOT EXISTS site (id TEXT NOT NULL)"
@@ -23,13 +23,14 @@ class Database:
 
     def write(self) -> AbstractContextManager[sqlite3.Connection]:
         """A transaction that waits for other writers at its start."""
-        return self._transaction("IMMEDIATE")
+        return self._transaction("IMMEDIATE", end="COMMIT")
 
     def read(self) -> AbstractContextManager[sqlite3.Connection]:
-        return self._transaction("DEFERRED")
+        """Its end empties `scratch.words` again."""
+        return self._transaction("DEFERRED", end="ROLLBACK")
 
     @contextmanager
-    def _transaction(self, kind: str) -> Iterator[sqlite3.Connection]:
+    def _transaction(self, kind: str, *, end: str) -> Iterator[sqlite3.Connection]:
         try:
             connection = self._connect()
             connection.execute(f"BEGIN {kind}")
@@ -38,7 +39,7 @@ class Database:
             except BaseException:
                 connection.execute("ROLLBACK")
                 raise
-            connection.execute("COMMIT")
+            connection.execute(end)
         except sqlite3.DatabaseError as error:
             log.warning("the search index can't be used: %s", error)
             raise Unavailable("the search index can't be used now") from error
@@ -53,5 +54,6 @@ class Database:
             connection.execute("PRAGMA synchronous = NORMAL")
             execute(connection, [*CURRENT.create, _CREATE_SITE])
             reanalyse(connection)
+            execute(connection, CREATE_SCRATCH)
             self._thread.connection = connection
         return connection

@@ -45,17 +45,25 @@ def find_newest(
 ) -> Found:
     """Sorts the hits with the highest ids by time. Only some imported tweets change places."""
     end = position.offset + limit + 1
-    newest = _read_newest(connection, query, max(WINDOW, end))
-    total = min(len(newest), WINDOW)
     if position.after:
         older = Sql("(entries.created_ms, entries.id) < (?, ?)", position.after)
         newest = _read_newest(connection, query, end + WINDOW, older)
+        total = _count(connection, query)
+    else:
+        newest = _read_newest(connection, query, max(WINDOW, end))
+        total = min(len(newest), WINDOW)
     ranked = sorted(newest, reverse=True)[position.offset : end]
     hits = read_hits(connection, ranked[:limit])
     if len(ranked) <= limit:
         return Found(hits=hits, total=total)
     _, created_ms, id = ranked[limit - 1]
     return Found(hits=hits, total=total, next=replace(position, offset=0, after=(created_ms, id)))
+
+
+def _count(connection: sqlite3.Connection, query: Query) -> int:
+    hits, values = select_hits(connection, query)
+    counting = f"SELECT count(*) FROM (SELECT 1 {hits} LIMIT ?)"  # noqa: S608
+    return int(connection.execute(counting, (*values, WINDOW)).fetchone()[0])
 
 
 def _read_newest(

@@ -17,6 +17,14 @@ from search.query import Query
 # ids have those of its first day.
 _DAY_MS = 86_400_000
 
+# If a filter leaves fewer tweets, their words are copied to an empty table and searched there.
+# The words are then ranked by their frequency among these tweets, and no others are read.
+MAX_COPIED = 1000
+_COPY = """
+REPLACE INTO scratch.words (rowid, content, hashtags, created_ms)
+SELECT rowid, content, hashtags, created_ms FROM main.words WHERE rowid IN ({ids})
+"""
+
 
 class _Range(NamedTuple):
     """The rows of an index that pass a filter."""
@@ -37,9 +45,13 @@ def select_hits(connection: sqlite3.Connection, query: Query, *conditions: Sql) 
     few = narrowest.select_ids() if narrowest and size < WINDOW else None
     if words := render_words(query):
         # Each plus keeps SQLite from running the MATCH once for each id.
-        id, source, where = "words.rowid", "words", list(_match(query, words))
-        if few:
+        id, source, where = "words.rowid", "main.words", []
+        if few and size < MAX_COPIED:
+            connection.execute(_COPY.format(ids=few.sql), few.values)
+            source = "scratch.words"
+        elif few:
             where.append(Sql(f"+words.rowid IN ({few.sql})", few.values))
+        where += _match(query, words, source)
         if query.has_operators or conditions:
             source += " CROSS JOIN entries ON entries.id = +words.rowid"
             where.append(operators)
@@ -55,14 +67,14 @@ def select_hits(connection: sqlite3.Connection, query: Query, *conditions: Sql) 
     return Sql(f"FROM {source} WHERE {sql} ORDER BY {id} DESC", values)
 
 
-def _match(query: Query, words: str) -> Iterator[Sql]:
+def _match(query: Query, words: str, table: str) -> Iterator[Sql]:
     unwanted = " OR ".join(map(render_words, query.without))
     if not unwanted:
         yield Sql("words MATCH ?", [words])
     elif query.newest:
         yield Sql("words MATCH ?", [f"({words}) NOT ({unwanted})"])
     else:  # the ranking reads all tweets of each word in its MATCH, also of an unwanted one
-        both = "SELECT rowid FROM words WHERE words MATCH ?"
+        both = f"SELECT rowid FROM {table} WHERE words MATCH ?"  # noqa: S608
         yield Sql(
             f"words MATCH ? AND +words.rowid NOT IN ({both})",
             [words, f"({words}) AND ({unwanted})"],

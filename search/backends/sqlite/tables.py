@@ -29,6 +29,13 @@ _ANALYSIS = 1
 _TOKENIZER = "ascii tokenchars '{}'".format(
     string.punctuation.replace("'", "''").replace('"', '""')
 )
+_WORDS = f'fts5 (content, hashtags, created_ms UNINDEXED, tokenize = "{_TOKENIZER}")'
+
+# Each connection has an empty table of words in memory, which a search may fill.
+CREATE_SCRATCH = (
+    "ATTACH ':memory:' AS scratch",
+    f"CREATE VIRTUAL TABLE scratch.words USING {_WORDS}",
+)
 
 # Only the entries in use have it, because an index can't be renamed.
 _CREATE_BY_TIME = "CREATE INDEX IF NOT EXISTS entries_by_time ON entries (created_ms)"
@@ -56,11 +63,7 @@ class Tables:
                 UNIQUE (user_id, id)
             )
             """,
-            f"""
-            CREATE VIRTUAL TABLE IF NOT EXISTS {words} USING fts5 (
-                content, hashtags, created_ms UNINDEXED, tokenize = "{_TOKENIZER}"
-            )
-            """,
+            f"CREATE VIRTUAL TABLE IF NOT EXISTS {words} USING {_WORDS}",
             f"""
             CREATE TABLE IF NOT EXISTS {traits} (
                 id INTEGER,
@@ -72,7 +75,7 @@ class Tables:
             """,
             _CREATE_BY_TIME,
         ]
-        self.drop = [f"DROP TABLE IF EXISTS {table}" for table in (entries, words, traits)]
+        self.drop = [f"DROP TABLE IF EXISTS main.{table}" for table in (entries, words, traits)]
         self.replace_current = [
             "DROP TABLE entries",
             "DROP TABLE words",

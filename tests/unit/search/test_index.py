@@ -14,7 +14,7 @@ from common.errors import Malformed
 from common.http.pagination import Page
 from search.backends.sqlite import SqliteIndex
 from search.index import WINDOW, Position, Tombstone, index, this_hour
-from search.query import parse
+from search.query import Filter, parse
 from tests.support.search import Write, document, find, found_ids
 from tests.unit.search.queries import CORPUS, QUERIES
 
@@ -45,6 +45,27 @@ def test_every_query_of_the_table_finds_its_tweets(corpus: dict[int, int]) -> No
     found = {query: {corpus[id] for id in found_ids(query)} for query in QUERIES}
 
     assert found == QUERIES
+
+
+def test_sqlite_searches_an_author_s_tweets_as_they_are_now(tmp_path: Path) -> None:
+    """It copies them for the search, and no copy may outlive it."""
+    sqlite = SqliteIndex(str(tmp_path / "search.sqlite3"))
+    snow, more, other = (
+        document(1, "snow"),
+        document(2, "snow snow"),
+        document(3, "snow", user_id=2),
+    )
+    sqlite.write([snow, more, other])
+
+    def search(text: str) -> tuple[int, list[int]]:
+        query = replace(parse(text), filters=(Filter(author_ids=(1,)),))
+        found = sqlite.search(query, position=Position(hour=this_hour()), limit=10)
+        return found.total, [int(hit.key) for hit in found.hits]
+
+    assert search("snow") == (2, [more.id, snow.id])
+    sqlite.write([replace(more, content="rain", version=more.version + 1)])
+    assert search("snow") == (1, [snow.id])
+    assert search("rain") == (1, [more.id])
 
 
 def test_a_sqlite_file_of_an_earlier_version_is_analysed_again(tmp_path: Path) -> None:

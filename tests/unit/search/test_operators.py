@@ -17,6 +17,7 @@ from accounts.models import User
 from common.errors import Unavailable
 from common.times import parse_time
 from search import selectors
+from search.backends.sqlite import streams
 from search.operators import find_terms
 from search.rebuild import read_documents
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
@@ -69,7 +70,11 @@ def numbers(alice: User, bob: User, carol: User, write: Write) -> dict[str, str]
     return {str(id): str(number) for number, id in ids.items()}
 
 
-def test_every_query_of_the_table_finds_its_tweets(numbers: dict[str, str], bob: User) -> None:
+@pytest.mark.parametrize("copied", [streams.MAX_COPIED, 0], ids=["few tweets", "many tweets"])
+def test_every_query_of_the_table_finds_its_tweets(
+    numbers: dict[str, str], bob: User, copied: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(streams, "MAX_COPIED", copied)
     found = {query: "".join(sorted(numbers[id] for id in find(query, bob))) for query in QUERIES}
 
     assert found == QUERIES
