@@ -87,7 +87,7 @@ def _subquery_of(rows: Collection[Sequence[Any]], *, has_arrays: bool) -> tuple[
             columns = map(list, zip(*rows, strict=True))
             arrays = [f"'{{{str(column)[1:-1]}}}'::bigint[]" for column in columns]
             return f"SELECT * FROM unnest({','.join(arrays)})", []  # noqa: S608 numbers
-        return f"VALUES {str([*map(tuple, rows)])[1:-1]}", []
+        return f"VALUES {str([*map(tuple, rows)])[1:-1].replace(',)', ')')}", []
     literals = [[str(v) if type(v) is int else "%s" for v in row] for row in rows]
     others = [value for row in rows for value in row if type(value) is not int]
     return "VALUES " + ",".join([f"({','.join(row)})" for row in literals]), others

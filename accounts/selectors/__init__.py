@@ -15,6 +15,7 @@ from accounts.selectors.follows import (
     get_tag_follower_ids,
     get_tag_names,
     list_follows,
+    list_ids,
 )
 from accounts.selectors.lists import (
     count_members,
@@ -41,9 +42,9 @@ from accounts.selectors.users import (
     as_shown,
     find_deleted,
     find_hidden,
+    find_owners,
     find_user,
     find_user_named,
-    find_withheld,
     get_account,
     get_accounts,
     get_user,

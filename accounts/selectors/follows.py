@@ -51,18 +51,21 @@ def get_followers(
     user_id: int, *, viewer_id: int | None = None, cursor: int | None, limit: int
 ) -> Page[Follow]:
     """The follows of the user's followers, newest first, without those whom blocks hide."""
-    rows = models.Follow.objects.filter(follower__suspended_at=None)
-    rows = newest_of(rows, "following_id", user_id)
-    return _page(without_blocked(rows, listed="follower_id", viewer_id=viewer_id), cursor, limit)
+    return _page(_select(user_id, "follower_id", viewer_id, cursor), limit)
 
 
 def get_following(
     user_id: int, *, viewer_id: int | None = None, cursor: int | None, limit: int
 ) -> Page[Follow]:
     """The user's own follows, newest first, without those whom blocks hide from the viewer."""
-    rows = models.Follow.objects.filter(following__suspended_at=None)
-    rows = newest_of(rows, "follower_id", user_id)
-    return _page(without_blocked(rows, listed="following_id", viewer_id=viewer_id), cursor, limit)
+    return _page(_select(user_id, "following_id", viewer_id, cursor), limit)
+
+
+def list_ids(user_id: int, *, listed: Side, cursor: int | None, limit: int) -> Page[int]:
+    """The users of a page of `get_followers` or `get_following`, which are quicker to read."""
+    rows = _select(user_id, listed, None, cursor).values_list("id", listed)
+    page = cut(list(rows[: limit + 1]), limit, key=lambda row: row[0])
+    return Page([id for _, id in page.items], page.next)
 
 
 def list_follows(
@@ -84,9 +87,17 @@ def list_follows(
     return Page(shown, page.next)
 
 
-def _page(rows: QuerySet[models.Follow], cursor: int | None, limit: int) -> Page[Follow]:
-    if cursor is not None:
-        rows = rows.filter(id__lt=cursor)
+def _select(
+    user_id: int, listed: Side, viewer_id: int | None, cursor: int | None
+) -> QuerySet[models.Follow]:
+    own = "following_id" if listed == "follower_id" else "follower_id"
+    is_active = {f"{listed.removesuffix('_id')}__suspended_at": None}
+    rows = newest_of(models.Follow.objects.filter(**is_active), own, user_id)
+    rows = without_blocked(rows, listed=listed, viewer_id=viewer_id)
+    return rows if cursor is None else rows.filter(id__lt=cursor)
+
+
+def _page(rows: QuerySet[models.Follow], limit: int) -> Page[Follow]:
     found = rows.values("id", "follower_id", "following_id", "created_at")
     return cut([Follow(**row) for row in found[: limit + 1]], limit, key=lambda follow: follow.id)
 

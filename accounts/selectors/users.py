@@ -10,7 +10,7 @@ from accounts import models, permissions
 from accounts.models import FormerUsername
 from accounts.profiles import load_fields
 from accounts.usernames import is_username
-from common.db import now_us
+from common.db import execute_with_values, now_us
 from common.errors import no_such
 from common.ids import find_named_id
 from grpc_services.clients import media
@@ -18,6 +18,14 @@ from grpc_services.clients.accounts import Hidden, User
 
 # The columns that everyone may see have the names of the fields of `User`.
 _PUBLIC = tuple(field.name for field in fields(User))
+
+# Every mention and every batch of new tweets runs one of these. The ORM takes longer to build them
+# than PostgreSQL to run them.
+_FORMER = "SELECT hash FROM accounts_formerusername WHERE hash IN ({rows})"
+_HIDDEN = """
+WITH asked (user_id) AS ({{rows}}) SELECT user_id FROM asked
+WHERE (SELECT id FROM accounts_user WHERE id = user_id AND {shown}) IS NULL
+"""
 
 
 def _shown(row: Iterable[Any]) -> User:
@@ -65,24 +73,43 @@ def find_user_named(username: str) -> User | None:
 
 def get_users(user_ids: Collection[int]) -> dict[int, User]:
     """The users that exist, by id, in one query."""
+    if not user_ids:  # the ORM would take long to build a query that it does not run
+        return {}
     rows = models.User.objects.active().filter(id__in=user_ids).values_list(*_PUBLIC)
     return {user.id: user for user in map(_shown, rows)}
 
 
 def get_users_named(usernames: Collection[str]) -> list[User]:
     """The users that exist, by username in any case, in one query."""
-    names = {name.lower() for name in usernames if is_username(name)}
-    rows = models.User.objects.active().alias(lower_username=Lower("username"))
-    return [_shown(row) for row in rows.filter(lower_username__in=names).values_list(*_PUBLIC)]
+    return _read_named(_valid_names(usernames))[0]
 
 
-def find_withheld(usernames: Collection[str]) -> set[str]:
-    """Those of the names in lower case that a suspended account has, or a deleted one had."""
-    by_hash = {FormerUsername.of(name).hash: name for name in usernames if is_username(name)}
-    former = FormerUsername.objects.filter(hash__in=by_hash).values_list("hash", flat=True)
-    rows = models.User.objects.exclude(suspended_at=None).annotate(lower_username=Lower("username"))
-    suspended = rows.filter(lower_username__in=by_hash.values())
-    return {*(by_hash[one] for one in former), *suspended.values_list("lower_username", flat=True)}
+def find_owners(usernames: Collection[str]) -> tuple[list[User], set[str]]:
+    """The users with these names, and the withheld names in lower case.
+
+    A name is withheld if a suspended account has it, or a deleted one had it.
+    """
+    names = _valid_names(usernames)
+    users, suspended = _read_named(names)
+    free = names - suspended - {user.username.lower() for user in users}
+    by_hash = {FormerUsername.of(name).hash: name for name in free}
+    former = execute_with_values("accounts", _FORMER, [(hash,) for hash in by_hash])
+    return users, suspended | {by_hash[hash] for (hash,) in former}
+
+
+def _valid_names(usernames: Collection[str]) -> set[str]:
+    return {name.lower() for name in usernames if is_username(name)}
+
+
+def _read_named(names: Collection[str]) -> tuple[list[User], set[str]]:
+    """The active users, and the names of the suspended ones."""
+    if not names:
+        return [], set()
+    named = models.User.objects.alias(lower_username=Lower("username"))
+    rows = named.filter(lower_username__in=names).values_list("suspended_at", *_PUBLIC)
+    found = [(suspended_at, _shown(row)) for suspended_at, *row in rows]
+    active = [user for suspended_at, user in found if suspended_at is None]
+    return active, {user.username.lower() for suspended_at, user in found if suspended_at}
 
 
 def find_deleted(user_ids: Collection[int]) -> set[int]:
@@ -103,7 +130,6 @@ def find_hidden(user_ids: Collection[int], *, with_limited: bool = False) -> Hid
     change's commit, so an answer from after the commit always has a higher time.
     """
     as_of_us = now_us("accounts")
-    visible = models.User.objects.active().filter(id__in=user_ids).values_list("id", flat=True)
-    if with_limited:
-        visible = visible.filter(limited=False)
-    return Hidden(user_ids=frozenset(user_ids).difference(visible), as_of_us=as_of_us)
+    shown = "suspended_at IS NULL AND NOT limited" if with_limited else "suspended_at IS NULL"
+    rows = execute_with_values("accounts", _HIDDEN.format(shown=shown), [(id,) for id in user_ids])
+    return Hidden(user_ids=frozenset(id for (id,) in rows), as_of_us=as_of_us)

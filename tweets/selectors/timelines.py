@@ -55,7 +55,7 @@ def list_entries(
     if tags:
         rows += Tweet.objects.filter(id__in=_tagged(tags, before_id, limit)).values_list(*_COLUMNS)
         rows = sorted(set(rows), reverse=True)[:limit]
-    return [Entry(id=id, user_id=user_id, tweet_id=of or id) for id, user_id, of in rows]
+    return [Entry(id, user_id, of or id) for id, user_id, of in rows]
 
 
 def _of_authors(

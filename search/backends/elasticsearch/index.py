@@ -39,7 +39,7 @@ class ElasticsearchIndex:
             return Elasticsearch(**settings.ELASTICSEARCH_DSL["default"] | self._options)
         return connections.get_connection()
 
-    @property
+    @cached_property
     def background_client(self) -> Elasticsearch:
         """With a longer timeout, for work that no request waits for."""
         return self.client.options(request_timeout=_BACKGROUND_TIMEOUT_SECONDS)

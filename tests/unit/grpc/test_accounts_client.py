@@ -247,6 +247,25 @@ def test_get_followers_starts_with_the_newest(alice: UserRow) -> None:
     )
 
 
+def test_following_ids_continue_over_pages_without_suspended_users(
+    alice: UserRow, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(accounts, "MAX_FOLLOWS", 2)
+    ids = [FollowFactory.create(follower=alice).following_id for _ in range(6)]
+    UserRow.objects.filter(id=ids.pop(2)).update(suspended_at=timezone.now())
+
+    assert list(accounts.iter_following_ids(alice.id)) == ids[::-1]
+
+
+def test_followers_can_be_listed_as_ids(alice: UserRow) -> None:
+    rows = [FollowFactory.create(following=alice) for _ in range(3)]
+    request = pb.GetFollowersReq(user_id=str(alice.id), limit=2, ids_only=True)
+
+    assert accounts.stub().GetFollowers(request) == pb.GetFollowersRes(
+        user_ids=[rows[2].follower_id, rows[1].follower_id], next_cursor=str(rows[1].id)
+    )
+
+
 def test_get_following_starts_with_the_newest(alice: UserRow) -> None:
     rows = [FollowFactory.create(follower=alice) for _ in range(3)]
     page = accounts.get_following(user_id=alice.id, limit=2)

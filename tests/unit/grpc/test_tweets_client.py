@@ -194,6 +194,7 @@ def test_get_author_tweets_returns_the_newest_entries_first(
         Entry(id=rows[0].id, user_id=alice.id, tweet_id=rows[0].id),
     ]
     assert [e.id for e in tweets.get_author_tweets(authors, limit=1)] == [entry.id]
+    assert tweets.get_entry_ids(authors, limit=2) == [entry.id, rows[2].id]
     older = tweets.get_author_tweets(authors, before_id=rows[2].id)
     assert [e.id for e in older] == [rows[0].id]
 
