@@ -95,6 +95,21 @@ class MillionFollowers:
 
 
 @dataclass(frozen=True, kw_only=True)
+class LargeAccount:
+    """A user with as many tweets as followers."""
+
+    user_id: int
+    follower_ids: Sequence[int]
+
+    @classmethod
+    def make(cls, size: int) -> "LargeAccount":
+        user, *followers = write_users("large", size + 1)
+        _write_follows([(follower, user) for follower in followers])
+        Tweet.objects.bulk_create(_tweets([user], ["The first snow."] * size), batch_size=2000)
+        return cls(user_id=user.id, follower_ids=[follower.id for follower in followers])
+
+
+@dataclass(frozen=True, kw_only=True)
 class HeavyReader:
     """A user who follows many authors with tweets."""
 
@@ -202,7 +217,7 @@ def _write_follows(pairs: Sequence[tuple[User, User]]) -> None:
         batch_size=5000,
     )
     with connection.cursor() as cursor:  # autovacuum would do it during the measurement
-        cursor.execute("ANALYZE accounts_follow")
+        cursor.execute("ANALYZE accounts_user, accounts_follow")
 
 
 def _write_followers(author: User, before_id: int, size: int) -> None:

@@ -1,5 +1,6 @@
 """A flame graph of the process that does a row's work."""
 
+import os
 import subprocess
 import sys
 import time
@@ -14,7 +15,9 @@ TARGETS = {
     "home": "home",
     "post": "post",
     "likes": "likes",
+    "media": "media",
     "notify": "notify",
+    "indexing": "indexing",
     "fanout": "worker",
     "relay": "relay",
     "search": "search",
@@ -35,7 +38,7 @@ def record(target: str, comparison: Comparison) -> Path:
     profiler = subprocess.Popen(
         [
             str(Path(sys.executable).with_name("py-spy")), "record", "--subprocesses",
-            "--pid", str(comparison.pid), "--duration", str(_SECONDS),
+            "--pid", str(comparison.pid or os.getpid()), "--duration", str(_SECONDS),
             "--rate", str(_SAMPLES_A_SECOND), "--output", str(path),
         ],
         stdout=subprocess.DEVNULL,

@@ -19,9 +19,18 @@ from search.documents import REFRESH_INTERVAL
 # Tweets in a round.
 DELIVERED = 10
 SEARCHED = 8
+_POLL_SECONDS = 0.001
 
 
 def prepare_delivery(testbed: Testbed) -> Comparison:
+    wait = start_delivering(testbed)
+    return Comparison(ours=lambda: Sample(statistics.median(wait() for _ in range(DELIVERED))))
+
+
+def start_delivering(
+    testbed: Testbed, *, poll_seconds: float = _POLL_SECONDS
+) -> Callable[[], float]:
+    """The function posts a tweet, and returns the milliseconds until a follower's feed has it."""
     author = testbed.social_graph.readers(1)[0]
     follower = Follow.objects.filter(following=author).earliest("id").follower
     connection, post = start_posting(testbed, author, worker="feed")
@@ -30,10 +39,12 @@ def prepare_delivery(testbed: Testbed) -> Comparison:
 
     def wait() -> float:
         return _time(
-            lambda: post("The first snow."), lambda: connection.ask_for_json(feed)["tweets"]
+            lambda: post("The first snow."),
+            lambda: connection.ask_for_json(feed)["tweets"],
+            poll_seconds,
         )
 
-    return Comparison(ours=lambda: Sample(statistics.median(wait() for _ in range(DELIVERED))))
+    return wait
 
 
 def prepare_searchable(testbed: Testbed) -> Comparison:
@@ -72,7 +83,9 @@ def start_posting(
     return connection, post
 
 
-def _time(post: Callable[[], str], read: Callable[[], list[Json]]) -> float:
+def _time(
+    post: Callable[[], str], read: Callable[[], list[Json]], poll_seconds: float = _POLL_SECONDS
+) -> float:
     """Milliseconds from the POST to the first answer with the tweet. A random pause comes first."""
     time.sleep(random.uniform(0.05, 0.25))
     begun = time.perf_counter()
@@ -80,7 +93,7 @@ def _time(post: Callable[[], str], read: Callable[[], list[Json]]) -> float:
     wait_until(
         lambda: [tweet["id"] for tweet in read()] == [tweet_id],
         problem="the tweet was not shown",
-        poll_seconds=0.001,
+        poll_seconds=poll_seconds,
     )
     return (time.perf_counter() - begun) * 1000
 

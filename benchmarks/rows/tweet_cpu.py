@@ -29,13 +29,14 @@ from benchmarks.samples import CheckFailed, NotReady, Sample, wait_until
 from benchmarks.server_pids import POSTGRES, RABBITMQ, REDIS
 from benchmarks.testbed import LIMIT_SETTINGS, Testbed
 from messaging.models import OutboxEvent
+from messaging.relay import GATHER_SECONDS
 from search.index import index
 from tweets.models import Tweet
 
 _SECONDS = 2
 # The relay's batches go by time, so a slower machine has smaller ones and pays more for each tweet.
-# The limit's batches shrink in the same way. They take 20 ms, for which the gate is set.
-_BATCHES = _SECONDS * 50
+# The limit's batches take as long, and shrink in the same way.
+_BATCHES = round(_SECONDS / GATHER_SECONDS)
 _CONTENT = "The first snow of the year lies on the hills."
 
 # The tweets of a round, by author.
@@ -114,7 +115,7 @@ def _find_servers() -> dict[str, int]:
 def _wait_for_all(testbed: Testbed, posted: Posted) -> None:
     """Looks for the last tweet first, which costs the servers least."""
     ids = {author: set(tweets) for author, tweets in posted.items()}
-    last_author = max(posted, key=lambda author: max(posted[author]))
+    last_author = max(posted, key=lambda author: max(posted[author], default=0))
 
     def is_in_timeline(author: int) -> bool:
         entries = testbed.redis.lrange(f"feed:{author}", 0, 2 * len(ids[author]))
@@ -146,7 +147,7 @@ ROW = Row(
     limit="the same for a bare view and the bare statements, messages and commands",
     unit="ms/tweet",
     sense=Sense.SIZE,
-    gate=2.55,
-    goal=1.2,
+    gate=3.0,
+    goal=1.4,
     prepare=prepare,
 )

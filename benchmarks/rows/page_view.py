@@ -1,0 +1,82 @@
+"""The CPU time for all requests that a browser makes for a later view of the home page.
+
+Those are the page and a ticket for live updates; tests/browser/test_live.py holds that list. The
+row also reports the WebSocket that follows, and the sidebar, which a browser reuses for two
+minutes. One process serves all of them, as on a site with one server.
+"""
+
+import json
+from collections.abc import Callable, Sequence
+
+from websockets.sync.client import connect
+from websockets.typing import Subprotocol
+
+from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.http_load import expect_ok, request
+from benchmarks.rows.feed import READERS
+from benchmarks.rows.home import cookies_of
+from benchmarks.samples import NotReady, Sample
+from benchmarks.server_pids import POSTGRES, REDIS
+from benchmarks.testbed import Testbed
+
+
+def prepare(testbed: Testbed) -> Comparison:
+    cookies = [cookies_of(user) for user in testbed.social_graph.readers(READERS)]
+    testbed.defer(testbed.social_graph.make_replies())
+    address, process = testbed.web({"RABBITMQ_URL": ""}, threads=4)
+    connection = testbed.connect(address)
+
+    def load(path: str, cookie: str) -> None:
+        expect_ok(0, connection.ask(request("GET", path, headers={"Cookie": cookie})))
+
+    def get_ticket(cookie: str) -> str:
+        headers = {"Cookie": cookie, "HX-Request": "true", "Content-Length": "0"}
+        return str(connection.ask_for_json(request("POST", "/ticket", headers=headers))["ticket"])
+
+    def view(cookie: str) -> None:
+        load("/home", cookie)
+        get_ticket(cookie)
+
+    def describe() -> str:
+        tickets = [get_ticket(cookie) for cookie in cookies]
+        socket = _measure(testbed, lambda ticket: _listen(address, ticket), tickets)
+        sidebars = [_measure(testbed, lambda one: load("/sidebar", one), cookies) for _ in range(2)]
+        return f"the WebSocket adds {socket.figure:.1f} ms, a sidebar {sidebars[-1].figure:.1f} ms"
+
+    return Comparison(
+        ours=lambda: _measure(testbed, view, cookies),
+        limit=lambda: _measure(testbed, lambda cookie: load("/home", cookie), cookies),
+        pid=process.pid,
+        describe=describe,
+    )
+
+
+def _listen(address: str, ticket: str) -> None:
+    protocols = [Subprotocol("live"), Subprotocol(f"ticket.{ticket}")]
+    url = f"ws{address.removeprefix('http')}/live"
+    with connect(url, subprotocols=protocols, proxy=None) as socket:
+        socket.send(json.dumps({"unsubscribe": ["home"], "subscribe": ["home"]}))
+        socket.recv(timeout=10)
+
+
+def _measure(testbed: Testbed, work: Callable[[str], None], cookies: Sequence[str]) -> Sample:
+    watch = testbed.start_watch(POSTGRES, REDIS)
+    for cookie in cookies:
+        work(cookie)
+    cost = watch.stop(len(cookies)).cost
+    if cost is None:
+        raise NotReady("a server's processes are not visible: run the servers outside containers")
+    return Sample(cost.micros / 1000, cost)
+
+
+ROW = Row(
+    name="page_view",
+    quantity="CPU of all requests for a later view of the home page",
+    limit="the page's own request",
+    unit="ms",
+    sense=Sense.SIZE,
+    gate=1.6,
+    goal=1.2,
+    prepare=prepare,
+    rounds=9,
+)
