@@ -1,5 +1,6 @@
 """The queue `media` takes pictures out of reach. Slow work runs beside it, in other threads."""
 
+from collections import defaultdict
 from collections.abc import Sequence
 
 from media.models import Media
@@ -20,17 +21,21 @@ def rename_after_edits(batch: Sequence[events.TweetEdited]) -> None:
 
 
 def rename_after_unfollows(batch: Sequence[events.UserUnfollowed]) -> None:
-    url_rotation.rename_of_authors({(event.following_id, None) for event in batch})
+    url_rotation.rename_of_authors({event.following_id: () for event in batch})
 
 
 def rename_after_blocks(batch: Sequence[events.UserBlocked]) -> None:
-    pairs = {(event.user_id, event.blocked_id) for event in batch}
-    url_rotation.rename_of_authors(pairs | {(second, first) for first, second in pairs})
+    """An import of blocks causes many for one user. They share a pass over the user's pictures."""
+    others = defaultdict(set)
+    for event in batch:
+        others[event.user_id].add(event.blocked_id)
+        others[event.blocked_id].add(event.user_id)
+    url_rotation.rename_of_authors(others)
 
 
 def rename_more(batch: Sequence[events.RenamingSliced]) -> None:
-    for user_id, other_id, before_id in {(e.user_id, e.other_id, e.before_id) for e in batch}:
-        url_rotation.rename_slice(user_id, other_id=other_id, before_id=before_id)
+    for user_id, other_ids, before_id in {(e.user_id, e.other_ids, e.before_id) for e in batch}:
+        url_rotation.rename_slice(user_id, other_ids=other_ids, before_id=before_id)
 
 
 def release_from_profiles(batch: Sequence[events.UserUpdated]) -> None:

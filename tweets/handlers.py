@@ -124,8 +124,9 @@ def _remove(user_ids: Sequence[int]) -> None:
     batches = BATCHES
     left = list(user_ids)
     while left and batches:
-        batches -= 1
-        if not (services.remove_user_batch(left[0]) or accounts.remove_follows(user_id=left[0])):
+        if services.remove_user_batch(left[0]) or accounts.remove_follows(user_id=left[0]):
+            batches -= 1
+        else:
             left.pop(0)
     if left:
         services.publish_next_removals(left)

@@ -42,37 +42,37 @@ def rename_in_tweets(authors: Mapping[int, int]) -> None:
     rename(Media.objects.filter(RESTRICTED, holder_id__in=list(authors)))
 
 
-def rename_of_authors(losses: Collection[tuple[int, int | None]]) -> None:
-    """Each loss is an author, and the user who is blocked or blocks; None for a lost follower."""
-    _rename_claimed({user_id for user_id, _ in losses})
-    for user_id, other_id in losses:
-        rename_slice(user_id, other_id=other_id)
+def rename_of_authors(losses: Mapping[int, Collection[int]]) -> None:
+    """Maps each author to the users who are blocked or block, or to none for a lost follower."""
+    _rename_claimed(set(losses))
+    for user_id, other_ids in losses.items():
+        rename_slice(user_id, other_ids=tuple(sorted(other_ids)))
 
 
-def rename_slice(user_id: int, *, other_id: int | None, before_id: int = MAX_ID) -> None:
+def rename_slice(user_id: int, *, other_ids: tuple[int, ...], before_id: int = MAX_ID) -> None:
     """Renames among the author's next pictures, newest first, and publishes the next slice.
 
     A lost follower could see all pictures for followers. A block ends follows by their own events,
     so it concerns only the tweets that address the other user.
     """
     rows = newest_of(Media.objects.filter(RESTRICTED, id__lt=before_id), "user_id", user_id)
-    if other_id is None:
+    if not other_ids:
         rows = rows.filter(visibility=FOLLOWERS)
     ids = list(rows.values_list("id", flat=True)[:BATCH])
-    rename(Media.objects.filter(id__in=ids if other_id is None else _shown_to(other_id, ids)))
+    rename(Media.objects.filter(id__in=_shown_to(set(other_ids), ids) if other_ids else ids))
     if len(ids) == BATCH:
         now = timezone.now()
-        following = RenamingSliced(user_id=user_id, other_id=other_id, before_id=ids[-1], at=now)
+        following = RenamingSliced(user_id=user_id, other_ids=other_ids, before_id=ids[-1], at=now)
         publish_alone(following, service="media")
 
 
-def _shown_to(user_id: int, media_ids: Sequence[int]) -> set[int]:
-    """Leaves out the pictures of tweets that do not address the user."""
+def _shown_to(user_ids: set[int], media_ids: Sequence[int]) -> set[int]:
+    """Leaves out the pictures of tweets that address none of the users."""
     try:
         found = tweets.get_tweets_by_media(media_ids)
     except Unavailable:  # new names do not wait for the end of an outage
         found = []
-    others = (tweet for tweet in found if user_id not in tweet.recipient_ids)
+    others = (tweet for tweet in found if user_ids.isdisjoint(tweet.recipient_ids))
     return set(media_ids).difference(copy.id for tweet in others for copy in tweet.media)
 
 

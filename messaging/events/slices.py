@@ -154,6 +154,6 @@ class RenamingSliced(Event):
 
     routing_key = "media.renaming_sliced"
     user_id: int
-    other_id: int | None = None  # the other user of a block; None after a lost follower
+    other_ids: tuple[int, ...] = ()  # the other users of blocks; none after a lost follower
     before_id: int  # this picture and newer ones are done
     at: datetime

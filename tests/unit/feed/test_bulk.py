@@ -102,3 +102,16 @@ def test_many_follows_leave_the_builds_for_later(
     assert listed(people) == [None, None]
     deliver(bulk)
     assert listed(people) == [[tweet_id]] * 2
+
+
+def test_a_few_follows_of_one_user_leave_the_build_for_later(writer: Person) -> None:
+    """An import of follows may arrive in small batches, each of which drops the timeline."""
+    authors = [Person(user) for user in UserFactory.create_batch(handlers.MOST_MERGES + 1)]
+    tweet_id = authors[0].post()
+    deliver_all()
+    for author in authors:
+        writer.follow(author)
+    bulk = deliver_urgent()
+    assert listed([writer]) == [None]
+    deliver(bulk)
+    assert listed([writer]) == [[tweet_id]]

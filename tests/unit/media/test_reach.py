@@ -13,6 +13,7 @@ from accounts.models import User
 from media import handlers
 from media.services import claims, pruning, url_rotation
 from messaging.events import TweetDeleted, UserSuspended
+from messaging.models import OutboxEvent
 from tests.support.uploads import (
     loads,
     make_picture,
@@ -165,6 +166,28 @@ def test_a_block_renames_only_what_a_stranger_could_see(
     accounts.block(user_id=user.id, target_id=target.id)
     drain()
     assert [loads(url_of(one)) for one in tweets] == [False, False, True, True, True, True]
+
+
+def test_blocks_of_one_batch_share_a_pass_over_the_pictures(
+    author: APIClient,
+    alice: User,
+    bob: User,
+    carol: User,
+    drain: Drain,
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(url_rotation, "BATCH", 2)
+    tweets = [
+        post_picture(author, make_picture(alice.id), content=content, visibility="followers")
+        for content in ("@bob", "nobody", "@carol")
+    ]
+    claims.confirm_claims()
+    for target in (bob, carol):
+        accounts.block(user_id=alice.id, target_id=target.id)
+    drain()
+
+    assert [loads(url_of(one)) for one in tweets] == [False, True, False]
+    assert OutboxEvent.objects.filter(routing_key="media.renaming_sliced").count() == 1
 
 
 def test_a_lost_follower_renames_the_pictures_of_every_slice(

@@ -14,9 +14,9 @@ from common.errors import Unavailable
 from messaging.broker import broker, dead_queue
 from messaging.models import OutboxEvent
 from messaging.worker import Delivery
-from tests.support.factories import TweetFactory
+from tests.support.factories import TweetFactory, UserFactory
 from tweets import services
-from tweets.handlers import WORKER
+from tweets.handlers import BATCHES, WORKER
 from tweets.models import Like, Tweet
 
 
@@ -174,3 +174,11 @@ def test_the_command_needs_a_broker(settings: Any) -> None:
     settings.RABBITMQ_URL = None
     with pytest.raises(CommandError, match="RABBITMQ_URL"):
         call_command("run_tweets_worker")
+
+
+def test_deleted_accounts_without_rows_need_no_further_message(db: None) -> None:
+    for user in UserFactory.create_batch(BATCHES + 1):
+        accounts_services.delete_user(user_id=user.id)
+
+    assert WORKER.process(deliveries()) == set()
+    assert not OutboxEvent.objects.filter(routing_key="tweets.removal_sliced").exists()
