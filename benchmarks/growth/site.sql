@@ -22,7 +22,7 @@ CREATE FUNCTION picture(id bigint) RETURNS text IMMUTABLE RETURN '[{"id":' || id
 
 CREATE TEMP TABLE drawn AS
 SELECT i, u, CASE
-    WHEN i = $ROOT OR u IN (2, 3, 5) OR i % 10 = 0 OR i < 1000 THEN 'tweet'
+    WHEN i = $ROOT OR u IN (3, 5) OR u = 2 AND (k >= .25 OR is_viral) OR i % 10 = 0 OR i < 1000 THEN 'tweet'
     WHEN u IN (8, 9) THEN 'message'
     WHEN is_viral THEN CASE i % 10 WHEN 8 THEN 'repost' WHEN 9 THEN 'quote' ELSE 'reply' END
     WHEN k < .25 THEN 'reply' WHEN k < .33 THEN 'repost' WHEN k < .35 THEN 'quote'

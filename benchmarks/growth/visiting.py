@@ -38,6 +38,7 @@ from messaging.worker import workers
 CAPS = {
     "tweets.trends._MOST_USES": 10,
     "tweets.selectors.listings.MAX_RANKED": 100,
+    "tweets.selectors.profiles.EXCEPTIONS_DEPTH": 20,
     "accounts.selectors.suggestions._MOST_FOLLOWS": 200,
     "tweets.services.deletion.BATCH": 50,
     "common.admin.MAX_ROWS": 100,

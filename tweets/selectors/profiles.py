@@ -2,13 +2,17 @@
 
 Each tab of a profile has an index by author and visibility. A page merges the visibilities that the
 viewer may read, so it steps over no tweet of another tab, no message and no hidden tweet.
+
+No index finds the tweets that the viewer may read only as a recipient. A page seeks them among a
+bounded number of the author's tweets.
 """
 
 from collections.abc import Iterator
 from typing import Literal
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from django.db.models.expressions import RawSQL
+from django.db.models.functions import Coalesce
 
 from common.db import execute
 from common.ids import MAX_ID
@@ -21,6 +25,7 @@ from tweets.selectors.listings import Listed
 from tweets.selectors.unions import select_newest
 
 PUBLIC_DEPTH = 10_000  # the newest entries of an author, among which public tweets are sought
+EXCEPTIONS_DEPTH = 10_000  # the tweets among which a page seeks those that address the viewer
 
 # The tabs of a profile. Tweets include reposts. No tab has messages.
 Only = Literal["tweets", "replies", "media"]
@@ -69,10 +74,16 @@ def of_author(
 
     if exceptions := list(_exceptions(entries, author_id, viewer_id, follows=follows, only=only)):
         above = Q(id__gt=RawSQL(_END_OF_PAGE, [limit]))  # noqa: S611 a constant
-        others, more = select_newest([rows.filter(above) for rows in exceptions], "id", limit)
+        parts = [_cap(rows.filter(above)).filter(wanted) for rows, wanted in exceptions]
+        others, more = select_newest(parts, "id", limit)
         statement = _WITH_EXCEPTIONS.format(usual=statement, exceptions=others)
         values += [*more, limit]
     return [Listed(id, id) for (id,) in execute("tweets", statement, values)]
+
+
+def _cap(rows: QuerySet[Tweet]) -> QuerySet[Tweet]:
+    beyond = Subquery(rows.values("id")[EXCEPTIONS_DEPTH : EXCEPTIONS_DEPTH + 1])
+    return rows.filter(id__gt=Coalesce(beyond, 0))
 
 
 def _exceptions(
@@ -82,22 +93,27 @@ def _exceptions(
     *,
     follows: bool,
     only: Only | None,
-) -> Iterator[QuerySet[Tweet]]:
-    """The entries that the viewer may read for another reason than their visibility."""
+) -> Iterator[tuple[QuerySet[Tweet], Q]]:
+    """The entries that the viewer may read for another reason than their visibility.
+
+    Each kind is the rows of an index, and a condition on them.
+    """
     if viewer_id is None:
         return
     is_own = viewer_id == author_id
     in_tab = entries.filter(TABS[only]) if only else entries
     if not (follows or is_own):
-        addressed = in_tab.filter(ADDRESSES_SOMEBODY, concerns(viewer_id))
-        yield newest_of(addressed, "user_id", author_id)
+        yield (
+            newest_of(in_tab.filter(ADDRESSES_SOMEBODY), "user_id", author_id),
+            concerns(viewer_id),
+        )
     if is_own and only:
-        notes = in_tab.filter(MAY_BE_A_NOTE, ~Exists(ChatTweet.objects.filter(id=OuterRef("id"))))
-        yield newest_of(notes, "user_id", author_id)
+        in_no_chat = Q(~Exists(ChatTweet.objects.filter(id=OuterRef("id"))))
+        yield newest_of(in_tab.filter(MAY_BE_A_NOTE), "user_id", author_id), in_no_chat
     if not (is_own or only):
-        received = entries.filter(concerns(viewer_id), user_id=author_id)
+        own = entries.filter(user_id=author_id)
         for tab in (TABS["tweets"], TABS["replies"]):
-            yield newest_of(received.filter(tab), "visibility", MENTIONED)
+            yield newest_of(own.filter(tab), "visibility", MENTIONED), concerns(viewer_id)
 
 
 def public_of_author(author_id: int, key: int | None, limit: int) -> list[Listed]:

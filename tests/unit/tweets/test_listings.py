@@ -87,6 +87,29 @@ def test_a_profile_lists_the_entries_that_the_viewer_may_read(
         assert read_all(lambda key, find=find: [one.key for one in find(key)]) == expected
 
 
+@pytest.mark.parametrize("visibility", [FOLLOWERS, MENTIONED])
+def test_a_profile_seeks_tweets_to_the_viewer_among_a_bounded_number(
+    db: None, visibility: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(profiles, "EXCEPTIONS_DEPTH", 3)
+    ids = list(new_ids(5))[::-1]
+    Tweet.objects.bulk_create(
+        Tweet(
+            id=id,
+            user_id=AUTHOR,
+            visibility=visibility,
+            parent_id=1,
+            parent_user_id=to,
+            created_at=created_at(id),
+        )
+        for id, to in zip(ids, [STRANGER, STRANGER, READER, READER, STRANGER], strict=True)
+    )
+    find = partial(profiles.of_author, AUTHOR, limit=10, viewer_id=READER, follows=False)
+
+    assert [one.key for one in find(None)] == [ids[2]]
+    assert [one.key for one in find(ids[2])] == [ids[3]]
+
+
 @pytest.mark.parametrize("limit", [1, 7, 40, 1000])
 def test_a_timeline_merges_busy_and_quiet_authors(rows: list[Tweet], limit: int) -> None:
     for authors, viewer_id in (([*AUTHORS, *range(100, 130)], READER), (AUTHORS[1:], None)):
