@@ -34,7 +34,6 @@ from deploy.stack.topology import (
 )
 
 START_SECONDS = 180
-RESTART_SECONDS = 60
 STOP_SECONDS = 60
 # A gRPC client reconnects to a restarted server within 2 s; the other copy restarts only then.
 RECONNECT_SECONDS = 3.0
@@ -191,7 +190,7 @@ class Stack:
             before = time.monotonic()
             self.supervisor.stop_program(name)
             self.supervisor.start_program(name)
-            self._wait_until_ready(name, chosen, RESTART_SECONDS)
+            self._wait_until_ready(name, chosen, START_SECONDS)
             if "_grpc_" in name:
                 time.sleep(RECONNECT_SECONDS)
             print_line(f"{name:<16} restarted in {time.monotonic() - before:.1f} s")
