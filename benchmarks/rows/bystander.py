@@ -31,15 +31,20 @@ _POLL_SECONDS = 0.02  # more often, the reader would take a core from the worker
 
 def prepare(testbed: Testbed) -> Comparison:
     large = LargeAccount.make(SIZE)
-    timelines.fill(testbed.redis, large.follower_ids[::10])
     deliver = start_delivering(testbed, poll_seconds=_POLL_SECONDS)
     for service in ("tweets", "search", "notifications"):
         testbed.worker(service)
     own = Tweet.objects.filter(user_id=large.user_id)
     found: dict[str, float] = {}
+    quiet: list[float] = []
+
+    def fill() -> None:
+        """One follower in ten has a full timeline. A restoration drops them."""
+        timelines.fill(testbed.redis, large.follower_ids[::10])
 
     def restore() -> None:
         for _ in range(_RESTORATIONS):
+            fill()
             accounts.suspend(user_id=large.user_id)
             accounts.restore(user_id=large.user_id)
             wait_until(_is_quiet, problem="the restoration did not end", poll_seconds=0.2)
@@ -50,6 +55,7 @@ def prepare(testbed: Testbed) -> Comparison:
 
     def ours() -> Sample:
         found["restored"] = _during(restore, deliver, _is_quiet)
+        fill()
         found["deletes old tweets"] = _during(delete_old_tweets, deliver, _is_quiet)
         found["deleted"] = _during(
             lambda: accounts.delete_user(user_id=large.user_id),
@@ -58,11 +64,15 @@ def prepare(testbed: Testbed) -> Comparison:
         )
         return Sample(max(found.values()))
 
-    return Comparison(
-        ours=ours,
-        limit=lambda: Sample(_during(lambda: None, deliver, _is_quiet)),
-        describe=lambda: ", ".join(f"{name} {ms:.0f} ms" for name, ms in found.items()),
-    )
+    def limit() -> Sample:
+        quiet.append(_during(lambda: None, deliver, _is_quiet))
+        return Sample(quiet[-1])
+
+    def describe() -> str:
+        phases = ", ".join(f"{name} {ms:.0f} ms" for name, ms in found.items())
+        return f"{phases}; {max(found.values()) / quiet[-1]:.1f} times the quiet time (goal: 2)"
+
+    return Comparison(ours=ours, limit=limit, describe=describe)
 
 
 def _during(
@@ -93,7 +103,7 @@ ROW = Row(
     unit="ms",
     sense=Sense.WITHIN,
     gate=1000,
-    goal=None,
+    goal=None,  # twice the limit, which `describe` reports
     prepare=prepare,
     rounds=1,
     warm_up=False,
