@@ -101,15 +101,13 @@ def _exceptions(
     if viewer_id is None:
         return
     is_own = viewer_id == author_id
-    in_tab = entries.filter(TABS[only]) if only else entries
+    in_tab = TABS[only] if only else Q()
     if not (follows or is_own):
-        yield (
-            newest_of(in_tab.filter(ADDRESSES_SOMEBODY), "user_id", author_id),
-            concerns(viewer_id),
-        )
+        addressing = newest_of(entries.filter(ADDRESSES_SOMEBODY), "user_id", author_id)
+        yield addressing, in_tab & concerns(viewer_id)
     if is_own and only:
         in_no_chat = Q(~Exists(ChatTweet.objects.filter(id=OuterRef("id"))))
-        yield newest_of(in_tab.filter(MAY_BE_A_NOTE), "user_id", author_id), in_no_chat
+        yield newest_of(entries.filter(MAY_BE_A_NOTE), "user_id", author_id), in_tab & in_no_chat
     if not (is_own or only):
         own = entries.filter(user_id=author_id)
         for tab in (TABS["tweets"], TABS["replies"]):
