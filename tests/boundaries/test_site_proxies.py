@@ -134,14 +134,22 @@ def test_clients_that_stall_occupy_no_thread(address: str, kind: str) -> None:
 def test_slow_uploads_are_limited_and_take_no_thread_of_others(address: str) -> None:
     dora, each = register(address), limits.MAX_ARRIVING_PER_PERSON
     with ExitStack() as stack:
-        for _ in range(limits.MAX_ARRIVING // each):
+
+        def is_refused_beside_more_uploads() -> bool:
+            """Dora's upload may take a place before one of these, so each try begins new ones."""
+            begin_uploads()
+            return upload(address, dora, bytes(200_000)).status_code == 429
+
+        def begin_uploads() -> None:
             headers = {"Host": "localhost", "Content-Type": CONTENT_TYPE, **register(address)}
             lines = "".join(f"{name}: {value}\r\n" for name, value in headers.items())
             head = f"POST /media HTTP/1.1\r\n{lines}Content-Length: 9000000\r\n\r\n".encode()
             for _ in range(each):
                 send(stack, address, head + BEFORE_FILE + noise())
 
-        wait_until(lambda: upload(address, dora, bytes(200_000)).status_code == 429, 30)
+        for _ in range(limits.MAX_ARRIVING // each - 1):
+            begin_uploads()
+        wait_until(is_refused_beside_more_uploads, 30)
         posted = httpx.post(f"{address}/tweet", json={"content": "Hi"}, headers=dora, timeout=30)
 
     assert posted.status_code == 200
