@@ -9,7 +9,8 @@ from django.utils import timezone
 from common.batches import batched
 from common.ids import parse_id
 from common.redis.client import redis_client
-from common.redis.commands import Command, run_all, value
+from common.redis.commands import run_all, value
+from common.redis.lanes import Command
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import Relation
 from grpc_services.clients.filters import get_filters

@@ -9,7 +9,8 @@ import re
 from collections.abc import Collection, Iterable, Sequence
 from typing import Any
 
-from common.redis.commands import Command, run_all, value
+from common.redis.commands import run_all, value
+from common.redis.lanes import Command
 from common.redis.nodes import nodes
 from common.redis.scripts import Script, read_script
 from hydration.codec import (

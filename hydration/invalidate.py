@@ -10,7 +10,8 @@ from dataclasses import dataclass
 
 from common.db import on_commit
 from common.errors import OUTAGES
-from common.redis.commands import Command, run, run_all
+from common.redis.commands import run, run_all
+from common.redis.lanes import Command
 from hydration.codec import marks_key, relations_key, tweet_key, user_key
 from hydration.filter_codec import filters_key
 

@@ -15,7 +15,8 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from common.errors import OUTAGES
-from common.redis.commands import Command, run_all
+from common.redis.commands import run_all
+from common.redis.lanes import Command
 from common.redis.scripts import Script, read_script
 
 SECONDS = 3600  # until a cached value expires, and a hash with all its fields

@@ -7,7 +7,8 @@ from typing import Any
 
 from common.observability import tracing
 from common.redis.client import Value
-from common.redis.commands import Command, run, sources
+from common.redis.commands import run, sources
+from common.redis.lanes import Command
 
 
 class Script:
