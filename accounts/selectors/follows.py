@@ -47,22 +47,20 @@ def find_follows_version(user_id: int) -> int | None:
     return version
 
 
-def get_followers(
-    user_id: int, *, viewer_id: int | None = None, cursor: int | None, limit: int
+def get_follows(
+    user_id: int, *, listed: Side, viewer_id: int | None = None, cursor: int | None, limit: int
 ) -> Page[Follow]:
-    """The follows of the user's followers, newest first, without those whom blocks hide."""
-    return _page(_select(user_id, "follower_id", viewer_id, cursor), limit)
+    """The follows of the user's followers or the user's own, newest first.
 
-
-def get_following(
-    user_id: int, *, viewer_id: int | None = None, cursor: int | None, limit: int
-) -> Page[Follow]:
-    """The user's own follows, newest first, without those whom blocks hide from the viewer."""
-    return _page(_select(user_id, "following_id", viewer_id, cursor), limit)
+    Leaves out the users whom blocks hide from the viewer.
+    """
+    rows = _select(user_id, listed, viewer_id, cursor)
+    found = rows.values("id", "follower_id", "following_id", "created_at")
+    return cut([Follow(**row) for row in found[: limit + 1]], limit, key=lambda follow: follow.id)
 
 
 def list_ids(user_id: int, *, listed: Side, cursor: int | None, limit: int) -> Page[int]:
-    """The users of a page of `get_followers` or `get_following`, which are quicker to read."""
+    """The users of a page of `get_follows`, which are quicker to read."""
     rows = _select(user_id, listed, None, cursor).values_list("id", listed)
     page = cut(list(rows[: limit + 1]), limit, key=lambda row: row[0])
     return Page([id for _, id in page.items], page.next)
@@ -75,8 +73,7 @@ def list_follows(
 
     Skips users who are deleted or suspended after the first query.
     """
-    select = get_followers if listed == "follower_id" else get_following
-    page = select(user_id, viewer_id=viewer_id, cursor=cursor, limit=limit)
+    page = get_follows(user_id, listed=listed, viewer_id=viewer_id, cursor=cursor, limit=limit)
     ids = [getattr(follow, listed) for follow in page.items]
     people = get_people(ids, viewer_id=viewer_id)
     shown = [
@@ -95,11 +92,6 @@ def _select(
     rows = newest_of(models.Follow.objects.filter(**is_active), own, user_id)
     rows = without_blocked(rows, listed=listed, viewer_id=viewer_id)
     return rows if cursor is None else rows.filter(id__lt=cursor)
-
-
-def _page(rows: QuerySet[models.Follow], limit: int) -> Page[Follow]:
-    found = rows.values("id", "follower_id", "following_id", "created_at")
-    return cut([Follow(**row) for row in found[: limit + 1]], limit, key=lambda follow: follow.id)
 
 
 def get_follower_ids(
