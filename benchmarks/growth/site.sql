@@ -158,6 +158,12 @@ CREATE TEMP TABLE notice AS SELECT (moment >> 22 << 22) + row_number() OVER () i
     CASE WHEN kind <> 'repost' THEN 0 END FROM entry WHERE kind IN ('reply', 'quote', 'repost')
   UNION ALL SELECT tid(i), to_u, 'mention', tid(i), u, chat FROM message
 ) n WHERE moment > tid($T / 100 * 84) AND u <> actor;
+-- The star's first page has four notifications of each kind at every size.
+UPDATE notice SET id = tid($T) + (1 << 21) + newest.position FROM (
+  SELECT id, row_number() OVER (ORDER BY place DESC, kind) AS position FROM (
+    SELECT id, kind, row_number() OVER (PARTITION BY kind ORDER BY id DESC) place FROM notice WHERE user_id = uid(1)
+  ) ranked WHERE place <= 4
+) newest WHERE newest.id = notice.id;
 INSERT INTO notifications_group (user_id, kind, subject_id, num_shown, newest_id)
 SELECT user_id, kind, subject, count(*), max(id) FROM notice GROUP BY 1, 2, 3 ORDER BY min(id);
 ANALYZE notice, notifications_group;
