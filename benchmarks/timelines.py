@@ -15,6 +15,7 @@ from benchmarks.server_pids import REDIS
 from benchmarks.testbed import Testbed
 from common.batches import batched
 from common.ids import RANDOM_BITS
+from deploy.services import programs
 from feed.keys import timeline
 
 SHOWN = settings.FEED_SHOWN
@@ -113,10 +114,13 @@ def fill_limit(client: redis.Redis) -> None:
 
 def lpush_limit(testbed: Testbed, tweets: int) -> Sample:
     """As many LPUSHes by redis-benchmark as the tweets have deliveries, to as many lists."""
+    program = programs.find("redis-benchmark")
+    if program is None:
+        raise CheckFailed(programs.describe_missing("redis-benchmark"))
     pushes, before = tweets * FOLLOWERS, _entries(testbed.redis)
     url = urlsplit(str(settings.REDIS_URL))
     command = [
-        "redis-benchmark", "-h", str(url.hostname), "-p", str(url.port),
+        str(program), "-h", str(url.hostname), "-p", str(url.port),
         "--dbnum", url.path[1:] or "0", "-P", "1000", "-c", "1", "-n", str(pushes),
         "-r", str(FOLLOWERS), "--csv", "LPUSH", "feed:__rand_int__", str(_A_YEAR_AGO),
     ]  # fmt: skip

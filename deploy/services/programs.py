@@ -25,7 +25,7 @@ POSTGRES_TOOLS = (
 # The programs of each download, by the name of its folder in the cache.
 DOWNLOADS = {
     "postgresql": POSTGRES_TOOLS,
-    "redis": ("redis-server", "redis-cli"),
+    "redis": ("redis-server", "redis-cli", "redis-benchmark"),
     "rabbitmq": ("rabbitmq-server", "rabbitmqctl", "epmd"),
     "jdk": ("java", "javac", "jar"),
     "maven": ("mvn",),
