@@ -15,7 +15,7 @@ _HANDSHAKE = (
     "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n"
     "Authorization: Bearer {token}\r\n\r\n"
 )
-_AT_ONCE = 50  # handshakes
+_AT_ONCE = 250  # handshakes; each waits a second for its greeting
 _DEADLINE_SECONDS = 30.0
 
 
