@@ -9,15 +9,19 @@ MAX_VIDEO_BYTES = 250 * MEGABYTE  # animated GIFs, too
 
 # Checked before decoding, in whole megapixels and seconds: a "64 megapixel" camera makes 64.2.
 MAX_MEGAPIXELS = 64
-MAX_VIDEO_MEGAPIXELS = 9  # 4K
-MAX_VIDEO_SECONDS = 120
-MAX_FRAMES = 7500  # two minutes at 60 a second, and a margin
+MAX_VIDEO_MEGAPIXELS = 20  # a 6K screen
+MAX_VIDEO_SECONDS = 140  # as on X
+MAX_FRAMES = 7500  # of an animation, or of a video with a higher rate than the next
+MAX_FRAME_RATE = 250
 
 # The results, in pixels. Nothing is enlarged.
 IMAGE_SIDE = 4096
+# A long image, such as a screenshot of a page, keeps this width within the area IMAGE_SIDE².
+LONG_IMAGE_WIDTH = 2048
 PREVIEW_SIDE = 640
 VIDEO_SIDE = 1280
 PROFILE_SIZES = {"avatar": (400, 400), "header": (1500, 500)}
+VIDEO_FRAME_RATE = 60
 VIDEO_BITS_PER_SECOND = 4_000_000
 
 # The child processes that decode. Each process that takes uploads has its own.
@@ -27,7 +31,7 @@ DECODER_THREADS = 4  # for one codec; each takes memory
 DECODER_BYTES = 1536 * MEGABYTE
 DECODER_START_SECONDS = 20
 DECODER_IMAGE_SECONDS = 20
-DECODER_VIDEO_SECONDS = 900
+DECODER_VIDEO_SECONDS = 1200
 
 # Uploads that one process receives at once, and how many of them may be one person's.
 MAX_ARRIVING = 12

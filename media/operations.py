@@ -47,7 +47,7 @@ def upload(
 ) -> Json:
     """Upload a picture or a video.
 
-    An image is ready at once. A video or an animated GIF answers 202: ask `GET /media/{media_id}`
+    An image is ready at once. A video or an animation answers 202: ask `GET /media/{media_id}`
     until it is ready. An upload that no tweet or profile uses is deleted after a day.
     """
     media = uploading.upload(

@@ -17,7 +17,7 @@ from typing import Any
 
 from common import media_limits as limits
 
-from . import formats, images
+from . import endings, formats, images, opening
 from .results import DAMAGED, Crop, Pending, Processed, Refused
 
 _MACHINE_FAULTS = (errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EMFILE, errno.EACCES)
@@ -30,7 +30,8 @@ def main() -> None:
     _limit_resources()
     os.write(answers, b"ready\n")
     for line in sys.stdin:
-        os.write(answers, json.dumps(_answer(json.loads(line)), default=str).encode() + b"\n")
+        response = _answer(json.loads(line)) | {"cpu_seconds": time.process_time()}
+        os.write(answers, json.dumps(response, default=str).encode() + b"\n")
 
 
 def _answer(job: dict[str, Any]) -> dict[str, Any]:
@@ -51,7 +52,7 @@ def _answer(job: dict[str, Any]) -> dict[str, Any]:
     except Exception as error:  # decoders raise errors of all types for a bad file
         if isinstance(error, OSError) and error.errno in _MACHINE_FAULTS:
             return {"outage": str(error)}
-        if not isinstance(error, OSError | ValueError | SyntaxError | EOFError):
+        if not isinstance(error, OSError | ValueError | SyntaxError | EOFError | LookupError):
             traceback.print_exc()  # unusual: it may be our fault
         return {"refused": DAMAGED}
 
@@ -59,18 +60,35 @@ def _answer(job: dict[str, Any]) -> dict[str, Any]:
 def _process(source: Path, folder: Path, purpose: str, crop: Crop | None) -> Processed | Pending:
     format = formats.detect(source)
     profile_size = limits.PROFILE_SIZES.get(purpose)
-    is_animation = format == "gif" and not profile_size and images.is_animated_gif(source)
-    if format not in formats.VIDEOS and not is_animation:
-        _check_bytes(source, limits.MAX_IMAGE_BYTES, "a picture")
-        return images.convert(source, format, folder, profile_size, crop)
+    if format in formats.VIDEOS:
+        if profile_size:
+            raise Refused("must be a picture, not a video")
+        _check_bytes(source, limits.MAX_VIDEO_BYTES, "a video")
+        _require_ffmpeg()
+        from . import video_checks
 
-    if profile_size:
-        raise Refused("must be a picture, not a video")
-    _check_bytes(source, limits.MAX_VIDEO_BYTES, "a video")
-    _require_ffmpeg()
-    from . import video_checks
+        video_checks.check(source)
+        return Pending("video")
 
-    return Pending(video_checks.check(source).kind)
+    if not profile_size and _is_animation(source, format):
+        _require_ffmpeg()
+        from . import animations
+
+        animations.check(source, format)
+        return Pending("gif")
+    _check_bytes(source, limits.MAX_IMAGE_BYTES, "a picture")
+    return images.convert(source, format, folder, profile_size, crop)
+
+
+def _is_animation(source: Path, format: str) -> bool:
+    """Without FFmpeg, only a GIF counts as one. The other formats then give their first frame."""
+    if format == "gif":
+        _check_bytes(source, limits.MAX_VIDEO_BYTES, "an animation")
+        return len(endings.read_gif_frames(source)) > 1
+    if format not in ("png", "webp", "avif") or not find_spec("av"):
+        return False
+    _check_bytes(source, limits.MAX_IMAGE_BYTES, "a picture")  # Pillow holds all of it in memory
+    return getattr(opening.open_image(source, format).image, "n_frames", 1) > 1
 
 
 def _encode(source: Path, folder: Path) -> Processed:

@@ -13,6 +13,7 @@ _SIGNATURES = {
     "png": rb"\x89PNG\r\n",
     "gif": rb"GIF8[79]a",
     "webp": rb"RIFF....WEBP",
+    "bmp": rb"BM....\0\0\0\0",
     "avif": rb"....ftyp(....)*avi[fs]",
     "heif": rb"....ftyp(hei[cxms]|hev[cxms]|m[is]f1)",
     "mov": rb"....ftyp|\0...(moov|wide|free)|....mdat",

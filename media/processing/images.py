@@ -1,62 +1,48 @@
 """Still images: upright, in sRGB, scaled down, and encoded again from their pixels alone."""
 
-import io
 import math
-import struct
-import warnings
-from contextlib import suppress
 from pathlib import Path
 
 import blurhash
-from PIL import ExifTags, Image, ImageCms, ImageFile, ImageOps
+from PIL import Image, ImageOps
 
 from common import media_limits as limits
 
-from .results import DAMAGED, Crop, Processed, Refused
+from .colours import in_srgb
+from .opening import in_plain_mode, open_image
+from .results import Crop, Processed
 
 Size = tuple[int, int]
 
 QUALITY = 85
 _BLURHASH_SIDE = 24  # its encoder is pure Python
-_JPEG_END = b"\xff\xd9"
-_SRGB = ImageCms.createProfile("sRGB")
-_TOO_MANY_PIXELS = f"is too large: a picture may have {limits.MAX_MEGAPIXELS} megapixels at most"
-
-# By EXIF orientation.
-_TO_UPRIGHT = {
-    2: Image.Transpose.FLIP_LEFT_RIGHT,
-    3: Image.Transpose.ROTATE_180,
-    4: Image.Transpose.FLIP_TOP_BOTTOM,
-    5: Image.Transpose.TRANSPOSE,
-    6: Image.Transpose.ROTATE_270,
-    7: Image.Transpose.TRANSVERSE,
-    8: Image.Transpose.ROTATE_90,
-}
+# The longest sides that the formats allow.
+_JPEG_SIDE = 65_500
+_WEBP_SIDE = 16_383
 
 
 def convert(
     source: Path, format: str, folder: Path, profile_size: Size | None, crop: Crop | None
 ) -> Processed:
-    if format in ("png", "jpeg"):
-        _check_end(source, format)
-
     # Each step replaces `image`, which frees up to 256 MB.
-    image: Image.Image = _open(source, format)
-    size = fitted(image.size, limits.IMAGE_SIDE)
+    image, colours, turn = open_image(source, format)
+    size = _limited(image.size)
     if format == "jpeg":
         image.draft(None, size)  # decodes at a fraction of the size
     image.load()
-    turn, colour_profile = _turn(image), image.info.get("icc_profile")
 
-    image = _in_plain_mode(image)
+    image = in_plain_mode(image)
+    size = fitted(size, _WEBP_SIDE if image.mode == "RGBA" else _JPEG_SIDE)
     if image.size != size:
         image = image.resize(size, Image.Resampling.LANCZOS)
     if turn is not None:
         image = image.transpose(turn)
     if profile_size:
         image = _cropped(image, profile_size, crop or (0, 0, 1, 1))
-    image = _in_srgb(image, colour_profile)
-    return write(image, folder, is_drawing=format in ("png", "gif"))
+    image = in_srgb(image, colours)
+    if image.mode == "RGBA":
+        image = image.convert("RGBa").convert("RGBA")  # erased pixels may still hold their colours
+    return write(image, folder, is_drawing=format in ("png", "gif", "bmp"))
 
 
 def write(image: Image.Image, folder: Path, *, is_drawing: bool) -> Processed:
@@ -96,77 +82,10 @@ def fitted(size: Size, longest_side: int) -> Size:
     return max(1, round(size[0] * scale)), max(1, round(size[1] * scale))
 
 
-def is_animated_gif(source: Path) -> bool:
-    with _open(source, "gif") as image:
-        return bool(getattr(image, "is_animated", False))
-
-
-def _open(source: Path, format: str) -> ImageFile.ImageFile:
-    """Reads the header alone."""
-    if format == "heif":
-        _register_heif()
-    elif format == "avif":
-        from PIL import AvifImagePlugin
-
-        if not AvifImagePlugin.SUPPORTED:
-            raise Refused("is an AVIF picture, which this site cannot read; send it as JPEG")
-        AvifImagePlugin.DEFAULT_MAX_THREADS = limits.DECODER_THREADS
-    try:
-        with warnings.catch_warnings(action="error", category=Image.DecompressionBombWarning):
-            image = Image.open(source, formats=[format])
-    except (Image.DecompressionBombError, Image.DecompressionBombWarning):
-        raise Refused(_TOO_MANY_PIXELS) from None
-    if math.prod(image.size) // 1_000_000 > limits.MAX_MEGAPIXELS:
-        image.close()
-        raise Refused(_TOO_MANY_PIXELS)
-    return image
-
-
-def _check_end(source: Path, format: str) -> None:
-    """Decoding would take hundreds of megabytes to notice that a large picture ends early."""
-    with _open(source, format) as image:
-        if image.info.get("progressive") and image.fp and _JPEG_END not in image.fp.read():
-            raise Refused(DAMAGED)
-        image.verify()
-
-
-def _register_heif() -> None:
-    try:
-        from pillow_heif.as_plugin import register_heif_opener
-    except ImportError:
-        raise Refused("is a HEIC picture, which this site cannot read; send it as JPEG") from None
-    register_heif_opener(thumbnails=False, depth_images=False, aux_images=False)
-
-
-def _turn(image: Image.Image) -> Image.Transpose | None:
-    """Unlike `ImageOps.exif_transpose`, this accepts a good picture with broken metadata."""
-    try:
-        return _TO_UPRIGHT.get(image.getexif().get(ExifTags.Base.Orientation, 1))
-    except (SyntaxError, ValueError, struct.error):
-        return None
-
-
-def _in_plain_mode(image: Image.Image) -> Image.Image:
-    """8 bits a channel, no palette, and an alpha channel only if a pixel uses it."""
-    if image.mode.startswith("I"):  # 16-bit grey, which `convert` alone would clip to white
-        image = image.point(lambda value: value / 257).convert("L")
-        image.info.pop("transparency", None)
-    if image.has_transparency_data:
-        image = image if image.mode == "RGBA" else image.convert("RGBA")
-        if image.getchannel("A").getextrema() != (255, 255):
-            return image
-    return image if image.mode in ("RGB", "L", "CMYK") else image.convert("RGB")
-
-
-def _in_srgb(image: Image.Image, colour_profile: bytes | None) -> Image.Image:
-    mode = "RGBA" if image.mode == "RGBA" else "RGB"
-    if colour_profile:
-        with suppress(ImageCms.PyCMSError):  # browsers ignore a broken profile, too
-            profile = io.BytesIO(colour_profile)
-            image = ImageCms.buildTransform(profile, _SRGB, image.mode, mode).apply(image)
-    if mode == "RGBA":
-        return image.convert("RGBa").convert("RGBA")  # erased pixels may still hold their colours
-    return image if image.mode == mode else image.convert(mode)
+def _limited(size: Size) -> Size:
+    """A long image is limited by its area, so that its text stays readable."""
+    scale = min(limits.LONG_IMAGE_WIDTH / min(size), limits.IMAGE_SIDE / math.sqrt(math.prod(size)))
+    return fitted(size, max(limits.IMAGE_SIDE, int(max(size) * scale)))
 
 
 def _cropped(image: Image.Image, size: Size, crop: Crop) -> Image.Image:

@@ -21,6 +21,11 @@ logger = logging.getLogger(__name__)
 
 # A child needs these variables to start. The others may hold secrets.
 _INHERITED = ("PATH", "PYTHON", "LD_", "DYLD_", "LANG", "LC_", "HOME", "SYSTEMROOT", "COVERAGE_")
+# A job that ran out of time is the file's fault if it had a core for this share of the time.
+OWN_SHARE = 0.8
+# A child that the kernel killed is the file's fault if it had grown to this many kilobytes.
+_OWN_KILOBYTES = 300_000
+_TOO_BUSY = "the server is too busy to process the file; try again in a moment"
 
 
 def process(
@@ -64,6 +69,7 @@ class _Decoder:
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
         )
+        self._cpu_seconds = 0.0  # at the end of its last job
         if not self._exchange(b"", limits.DECODER_START_SECONDS):
             self.close()
             logger.error("a decoder did not start: exit code %s", self.child.returncode)
@@ -76,11 +82,17 @@ class _Decoder:
         job = {**job, "source": str(source.absolute()), "folder": str(folder.absolute())}
         line = self._exchange(json.dumps(job).encode() + b"\n", seconds)
         if line.endswith(b"\n"):
-            return dict(json.loads(line))
+            response = dict(json.loads(line))
+            self._cpu_seconds = response.pop("cpu_seconds")
+            return response
 
-        self.close()
+        cpu_seconds, kilobytes = self._reap()
         if time.monotonic() >= deadline:
+            if cpu_seconds - self._cpu_seconds < OWN_SHARE * seconds:
+                raise Busy(_TOO_BUSY)
             raise Refused(f"takes more than {seconds} seconds to process; try a smaller one")
+        if self.child.returncode == -signal.SIGKILL and kilobytes < _OWN_KILOBYTES:
+            raise Busy(_TOO_BUSY)
         if self.child.returncode == -signal.SIGTERM:
             raise Busy("the server is restarting; try again in a moment")
         logger.warning("a decoder ended with exit code %s", self.child.returncode)
@@ -90,11 +102,29 @@ class _Decoder:
         with self.child:
             self.child.kill()
 
+    def _reap(self) -> tuple[float, int]:
+        """Closes the child. Returns its CPU time and the peak of its memory."""
+        used = 0.0, 0
+        self._kill()
+        with suppress(ChildProcessError):
+            _, status, usage = os.wait4(self.child.pid, 0)
+            self.child.returncode = os.waitstatus_to_exitcode(status)
+            kilobytes = usage.ru_maxrss // (1024 if sys.platform == "darwin" else 1)
+            used = usage.ru_utime + usage.ru_stime, kilobytes
+        self.close()
+        return used
+
+    def _kill(self) -> None:
+        """Unlike `Popen.kill`, this never reaps the child, which would discard its usage."""
+        if self.child.returncode is None:
+            with suppress(ProcessLookupError):
+                os.kill(self.child.pid, signal.SIGKILL)
+
     def _exchange(self, request: bytes, seconds: float) -> bytes:
         """Empty if the child ends. A timer kills a child that takes too long."""
         assert self.child.stdin
         assert self.child.stdout
-        timer = threading.Timer(seconds, self.child.kill)
+        timer = threading.Timer(seconds, self._kill)
         timer.daemon = True
         timer.start()
         try:

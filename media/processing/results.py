@@ -13,7 +13,7 @@ CONTENT_TYPES = {
 }
 
 UNKNOWN_TYPE = (
-    "must be a picture (JPEG, PNG, GIF, WebP, AVIF, HEIC) or a video (MP4, MOV, WebM, MKV)"
+    "must be a picture (JPEG, PNG, GIF, WebP, AVIF, HEIC, BMP) or a video (MP4, MOV, WebM, MKV)"
 )
 DAMAGED = "is damaged or incomplete"
 

@@ -1,9 +1,7 @@
-"""Opens a video or an animated GIF, and checks it quickly enough for a request."""
+"""Opens a video with FFmpeg, and checks it quickly enough for a request."""
 
-import os
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
 from pathlib import Path
 
 import av
@@ -11,17 +9,22 @@ from av.container import InputContainer
 
 from common import media_limits as limits
 
-from . import formats
+from . import endings, formats
 from .results import DAMAGED, UNKNOWN_TYPE, Refused
 
 # FFmpeg has hundreds of decoders. Cameras, browsers and editors need these.
-_VIDEO_DECODERS = ("h264", "hevc", "vp8", "vp9", "libdav1d", "mpeg4", "prores", "mjpeg", "gif")
+_VIDEO_DECODERS = (
+    *("h264", "hevc", "vp8", "vp9", "libdav1d", "prores"),
+    *("mpeg4", "h263", "mjpeg", "gif"),
+)
 _AUDIO_DECODERS = (
-    *("aac", "mp3float", "opus", "vorbis", "flac", "alac", "ac3", "eac3"),
-    *("pcm_s16le", "pcm_s16be", "pcm_s24le", "pcm_s24be", "pcm_f32le"),
+    *("aac", "mp3float", "opus", "vorbis", "flac", "alac", "ac3", "eac3", "amrnb"),
+    *("pcm_s16le", "pcm_s16be", "pcm_s24le", "pcm_s24be", "pcm_s32le", "pcm_s32be"),
+    *("pcm_f32le", "pcm_f32be", "pcm_u8", "pcm_s8", "pcm_alaw", "pcm_mulaw"),
 )
 # A frame may be larger than its header says. The margin lets `check` name the limit for 8K.
-_DECODER_OPTIONS = {"max_pixels": str(4 * limits.MAX_VIDEO_MEGAPIXELS * 1_000_000)}
+_DECODER_OPTIONS = {"max_pixels": str(2 * limits.MAX_VIDEO_MEGAPIXELS * 1_000_000)}
+_MOST_PACKETS = 2 * limits.MAX_FRAME_RATE * limits.MAX_VIDEO_SECONDS
 _CONTAINER_OPTIONS = {
     "protocol_whitelist": "none",  # no file or address that the video names is opened
     "codec_whitelist": ",".join(_VIDEO_DECODERS + _AUDIO_DECODERS),
@@ -29,41 +32,32 @@ _CONTAINER_OPTIONS = {
 }
 
 
-@dataclass(frozen=True)
-class Checked:
-    kind: str
-    first_frame: av.VideoFrame
-
-
-def check(source: Path) -> Checked:
-    """Reads all packets, because headers may be missing or wrong. Decodes one frame."""
+def check(source: Path) -> av.VideoFrame:
+    """Reads all packets, because headers may be missing or wrong. Returns the first frame."""
     with opened(source) as (container, video, _):
-        claimed_seconds = (container.duration or 0) / av.time_base
-        check_length(video.frames, claimed_seconds)
         check_size(video.width, video.height)
-        kind = "gif" if container.format.name == "gif" else "video"
-        if kind == "gif" and not _has_gif_trailer(source):
-            raise Refused(DAMAGED)
-
         start = start_of(container)
         first_frames: list[av.VideoFrame] = []
-        frames, end = 0, 0.0
+        frames, shown, end = 0, 0, 0.0
         for packet in container.demux():
             if packet.is_corrupt:
                 raise Refused(DAMAGED)
             if packet.stream.index == video.index:
                 frames += bool(packet.size)
+                shown += bool(packet.size) and not packet.is_discard
                 first_frames = first_frames or video.decode(packet)
             # A trimmed video keeps packets that it does not show.
             if packet.pts is not None and packet.time_base and not packet.is_discard:
                 end = max(end, float((packet.pts + (packet.duration or 0)) * packet.time_base))
-            check_length(frames, end - start)
+            check_length(frames, end - start, most_frames=_MOST_PACKETS)
+        check_length(shown, end - start)
 
-        # Headers are not exact, and the last frame may have no duration.
-        ends_early = kind == "video" and end < 0.9 * claimed_seconds - 0.2
-        if ends_early or not first_frames:
+        # Headers are not exact, and the last frame may have no duration. Some programs leave the
+        # former length in the header of a trimmed video.
+        is_short = end < 0.9 * (container.duration or 0) / av.time_base - 0.2
+        if (is_short and not endings.has_all_boxes(source)) or not first_frames:
             raise Refused(DAMAGED)
-        return Checked(kind, first_frames[0])
+        return first_frames[0]
 
 
 @contextmanager
@@ -90,18 +84,24 @@ def start_of(container: InputContainer) -> float:
     return (container.start_time or 0) / av.time_base
 
 
-def check_length(frames: int, seconds: float) -> None:
-    if int(seconds) > limits.MAX_VIDEO_SECONDS or frames > limits.MAX_FRAMES:
+def check_length(frames: int, seconds: float, *, most_frames: int | None = None) -> None:
+    """By default, the number of frames is limited by their rate."""
+    if frames > (most_frames or max(limits.MAX_FRAMES, limits.MAX_FRAME_RATE * (seconds + 1))):
+        raise Refused(
+            f"has too many frames: an animation may have {limits.MAX_FRAMES:,} frames, and a video "
+            f"{limits.MAX_FRAME_RATE} a second"
+        )
+    if int(seconds) > limits.MAX_VIDEO_SECONDS:
         raise Refused(
             f"is too long: a video or an animation may have {limits.MAX_VIDEO_SECONDS} seconds "
-            f"and {limits.MAX_FRAMES:,} frames at most"
+            "at most"
         )
 
 
 def check_size(width: int, height: int) -> None:
     if width * height // 1_000_000 > limits.MAX_VIDEO_MEGAPIXELS:
         raise Refused(
-            f"is too large: a video may have {limits.MAX_VIDEO_MEGAPIXELS} megapixels (4K) at most"
+            f"is too large: a video may have {limits.MAX_VIDEO_MEGAPIXELS} megapixels (6K) at most"
         )
 
 
@@ -122,10 +122,3 @@ def _audio_of(container: InputContainer) -> av.AudioStream | None:
     if container.streams.audio:
         raise Refused("has sound that this site cannot read; send it as MP4 with AAC")
     return None
-
-
-def _has_gif_trailer(source: Path) -> bool:
-    """A GIF does not state its length. Some programs write a few bytes after its end."""
-    with source.open("rb") as file:
-        file.seek(-16, os.SEEK_END)
-        return b"\0;" in file.read()

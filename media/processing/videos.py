@@ -1,26 +1,26 @@
-"""Encodes a video or an animated GIF as H.264 and AAC in MP4: upright, and without metadata."""
+"""Encodes a video or an animation as H.264 and AAC in MP4: upright, and without metadata."""
 
 import struct
 from collections.abc import Iterator
 from fractions import Fraction
 from pathlib import Path
-from typing import Any
 
 import av
 from av.container import OutputContainer
 from av.filter import Graph
-from av.filter.context import FilterContext
 from av.video.frame import PictureType
 from av.video.reformatter import ColorPrimaries, ColorRange, Colorspace, ColorTrc
 from PIL import Image, ImageStat
 
 from common import media_limits as limits
 
-from . import images
-from .results import Processed
+from . import animations, filtering, formats, images
+from .filtering import TIME_BASE
+from .results import DAMAGED, Processed, Refused
 from .video_checks import check, check_length, check_size, opened, start_of
 
-_TIME_BASE = Fraction(1, 90_000)
+# BT.2020 and the two kinds of P3, by their code points.
+_WIDE_PRIMARIES = (9, 11, 12)
 _SAMPLE_RATE = 48_000
 _UNSPECIFIED = 2  # FFmpeg's AVCOL_SPC_UNSPECIFIED
 _POSTER_CONTRAST = 20  # standard deviation of a channel, of 255
@@ -34,16 +34,22 @@ _X264_OPTIONS = {
 
 
 def encode(source: Path, folder: Path) -> Processed:
-    checked = check(source)
-    path = folder / "file.mp4"
-    with (
-        opened(source) as (container, video, audio),
-        # With "faststart" a browser plays the file before all of it has arrived.
-        av.open(str(path), "w", container_options={"movflags": "faststart"}) as output,
-    ):
+    format, path = formats.detect(source), folder / "file.mp4"
+    # With "faststart" a browser plays the file before all of it has arrived.
+    with av.open(str(path), "w", container_options={"movflags": "faststart"}) as output:
+        if format in formats.VIDEOS:
+            _encode_video(source, output)
+        else:
+            _encode_animation(source, format, output)
+    return describe("video" if format in formats.VIDEOS else "gif", path, folder)
+
+
+def _encode_video(source: Path, output: OutputContainer) -> None:
+    first = check(source)
+    with opened(source) as (container, video, audio):
         start = start_of(container)
         video.codec_context.thread_type = "AUTO"
-        picture = _VideoTrack(output, video, checked.first_frame, start)
+        picture = _VideoTrack(output, first, start, video.average_rate, video.sample_aspect_ratio)
         sound = _AudioTrack(output, audio, start) if audio else None
         for frame in container.decode([video, audio] if audio else [video]):
             if isinstance(frame, av.VideoFrame):
@@ -53,52 +59,89 @@ def encode(source: Path, folder: Path) -> Processed:
         picture.finish()
         if sound:
             sound.finish()
-    return describe(checked.kind, path, folder)
+
+
+def _encode_animation(source: Path, format: str, output: OutputContainer) -> None:
+    animations.check(source, format)
+    frames = animations.decode(source, format)
+    if (first := next(frames, None)) is None:
+        raise Refused(DAMAGED)
+    picture = _VideoTrack(output, first)
+    picture.add(first)
+    for frame in frames:
+        picture.add(frame)
+    picture.finish()
 
 
 class _VideoTrack:
+    """The first frame decides the size. A frame of another shape gets black bars."""
+
     def __init__(
-        self, output: OutputContainer, source: av.VideoStream, first: av.VideoFrame, start: float
+        self,
+        output: OutputContainer,
+        first: av.VideoFrame,
+        start: float = 0.0,
+        rate: Fraction | None = None,
+        pixel_shape: Fraction | None = None,
     ) -> None:
-        self._output, self._start = output, start
+        self._output, self._start, self._pixel_shape = output, start, pixel_shape or 1
         self._frames, self._last_pts, self._last_duration = 0, -1, 0
+        self._held: av.VideoFrame | None = None  # the last one of the current sixtieth of a second
+        self._first_shape, self._turns = (first.width, first.height), _turns(first)
+        self._size = _even(images.fitted(self._shown_size(first), limits.VIDEO_SIDE))
+        self._graphs: dict[object, Graph] = {}  # only that for the shape of the last frame
 
-        shown_width = round(first.width * (source.sample_aspect_ratio or 1))
-        size = images.fitted((shown_width, first.height), limits.VIDEO_SIDE)
-        width, height = (max(2, side - side % 2) for side in size)  # H.264 needs even sides
-        turns = _turns(first)
-        self._graph = _new_graph()
-        _link(
-            self._graph,
-            self._graph.add_buffer(None, first.width, first.height, first.format, None, _TIME_BASE),
-            [*_scaling(first, width, height), *turns, "setsar=1", "sidedata=delete"],
-            "buffersink",
-        )
-
-        self._stream = output.add_stream("libx264", source.average_rate or 30, _X264_OPTIONS)
+        rate = min(rate or Fraction(30), Fraction(limits.VIDEO_FRAME_RATE))
+        self._stream = output.add_stream("libx264", rate, _X264_OPTIONS)
         codec = self._stream.codec_context
-        codec.width, codec.height = (height, width) if "transpose" in turns else (width, height)
-        codec.pix_fmt, codec.time_base = "yuv420p", _TIME_BASE
+        codec.width, codec.height = self._size[::-1] if "transpose" in self._turns else self._size
+        codec.pix_fmt, codec.time_base = "yuv420p", TIME_BASE
         codec.colorspace, codec.color_range = Colorspace.ITU709, ColorRange.MPEG
         codec.color_primaries, codec.color_trc = ColorPrimaries.BT709, ColorTrc.BT709
         codec.thread_type, codec.thread_count = "FRAME", limits.DECODER_THREADS
 
     def add(self, frame: av.VideoFrame) -> None:
+        """Keeps the last frame of each sixtieth of a second: a screen may rest on it for long."""
         seconds = (frame.time or 0) - self._start
         self._frames += 1
         check_length(self._frames, seconds)
         check_size(frame.width, frame.height)
 
         # Frames keep their times, which must rise.
-        self._last_duration = round(frame.duration * (frame.time_base or 0) / _TIME_BASE)
-        self._last_pts = max(round(seconds / _TIME_BASE), self._last_pts + 1)
-        frame.pts, frame.time_base = self._last_pts, _TIME_BASE
-        frame.pict_type = PictureType.NONE  # the encoder chooses its key frames
-        for filtered in _filter(self._graph, frame):
-            self._write(filtered)
+        pts = max(round(seconds / TIME_BASE), self._last_pts + 1)
+        end = pts + round(frame.duration * (frame.time_base or 0) / TIME_BASE)
+        if self._held is None or _tick_of(pts) > _tick_of(self._last_pts):
+            self._flush()
+            self._last_pts = pts
+        self._held, self._last_duration = frame, end - self._last_pts
 
     def finish(self) -> None:
+        self._flush()
         self._write(None)
+
+    def _flush(self) -> None:
+        if frame := self._held:
+            frame.pts, frame.time_base = self._last_pts, TIME_BASE
+            frame.pict_type = PictureType.NONE  # the encoder chooses its key frames
+            for filtered in filtering.run(self._graph_for(frame), frame):
+                self._write(filtered)
+
+    def _graph_for(self, frame: av.VideoFrame) -> Graph:
+        shape = (frame.width, frame.height, frame.format.name)
+        if shape not in self._graphs:
+            width, height = self._size
+            size = self._size
+            if shape[:2] != self._first_shape:
+                shown = self._shown_size(frame)
+                scale = min(width / shown[0], height / shown[1])
+                size = _even((round(shown[0] * scale), round(shown[1] * scale)))
+            bars = [f"pad={width}:{height}:-1:-1"] if size != self._size else []
+            filters = [*_scaling(frame, *size), *bars, *self._turns, "setsar=1", "sidedata=delete"]
+            self._graphs = {shape: filtering.for_video(frame, filters)}
+        return self._graphs[shape]
+
+    def _shown_size(self, frame: av.VideoFrame) -> images.Size:
+        return max(round(frame.width * self._pixel_shape), 1), frame.height
 
     def _write(self, frame: av.VideoFrame | None) -> None:
         for packet in self._stream.encode(frame):
@@ -110,23 +153,32 @@ class _VideoTrack:
 class _AudioTrack:
     def __init__(self, output: OutputContainer, source: av.AudioStream, start: float) -> None:
         self._output = output
-        self._graph = _new_graph()
         filters = [
             f"asetpts=PTS-({start})/TB",
             f"aresample={_SAMPLE_RATE}:async=1:first_pts=0",  # fills gaps, to stay in sync
             "aformat=sample_fmts=fltp:channel_layouts=stereo",
         ]
-        _link(self._graph, self._graph.add_abuffer(template=source), filters, "abuffersink")
+        self._graph = filtering.for_audio(source, filters)
         self._stream = output.add_stream("aac", _SAMPLE_RATE, layout="stereo", bit_rate=128_000)
 
     def add(self, frame: av.AudioFrame | None) -> None:
-        for filtered in _filter(self._graph, frame):
+        for filtered in filtering.run(self._graph, frame):
             check_length(0, filtered.time or 0)
             self._output.mux(self._stream.encode(filtered))
 
     def finish(self) -> None:
         self.add(None)
         self._output.mux(self._stream.encode(None))
+
+
+def _even(size: images.Size) -> images.Size:
+    """H.264 needs even sides."""
+    return max(2, size[0] - size[0] % 2), max(2, size[1] - size[1] % 2)
+
+
+def _tick_of(pts: int) -> int:
+    """The margin keeps all frames of a video at this rate whose times are rounded."""
+    return int(pts * TIME_BASE * limits.VIDEO_FRAME_RATE + Fraction(1, 4))
 
 
 def _scaling(frame: av.VideoFrame, width: int, height: int) -> list[str]:
@@ -141,7 +193,11 @@ def _scaling(frame: av.VideoFrame, width: int, height: int) -> list[str]:
         return [scale, f"scale={colours}:{mapping}", "format=yuv420p"]
     if frame.colorspace == _UNSPECIFIED and min(frame.width, frame.height) >= 720:
         colours += ":in_color_matrix=bt709"  # players assume this for HD; FFmpeg does not
-    return [f"{scale}:{colours}", "format=yuv420p"]
+    filters = [f"{scale}:{colours}", "format=yuv420p"]
+    if frame.color_primaries in _WIDE_PRIMARIES:
+        # Browsers show the curves of ordinary video as that of sRGB.
+        filters.append("colorspace=itrc=srgb:all=bt709:trc=srgb:range=tv")
+    return filters
 
 
 def _turns(frame: av.VideoFrame) -> list[str]:
@@ -152,26 +208,6 @@ def _turns(frame: av.VideoFrame) -> list[str]:
     a, b, _, c, d = struct.unpack_from("5i", bytes(matrix))
     needed = {"transpose": abs(b) > abs(a), "hflip": a + c < 0, "vflip": b + d < 0}
     return [name for name, is_needed in needed.items() if is_needed]
-
-
-def _new_graph() -> Graph:
-    graph = Graph()
-    graph.threads = limits.DECODER_THREADS
-    return graph
-
-
-def _link(graph: Graph, source: FilterContext, filters: list[str], sink: str) -> None:
-    nodes = [graph.add(*text.split("=", 1)) for text in filters]
-    graph.link_nodes(source, *nodes, graph.add(sink)).configure()
-
-
-def _filter(graph: Graph, frame: av.VideoFrame | av.AudioFrame | None) -> Iterator[Any]:
-    graph.push(frame)
-    while True:
-        try:
-            yield graph.pull()
-        except (BlockingIOError, EOFError):
-            return
 
 
 def describe(kind: str, path: Path, folder: Path) -> Processed:

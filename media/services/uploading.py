@@ -102,7 +102,7 @@ def _process(
     except processing.Refused as error:
         raise Invalid.of_field("file", str(error)) from None
     except processing.Busy as error:
-        raise TooMany(str(error)) from None
+        raise Unavailable(str(error)) from error
 
 
 def _create(

@@ -109,6 +109,7 @@ def video(
     orientation=1,
     format="mp4",
     hdr_curve="",
+    sound_codec="",
     **options,
 ):
     """`options` are for FFmpeg's muxer."""
@@ -124,7 +125,7 @@ def video(
         if orientation != 1:
             stream.set_display_rotation(-_STORED[orientation], hflip=orientation in _MIRRORED)
         if sound:
-            audio = output.add_stream(codecs[1], 48_000, layout="mono")
+            audio = output.add_stream(sound_codec or codecs[1], 48_000, layout="mono")
             output.mux(audio.encode(_tone(frames / rate)) + audio.encode(None))
         frame = av.VideoFrame.from_image(image).reformat(format="yuv420p")
         for number in range(frames):

@@ -14,7 +14,7 @@ from PIL import Image
 
 from common import media_limits as limits
 from media import processing
-from media.processing import Busy, Pending, Refused
+from media.processing import Busy, Pending, Refused, pool
 from tests.support import media_samples as samples
 from tests.support.media_samples import COLOURS, card, encoded, half, photo, video
 from tests.support.programs import need_proc
@@ -68,9 +68,9 @@ BAD = {
     "1000 megapixels": (partial(samples.claiming_pixels, 100_000), "64 megapixels"),
     "21 MB": (lambda: photo() + bytes(21 * limits.MEGABYTE), "20 MB"),
     "ten thousand frames": (samples.gif_of_frames, "7,500 frames"),
-    "four hours": (samples.four_hours, "120 seconds"),
-    "four hours, unstated": (partial(samples.four_hours, format="webm", live="1"), "120 seconds"),
-    "5K": (partial(video, (5120, 2160), frames=1, sound=False), "9 megapixels"),
+    "four hours": (samples.four_hours, "140 seconds"),
+    "four hours, unstated": (partial(samples.four_hours, format="webm", live="1"), "140 seconds"),
+    "7K": (partial(video, (7000, 3008), frames=1, sound=False), "20 megapixels"),
 }
 
 
@@ -130,10 +130,10 @@ def test_erased_pixels_stay_transparent_and_lose_their_colours(process):
         assert image.getpixel((0, 0)) == pytest.approx((0, 0, 0, 0), abs=8)
 
 
-def test_a_long_screenshot_is_scaled_down(process):
+def test_a_long_screenshot_keeps_its_width(process):
     result = process(samples.screenshot())
 
-    assert (result.width, result.height) == (205, 4096)
+    assert (result.width, result.height) == (600, 12_000)
     with Image.open(result.preview) as preview:
         assert preview.size == (32, 640)
 
@@ -214,18 +214,30 @@ def test_refusals_take_little_time_and_memory(process, new_decoders):
     assert decoder.rlimit(psutil.RLIMIT_DATA)[1] == limits.DECODER_BYTES
 
 
-def test_a_decoder_that_hangs_is_killed_and_replaced(process, new_decoders, monkeypatch):
+def test_a_decoder_that_gets_no_cpu_is_replaced_and_the_file_not_blamed(
+    process, new_decoders, monkeypatch
+):
     process(photo())
     (decoder,) = decoders()
     decoder.suspend()
 
     with monkeypatch.context() as patch:
         patch.setattr(limits, "DECODER_IMAGE_SECONDS", 0.1)
-        with pytest.raises(Refused, match="takes more than"):
+        with pytest.raises(Busy, match="too busy"):
             process(photo())
 
     assert not decoder.is_running()
     assert process(photo()).kind == "image"
+
+
+def test_a_file_that_uses_up_its_time_is_refused(process, new_decoders, monkeypatch):
+    slow = encoded(Image.new("RGB", (7000, 7000)), "JPEG")
+    process(photo())
+    monkeypatch.setattr(limits, "DECODER_IMAGE_SECONDS", 0.2)
+    monkeypatch.setattr(pool, "OWN_SHARE", 0.01)  # other tests share the cores
+
+    with pytest.raises(Refused, match="takes more than"):
+        process(slow)
 
 
 def test_a_decoder_that_died_while_idle_costs_no_upload(process, new_decoders):

@@ -1,0 +1,76 @@
+"""Checks and decodes animated GIF, WebP, PNG and AVIF files. They last as long as in a browser."""
+
+from collections.abc import Iterator
+from fractions import Fraction
+from itertools import islice
+from pathlib import Path
+
+import av
+from PIL import Image, ImageSequence
+
+from common import media_limits as limits
+
+from . import endings
+from .colours import in_srgb
+from .opening import in_plain_mode, open_image
+from .results import DAMAGED, Refused
+from .video_checks import check_length, check_size, opened
+
+_MILLISECOND = Fraction(1, 1000)
+# Browsers show a frame of this many milliseconds or fewer for a tenth of a second.
+_TOO_SHORT = 10
+
+
+def check(source: Path, format: str) -> None:
+    """Only a GIF's length is known before it is decoded."""
+    image = open_image(source, format).image
+    check_size(*image.size)
+    if format == "gif":
+        stated = endings.read_gif_frames(source)
+        _check_length(len(stated), sum(map(_shown, stated)))
+    else:
+        _check_length(getattr(image, "n_frames", 1), 0)
+    image.load()
+
+
+def decode(source: Path, format: str) -> Iterator[av.VideoFrame]:
+    """Transparent pixels become white."""
+    start = 0
+    frames = _decode_gif(source) if format == "gif" else _decode_with_pillow(source, format)
+    for number, (frame, milliseconds) in enumerate(frames, 1):
+        frame.pts, frame.duration, frame.time_base = start, _shown(milliseconds), _MILLISECOND
+        start += frame.duration
+        _check_length(number, start)
+        yield frame
+
+
+def _check_length(frames: int, milliseconds: int) -> None:
+    check_length(frames, milliseconds / 1000, most_frames=limits.MAX_FRAMES)
+
+
+def _shown(milliseconds: int) -> int:
+    return 100 if milliseconds <= _TOO_SHORT else milliseconds
+
+
+def _decode_gif(source: Path) -> Iterator[tuple[av.VideoFrame, int]]:
+    """FFmpeg is several times as fast as Pillow. It is not asked for a frame in the padding."""
+    with opened(source) as (container, video, _):
+        frames = container.decode(video)
+        for milliseconds in endings.read_gif_frames(source):
+            if (frame := next(frames, None)) is None:
+                raise Refused(DAMAGED)
+            yield frame, milliseconds
+
+
+def _decode_with_pillow(source: Path, format: str) -> Iterator[tuple[av.VideoFrame, int]]:
+    animation, colours, turn = open_image(source, format)
+    has_cover = bool(animation.info.get("default_image"))  # for programs that show no animations
+    for step in islice(ImageSequence.Iterator(animation), int(has_cover), None):
+        step.load()
+        image = in_srgb(in_plain_mode(step), colours)
+        if image.mode == "RGBA":
+            image = Image.alpha_composite(Image.new("RGBA", image.size, "white"), image)
+        if turn is not None:
+            image = image.transpose(turn)
+        frame = av.VideoFrame.from_image(image)  # type: ignore[no-untyped-call]
+        yield frame, round(step.info.get("duration", 0))

@@ -1,0 +1,41 @@
+"""Mends AVIF files whose alpha channel states no size, as libavif wrote them until 2020.
+
+Browsers show them. Pillow's decoder is strict, and has no option to accept them.
+"""
+
+import struct
+
+from .results import DAMAGED, Refused
+
+_INDEX = 0x7F  # the highest bit marks an essential property
+
+
+def with_all_sizes(content: bytes) -> bytes:
+    """Gives the first size (`ispe`) to each item that has none, in place of its depth (`pixi`).
+
+    The decoder finds the depth in the stream, too. No box grows, so all offsets stay right.
+    """
+    names = _list_properties(content)
+    start = content.index(b"ipma") + 4
+    if b"ispe" not in names or content[start : start + 4] != bytes(4):
+        raise Refused(DAMAGED)
+    mended = bytearray(content)
+    position = start + 8
+    for _ in range(min(int.from_bytes(content[start + 4 : position]), 100)):
+        first = position + 3
+        position = first + content[position + 2]
+        places = {names[(content[at] & _INDEX) - 1]: at for at in range(first, position)}
+        if b"ispe" not in places and b"pixi" in places:
+            mended[places[b"pixi"]] = names.index(b"ispe") + 1
+    return bytes(mended)
+
+
+def _list_properties(content: bytes) -> list[bytes]:
+    position = content.index(b"ipco") + 4
+    end = position - 8 + int.from_bytes(content[position - 8 : position - 4])
+    names: list[bytes] = []
+    while position < end and len(names) < _INDEX:
+        length, name = struct.unpack_from(">I4s", content, position)
+        names.append(name)
+        position += length
+    return names

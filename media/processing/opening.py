@@ -1,0 +1,161 @@
+"""Opens an image with Pillow, and reads what the file says about its colours and orientation."""
+
+import io
+import math
+import re
+import struct
+import warnings
+from pathlib import Path
+from typing import NamedTuple
+
+from PIL import ExifTags, Image, ImageFile, ImageMath, PngImagePlugin, UnidentifiedImageError
+
+from common import media_limits as limits
+
+from . import avifs, endings, pngs
+from .colours import Colours
+from .results import Refused
+
+_TOO_MANY_PIXELS = f"is too large: a picture may have {limits.MAX_MEGAPIXELS} megapixels at most"
+# Pillow does not read this box of an AVIF. The first one belongs to the main image.
+_NCLX = re.compile(rb"colrnclx\0(.)\0(.)", re.DOTALL)
+_AVIF_HEADER_BYTES = 65_536
+
+# By EXIF orientation.
+_TO_UPRIGHT = {
+    2: Image.Transpose.FLIP_LEFT_RIGHT,
+    3: Image.Transpose.ROTATE_180,
+    4: Image.Transpose.FLIP_TOP_BOTTOM,
+    5: Image.Transpose.TRANSPOSE,
+    6: Image.Transpose.ROTATE_270,
+    7: Image.Transpose.TRANSVERSE,
+    8: Image.Transpose.ROTATE_90,
+}
+
+PngImagePlugin.MAX_TEXT_CHUNK = 16 * limits.MEGABYTE  # also limits an ICC profile
+
+
+class Opened(NamedTuple):
+    image: Image.Image  # not decoded yet
+    colours: Colours
+    turn: Image.Transpose | None  # makes it upright
+
+
+def open_image(source: Path, format: str) -> Opened:
+    if format == "png":
+        return _open_png(source)
+    if format == "avif":
+        return _open_avif(source)
+    if format == "heif":
+        _register_heif()
+    image = _open_jpeg(source) if format == "jpeg" else _open(source, format)
+    nclx = image.info.get("nclx_profile", {})
+    code_points = (nclx.get("color_primaries", 0), nclx.get("transfer_characteristics", 0))
+    return _describe(image, *code_points)
+
+
+def in_plain_mode(image: Image.Image) -> Image.Image:
+    """8 bits a channel, no palette, and an alpha channel only if a pixel uses it."""
+    if image.mode.startswith("I"):
+        image = _from_16_bit_grey(image)
+    if image.has_transparency_data:
+        image = image if image.mode == "RGBA" else image.convert("RGBA")
+        if image.getchannel("A").getextrema() != (255, 255):
+            return image
+    return image if image.mode in ("RGB", "L", "CMYK") else image.convert("RGB")
+
+
+def _open(source: Path | bytes, format: str) -> ImageFile.ImageFile:
+    """Reads the header alone."""
+    file = source if isinstance(source, Path) else io.BytesIO(source)
+    try:
+        with warnings.catch_warnings(action="error", category=Image.DecompressionBombWarning):
+            image = Image.open(file, formats=[format])
+    except (Image.DecompressionBombError, Image.DecompressionBombWarning):
+        raise Refused(_TOO_MANY_PIXELS) from None
+    if math.prod(image.size) // 1_000_000 > limits.MAX_MEGAPIXELS:
+        image.close()
+        raise Refused(_TOO_MANY_PIXELS)
+    return image
+
+
+def _describe(image: Image.Image, primaries: int = 0, curve: int = 0) -> Opened:
+    profile = image.info.get("icc_profile")
+    colours = Colours(profile) if profile else Colours(primaries=primaries, curve=curve)
+    return Opened(image, colours, _find_turn(image))
+
+
+def _find_turn(image: Image.Image) -> Image.Transpose | None:
+    """As in browsers, an orientation in XMP does not count, and broken metadata does no harm."""
+    exif = Image.Exif()
+    try:
+        exif.load(image.info.get("exif") or b"")
+        return _TO_UPRIGHT.get(exif.get(ExifTags.Base.Orientation, 1))
+    except (SyntaxError, ValueError, struct.error):
+        return None
+
+
+def _open_jpeg(source: Path) -> Image.Image:
+    content = source.read_bytes()
+    header = _open(content, "jpeg")
+    assert header.fp
+    completed = endings.complete_jpeg(
+        content,
+        pixels_at=header.fp.tell(),
+        components=len(header.getbands()),
+        is_progressive="progressive" in header.info,
+    )
+    return header if completed is content else _open(completed, "jpeg")
+
+
+def _open_png(source: Path) -> Opened:
+    png = pngs.clean(source.read_bytes())
+    image = _open(png.content, "png")
+    info, bits = image.info, png.content[24]
+    # Pillow scales the pixels to 8 bits, but not the transparent colour.
+    if "transparency" in info and image.mode == "L" and bits < 8:
+        info["transparency"] *= 255 // (2**bits - 1)
+    elif "transparency" in info and image.mode == "RGB" and bits == 16:
+        info["transparency"] = tuple(value >> 8 for value in info["transparency"])
+    if png.exif:
+        info["exif"] = png.exif  # Pillow finds it only before the pixels
+    opened = _describe(image)
+    if len(png.code_points) == 4:
+        return opened._replace(colours=Colours(None, *png.code_points[:2]))
+    if opened.colours.profile or "srgb" in info:
+        return opened
+    return opened._replace(colours=Colours(gamma=info.get("gamma", 0.0)))
+
+
+def _from_16_bit_grey(image: Image.Image) -> Image.Image:
+    """`convert` alone would clip it to white."""
+    grey = image.point(lambda value: value / 257).convert("L")
+    if (transparent := grey.info.pop("transparency", None)) is not None:
+        alpha = ImageMath.lambda_eval(
+            lambda given: (given["grey"] != transparent) * 255, grey=image.convert("I")
+        )
+        grey.putalpha(alpha.convert("L"))
+    return grey
+
+
+def _open_avif(source: Path) -> Opened:
+    from PIL import AvifImagePlugin
+
+    if not AvifImagePlugin.SUPPORTED:
+        raise Refused("is an AVIF picture, which this site cannot read; send it as JPEG")
+    AvifImagePlugin.DEFAULT_MAX_THREADS = limits.DECODER_THREADS
+    content = source.read_bytes()
+    nclx = _NCLX.search(content, 0, _AVIF_HEADER_BYTES)
+    try:
+        image = _open(content, "avif")
+    except UnidentifiedImageError:
+        image = _open(avifs.with_all_sizes(content), "avif")
+    return _describe(image, *(nclx[1] + nclx[2] if nclx else ()))
+
+
+def _register_heif() -> None:
+    try:
+        from pillow_heif.as_plugin import register_heif_opener
+    except ImportError:
+        raise Refused("is a HEIC picture, which this site cannot read; send it as JPEG") from None
+    register_heif_opener(thumbnails=False, depth_images=False, aux_images=False)

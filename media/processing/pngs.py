@@ -1,0 +1,56 @@
+"""Reads a PNG as browsers do: its pixels must be whole, and its other chunks need not be."""
+
+import struct
+import zlib
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from .results import DAMAGED, Refused
+
+SIGNATURE = b"\x89PNG\r\n\x1a\n"
+HEADER_END = 33  # of the chunk IHDR
+
+_PIXELS = (b"IHDR", b"PLTE", b"IDAT", b"fcTL", b"fdAT")
+_APPEARANCE = (b"acTL", b"tRNS", b"cICP", b"iCCP", b"sRGB", b"gAMA", b"eXIf")
+_MAX_CHUNKS = 200_000  # 20 MB in chunks of 100 bytes
+
+
+class Png(NamedTuple):
+    content: bytes  # a valid file, without texts and other metadata
+    code_points: bytes  # the chunk cICP, which Pillow does not read
+    exif: bytes
+
+
+def clean(content: bytes) -> Png:
+    chunks = [memoryview(SIGNATURE)]
+    facts, frames = {}, 0
+    for name, chunk in _read_chunks(memoryview(content)):
+        chunks.append(chunk)
+        frames += name == b"fcTL"
+        if name in _APPEARANCE:
+            facts[name] = bytes(chunk[8:-4])
+    if frames < int.from_bytes(facts.get(b"acTL", b"")[:4]):
+        raise Refused(DAMAGED)
+    cleaned = b"".join([*chunks, pack(b"IEND", b"")])
+    return Png(cleaned, facts.get(b"cICP", b""), facts.get(b"eXIf", b""))
+
+
+def pack(name: bytes, data: bytes) -> bytes:
+    return struct.pack(">I", len(data)) + name + data + struct.pack(">I", zlib.crc32(name + data))
+
+
+def _read_chunks(content: memoryview) -> Iterator[tuple[bytes, memoryview]]:
+    """Yields each chunk that matters, with its length and its checksum."""
+    start = len(SIGNATURE)
+    for _ in range(_MAX_CHUNKS):
+        name = bytes(content[start + 4 : start + 8])
+        if name == b"IEND" or len(name) < 4:
+            return
+        end = start + 12 + int.from_bytes(content[start : start + 4])
+        chunk, start = content[start:end], end
+        if name in _PIXELS + _APPEARANCE:
+            if end <= len(content) and zlib.crc32(chunk[4:-4]) == int.from_bytes(chunk[-4:]):
+                yield name, chunk
+            elif name in _PIXELS:
+                raise Refused(DAMAGED)
+    raise Refused(DAMAGED)
