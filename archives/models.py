@@ -40,6 +40,10 @@ class Job(models.Model):
     # Of an import: one of `archives.reading.KINDS`, and the widest visibility of its tweets.
     content = models.CharField(max_length=16, default="")
     visibility = models.CharField(max_length=16, default="")
+    # It leaves out the tweets that the user has deleted since exporting them. Null means no.
+    skips_deleted = models.BooleanField(null=True)
+    # `archives.reading.VERSION` of the worker that counted the records.
+    reader_version = models.SmallIntegerField(null=True)
 
     # Numbers of records. An import resumes after `done`.
     total = models.IntegerField(null=True)

@@ -69,6 +69,7 @@ def send_export(request: HttpRequest) -> HttpResponseBase:
     response=shapes.JobAnswer,
     is_unfinished=_is_unfinished,
     extra_seconds=_MOVE_SECONDS,
+    essential="deleted_tweets",
     errors=[409],
     request_example={"file": "(the bytes of following_accounts.csv)"},
     response_example=_example(**_IMPORT),
@@ -81,10 +82,12 @@ def start_import(
     kind: reading.Kind | None = None,
     visibility: str | None = None,
     idempotency_key: str | None = None,
+    deleted_tweets: str = "restore",
 ) -> Json:
     """Import a file.
 
-    Starts a job that adds follows, blocks, mutes, bookmarks or tweets. Any other file is a 422.
+    Starts a job that adds follows, blocks, mutes, bookmarks, lists or tweets. Any other file is a
+    422.
     """
     job = starting.start_import(
         file,
@@ -93,6 +96,7 @@ def start_import(
         kind=kind,
         visibility=visibility,
         key=idempotency_key,
+        skips_deleted=deleted_tweets == "skip",
     )
     return {"job": show_job(job)}
 

@@ -26,7 +26,7 @@ class ImportBody(StrictSerializer):
     file = FileField(
         max_bytes=MAX_ARCHIVE_BYTES,
         is_archive=True,
-        help_text="a CSV file of Mastodon, our archive, or X's or its tweets.js",
+        help_text="an archive of X, of Mastodon or of this software, or a list as CSV",
     )
     file_name = TextField(
         required=False, allow_blank=True, max_length=255, help_text="by default that of the upload"
@@ -38,6 +38,11 @@ class ImportBody(StrictSerializer):
         get_args(Visibility),
         required=False,
         help_text="the widest that imported tweets get; X's archives need it",
+    )
+    deleted_tweets = OptionField(
+        ["restore", "skip"],
+        required=False,
+        help_text="for tweets of your own export that you have deleted since; by default restore",
     )
 
 

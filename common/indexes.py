@@ -51,6 +51,21 @@ class RemoveIndexIfExists(RemoveIndex):
             super().database_forwards(app_label, schema_editor, from_state, to_state)
 
 
+class RemoveIndexOnline(RemoveIndexIfExists):
+    def database_forwards(
+        self,
+        app_label: str,
+        schema_editor: BaseDatabaseSchemaEditor,
+        from_state: ProjectState,
+        to_state: ProjectState,
+    ) -> None:
+        if schema_editor.connection.vendor == "postgresql":
+            name = schema_editor.quote_name(self.name)
+            schema_editor.execute(f"DROP INDEX CONCURRENTLY IF EXISTS {name}")
+        else:
+            super().database_forwards(app_label, schema_editor, from_state, to_state)
+
+
 def _names(connection: BaseDatabaseWrapper, table: str) -> set[str]:
     """Of the table's indexes and constraints."""
     with connection.cursor() as cursor:

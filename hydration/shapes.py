@@ -246,6 +246,7 @@ class PollSerializer(ShapeSerializer):  # describes `hydration.polls.show_poll`
     choices = serializers.ListField(child=serializers.IntegerField(), help_text="your vote")
 
 
+_ELSEWHERE = "only in an imported reply to a tweet of another site: its {}, or empty if unknown"
 # The fields that are the same for every viewer, and do not depend on the author's account.
 FACTS = (
     Field("id", ID, "923456789012345678"),
@@ -260,6 +261,8 @@ FACTS = (
     Field("visibility", Kind(None, partial(serializers.ChoiceField, get_args(Visibility))), PUBLIC),
     Field("entities", ENTITIES_KIND, example(ENTITIES)),
     Field("parent_user_id", ID, None, "the parent's author", is_nullable=True),
+    Field("parent_url", TEXT_OR_EMPTY, None, _ELSEWHERE.format("URL"), is_nullable=True),
+    Field("parent_name", TEXT_OR_EMPTY, None, _ELSEWHERE.format("author"), is_nullable=True),
     Field("quote_of", ID, None, "the quoted tweet", is_nullable=True),
     Field("num_quotes", COUNT, 0),
     Field("imported", FLAG, False, "from an archive, with the date that the archive gave"),

@@ -6,7 +6,7 @@ from common import uploads
 from common.errors import Invalid
 from common.ids import parse_id, require_id
 from common.media_limits import MAX_ALT_LENGTH
-from grpc_services.clients.imports import UPLOAD, Upload
+from grpc_services.clients.imports import FILE, UPLOAD, Upload
 from grpc_services.clients.media import dump
 from grpc_services.generated import media_service_pb2 as pb
 from grpc_services.generated.media_service_pb2_grpc import MediaServicer as Base
@@ -16,7 +16,7 @@ from grpc_services.requests import check_size, read_ids, read_option
 from media import selectors
 from media.models import State
 from media.selectors import OWN_DATA
-from media.services import claims, uploading
+from media.services import claims, importing
 
 
 class MediaServicer(Base):
@@ -35,14 +35,10 @@ class MediaServicer(Base):
         if not uploads.KEY.fullmatch(request.upload_key):
             raise Invalid("upload_key: must be the key of an upload")
         check_size("alt", request.alt, MAX_ALT_LENGTH)
-        media = uploading.upload(
-            request.upload_key,
-            user_id=require_id(request.owner_id, "user"),
-            alt=request.alt,
-            key=request.idempotency_key,
-        )
-        if media.state not in (State.PROCESSING, State.READY):
-            raise Invalid(media.error or "it was removed")
+        if not (abs(request.focus_x) <= 1 and abs(request.focus_y) <= 1):
+            raise Invalid("focus: must be between -1 and 1")
+        user_id = require_id(request.owner_id, "user")
+        media = importing.import_upload(FILE.from_proto(request), user_id=user_id)
         is_ready = media.state == State.READY
         return UPLOAD.to_proto(Upload(media.id, is_image=media.kind == "image", is_ready=is_ready))
 

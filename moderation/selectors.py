@@ -8,7 +8,11 @@ from django.db.models import Count, F, Q, QuerySet
 
 from common.http.pagination import Page, cut
 from common.ids import MAX_ID
-from moderation.models import Action, Kind, ReportedMedia, Snapshot
+from grpc_services.clients.own_data import Row
+from grpc_services.own_data import Source, each
+from hydration.shapes import show
+from moderation.models import Action, Kind, Report, ReportedMedia, Snapshot
+from moderation.serializers import ACTION, REPORT
 
 # The tweets that one action concerns.
 MAX_TWEETS = 1000
@@ -50,3 +54,22 @@ def list_evidence(user_id: int, *, limit: int) -> list[Evidence]:
 def find_reported_media(media_ids: Collection[int]) -> set[int]:
     rows = ReportedMedia.objects.filter(media_id__in=media_ids)
     return set(rows.values_list("media_id", flat=True).distinct())
+
+
+def _show_report(report: Report) -> Row:
+    """Without its outcome and its copies of texts, which are for moderators."""
+    tweet_ids = [snapshot.tweet_id for snapshot in report.snapshots.all()]
+    return show(REPORT, report) | {
+        "user_id": str(report.case_id),
+        "tweet_ids": [str(id) for id in tweet_ids if id],
+    }
+
+
+OWN_DATA = {
+    "reports": Source(
+        lambda id: Report.objects.filter(reporter_id=id).prefetch_related("snapshots"),
+        each(_show_report),
+        page_size=20,
+    ),
+    "moderation": Source(told_to, each(lambda action: show(ACTION, action)), page_size=50),
+}

@@ -4,6 +4,8 @@ import grpc
 
 from grpc_services.generated import moderation_service_pb2 as pb
 from grpc_services.generated.moderation_service_pb2_grpc import ModerationServicer as Base
+from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
+from grpc_services.own_data import answer_own_data
 from grpc_services.requests import read_ids
 from moderation import selectors
 
@@ -14,3 +16,6 @@ class ModerationServicer(Base):
     ) -> pb.FindReportedMediaRes:
         found = selectors.find_reported_media(read_ids("media_ids", request.media_ids))
         return pb.FindReportedMediaRes(media_ids=map(str, found))
+
+    def GetOwnData(self, request: OwnDataReq, context: grpc.ServicerContext) -> OwnDataRes:
+        return answer_own_data(request, selectors.OWN_DATA)

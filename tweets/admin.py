@@ -22,6 +22,7 @@ from grpc_services.clients import accounts, media, polls
 from grpc_services.clients.tweets import MENTIONED
 from tweets import permissions, services
 from tweets.models import Like, Tweet, TweetQuerySet
+from tweets.models.tweets import TABS
 from tweets.selectors.listings import select_replies
 
 
@@ -36,7 +37,7 @@ class KindFilter(admin.SimpleListFilter):
 
     def queryset(self, request: HttpRequest, queryset: QuerySet[Tweet]) -> QuerySet[Tweet]:
         if self.value() in ("own", "reply"):
-            return queryset.filter(parent_id__isnull=self.value() == "own")
+            return queryset.filter(TABS["tweets" if self.value() == "own" else "replies"])
         return queryset
 
 
@@ -101,6 +102,7 @@ class TweetAdmin(LargeTableAdmin):
         "pictures",
         "poll_options",
         "parent_id",
+        "parent_url",
         "num_likes",
         "num_replies",
         "num_reposts",

@@ -4,16 +4,21 @@ import re
 from typing import get_args
 
 import grpc
+from rest_framework.exceptions import ValidationError
 
 from common.errors import Malformed, NotFound
+from common.http.exceptions import to_service_error
+from common.http.serializers import validate
 from common.ids import require_id
 from common.times import from_ms
 from grpc_services.attributes import Attributes, attributes_of
-from grpc_services.clients.imports import MAX_LINES, ImportedTweet
+from grpc_services.clients.imports import KNOWN, MAX_LINES, ImportedTweet
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.mapping import Mapper
 from grpc_services.requests import check_size, read_ids, read_option
 from grpc_services.words import Visibility
+from tweets.selectors import origins
+from tweets.serializers import BookmarkBody
 from tweets.services import importing, marks
 
 _KEY = re.compile(r"[a-z0-9:+]{0,40}")
@@ -35,11 +40,14 @@ class ImportServicer:
         self, request: pb.FindImportedReq, context: grpc.ServicerContext
     ) -> pb.FindImportedRes:
         check_size("keys", request.keys)
-        known = importing.find_known(
+        known = origins.find_known(
             [*map(_read_key, request.keys)], user_id=require_id(request.user_id, "user")
         )
+        existing = origins.describe_known(known)
         return pb.FindImportedRes(
-            keys=list(known), without_pictures=importing.find_without_pictures(known)
+            keys=list(known),
+            without_pictures=[tweet.key for tweet in existing if not tweet.media_ids],
+            tweets=map(KNOWN.to_proto, existing),
         )
 
     def ImportBookmarks(
@@ -47,12 +55,19 @@ class ImportServicer:
     ) -> pb.ImportBookmarksRes:
         check_size("tweet_ids", request.tweet_ids, MAX_LINES)
         user_id = require_id(request.user_id, "user")
-        return pb.ImportBookmarksRes(refusals=[_bookmark(id, user_id) for id in request.tweet_ids])
+        folders = request.folders or [""] * len(request.tweet_ids)
+        if len(folders) != len(request.tweet_ids):
+            raise Malformed("folders: must be as many as tweet_ids")
+        bookmarks = zip(request.tweet_ids, folders, strict=True)
+        return pb.ImportBookmarksRes(refusals=[_bookmark(*one, user_id) for one in bookmarks])
 
 
-def _bookmark(tweet_id: str, user_id: int) -> str:
+def _bookmark(tweet_id: str, folder: str, user_id: int) -> str:
     try:
-        marks.bookmark(tweet_id=require_id(tweet_id, "tweet"), user_id=user_id)
+        folder = validate(BookmarkBody, {"folder": folder})["folder"]
+        marks.bookmark_imported(require_id(tweet_id, "tweet"), folder, user_id=user_id)
+    except ValidationError as error:
+        return str(to_service_error(error))
     except NotFound as error:
         return error.message
     return ""
@@ -75,5 +90,10 @@ def _read_tweet(tweet: pb.OldTweetStruct) -> ImportedTweet:
         parent_key=_read_key(tweet.parent_key),
         quote_key=_read_key(tweet.quote_key),
         media_ids=read_ids("media_ids", tweet.media_ids),
+        alias=_read_key(tweet.alias),
+        parent_url=tweet.parent_url if tweet.HasField("parent_url") else None,
+        parent_name=tweet.parent_name,
+        quote_url=tweet.quote_url,
+        is_pinned=tweet.is_pinned,
         **attributes_of(_ATTRIBUTES.from_proto(tweet)),
     )

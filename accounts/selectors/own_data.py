@@ -1,4 +1,7 @@
-"""Accounts' parts of an export. As in all lists, suspended and deleted people are left out."""
+"""Accounts' sections of an export.
+
+The user's own relations include suspended accounts, since these may return. The followers do not.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -52,16 +55,15 @@ def _people(model: Any, *columns: str, own: str = "user", other: str = "target")
             **{name: getattr(row, name) for name in columns},
         }
 
-    rows = model.objects.filter(**{f"{other}__suspended_at": None}).select_related(other)
-    rows = rows.only(f"{other}__username", *columns)
+    rows = model.objects.select_related(other).only(f"{other}__username", *columns)
+    if other == "follower":
+        rows = rows.filter(follower__suspended_at=None)
     return Source(lambda id: rows.filter(**{own: id}), each(show))
 
 
 def _show_lists(lists: Sequence[PeopleList]) -> Iterator[Row]:
     members = defaultdict(list)
-    rows = ListMember.objects.filter(
-        list_id__in=[one.id for one in lists], target__suspended_at=None
-    )
+    rows = ListMember.objects.filter(list_id__in=[one.id for one in lists])
     for list_id, id, name in rows.order_by("id").values_list(
         "list_id", "target", "target__username"
     ):

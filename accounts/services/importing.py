@@ -5,13 +5,13 @@ from collections.abc import Mapping, Sequence
 from rest_framework.exceptions import ValidationError
 
 from accounts import selectors
-from accounts.models import PeopleList
+from accounts.models import Note, PeopleList
 from accounts.owned_serializers import FilterBody, ListBody
-from accounts.serializers import MAX_MUTE_SECONDS
+from accounts.serializers import MAX_MUTE_SECONDS, NoteBody
 from accounts.services.filters import create_filter
 from accounts.services.follows import follow
 from accounts.services.lists import add_member, create_list
-from accounts.services.relations import block, mute
+from accounts.services.relations import block, mute, write_note
 from accounts.services.tags import follow_tag
 from common.errors import Conflict, Forbidden, Invalid, NotFound, Unauthenticated, no_such
 from common.http.exceptions import to_service_error
@@ -19,7 +19,7 @@ from common.http.serializers import validate
 from common.text.tags import require_hashtag
 from grpc_services.clients.imports import ImportedPreference, ImportedRelation
 
-KINDS = ("follows", "blocks", "mutes", "members")
+KINDS = ("follows", "blocks", "mutes", "members", "notes")
 PREFERENCES = ("lists", "muted_words", "hashtags")
 
 
@@ -46,6 +46,8 @@ def _add(
         elif relation.kind == "members":
             list_id = lists.get(relation.list_name, 0)
             add_member(user_id=user_id, list_id=list_id, target_id=target_id)
+        elif relation.kind == "notes":
+            _add_note(relation.note, user_id, target_id)
         # A CSV file has no times, so muting again would make a timed mute endless.
         elif not selectors.get_relations(user_id, [target_id])[target_id].muting:
             mute(
@@ -54,11 +56,19 @@ def _add(
                 duration=min(relation.duration, MAX_MUTE_SECONDS),
                 notifications=relation.hides_notifications,
             )
+    except ValidationError as error:
+        return str(to_service_error(error))
     except (Forbidden, Invalid, NotFound) as error:
         return error.message.replace("following_id:", "this")
     except Unauthenticated:
         raise no_such("user") from None
     return ""
+
+
+def _add_note(note: str, user_id: int, target_id: int) -> None:
+    """An existing note may be newer than the archive, so it stays."""
+    if not Note.objects.filter(user_id=user_id, target_id=target_id).exists():
+        write_note(user_id=user_id, target_id=target_id, **validate(NoteBody, {"note": note}))
 
 
 def import_preference(preference: ImportedPreference, *, user_id: int) -> str:

@@ -38,8 +38,14 @@ def _weigh(record: Record) -> int:
     return _LINE if isinstance(record, Listed | Preference) else 1
 
 
-def apply(batch: Sequence[Record], *, user_id: int, visibility: str | None = None) -> Outcome:
-    """`visibility` is the widest that a tweet gets.
+def apply(
+    batch: Sequence[Record],
+    *,
+    user_id: int,
+    visibility: str | None = None,
+    skips_deleted: bool = False,
+) -> Outcome:
+    """`visibility` is the widest that a tweet gets. `skips_deleted` is as in `Job`.
 
     After `Unavailable` and `TooMany` the caller repeats the batch. `NotFound` means that the
     account is suspended or deleted.
@@ -49,10 +55,14 @@ def apply(batch: Sequence[Record], *, user_id: int, visibility: str | None = Non
         raise no_such("user")
     batch = [*map(_unless_ended, batch)]
     outcome = Outcome(problems=[one for one in batch if isinstance(one, Problem)])
-    # A list of people must exist before its members.
+    lines = [one for one in batch if isinstance(one, Listed)]
+    # A list of people must exist before its members, a block before the tweets that it hides, and a
+    # tweet before its bookmark.
     preferences.apply([one for one in batch if isinstance(one, Preference)], user_id, outcome)
-    relations.apply([one for one in batch if isinstance(one, Listed)], user_id, outcome)
-    tweets.apply([one for one in batch if isinstance(one, Tweet)], user, visibility, outcome)
+    relations.apply([one for one in lines if one.kind != "bookmarks"], user_id, outcome)
+    archived = [one for one in batch if isinstance(one, Tweet)]
+    tweets.apply(archived, user, visibility, outcome, skips_deleted=skips_deleted)
+    relations.add_bookmarks([one for one in lines if one.kind == "bookmarks"], user_id, outcome)
     positions = {record.where: position for position, record in enumerate(batch)}
     outcome.problems.sort(key=lambda one: positions[one.where])
     return outcome

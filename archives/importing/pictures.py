@@ -1,5 +1,7 @@
 """Uploads the pictures and videos of an imported tweet."""
 
+from collections.abc import Collection, Sequence
+
 from django.core.files import File
 
 from archives import files
@@ -7,28 +9,55 @@ from archives.reading.records import Picture, Tweet, Unreadable
 from common import media_limits, uploads
 from common.errors import Conflict, Invalid
 from common.text.storable import storable
-from grpc_services.clients import imports
+from grpc_services.clients import imports, own_data
 
-_TOO_MANY = f"a tweet has at most {media_limits.MAX_PER_TWEET} images or one video"
+_MAX_FILES = 20  # of one tweet
+_TOO_MANY = f"a tweet can bring {_MAX_FILES} files at most"
 
 
 def upload_all(tweet: Tweet, user_id: int) -> tuple[list[imports.Upload], list[str]]:
-    """The uploads that the tweet can show, and a cause for each other picture."""
+    """The uploads, and a cause for each picture that has none."""
     kept: list[imports.Upload] = []
-    causes = [_TOO_MANY] if len(tweet.pictures) > media_limits.MAX_PER_TWEET else []
-    for number, picture in enumerate(tweet.pictures[: media_limits.MAX_PER_TWEET]):
+    causes = [_TOO_MANY] if len(tweet.pictures) > _MAX_FILES else []
+    for number, picture in enumerate(tweet.pictures[:_MAX_FILES]):
+        key = f"{imports.UPLOAD_KEY_PREFIX}{tweet.key}:{number}"
         try:
-            upload = _upload(picture, user_id, key=f"import:{tweet.key}:{number}")
+            kept.append(_upload(picture, user_id, key=key))
         except Unreadable as error:
             causes.append(f"the file {error.message}")
-        except (Invalid, Conflict) as error:
+        except Conflict:
+            causes.append("an earlier import had another file in its place")
+        except Invalid as error:
             causes.append(error.message.replace("file: ", "it ", 1))
+    return kept, [f"a picture or video is left out: {cause}" for cause in causes]
+
+
+def group(uploaded: Sequence[imports.Upload], present_ids: Collection[int]) -> list[list[int]]:
+    """The ids for each post, which shows four images or one video.
+
+    The first group is for the tweet itself, so it has the uploads that the tweet shows already.
+    """
+    groups: list[list[int]] = []
+    images: list[int] = []
+    for upload in uploaded:
+        if not upload.is_image:
+            groups.append([upload.id])
+        elif 0 < len(images) < media_limits.MAX_PER_TWEET:
+            images.append(upload.id)
         else:
-            if kept and not (upload.is_image and kept[0].is_image):
-                causes.append(_TOO_MANY)
-            else:
-                kept.append(upload)
-    return kept, [f"a picture is left out: {cause}" for cause in causes]
+            groups.append(images := [upload.id])
+    return sorted(groups, key=lambda ids: not any(id in present_ids for id in ids))
+
+
+def were_any_removed(user_id: int) -> bool:
+    """Whether moderators have removed pictures of the user. Their action does not say which."""
+    cursor: int | None = 0
+    while cursor is not None:
+        page = own_data.get_page("moderation", "moderation", user_id=user_id, after_id=cursor)
+        if any(action["kind"] == "remove_media" for action in page.items):
+            return True
+        cursor = page.next
+    return False
 
 
 def _upload(picture: Picture, user_id: int, *, key: str) -> imports.Upload:
@@ -39,4 +68,5 @@ def _upload(picture: Picture, user_id: int, *, key: str) -> imports.Upload:
         picture.copy_to(copy)
         copy.seek(0)
         with uploads.stored(File(copy)) as upload_key:
-            return imports.add_upload(upload_key, user_id=user_id, alt=alt, key=key)
+            file = imports.ArchivedFile(upload_key, key, alt, picture.is_gif, *picture.focus)
+            return imports.add_upload(file, user_id=user_id)

@@ -1,4 +1,4 @@
-"""Imports follows, blocks, mutes, bookmarks and the members of lists."""
+"""Imports follows, blocks, mutes, notes, bookmarks and the members of lists."""
 
 from collections.abc import Sequence
 from urllib.parse import urlsplit
@@ -10,25 +10,46 @@ from archives.importing.preferences import duration_to
 from archives.reading.records import Listed
 from grpc_services.clients import imports
 
+_ELSEWHERE = "this is on another site"
+
 
 def apply(lines: Sequence[Listed], user_id: int, outcome: Outcome) -> None:
-    people, bookmarks = [], []
+    people = []
     for line in lines:
-        if not _is_ours(line.host):
-            outcome.report(line, "this is on another site")
-        elif line.kind == "bookmarks":
-            bookmarks.append(line)
-        else:
+        if _is_ours(line.host):
             people.append(line)
+        else:
+            outcome.report(line, _ELSEWHERE)
     relations = [
         imports.ImportedRelation(
-            one.kind, one.name, one.hides_notifications, one.list_name, duration_to(one.until)
+            one.kind,
+            one.name,
+            one.hides_notifications,
+            one.list_name,
+            duration_to(one.until),
+            one.note,
         )
         for one in people
     ]
     refusals = imports.add_relations(relations, user_id=user_id)
-    refusals += imports.add_bookmarks([one.name for one in bookmarks], user_id=user_id)
-    for line, refusal in zip(people + bookmarks, refusals, strict=True):
+    for line, refusal in zip(people, refusals, strict=True):
+        outcome.add(line, refusal)
+
+
+def add_bookmarks(lines: Sequence[Listed], user_id: int, outcome: Outcome) -> None:
+    """A bookmark of one's own tweet follows that tweet to the id that its import gave it."""
+    own = imports.find_known({line.name for line in lines}, user_id=user_id).tweets
+    here = []
+    for line in lines:
+        if line.name in own or _is_ours(line.host):
+            here.append(line)
+        else:
+            outcome.report(line, _ELSEWHERE)
+    bookmarks = [
+        imports.Bookmarked(str(own[one.name].id) if one.name in own else one.name, one.folder)
+        for one in here
+    ]
+    for line, refusal in zip(here, imports.add_bookmarks(bookmarks, user_id=user_id), strict=True):
         outcome.add(line, refusal)
 
 

@@ -1,62 +1,121 @@
 """Imports tweets."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
-from typing import Any
+from functools import cache, partial
+from typing import Any, NamedTuple
 
+from archives.importing import pictures
 from archives.importing.outcomes import Outcome
-from archives.importing.pictures import upload_all
 from archives.reading.records import Tweet
 from common.errors import TooMany
 from common.text.storable import storable
 from grpc_services.attributes import attributes_of
 from grpc_services.clients import imports
 from grpc_services.clients.accounts import User
-from grpc_services.clients.imports import MAX_CONTENT, ImportedTweet
+from grpc_services.clients.imports import MAX_CONTENT, ImportedTweet, KnownTweet
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC
 from grpc_services.words import WIDEST_FIRST
 
-_TOO_LATE = "this tweet was imported before without its pictures, and they can't be added"
+_DELETED = "you deleted this tweet after the export; import again and choose to bring it back"
+_LEFT_ALONE = "this tweet is here already without its pictures, and stays as it is"
+_REMOVED = "no picture is added to this tweet, because moderators have removed some of yours"
+_UNQUOTED = "the quoted tweet is not among yours, so it becomes a link"
 _VIDEO_SECONDS = 3  # between two looks at a video that is being encoded
 
 
-def apply(tweets: Sequence[Tweet], user: User, visibility: str | None, outcome: Outcome) -> None:
-    unusual = [
-        one.key for one in tweets if one.pictures or one.losses or len(one.text) > MAX_CONTENT
-    ]
-    known, without_pictures = imports.find_known(unusual, user_id=user.id)
-    parts: list[ImportedTweet] = []
-    losses: dict[str, list[str]] = {}
+class _Media(NamedTuple):
+    groups: Sequence[Sequence[int]] = ()  # the ids for the tweet, and for each reply to it
+    losses: Sequence[str] = ()
+    is_ready: bool = True
+
+
+def apply(
+    tweets: Sequence[Tweet],
+    user: User,
+    visibility: str | None,
+    outcome: Outcome,
+    *,
+    skips_deleted: bool,
+) -> None:
+    keys = {key for tweet in tweets for key in (tweet.key, tweet.alias) if key}
+    known = imports.find_known(keys, user_id=user.id)
+    were_any_removed = cache(partial(pictures.were_any_removed, user.id))
+    posts: list[ImportedTweet] = []
+    sent: list[tuple[Tweet, list[str]]] = []  # each with its losses
     is_ready = True
     for tweet in tweets:
-        uploads: list[imports.Upload] = []
-        if tweet.key not in known:
-            uploads, causes = upload_all(tweet, user.id)
-            losses[tweet.key] = [*tweet.losses, *causes]
-        elif tweet.pictures and tweet.key in without_pictures:
-            losses[tweet.key] = [_TOO_LATE]
-        is_ready &= all(upload.is_ready for upload in uploads)
-        whole = ImportedTweet(
-            key=tweet.key,
-            created_at=tweet.created_at,
-            content=storable(tweet.text).strip(),
-            visibility=_narrowest(tweet.visibility, visibility, user),
-            parent_key=tweet.parent_key,
-            quote_key=tweet.quote_key,
-            media_ids=[upload.id for upload in uploads],
-            **_storable_attributes(tweet),
-        )
-        parts += [whole] if tweet.key in known else _split(whole)
+        here = known.tweets.get(tweet.key)
+        is_new = known.keys.isdisjoint({tweet.key, tweet.alias})
+        post = _as_post(tweet, _narrowest(tweet.visibility, visibility, user))
+        if is_new and skips_deleted and tweet.author_id == user.id:
+            outcome.report(tweet, _DELETED)
+        elif is_new or (here and here.is_repairable):
+            media = _bring_media(tweet, user.id, here, were_any_removed)
+            is_ready &= media.is_ready
+            posts += _split(_with_links(post, tweet, media), media.groups)
+            sent.append((tweet, [*tweet.losses, *media.losses]))
+        else:
+            posts.append(replace(post, content=post.content[:MAX_CONTENT]))  # to learn its fate
+            is_bare = tweet.pictures and here and not here.media_ids
+            sent.append((tweet, [_LEFT_ALONE] if is_bare else []))
     if not is_ready:
         raise TooMany("a video is being processed", retry_after=_VIDEO_SECONDS)
 
-    answers = imports.add_tweets(parts, user_id=user.id)
-    for tweet in tweets:
-        outcome.add(tweet, answers.refusals.get(tweet.key))
-        for cause in losses.get(tweet.key, ()):
+    response = imports.add_tweets(posts, user_id=user.id)
+    of_replies = {
+        key.partition("+")[0]: why for key, why in response.refusals.items() if "+" in key
+    }
+    for tweet, losses in sent:
+        outcome.add(tweet, response.refusals.get(tweet.key))
+        if tweet.key in of_replies and known.keys.isdisjoint({tweet.key, tweet.alias}):
+            losses.append(f"its continuation is left out: {of_replies[tweet.key]}")
+        if tweet.key in response.unquoted and not (
+            tweet.quote_url and tweet.quote_url in tweet.text
+        ):
+            losses.append(_UNQUOTED if tweet.quote_url else "the quoted tweet is left out")
+        for cause in losses:
             outcome.report(tweet, cause)
-        if tweet.key in answers.unquoted:
-            outcome.report(tweet, "the quoted tweet is left out: it is not among yours")
+
+
+def _bring_media(
+    tweet: Tweet, user_id: int, here: KnownTweet | None, were_any_removed: Callable[[], bool]
+) -> _Media:
+    """`here` is the tweet as an earlier import left it."""
+    present = here.media_ids if here else ()
+    if here and tweet.pictures:
+        is_whole = len(present) >= len(tweet.pictures)
+        if is_whole and not any(one.is_gif or any(one.focus) for one in tweet.pictures):
+            return _Media([present])
+        if were_any_removed():
+            return _Media(losses=[] if is_whole else [_REMOVED])
+    uploads, losses = pictures.upload_all(tweet, user_id)
+    return _Media(pictures.group(uploads, present), losses, all(one.is_ready for one in uploads))
+
+
+def _as_post(tweet: Tweet, visibility: str) -> ImportedTweet:
+    return ImportedTweet(
+        key=tweet.key,
+        alias=tweet.alias,
+        created_at=tweet.created_at,
+        content=storable(tweet.text).strip(),
+        visibility=visibility,
+        parent_key=tweet.parent_key,
+        parent_url=tweet.parent_url and storable(tweet.parent_url)[:MAX_CONTENT],
+        parent_name=storable(tweet.parent_name)[:MAX_CONTENT],
+        quote_key=tweet.quote_key,
+        quote_url=storable(tweet.quote_url)[:MAX_CONTENT],
+        is_pinned=tweet.is_pinned,
+        **_storable_attributes(tweet),
+    )
+
+
+def _with_links(post: ImportedTweet, tweet: Tweet, media: _Media) -> ImportedTweet:
+    """Adds a link to the original if a picture is lost, and one to the quoted tweet."""
+    is_lost = tweet.lacks_pictures or set(media.losses) - {_REMOVED}
+    links = [storable(tweet.url)[:MAX_CONTENT] if is_lost else "", post.quote_url]
+    content = " ".join([post.content, *(link for link in links if link not in post.content)])
+    return replace(post, content=content.strip())
 
 
 def _storable_attributes(tweet: Tweet) -> dict[str, Any]:
@@ -73,14 +132,27 @@ def _narrowest(archived: str | None, chosen: str | None, user: User) -> str:
     return max(both, key=WIDEST_FIRST.index)
 
 
-def _split(tweet: ImportedTweet) -> Iterator[ImportedTweet]:
-    """A text that is longer than any tweet can be goes on in replies."""
-    part, rest, number = tweet, tweet.content, 1
+def _split(tweet: ImportedTweet, groups: Sequence[Sequence[int]]) -> Iterator[ImportedTweet]:
+    """Text and media that no single tweet can hold go on in replies."""
+    post, rest, number = replace(tweet, media_ids=groups[0] if groups else ()), tweet.content, 1
     while len(rest) > MAX_CONTENT:
         space = max(rest.rfind(one, MAX_CONTENT // 2, MAX_CONTENT) for one in " \n")
         end = space if space > 0 else MAX_CONTENT
-        yield replace(part, content=rest[:end].rstrip())
+        yield replace(post, content=rest[:end].rstrip())
         rest, number = rest[end:].lstrip(), number + 1
-        key = f"{tweet.key}+{number}"
-        part = replace(part, key=key, parent_key=part.key, quote_key="", media_ids=())
-    yield replace(part, content=rest)
+        post = _reply_to(post, f"{tweet.key}+{number}")
+    yield replace(post, content=rest)
+    for number, ids in enumerate(groups[1:], 2):
+        post = replace(_reply_to(post, f"{tweet.key}+m{number}"), media_ids=ids)
+        yield post
+
+
+def _reply_to(post: ImportedTweet, key: str) -> ImportedTweet:
+    return ImportedTweet(
+        key=key,
+        created_at=post.created_at,
+        content="",
+        visibility=post.visibility,
+        parent_key=post.key,
+        **attributes_of(post),
+    )

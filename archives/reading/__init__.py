@@ -1,6 +1,16 @@
 """Recognises the files that people import, and streams their records. Needs no Django."""
 
 from archives.reading.files import count, read, recognise
-from archives.reading.records import KINDS, Kind, Problem, Record, Unreadable
+from archives.reading.records import KINDS, VERSION, Kind, Problem, Record, Unreadable
 
-__all__ = ["KINDS", "Kind", "Problem", "Record", "Unreadable", "count", "read", "recognise"]
+__all__ = [
+    "KINDS",
+    "VERSION",
+    "Kind",
+    "Problem",
+    "Record",
+    "Unreadable",
+    "count",
+    "read",
+    "recognise",
+]

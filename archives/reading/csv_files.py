@@ -23,7 +23,7 @@ from archives.reading.records import (
 )
 from common.media_limits import MEGABYTE
 
-UNKNOWN = "must be an archive of X or of this site (a ZIP), X's tweets.js, or a list as CSV"
+UNKNOWN = "must be an archive of X, Mastodon or this site (a ZIP), or a list as CSV"
 
 _HEAD = 30  # lines in which the header may stand
 _DELIMITERS = "\t;,|"
@@ -58,7 +58,8 @@ _KIND_BY_TITLE: dict[str, Kind] = {
 _KIND_BY_NAME: dict[str, Kind] = {
     r"(?<![a-z])(?<!not.)follow(s|ing)": "follows",
     r"(?<![a-z])block(s|ed|ing|.?list)": "blocks",
-    r"(?<![a-z])mut(es|ed|ing)": "mutes",
+    r"(?<![a-z])mut(es|ed|ing|e(?![a-z]))": "mutes",
+    r"(?<![a-z])lists(?![a-z])": "lists",
     r"(?<![a-z])bookmarks": "bookmarks",
 }
 # Spreadsheets save truth values in their user's language.
@@ -71,6 +72,7 @@ _FALSE = re.compile(r"false|f|no|n|off|0|nein|non|falsch|faux|falso|onwaar|fałs
 class _Line(NamedTuple):
     number: int
     text: str
+    typed: str = ""  # before its characters were normalised
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -82,7 +84,7 @@ class _Header:
 
 def recognise(file: IO[bytes], *, name: str, kind: Kind | None) -> Kind:
     """A bare list of accounts may be anything, so its kind is never guessed."""
-    head = list(islice(_read_rows(file), _HEAD))
+    head = list(islice(read_rows(file), _HEAD))
     if not head:
         raise Unreadable("is empty")
     header = _find_header(head)
@@ -98,6 +100,8 @@ def recognise(file: IO[bytes], *, name: str, kind: Kind | None) -> Kind:
         told = {"bookmarks"}
     else:
         told |= {one for word, one in _KIND_BY_NAME.items() if re.search(word, name.lower())}
+    if not all(len([*filter(None, row)]) == 2 for row in rows if _find_addresses(row)):
+        told.discard("lists")  # a line of that file has a list's name and a member
     return _choose(kind, told)
 
 
@@ -112,10 +116,11 @@ def _choose(said: Kind | None, told: set[Kind]) -> Kind:
         return told.pop()
     if said is None or said == "tweets":
         raise Unreadable(
-            "is needed for this list: choose follows, blocks, mutes or bookmarks", field="kind"
+            "is needed for this list: choose follows, blocks, mutes, bookmarks or lists",
+            field="kind",
         )
     # Blocking or muting the accounts of any list is harmless enough.
-    if told and said not in told and (said == "follows" or "bookmarks" in {said, *told}):
+    if told and said not in told and (said in ("follows", "lists") or "bookmarks" in {said, *told}):
         raise Unreadable(
             f"is {said}, but the file's name or columns say {' or '.join(sorted(told))}",
             field="kind",
@@ -125,12 +130,12 @@ def _choose(said: Kind | None, told: set[Kind]) -> Kind:
 
 def read(file: IO[bytes], kind: Kind, name: str = "") -> Iterator[Listed | Problem]:
     """`name` is the file's in a ZIP."""
-    lines = _read_rows(file)
+    lines = read_rows(file)
     head = list(islice(lines, _HEAD))
     header = _find_header(head)
     first = header.number or _find_first(head)
     doubtful = None if header.titles else _find_doubtful(head)
-    for number, text in chain(head, lines):
+    for number, text, _ in chain(head, lines):
         cells = _split(text)
         is_title = number < first and not _find_addresses(cells, kind)
         if not (is_title or text.startswith("#") or _titles(cells) == header.titles):
@@ -181,6 +186,15 @@ def _find_hiding(cells: Sequence[str], header: _Header) -> str:
     return next(filter(_FALSE.fullmatch, cells[1:2]), "")
 
 
+def find_account(cell: str) -> re.Match[str] | None:
+    """The match has the groups `name` and `host`."""
+    return _match(_split(_normalised(cell))[0], "follows")
+
+
+def _normalised(text: str) -> str:
+    return _INVISIBLE.sub("", unicodedata.normalize("NFKC", text))
+
+
 def _match(cell: str, kind: Kind) -> re.Match[str] | None:
     patterns = (_TWEET,) if kind == "bookmarks" else _ACCOUNTS
     return next(filter(None, (pattern.fullmatch(cell) for pattern in patterns)), None)
@@ -193,7 +207,7 @@ def _find_addresses(cells: Sequence[str], kind: Kind = "follows") -> list[str]:
 
 def _find_header(head: Sequence[_Line]) -> _Header:
     for known, lines in ((_ADDRESS_TITLES, head), (_TYPED_TITLES, head[:1])):
-        for number, text in lines:
+        for number, text, _ in lines:
             titles = _titles(_split(text))
             for title in known:
                 if title in titles:
@@ -203,7 +217,7 @@ def _find_header(head: Sequence[_Line]) -> _Header:
 
 def _find_first(head: Sequence[_Line]) -> int:
     """The number of the first line below the titles of a list without a header."""
-    for number, text in head:
+    for number, text, _ in head:
         first = _split(text)[0]
         is_heading = " " in first or any(re.fullmatch(f"{one}:?", first) for one in _KIND_BY_NAME)
         if "@" in text or "://" in text or not is_heading:
@@ -235,7 +249,7 @@ def _split_once(text: str) -> list[str]:
     return next(csv.reader([text], delimiter=delimiter, skipinitialspace=True)) or [""]
 
 
-def _read_rows(file: IO[bytes]) -> Iterator[_Line]:
+def read_rows(file: IO[bytes]) -> Iterator[_Line]:
     """Joins the lines of a quoted cell, so that no word of a note counts as a username."""
     held: list[_Line] = []
     for line in _read_lines(file):
@@ -264,9 +278,10 @@ def _read_lines(file: IO[bytes]) -> Iterator[_Line]:
                 return
             if len(text) > MAX_LINE_LENGTH:
                 raise Unreadable(f"{UNKNOWN}; line {number} is too long")
-            text = _INVISIBLE.sub("", unicodedata.normalize("NFKC", as_western(text)))
+            typed = as_western(text)
+            text = _normalised(typed)
             if not _NO_DATA.fullmatch(text):
-                yield _Line(number, text.strip(" \n"))
+                yield _Line(number, text.strip(" \n"), typed.strip(" \n\ufeff"))
             elif (skipped := skipped + len(text)) > MEGABYTE:
                 raise Unreadable(f"has too many empty lines before line {number}; remove them")
     raise Unreadable(f"must have at most {MAX_LINES:,} lines; split it")

@@ -5,22 +5,29 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import IO, NamedTuple
 
-from archives.reading import csv_files, own_archives, x_archives, x_tweets
+from archives.reading import (
+    csv_files,
+    list_files,
+    mastodon_archives,
+    own_archives,
+    x_archives,
+    x_tweets,
+)
 from archives.reading.decoding import as_text
-from archives.reading.json_records import START, read_objects
+from archives.reading.json_records import START, read_items, read_objects
 from archives.reading.records import Kind, Record, Unreadable
 from archives.reading.zips import Zip, folder_of
 
-_HEAD_LENGTH = 4096
+_HEAD_LENGTH = 16_384
 _HEAD_OBJECTS = 5
 _BINARY = re.compile("[\x01-\x08]")
 # X's files of deleted and of private tweets have the same shape under other names.
 _OTHER_FILE_OF_X = re.compile(r"YTD\.(?!tweets?\.)")
+_CSV_OF_X = re.compile(r"tweet_id\W+in_reply_to_status_id", re.IGNORECASE)
 _SPREADSHEET = "is a spreadsheet; save it as CSV"
 # The reasons to refuse other ZIPs, by a file in them.
 _OTHER_ZIPS = {
     r"xl/workbook\.xml|content\.xml|index/document\.iwa": _SPREADSHEET,
-    r"outbox\.json": "has Mastodon's posts, which can't be imported; its CSV files can",
     r"[^/]*\.(?:zip|csv)": "has no tweets; unpack it, and import the ZIP or each CSV file in it",
 }
 
@@ -54,7 +61,9 @@ def recognise(
 def read(file: IO[bytes], kind: Kind) -> Iterator[Record]:
     """The records, always in the same order. Raises `Unreadable`."""
     archive = _find_archive(file)
-    return archive.records if archive else csv_files.read(file, kind)
+    if archive:
+        return archive.records
+    return list_files.read(file) if kind == "lists" else csv_files.read(file, kind)
 
 
 def count(file: IO[bytes], kind: Kind) -> int:
@@ -69,33 +78,57 @@ def _find_archive(file: IO[bytes]) -> _Archive | None:
         return _open_zip(Zip(file))
     if signature == b"\xd0\xcf\x11\xe0":
         raise Unreadable(_SPREADSHEET)
+    if signature.startswith(b"\x1f\x8b"):  # Mastodon's archives until 2023
+        raise Unreadable("is packed with gzip; unpack it, and pack its folder as a ZIP file")
     with as_text(file) as text:
         beginning = text.read(_HEAD_LENGTH)
     if _BINARY.search(beginning):
         raise Unreadable(f"{csv_files.UNKNOWN}; it is no text")
     start = START.match(beginning)
     if start is None:
+        if _CSV_OF_X.search(beginning):
+            raise Unreadable(
+                "is the table of X's archive, which lacks details; choose the ZIP file"
+            )
         return None
+    if not start["array"] and mastodon_archives.START.match(beginning):
+        return _open_outbox(file)
     if _OTHER_FILE_OF_X.search(start["variable"] or ""):
         raise Unreadable("is another file of X's archive; choose the ZIP, or tweets.js in it")
     head = [entry for _, entry in islice(read_objects(file), _HEAD_OBJECTS)]
     if any(map(own_archives.is_tweet, head)):
         return _Archive(own_archives.read_tweets(read_objects(file)), tells_visibility=True)
     if any(map(x_tweets.is_tweet, head)):
-        return _Archive(x_archives.read_alone(read_objects(file)), tells_visibility=False)
+        return _Archive(
+            x_archives.read_alone(read_objects(file), start["variable"] or ""),
+            tells_visibility=False,
+        )
     raise Unreadable(csv_files.UNKNOWN if head else "has no tweets")
+
+
+def _open_outbox(file: IO[bytes]) -> _Archive:
+    """Mastodon's files of favourites and bookmarks have the same frame, around plain URLs."""
+    head = [entry for _, entry in islice(read_items(file, mastodon_archives.START), _HEAD_OBJECTS)]
+    if not any("object" in entry for entry in head):
+        raise Unreadable("has no posts; choose Mastodon's ZIP file, or outbox.json in it")
+    return _Archive(mastodon_archives.read_alone(file), tells_visibility=True)
 
 
 def _open_zip(zip: Zip) -> _Archive:
     if (folder := own_archives.find_folder(zip)) is not None:
         return _Archive(own_archives.read_zip(zip, folder), tells_visibility=True)
     folders = {folder_of(path) for path in zip.find(x_archives.TWEETS)}
-    if len(folders) > 1:
+    outboxes = {folder_of(path) for path in zip.find(mastodon_archives.OUTBOX)}
+    if len(folders) + len(outboxes) > 1:
         raise Unreadable("has tweets in several folders; import each archive by itself")
+    for folder in outboxes:
+        return _Archive(mastodon_archives.read_zip(zip, folder), tells_visibility=True)
     for folder in folders:
         head = islice(zip.read_objects(x_archives.TWEETS, folder), _HEAD_OBJECTS)
         if any(x_tweets.is_tweet(entry) for _, entry in head):
             visibility = x_archives.find_visibility(zip, folder)
             return _Archive(x_archives.read_zip(zip, folder), tells_visibility=bool(visibility))
     reasons = (reason for pattern, reason in _OTHER_ZIPS.items() if zip.find(pattern))
-    raise Unreadable(next(reasons, "has no tweets of X (data/tweets.js) or of this site"))
+    raise Unreadable(
+        next(reasons, "has no tweets of X (data/tweets.js), Mastodon (outbox.json) or this site")
+    )

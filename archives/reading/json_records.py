@@ -70,17 +70,31 @@ def read_objects(file: IO[bytes], name: str = "") -> Iterator[tuple[str, Json]]:
         window = _Window(source)
         start = window.skip(START)
         end = "]" if start and start["array"] else ""
-        for _ in range(MAX_TWEETS + 1):
-            if window.peek() == end:
-                break
-            yield f"{prefix}line {window.line}", _decode(window, prefix)
-        else:
-            raise too_many()
+        yield from _read_until(end, window, prefix)
         window.move_to(window.position + len(end))
         if window.peek():
             raise Unreadable(
                 f"goes on after its end in {prefix}line {window.line}; import each part by itself"
             )
+
+
+def read_items(
+    file: IO[bytes], start: re.Pattern[str], name: str = ""
+) -> Iterator[tuple[str, Json]]:
+    """As `read_objects`, for an array inside an object. `start` matches up to its bracket."""
+    prefix = f"{name}, " if name else ""
+    with as_text(file) as source:
+        window = _Window(source)
+        if window.skip(start):
+            yield from _read_until("]", window, prefix)
+
+
+def _read_until(end: str, window: _Window, prefix: str) -> Iterator[tuple[str, Json]]:
+    for _ in range(MAX_TWEETS + 1):
+        if window.peek() == end:
+            return
+        yield f"{prefix}line {window.line}", _decode(window, prefix)
+    raise too_many()
 
 
 def _decode(window: _Window, prefix: str) -> Json:
@@ -125,3 +139,10 @@ def word_of(value: object) -> str:
 
 def is_true(value: object) -> bool:
     return str(value).lower() in ("true", "1")
+
+
+def focus_of(x: object, y: object) -> tuple[float, float]:
+    """The centre, unless both are numbers from -1 to 1."""
+    if isinstance(x, int | float) and isinstance(y, int | float) and abs(x) <= 1 and abs(y) <= 1:
+        return float(x), float(y)
+    return 0.0, 0.0

@@ -1,25 +1,39 @@
 """Reads the archives that this program exports, on any site."""
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from itertools import islice
 
 from archives.reading import csv_files, own_preferences
 from archives.reading.decoding import has_code_page
-from archives.reading.json_records import MISSHAPEN, Json, id_of, is_true, text_of, word_of
+from archives.reading.json_records import (
+    MISSHAPEN,
+    Json,
+    focus_of,
+    id_of,
+    is_true,
+    text_of,
+    word_of,
+)
 from archives.reading.records import (
     MAX_LINES,
+    MISSING_PICTURE,
+    POLL_AS_TEXT,
     Kind,
     Listed,
+    Picture,
     Problem,
     Record,
     Tweet,
     Unreadable,
     excerpt,
     problem,
+    with_poll,
 )
 from archives.reading.zips import Zip, folder_of
+from common.text.storable import storable
 from common.times import parse_time
 from grpc_services.attributes import ATTRIBUTES
 
@@ -31,13 +45,45 @@ _LISTS: dict[str, Kind] = {
     "blocked_accounts.csv": "blocks",
     "muted_accounts.csv": "mutes",
     "following_accounts.csv": "follows",
-    "bookmarks.csv": "bookmarks",
 }
+# The sections that an import leaves out. Each one that has rows becomes a problem of the job.
+NOT_IMPORTED = {
+    "received_messages": "the messages that you received",
+    "drafts": "drafts",
+    "scheduled": "scheduled tweets",
+    "reposts": "reposts",
+    "likes": "likes",
+    "votes": "votes in polls",
+    "followers": "followers",
+    "follow_requests": "follow requests",
+    "muted_threads": "muted threads",
+    "muted_chats": "muted chats",
+    "reports": "reports",
+    "moderation": "moderators' actions",
+}
+_OF_PROFILE = ("display_name", "bio", "website", "location", "fields", "avatar", "header", "locked")
+_KEY = re.compile("[a-z0-9:+]{1,40}")
+_MAX_PINS = 100
+_MAX_FOLDER = 50  # characters
 # The function that reads each attribute of a tweet.
 _READERS: Mapping[str, Callable[[object], object]] = {
     name: is_true if isinstance(default, bool) else text_of for name, default in ATTRIBUTES.items()
 } | {"language": word_of}
 _TEXTS = [name for name, read in _READERS.items() if read is text_of]
+
+
+@dataclass(frozen=True, slots=True)
+class _Surroundings:
+    """The facts that a ZIP has beside the tweets."""
+
+    zip: Zip | None = None
+    folder: str = ""
+    url: str = ""  # of the exporting site
+    user_id: int = 0
+    pinned_ids: set[int] = field(default_factory=set)
+
+    def url_of(self, tweet_id: int) -> str:
+        return f"{self.url}/t/{tweet_id}" if self.url and tweet_id else ""
 
 
 def find_folder(zip: Zip) -> str | None:
@@ -66,9 +112,52 @@ def read_zip(zip: Zip, folder: str) -> Iterator[Record]:
             with zip.open_text(path) as file:
                 lines = csv_files.read(file, kind, name)
                 yield from _with_ends(lines, zip, folder) if kind == "mutes" else lines
-    yield from own_preferences.read(zip, folder, _read_manifest(zip, folder))
+    manifest = _read_manifest(zip, folder)
+    yield from own_preferences.read(zip, folder, manifest)
+    around = _read_surroundings(zip, folder, manifest)
     for name in (r"tweets\.jsonl", r"messages\.jsonl"):
-        yield from read_tweets(zip.read_objects(name, folder), zip, folder)
+        yield from read_tweets(zip.read_objects(name, folder), around)
+    yield from _read_bookmarks(zip, folder)
+    yield from _name_the_rest(zip, folder)
+
+
+def _read_surroundings(zip: Zip, folder: str, manifest: Json) -> _Surroundings:
+    url, user_id, pinned_ids = "", 0, set()
+    with suppress(*MISSHAPEN):
+        user_id = id_of(manifest.get("user_id"))
+        url = text_of(manifest.get("url") or f"https://{manifest['host']}").rstrip("/")
+    for _, pin in islice(zip.read_objects(r"pins\.jsonl", folder), _MAX_PINS):
+        with suppress(*MISSHAPEN):
+            pinned_ids.add(id_of(pin["tweet_id"]))
+    return _Surroundings(zip, folder, url, user_id, pinned_ids)
+
+
+def _read_bookmarks(zip: Zip, folder: str) -> Iterator[Record]:
+    """Mastodon's file has no column for the folder."""
+    folders = {}
+    for _, entry in islice(zip.read_objects(r"bookmarks\.jsonl", folder), MAX_LINES):
+        with suppress(*MISSHAPEN):
+            if entry["folder"]:
+                folders[str(id_of(entry["tweet_id"]))] = storable(entry["folder"])[:_MAX_FOLDER]
+    for path in zip.find(r"bookmarks\.csv", folder):
+        with zip.open_text(path) as file:
+            for line in csv_files.read(file, "bookmarks", "bookmarks.csv"):
+                if isinstance(line, Listed):
+                    yield replace(line, folder=folders.get(line.name, ""))
+                else:
+                    yield line
+
+
+def _name_the_rest(zip: Zip, folder: str) -> Iterator[Problem]:
+    for name, title in NOT_IMPORTED.items():
+        if zip.has_content(f"{folder}{name}.jsonl"):
+            yield problem(f"{name}.jsonl", "", f"{title} are not imported")
+    _, profile = next(zip.read_objects(r"profile\.json", folder), ("", {}))
+    if any(
+        profile.get(name) not in (None, "", [], False, profile.get("username"))
+        for name in _OF_PROFILE
+    ):
+        yield problem("profile.json", "", "the profile is not imported; set it in Settings")
 
 
 def _with_ends(mutes: Iterable[Record], zip: Zip, folder: str) -> Iterator[Record]:
@@ -82,11 +171,11 @@ def _with_ends(mutes: Iterable[Record], zip: Zip, folder: str) -> Iterator[Recor
 
 
 def read_tweets(
-    entries: Iterable[tuple[str, Json]], zip: Zip | None = None, folder: str = ""
+    entries: Iterable[tuple[str, Json]], around: _Surroundings | None = None
 ) -> Iterator[Tweet | Problem]:
     for where, entry in entries:
         try:
-            tweet = _read_tweet(entry, zip, folder)
+            tweet = _read_tweet(entry, around or _Surroundings())
         except MISSHAPEN:
             yield problem(where, "", "this tweet has no readable id, created_at or content")
             continue
@@ -96,27 +185,57 @@ def read_tweets(
             yield tweet
 
 
-def _read_tweet(entry: Json, zip: Zip | None, folder: str) -> Tweet:
-    id = id_of(entry["id"])
-    pictures = [
-        zip.take_picture(folder + text_of(one["path"]), text_of(one.get("alt"))) if zip else None
-        for one in entry.get("media") or []
-    ]
+def _read_tweet(entry: Json, around: _Surroundings) -> Tweet:
+    id, parent_id, quote_id = map(
+        id_of, (entry["id"], entry.get("parent_id"), entry.get("quote_of"))
+    )
+    pictures = [_find_picture(one, around) for one in entry.get("media") or []]
+    options = (entry.get("poll") or {}).get("options") or []
     losses = {
-        "a picture is not in the file": not all(pictures),
-        "the tweet's poll is left out": bool(entry.get("poll")),
+        MISSING_PICTURE: not all(pictures),
+        POLL_AS_TEXT: bool(options),
+        "the earlier versions of this tweet are left out": bool(entry.get("versions")),
+        "this message has no recipients here, so only you can read it": bool(
+            entry.get("recipients")
+        ),
     }
+    origin, parent_url = text_of(entry.get("origin")), entry.get("parent_url")
+    if parent_id:
+        parent_url = around.url_of(parent_id)
     return Tweet(
         where=f"tweet {id}",
-        text=text_of(entry["content"]),
+        text=with_poll(
+            text_of(entry["content"]),
+            ((text_of(one["text"]), one.get("num_votes")) for one in options),
+        ),
         key=str(id),
+        alias=origin if _KEY.fullmatch(origin) else "",
+        author_id=id_of(entry.get("user_id")) or around.user_id,
         created_at=parse_time(entry["created_at"].strip()),
         visibility=word_of(entry.get("visibility")) or "mentioned",
-        parent_key=str(id_of(entry.get("parent_id")) or ""),
-        quote_key=str(id_of(entry.get("quote_of")) or ""),
+        url=around.url_of(id),
+        parent_key=str(parent_id or ""),
+        parent_url=None if parent_url is None else text_of(parent_url),
+        parent_name=text_of(entry.get("parent_name")),
+        quote_key=str(quote_id or ""),
+        quote_url=around.url_of(quote_id),
+        is_pinned=id in around.pinned_ids,
         pictures=tuple(filter(None, pictures)),
+        lacks_pictures=not all(pictures),
         losses=tuple(cause for cause, applies in losses.items() if applies),
         **_read_attributes(entry),
+    )
+
+
+def _find_picture(entry: Json, around: _Surroundings) -> Picture | None:
+    if around.zip is None:
+        return None
+    focus = entry.get("focus") or {}
+    return around.zip.take_picture(
+        around.folder + text_of(entry["path"]),
+        text_of(entry.get("alt")),
+        is_gif=entry.get("kind") == "gif",
+        focus=focus_of(focus.get("x"), focus.get("y")),
     )
 
 

@@ -1,4 +1,4 @@
-"""Reads the lists of people, the muted words and the followed hashtags of our archives."""
+"""Reads the lists of people, notes, muted words and followed hashtags of our archives."""
 
 from collections.abc import Iterator
 from urllib.parse import urlsplit
@@ -11,12 +11,13 @@ from common.times import parse_time
 
 # Beyond all that accounts accepts. They bound the size of a call.
 _MAX_LENGTH = 500
+_MAX_NOTE = 4000
 _MAX_CONTEXTS = 10
 
 
 def read(zip: Zip, folder: str, manifest: Json) -> Iterator[Record]:
     number = 0
-    for kind in ("muted_words", "hashtags", "lists"):
+    for kind in ("muted_words", "hashtags", "lists", "notes"):
         for where, entry in zip.read_objects(rf"{kind}\.jsonl", folder):
             try:
                 records = list(_read_line(kind, where, entry, manifest))
@@ -24,7 +25,9 @@ def read(zip: Zip, folder: str, manifest: Json) -> Iterator[Record]:
                 records = [problem(where, "", "a field of this line is missing or unreadable")]
             number += len(records)
             if number > MAX_LINES:
-                raise Unreadable(f"must have at most {MAX_LINES:,} words and members of lists")
+                raise Unreadable(
+                    f"must have at most {MAX_LINES:,} words, notes and members of lists"
+                )
             yield from records
 
 
@@ -41,14 +44,23 @@ def _read_line(kind: str, where: str, entry: Json, manifest: Json) -> Iterator[R
             action=_text(entry["action"]),
             until=parse_time(entry["until"]) if entry.get("until") else None,
         )
+    elif kind == "notes":
+        name, note = _text(entry["username"]).lower(), storable(entry["text"])[:_MAX_NOTE]
+        yield Listed(
+            where=where, text=name, kind="notes", name=name, host=_host(manifest), note=note
+        )
     else:
-        list_name, host = _text(entry["name"]), urlsplit(f"//{manifest['host']}").hostname or ""
+        list_name, host = _text(entry["name"]), _host(manifest)
         yield Preference(where=where, kind=kind, text=list_name)
         for member in entry["members"]:
             name = _text(member["username"]).lower()
             yield Listed(
                 where=where, text=name, kind="members", name=name, host=host, list_name=list_name
             )
+
+
+def _host(manifest: Json) -> str:
+    return urlsplit(f"//{manifest['host']}").hostname or ""
 
 
 def _text(value: object) -> str:

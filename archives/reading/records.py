@@ -1,6 +1,6 @@
 """The records of a file, and the limits on it."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import IO, Literal, TypeAlias, get_args
@@ -8,8 +8,11 @@ from typing import IO, Literal, TypeAlias, get_args
 from common.media_limits import MAX_ARCHIVE_BYTES, MEGABYTE
 from grpc_services.attributes import Attributes
 
-Kind: TypeAlias = Literal["follows", "blocks", "mutes", "bookmarks", "tweets"]
+Kind: TypeAlias = Literal["follows", "blocks", "mutes", "bookmarks", "tweets", "lists"]
 KINDS: tuple[Kind, ...] = get_args(Kind)
+
+# Grows whenever a file gives other records than before, because a job resumes by their number.
+VERSION = 2
 
 MAX_ENTRIES = 50_000  # files in a ZIP
 MAX_UNPACKED_BYTES = 2 * MAX_ARCHIVE_BYTES
@@ -54,12 +57,14 @@ class Listed:
 
     where: str
     text: str
-    kind: Kind | Literal["members"]
+    kind: Kind | Literal["members", "notes"]
     name: str  # a username in lower case, or a tweet's id
     host: str  # in lower case, without a port; empty if the line names none
     hides_notifications: bool = True  # of a mute
     until: datetime | None = None  # of a mute
     list_name: str = ""  # of a member
+    folder: str = ""  # of a bookmark
+    note: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -83,6 +88,8 @@ class Picture:
     size: int
     alt: str
     copy_to: Callable[[IO[bytes]], None] = field(repr=False, compare=False)  # raises `Unreadable`
+    is_gif: bool = False  # a video that loops
+    focus: tuple[float, float] = (0.0, 0.0)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -94,10 +101,28 @@ class Tweet(Attributes):
     key: str
     created_at: datetime
     visibility: str | None  # None if the archive does not say
+    alias: str = ""
+    author_id: int = 0  # on the site that exported it, if that runs this program
+    url: str = ""  # of the original, which shows the pictures that can't be imported
     parent_key: str = ""
+    parent_url: str | None = None  # None unless it is a reply; empty if the URL is unknown
+    parent_name: str = ""
     quote_key: str = ""
+    quote_url: str = ""
+    is_pinned: bool = False
     pictures: tuple[Picture, ...] = ()
+    lacks_pictures: bool = False  # the archive names some that it does not hold
     losses: tuple[str, ...] = ()  # a cause for each part that can't be imported
+
+
+MISSING_PICTURE = "a picture or video is not in the file"
+POLL_AS_TEXT = "the poll is kept as text"
+
+
+def with_poll(text: str, options: Iterable[tuple[str, object]]) -> str:
+    """Takes each option with its number of votes, which may be unknown."""
+    lines = [f"○ {name}" + (f" ({votes})" if type(votes) is int else "") for name, votes in options]
+    return "\n".join([text, "", *lines]).strip() if lines else text
 
 
 Record: TypeAlias = Listed | Preference | Tweet | Problem

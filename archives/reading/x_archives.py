@@ -1,25 +1,35 @@
 """Reads X's archives, the oldest tweet first, so that a reply follows the tweet that it answers.
 
-X's files have no order. They are sorted in a temporary SQLite file, which keeps the memory flat.
+X's files have no order. An edited tweet takes the time of its first version.
 """
 
 import json
+import re
 import sqlite3
 from collections.abc import Iterable, Iterator
-from contextlib import closing, suppress
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import islice
 
 from archives.reading import x_tweets
 from archives.reading.decoding import as_western, has_code_page
 from archives.reading.json_records import MISSHAPEN, Json, too_many
-from archives.reading.records import MAX_TWEETS, Problem, Tweet, Unreadable, problem
+from archives.reading.records import (
+    MAX_TWEETS,
+    MISSING_PICTURE,
+    Problem,
+    Tweet,
+    Unreadable,
+    problem,
+)
+from archives.reading.sorting import open_database
 from archives.reading.x_tweets import XTweet
 from archives.reading.zips import Zip
 from common.times import from_ms
 
 _PART = r"(?:-part\d{1,3})?\.js"
-TWEETS = f"tweets?{_PART}"
+# Until 2018, an archive had a file for each month.
+TWEETS = rf"tweets?{_PART}|\d{{4}}_\d\d\.js"
 _NOTES = f"note-tweet{_PART}"
 _RESTRICTED = f"(?:twitter-circle|community)-tweet{_PART}"
 
@@ -32,6 +42,7 @@ CREATE TABLE restricted (id INTEGER PRIMARY KEY);
 """
 # A note's time may differ a little from its tweet's. A thread has 25 parts at most.
 _NEAR_NOTES = "SELECT json FROM note WHERE at_ms BETWEEN :at - 2000 AND :at + 2000 LIMIT 25"
+_ONE_OF_SEVERAL = re.compile(r"\.part[1-9]|Grailbird")
 _MAX_CHANGES = 100  # of the account's protection
 # Their Windows code page is 1252.
 _WESTERN = ("ca", "da", "de", "en", "es", "fi", "fr", "it", "nl", "no", "pt", "sv")
@@ -61,7 +72,7 @@ def read_zip(zip: Zip, folder: str) -> Iterator[Tweet | Problem]:
     around = _Surroundings(zip, find_visibility(zip, folder))
     for path in zip.find(r"tweets?_media/\d+-[^/]+", folder):
         around.paths.setdefault(path.rpartition("/")[2].partition("-")[0], []).append(path)
-    with _open_database() as database:
+    with open_database(_TABLES) as database:
         for where, entry in _limit(zip.read_objects(_NOTES, folder)):
             try:
                 at_ms, text = x_tweets.read_note(entry)
@@ -77,16 +88,13 @@ def read_zip(zip: Zip, folder: str) -> Iterator[Tweet | Problem]:
         yield from _sort(tweets, database, around)
 
 
-def read_alone(entries: Iterable[tuple[str, Json]]) -> Iterator[Tweet | Problem]:
-    with _open_database() as database:
+def read_alone(entries: Iterable[tuple[str, Json]], variable: str) -> Iterator[Tweet | Problem]:
+    """`variable` is the one to which the file assigns its tweets."""
+    with open_database(_TABLES) as database:
         yield from _sort(entries, database, _Surroundings())
-
-
-def _open_database() -> closing[sqlite3.Connection]:
-    """A database without a name is a file that is deleted with its process at the latest."""
-    database = sqlite3.connect("", check_same_thread=False)
-    database.executescript(_TABLES)
-    return closing(database)
+    if _ONE_OF_SEVERAL.search(variable):
+        cause = "this is one of several files; import the whole ZIP file to join their threads"
+        yield problem("the file", variable, cause)
 
 
 def _limit(entries: Iterable[tuple[str, Json]]) -> Iterator[tuple[str, Json]]:
@@ -105,7 +113,7 @@ def _sort(
         except MISSHAPEN:
             yield problem(where, "", "this tweet has no readable id_str, created_at or full_text")
             continue
-        row = [tweet.id, tweet.first_id, tweet.at_ms, json.dumps(tweet)]
+        row = [tweet.id, tweet.first_id, tweet.first_at_ms, json.dumps(tweet)]
         database.execute("REPLACE INTO tweet VALUES (?, ?, ?, ?)", row)
     for (stored,) in database.execute("SELECT json FROM tweet ORDER BY at_ms, id"):
         yield _record(XTweet(*json.loads(stored)), database, around)
@@ -122,18 +130,29 @@ def _record(tweet: XTweet, database: sqlite3.Connection, around: _Surroundings) 
 
     notes = (json.loads(note) for (note,) in database.execute(_NEAR_NOTES, {"at": tweet.at_ms}))
     restricted = database.execute("SELECT 1 FROM restricted WHERE id = ?", [tweet.id]).fetchone()
-    parent_id = tweet.parent_id
+    text = as_western(x_tweets.complete(tweet, notes))
+    quote_id, quote_url = x_tweets.find_quote(text)
     record = Tweet(
         where=where,
-        text=as_western(x_tweets.complete(tweet.text, notes)),
+        text=text,
         key=f"x:{tweet.first_id}",
-        created_at=from_ms(tweet.at_ms),
+        created_at=from_ms(tweet.first_at_ms),
         visibility="mentioned" if restricted or tweet.is_restricted else around.visibility,
-        parent_key=(_find_key(parent_id, database) or f"x:{parent_id}") if parent_id else "",
+        url=tweet.files_link or x_tweets.url_of(tweet.id, ""),
+        parent_key=_key_of(tweet.parent_id, database),
+        parent_url=x_tweets.url_of(tweet.parent_id, tweet.parent_name) if tweet.parent_id else None,
+        parent_name=tweet.parent_name,
+        quote_key=_key_of(quote_id, database),
+        quote_url=quote_url,
         sensitive=tweet.sensitive,
         language=tweet.language,
     )
     return _with_pictures(record, tweet, around) if tweet.files else record
+
+
+def _key_of(id: int, database: sqlite3.Connection) -> str:
+    """An earlier import may have had the tweet, so one that this file lacks gets a key, too."""
+    return (_find_key(id, database) or f"x:{id}") if id else ""
 
 
 def _find_key(id: int, database: sqlite3.Connection) -> str | None:
@@ -146,18 +165,14 @@ def _with_pictures(record: Tweet, tweet: XTweet, around: _Surroundings) -> Tweet
     """A file's name is the tweet's id and the name in its URL. A video has another name."""
     paths = around.paths.get(str(tweet.id)) or around.paths.get(str(tweet.first_id), [])
     by_name = {path.rpartition("/")[2].partition("-")[2]: path for path in paths}
-    named = [(by_name.pop(name, None), alt) for name, alt in tweet.files]
+    named = [(by_name.pop(name, None), alt, is_gif) for name, alt, is_gif in tweet.files]
     others = iter(by_name.values())
     pictures = tuple(
         picture
-        for path, alt in named
-        if around.zip and (picture := around.zip.take_picture(path or next(others, ""), alt))
+        for path, alt, is_gif in named
+        if around.zip
+        and (picture := around.zip.take_picture(path or next(others, ""), alt, is_gif=is_gif))
     )
     if len(pictures) == len(tweet.files):
         return replace(record, pictures=pictures)
-    return replace(
-        record,
-        pictures=pictures,
-        text=f"{record.text} {tweet.files_link}".strip(),
-        losses=("a picture is not in the file, so the tweet links to it",),
-    )
+    return replace(record, pictures=pictures, lacks_pictures=True, losses=(MISSING_PICTURE,))

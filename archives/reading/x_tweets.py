@@ -15,6 +15,13 @@ _SHORT_LINK = re.compile(r"https?://t\.co/[A-Za-z0-9]+")
 # X escapes these only. `html.unescape` would also change the `&copy=1` of a link.
 _ESCAPES = {"&lt;": "<", "&gt;": ">", "&quot;": '"', "&#39;": "'", "&amp;": "&"}
 _RETWEET = re.compile(r"RT @\w+: ")
+# Before X had a button for it, people typed "RT", often with a comment of their own.
+_RETWEETS_SINCE_MS = to_ms(datetime(2009, 11, 5, tzinfo=UTC))
+_LINK = re.compile(r"https?://\S+")
+_STATUS = re.compile(
+    r"https?://(?:\w+\.)?(?:twitter|x)\.com/[\w/]+?/status(?:es)?/([0-9]{1,19})(?:\?\S*)?(?!\S)"
+)
+_EDIT_MS = 86_400_000  # X allows edits for an hour
 _ANSWERED = re.compile(r"(?:@\w+ )*")
 _COMPARED_LENGTH = 100
 # X has outdated codes, and three-letter ones for tweets without a language.
@@ -26,15 +33,17 @@ class XTweet(NamedTuple):
 
     id: int
     at_ms: int
+    first_at_ms: int  # of its first version
     text: str
     parent_id: int
+    parent_name: str
     language: str
     sensitive: bool
     is_restricted: bool  # to a community, or deleted
     is_retweet: bool
     newest_id: int  # of its versions
     first_id: int
-    files: list[tuple[str, str]]  # the name and the alt text of each picture
+    files: list[tuple[str, str, bool]]  # each picture's name, its alt text, and whether it is a GIF
     files_link: str  # shows the pictures on X
 
 
@@ -63,9 +72,16 @@ def read_tweet(entry: Json) -> XTweet:
     first = edits.get("initial") or (edits.get("edit") or {}).get("editControlInitial") or {}
     versions = [id, *map(id_of, first.get("editTweetIds") or [])]
     language = word_of(tweet.get("lang")).partition("-")[0]
+    at_ms, first_at_ms = _read_time(tweet["created_at"], id), _time_in(min(versions))
+    # The monthly archives have `user`, and mark each real retweet.
+    may_be_retweet = at_ms >= _RETWEETS_SINCE_MS and "user" not in tweet
     return XTweet(
         id=id,
-        at_ms=_read_time(tweet["created_at"], id),
+        at_ms=at_ms,
+        first_at_ms=first_at_ms
+        if 0 < at_ms - first_at_ms < _EDIT_MS and id > min(versions)
+        else at_ms,
+        parent_name=text_of(tweet.get("in_reply_to_screen_name")),
         text=_expand(text, links | {one.get("url"): "" for one in media}),
         parent_id=id_of(
             tweet.get("in_reply_to_status_id_str") or tweet.get("in_reply_to_status_id")
@@ -73,10 +89,13 @@ def read_tweet(entry: Json) -> XTweet:
         language=_LANGUAGES.get(language, language if len(language) == 2 else ""),
         sensitive=is_true(tweet.get("possibly_sensitive")),
         is_restricted=any(tweet.get(name) for name in ("community_id", "deleted_at")),
-        is_retweet=bool(_RETWEET.match(text) or tweet.get("retweeted_status")),
+        is_retweet=bool((may_be_retweet and _RETWEET.match(text)) or tweet.get("retweeted_status")),
         newest_id=max(versions),
         first_id=min(versions),
-        files=[(_file_name(one), text_of(one.get("ext_alt_text"))) for one in media],
+        files=[
+            (_file_name(one), text_of(one.get("ext_alt_text")), one.get("type") == "animated_gif")
+            for one in media
+        ],
         files_link=text_of(media[0].get("expanded_url") or media[0].get("url")) if media else "",
     )
 
@@ -88,11 +107,12 @@ def read_note(entry: Json) -> tuple[int, str]:
     return to_ms(parse_time(note["createdAt"])), _expand(text_of(note["core"]["text"]), links)
 
 
-def complete(text: str, notes: Iterable[str]) -> str:
+def complete(tweet: XTweet, notes: Iterable[str]) -> str:
     """The note that begins as the cut text does, or else the text. A note names no tweet's id.
 
     A reply's text begins with the answered names, and its note does not.
     """
+    text = tweet.text
     body = _ANSWERED.sub("", text, count=1)
     beginning = body.rpartition("…")[0].rstrip()
     if not beginning and len(body) > _COMPARED_LENGTH:  # cut without a mark
@@ -100,8 +120,28 @@ def complete(text: str, notes: Iterable[str]) -> str:
     for note in notes:
         whole = _ANSWERED.sub("", note, count=1)
         if beginning and whole.startswith(beginning) and not body.startswith(whole):
-            return text.removesuffix(body) + whole
+            links = _find_further_links(body.rpartition("…")[2], whole, tweet.id)
+            return " ".join([text.removesuffix(body) + whole, *links])
     return text
+
+
+def _find_further_links(end: str, note: str, id: int) -> list[str]:
+    """X puts the link to a quoted tweet after the cut, where also the link to the rest stands."""
+    return [
+        link
+        for link in _LINK.findall(end)
+        if link not in note and not _SHORT_LINK.match(link) and not link.endswith(f"/{id}")
+    ]
+
+
+def find_quote(text: str) -> tuple[int, str]:
+    """X shows the last link to a tweet as a quote. Returns its id and the link, or 0."""
+    links = [(int(link[1]), link[0]) for link in _STATUS.finditer(text) if int(link[1]) < 2**63]
+    return links[-1] if links else (0, "")
+
+
+def url_of(id: int, name: str) -> str:
+    return f"https://x.com/{name if re.fullmatch('[A-Za-z0-9_]+', name) else 'i'}/status/{id}"
 
 
 def _expand(text: str, links: Mapping[str, str | None]) -> str:
@@ -116,8 +156,12 @@ def _read_time(text: str, id: int) -> int:
     text = text.strip()
     moment = datetime.fromisoformat(text) if text[:4].isdigit() else parsedate_to_datetime(text)
     at_ms = to_ms(moment.replace(tzinfo=moment.tzinfo or UTC).astimezone(UTC))
-    exact_ms = (id >> 22) + _ID_EPOCH_MS
+    exact_ms = _time_in(id)
     return exact_ms if exact_ms // 1000 == at_ms // 1000 else at_ms
+
+
+def _time_in(id: int) -> int:
+    return (id >> 22) + _ID_EPOCH_MS
 
 
 def _file_name(media: Json) -> str:

@@ -21,7 +21,12 @@ from archives.reading.records import (
 )
 from common.media_limits import MEGABYTE
 
-_MAX_DIRECTORY_BYTES = 140 * MAX_ENTRIES
+# macOS packs a second entry with the attributes of each file.
+_TWINS = "__macosx/"
+_MAX_LISTED = 2 * MAX_ENTRIES
+_MAX_DIRECTORY_BYTES = 300 * _MAX_LISTED
+_ZIP64_END = re.compile(rb"PK\x06\x06.{28}(.{8})", re.DOTALL)  # with the number of entries
+_END_BYTES = 98  # of a ZIP64 without a comment
 _TOO_MANY = f"must hold at most {MAX_ENTRIES:,} files; pack only the tweets and their pictures"
 _DAMAGED = (zipfile.BadZipFile, zlib.error, struct.error, EOFError, ValueError, NotImplementedError)
 # `zipfile` unpacks the others without a limit on memory, or not at all.
@@ -39,7 +44,11 @@ class _Limited:
     def read(self, size: int = -1, /) -> bytes:
         if size > _MAX_DIRECTORY_BYTES:
             raise Unreadable(_TOO_MANY)
-        return self._file.read(size)
+        content = self._file.read(size)
+        # Only a directory is read in pieces of this size.
+        if size > 4 * MEGABYTE and content.count(b"PK\1\2") > _MAX_LISTED:
+            raise Unreadable(_TOO_MANY)
+        return content
 
 
 class Zip:
@@ -47,11 +56,15 @@ class Zip:
 
     def __init__(self, file: IO[bytes]) -> None:
         self._size = file.seek(0, 2)
+        file.seek(max(self._size - _END_BYTES, 0))
+        end = _ZIP64_END.match(file.read(_END_BYTES))
+        if end and int.from_bytes(end[1], "little") > _MAX_LISTED:
+            raise Unreadable(_TOO_MANY)
         try:
             self._zip = zipfile.ZipFile(_Limited(file))
         except _DAMAGED:
             raise Unreadable("is a damaged or incomplete ZIP; download it again") from None
-        entries = self._zip.infolist()
+        entries = [one for one in self._zip.infolist() if _TWINS not in one.filename.lower()]
         if len(entries) > MAX_ENTRIES:
             raise Unreadable(_TOO_MANY)
         if sum(entry.file_size for entry in entries) > MAX_UNPACKED_BYTES:
@@ -65,6 +78,9 @@ class Zip:
         start = "(?:.*/)?" if folder is None else re.escape(folder)
         found = filter(re.compile(f"{start}(?:{pattern})").fullmatch, self._entries)
         return sorted(found, key=lambda path: (len(path), path))
+
+    def has_content(self, path: str) -> bool:
+        return path in self._entries and self._entries[path].file_size > 0
 
     @contextmanager
     def open_text(self, path: str) -> Iterator[IO[bytes]]:
@@ -80,13 +96,21 @@ class Zip:
             with self.open_text(path) as file:
                 yield from read_objects(file, path.removeprefix(folder))
 
-    def take_picture(self, path: str, alt: str) -> Picture | None:
+    def take_picture(
+        self, path: str, alt: str, *, is_gif: bool = False, focus: tuple[float, float] = (0, 0)
+    ) -> Picture | None:
         """Gives each file once, so that all pictures together keep within the unpacked size."""
         entry = self._entries.get(path.lower())
         if entry is None or entry in self._taken:
             return None
         self._taken.add(entry)
-        return Picture(size=entry.file_size, alt=alt, copy_to=partial(self._copy, entry))
+        return Picture(
+            size=entry.file_size,
+            alt=alt,
+            copy_to=partial(self._copy, entry),
+            is_gif=is_gif,
+            focus=focus,
+        )
 
     def _copy(self, entry: zipfile.ZipInfo, target: IO[bytes]) -> None:
         with self._open(entry) as file:

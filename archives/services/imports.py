@@ -26,12 +26,21 @@ def import_steps(job: Job) -> leases.Steps:
     """
     kind = cast(reading.Kind, job.content)
     with ThreadPoolExecutor(1) as reader, open_seekable(files.upload_key(job.id)) as file:
-        if job.total is None:
+        if job.total is None or job.reader_version != reading.VERSION:
             total = yield from _await(reader.submit(reading.count, file, kind))
-            leases.record(job, total=total)
+            _begin(job, total)
         batches = importing.batches(islice(reading.read(file, kind), job.done, None))
         while batch := (yield from _await(reader.submit(lambda: next(batches, None)))):
             yield from _apply(job, batch)
+
+
+def _begin(job: Job, total: int) -> None:
+    """Also discards the progress of an older worker, whose reader gave other records."""
+    with atomic("archives"):
+        leases.record(
+            job, total=total, reader_version=reading.VERSION, done=0, used=0, num_problems=0
+        )
+        Problem.objects.filter(job=job).delete()
 
 
 def _await(future: Future[T]) -> Generator[None, None, T]:
@@ -44,7 +53,12 @@ def _apply(job: Job, batch: list[reading.Record]) -> leases.Steps:
     outcome = None
     while outcome is None:
         try:
-            outcome = importing.apply(batch, user_id=job.user_id, visibility=job.visibility or None)
+            outcome = importing.apply(
+                batch,
+                user_id=job.user_id,
+                visibility=job.visibility or None,
+                skips_deleted=bool(job.skips_deleted),
+            )
         except TooMany as error:
             yield max(error.retry_after, 1)
 

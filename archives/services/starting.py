@@ -46,6 +46,7 @@ def start_import(
     kind: reading.Kind | None,
     visibility: str | None,
     key: str | None,
+    skips_deleted: bool = False,
 ) -> Job:
     """Takes the file with the key `upload`. Reads only enough of it to recognise it.
 
@@ -57,12 +58,12 @@ def start_import(
         if Job.objects.filter(id=job.id).exists():  # the call was repeated
             return selectors.get_own(job.id, user_id=user_id)
     job.file_name = "".join(filter(str.isprintable, file_name))
-    job.visibility = visibility or ""
+    job.visibility, job.skips_deleted = visibility or "", skips_deleted
     try:
         with stored_files.open_seekable(upload) as file:
             job.content = reading.recognise(file, name=file_name, kind=kind, visibility=visibility)
             job.size = file.seek(0, SEEK_END)
-            asked = f"{job.content} {job.visibility} {job.size} "
+            asked = f"{job.content} {job.visibility} {job.size} " + "skip " * skips_deleted
             file.seek(0)
             job.request_hash = sha256(asked.encode() + file.read(MEGABYTE)).hexdigest()
     except reading.Unreadable as error:

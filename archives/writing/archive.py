@@ -75,6 +75,7 @@ class Archive:
             "format": "microblog-archive",
             "version": 1,
             "host": tables.site_host(),
+            "url": tables.site_url(),
             "user_id": str(self._user_id),
             "username": found[0]["username"],
             "created_at": format_time(self._now),

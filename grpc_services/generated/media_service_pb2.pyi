@@ -53,11 +53,19 @@ class ImportUploadReq(_message.Message):
     OWNER_ID_FIELD_NUMBER: _builtins.int
     ALT_FIELD_NUMBER: _builtins.int
     IDEMPOTENCY_KEY_FIELD_NUMBER: _builtins.int
+    IS_GIF_FIELD_NUMBER: _builtins.int
+    FOCUS_X_FIELD_NUMBER: _builtins.int
+    FOCUS_Y_FIELD_NUMBER: _builtins.int
     upload_key: _builtins.str
     """see common/uploads.py"""
     owner_id: _builtins.str
     alt: _builtins.str
     idempotency_key: _builtins.str
+    is_gif: _builtins.bool
+    """a video loops without sound"""
+    focus_x: _builtins.float
+    """from -1 to 1"""
+    focus_y: _builtins.float
     def __init__(
         self,
         *,
@@ -65,10 +73,13 @@ class ImportUploadReq(_message.Message):
         owner_id: _builtins.str = ...,
         alt: _builtins.str = ...,
         idempotency_key: _builtins.str = ...,
+        is_gif: _builtins.bool = ...,
+        focus_x: _builtins.float = ...,
+        focus_y: _builtins.float = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["alt", b"alt", "idempotency_key", b"idempotency_key", "owner_id", b"owner_id", "upload_key", b"upload_key"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["alt", b"alt", "focus_x", b"focus_x", "focus_y", b"focus_y", "idempotency_key", b"idempotency_key", "is_gif", b"is_gif", "owner_id", b"owner_id", "upload_key", b"upload_key"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

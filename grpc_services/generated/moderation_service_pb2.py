@@ -22,19 +22,20 @@ _runtime_version.ValidateProtobufRuntimeVersion(
 _sym_db = _symbol_database.Default()
 
 
+from grpc_services.generated import own_data_pb2 as grpc__services_dot_generated_dot_own__data__pb2
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n0grpc_services/generated/moderation_service.proto\x12\x12moderation_service\")\n\x14\x46indReportedMediaReq\x12\x11\n\tmedia_ids\x18\x01 \x03(\t\")\n\x14\x46indReportedMediaRes\x12\x11\n\tmedia_ids\x18\x01 \x03(\t2u\n\nModeration\x12g\n\x11\x46indReportedMedia\x12(.moderation_service.FindReportedMediaReq\x1a(.moderation_service.FindReportedMediaResb\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n0grpc_services/generated/moderation_service.proto\x12\x12moderation_service\x1a&grpc_services/generated/own_data.proto\")\n\x14\x46indReportedMediaReq\x12\x11\n\tmedia_ids\x18\x01 \x03(\t\")\n\x14\x46indReportedMediaRes\x12\x11\n\tmedia_ids\x18\x01 \x03(\t2\xaf\x01\n\nModeration\x12g\n\x11\x46indReportedMedia\x12(.moderation_service.FindReportedMediaReq\x1a(.moderation_service.FindReportedMediaRes\x12\x38\n\nGetOwnData\x12\x14.own_data.OwnDataReq\x1a\x14.own_data.OwnDataResb\x06proto3')
 
 _globals = globals()
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, _globals)
 _builder.BuildTopDescriptorsAndMessages(DESCRIPTOR, 'grpc_services.generated.moderation_service_pb2', _globals)
 if not _descriptor._USE_C_DESCRIPTORS:
   DESCRIPTOR._loaded_options = None
-  _globals['_FINDREPORTEDMEDIAREQ']._serialized_start=72
-  _globals['_FINDREPORTEDMEDIAREQ']._serialized_end=113
-  _globals['_FINDREPORTEDMEDIARES']._serialized_start=115
-  _globals['_FINDREPORTEDMEDIARES']._serialized_end=156
-  _globals['_MODERATION']._serialized_start=158
-  _globals['_MODERATION']._serialized_end=275
+  _globals['_FINDREPORTEDMEDIAREQ']._serialized_start=112
+  _globals['_FINDREPORTEDMEDIAREQ']._serialized_end=153
+  _globals['_FINDREPORTEDMEDIARES']._serialized_start=155
+  _globals['_FINDREPORTEDMEDIARES']._serialized_end=196
+  _globals['_MODERATION']._serialized_start=199
+  _globals['_MODERATION']._serialized_end=374
 # @@protoc_insertion_point(module_scope)

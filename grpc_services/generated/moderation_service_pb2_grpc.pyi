@@ -6,6 +6,7 @@ isort:skip_file
 from collections import abc as _abc
 from grpc import aio as _aio
 from grpc_services.generated import moderation_service_pb2 as _moderation_service_pb2
+from grpc_services.generated import own_data_pb2 as _own_data_pb2
 import abc as _abc_1
 import grpc as _grpc
 import sys
@@ -35,6 +36,8 @@ class ModerationStub:
     def __new__(cls, channel: _aio.Channel) -> ModerationAsyncStub: ...
     FindReportedMedia: _grpc.UnaryUnaryMultiCallable[_moderation_service_pb2.FindReportedMediaReq, _moderation_service_pb2.FindReportedMediaRes]
     """Those among the pictures that a report shows; 1,000 ids at most."""
+    GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
+    """A page of a section of a user's export."""
 
 @_typing.type_check_only
 class ModerationAsyncStub(ModerationStub):
@@ -43,6 +46,8 @@ class ModerationAsyncStub(ModerationStub):
     def __init__(self, channel: _aio.Channel) -> None: ...
     FindReportedMedia: _aio.UnaryUnaryMultiCallable[_moderation_service_pb2.FindReportedMediaReq, _moderation_service_pb2.FindReportedMediaRes]  # type: ignore[assignment]
     """Those among the pictures that a report shows; 1,000 ids at most."""
+    GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
+    """A page of a section of a user's export."""
 
 class ModerationServicer(metaclass=_abc_1.ABCMeta):
     """Answers questions about reports. Ids are decimal strings."""
@@ -54,5 +59,13 @@ class ModerationServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_moderation_service_pb2.FindReportedMediaRes, _abc.Awaitable[_moderation_service_pb2.FindReportedMediaRes]]:
         """Those among the pictures that a report shows; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def GetOwnData(
+        self,
+        request: _own_data_pb2.OwnDataReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_own_data_pb2.OwnDataRes, _abc.Awaitable[_own_data_pb2.OwnDataRes]]:
+        """A page of a section of a user's export."""
 
 def add_ModerationServicer_to_server(servicer: ModerationServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

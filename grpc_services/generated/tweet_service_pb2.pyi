@@ -54,6 +54,8 @@ class TweetStruct(_message.Message):
     QUOTE_USER_ID_FIELD_NUMBER: _builtins.int
     MEDIA_FIELD_NUMBER: _builtins.int
     ADDRESSED_IDS_FIELD_NUMBER: _builtins.int
+    PARENT_URL_FIELD_NUMBER: _builtins.int
+    PARENT_NAME_FIELD_NUMBER: _builtins.int
     id: _builtins.str
     user_id: _builtins.str
     content: _builtins.str
@@ -102,6 +104,9 @@ class TweetStruct(_message.Message):
     """JSON, or empty: see grpc_services/clients/media.py"""
     addressed_ids: _builtins.str
     """The stored recipients of a message, as JSON: see grpc_services/recipients.py"""
+    parent_url: _builtins.str
+    """Set in an imported reply whose parent is not on this site. Each is empty if it is unknown."""
+    parent_name: _builtins.str
     @_builtins.property
     def entities(self) -> Global___EntitiesStruct: ...
     @_builtins.property
@@ -143,10 +148,12 @@ class TweetStruct(_message.Message):
         quote_user_id: _builtins.str = ...,
         media: _builtins.str = ...,
         addressed_ids: _builtins.str | None = ...,
+        parent_url: _builtins.str | None = ...,
+        parent_name: _builtins.str | None = ...,
     ) -> None: ...
-    _HasFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_pinned", b"_pinned", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "entities", b"entities", "liked", b"liked", "muted", b"muted", "pinned", b"pinned", "reposted", b"reposted"]  # noqa: Y015
+    _HasFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "entities", b"entities", "liked", b"liked", "muted", b"muted", "parent_name", b"parent_name", "parent_url", b"parent_url", "pinned", b"pinned", "reposted", b"reposted"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_pinned", b"_pinned", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "choices", b"choices", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "imported", b"imported", "language", b"language", "liked", b"liked", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "poll", b"poll", "quote_of", b"quote_of", "quote_user_id", b"quote_user_id", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "choices", b"choices", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "imported", b"imported", "language", b"language", "liked", b"liked", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_name", b"parent_name", "parent_url", b"parent_url", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "poll", b"poll", "quote_of", b"quote_of", "quote_user_id", b"quote_user_id", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__addressed_ids: _TypeAlias = _typing.Literal["addressed_ids"]  # noqa: Y015
     _WhichOneofArgType__addressed_ids: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids"]  # noqa: Y015
@@ -156,6 +163,10 @@ class TweetStruct(_message.Message):
     _WhichOneofArgType__liked: _TypeAlias = _typing.Literal["_liked", b"_liked"]  # noqa: Y015
     _WhichOneofReturnType__muted: _TypeAlias = _typing.Literal["muted"]  # noqa: Y015
     _WhichOneofArgType__muted: _TypeAlias = _typing.Literal["_muted", b"_muted"]  # noqa: Y015
+    _WhichOneofReturnType__parent_name: _TypeAlias = _typing.Literal["parent_name"]  # noqa: Y015
+    _WhichOneofArgType__parent_name: _TypeAlias = _typing.Literal["_parent_name", b"_parent_name"]  # noqa: Y015
+    _WhichOneofReturnType__parent_url: _TypeAlias = _typing.Literal["parent_url"]  # noqa: Y015
+    _WhichOneofArgType__parent_url: _TypeAlias = _typing.Literal["_parent_url", b"_parent_url"]  # noqa: Y015
     _WhichOneofReturnType__pinned: _TypeAlias = _typing.Literal["pinned"]  # noqa: Y015
     _WhichOneofArgType__pinned: _TypeAlias = _typing.Literal["_pinned", b"_pinned"]  # noqa: Y015
     _WhichOneofReturnType__reposted: _TypeAlias = _typing.Literal["reposted"]  # noqa: Y015
@@ -168,6 +179,10 @@ class TweetStruct(_message.Message):
     def WhichOneof(self, oneof_group: _WhichOneofArgType__liked) -> _WhichOneofReturnType__liked | None: ...
     @_typing.overload
     def WhichOneof(self, oneof_group: _WhichOneofArgType__muted) -> _WhichOneofReturnType__muted | None: ...
+    @_typing.overload
+    def WhichOneof(self, oneof_group: _WhichOneofArgType__parent_name) -> _WhichOneofReturnType__parent_name | None: ...
+    @_typing.overload
+    def WhichOneof(self, oneof_group: _WhichOneofArgType__parent_url) -> _WhichOneofReturnType__parent_url | None: ...
     @_typing.overload
     def WhichOneof(self, oneof_group: _WhichOneofArgType__pinned) -> _WhichOneofReturnType__pinned | None: ...
     @_typing.overload
@@ -986,6 +1001,11 @@ class OldTweetStruct(_message.Message):
     SENSITIVE_FIELD_NUMBER: _builtins.int
     LANGUAGE_FIELD_NUMBER: _builtins.int
     MEDIA_IDS_FIELD_NUMBER: _builtins.int
+    ALIAS_FIELD_NUMBER: _builtins.int
+    PARENT_URL_FIELD_NUMBER: _builtins.int
+    PARENT_NAME_FIELD_NUMBER: _builtins.int
+    QUOTE_URL_FIELD_NUMBER: _builtins.int
+    IS_PINNED_FIELD_NUMBER: _builtins.int
     key: _builtins.str
     created_at_ms: _builtins.int
     content: _builtins.str
@@ -995,6 +1015,13 @@ class OldTweetStruct(_message.Message):
     content_warning: _builtins.str
     sensitive: _builtins.bool
     language: _builtins.str
+    alias: _builtins.str
+    """its key in the archive from which the exporting site imported it"""
+    parent_url: _builtins.str
+    """set in a reply; empty if the URL is unknown"""
+    parent_name: _builtins.str
+    quote_url: _builtins.str
+    is_pinned: _builtins.bool
     @_builtins.property
     def media_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
     def __init__(
@@ -1010,12 +1037,19 @@ class OldTweetStruct(_message.Message):
         sensitive: _builtins.bool = ...,
         language: _builtins.str = ...,
         media_ids: _abc.Iterable[_builtins.str] | None = ...,
+        alias: _builtins.str = ...,
+        parent_url: _builtins.str | None = ...,
+        parent_name: _builtins.str = ...,
+        quote_url: _builtins.str = ...,
+        is_pinned: _builtins.bool = ...,
     ) -> None: ...
-    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    _HasFieldArgType: _TypeAlias = _typing.Literal["_parent_url", b"_parent_url", "parent_url", b"parent_url"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "key", b"key", "language", b"language", "media_ids", b"media_ids", "parent_key", b"parent_key", "quote_key", b"quote_key", "sensitive", b"sensitive", "visibility", b"visibility"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_parent_url", b"_parent_url", "alias", b"alias", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "is_pinned", b"is_pinned", "key", b"key", "language", b"language", "media_ids", b"media_ids", "parent_key", b"parent_key", "parent_name", b"parent_name", "parent_url", b"parent_url", "quote_key", b"quote_key", "quote_url", b"quote_url", "sensitive", b"sensitive", "visibility", b"visibility"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
-    def WhichOneof(self, oneof_group: _Never) -> None: ...
+    _WhichOneofReturnType__parent_url: _TypeAlias = _typing.Literal["parent_url"]  # noqa: Y015
+    _WhichOneofArgType__parent_url: _TypeAlias = _typing.Literal["_parent_url", b"_parent_url"]  # noqa: Y015
+    def WhichOneof(self, oneof_group: _WhichOneofArgType__parent_url) -> _WhichOneofReturnType__parent_url | None: ...
 
 Global___OldTweetStruct: _TypeAlias = OldTweetStruct  # noqa: Y015
 
@@ -1119,25 +1153,61 @@ class FindImportedRes(_message.Message):
 
     KEYS_FIELD_NUMBER: _builtins.int
     WITHOUT_PICTURES_FIELD_NUMBER: _builtins.int
+    TWEETS_FIELD_NUMBER: _builtins.int
     @_builtins.property
     def keys(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
     @_builtins.property
     def without_pictures(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
         """those of them whose tweets exist, and have none"""
 
+    @_builtins.property
+    def tweets(self) -> _containers.RepeatedCompositeFieldContainer[Global___KnownTweetStruct]:
+        """those of them whose tweets exist"""
+
     def __init__(
         self,
         *,
         keys: _abc.Iterable[_builtins.str] | None = ...,
         without_pictures: _abc.Iterable[_builtins.str] | None = ...,
+        tweets: _abc.Iterable[Global___KnownTweetStruct] | None = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["keys", b"keys", "without_pictures", b"without_pictures"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["keys", b"keys", "tweets", b"tweets", "without_pictures", b"without_pictures"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___FindImportedRes: _TypeAlias = FindImportedRes  # noqa: Y015
+
+@_typing.final
+class KnownTweetStruct(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    KEY_FIELD_NUMBER: _builtins.int
+    ID_FIELD_NUMBER: _builtins.int
+    MEDIA_IDS_FIELD_NUMBER: _builtins.int
+    IS_REPAIRABLE_FIELD_NUMBER: _builtins.int
+    key: _builtins.str
+    id: _builtins.str
+    is_repairable: _builtins.bool
+    """it was imported under this key, and has not been edited"""
+    @_builtins.property
+    def media_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        key: _builtins.str = ...,
+        id: _builtins.str = ...,
+        media_ids: _abc.Iterable[_builtins.str] | None = ...,
+        is_repairable: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["id", b"id", "is_repairable", b"is_repairable", "key", b"key", "media_ids", b"media_ids"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___KnownTweetStruct: _TypeAlias = KnownTweetStruct  # noqa: Y015
 
 @_typing.final
 class ImportBookmarksReq(_message.Message):
@@ -1145,18 +1215,24 @@ class ImportBookmarksReq(_message.Message):
 
     USER_ID_FIELD_NUMBER: _builtins.int
     TWEET_IDS_FIELD_NUMBER: _builtins.int
+    FOLDERS_FIELD_NUMBER: _builtins.int
     user_id: _builtins.str
     @_builtins.property
     def tweet_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    @_builtins.property
+    def folders(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
+        """one for each id, or none"""
+
     def __init__(
         self,
         *,
         user_id: _builtins.str = ...,
         tweet_ids: _abc.Iterable[_builtins.str] | None = ...,
+        folders: _abc.Iterable[_builtins.str] | None = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["tweet_ids", b"tweet_ids", "user_id", b"user_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["folders", b"folders", "tweet_ids", b"tweet_ids", "user_id", b"user_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

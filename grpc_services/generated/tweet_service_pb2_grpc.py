@@ -216,6 +216,7 @@ class TweetServicer:
 
     def ImportTweets(self, request, context):
         """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most.
+        A tweet that was imported before gets what it lacks, unless it was edited.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')

@@ -61,7 +61,9 @@ class TweetStub:
     most.
     """
     ImportTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportTweetsReq, _tweet_service_pb2.ImportTweetsRes]
-    """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most."""
+    """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most.
+    A tweet that was imported before gets what it lacks, unless it was edited.
+    """
     FindImported: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindImportedReq, _tweet_service_pb2.FindImportedRes]
     """The keys whose tweets the user has, or has imported before; 1,000 at most."""
     ImportBookmarks: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportBookmarksReq, _tweet_service_pb2.ImportBookmarksRes]
@@ -119,7 +121,9 @@ class TweetAsyncStub(TweetStub):
     most.
     """
     ImportTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportTweetsReq, _tweet_service_pb2.ImportTweetsRes]  # type: ignore[assignment]
-    """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most."""
+    """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most.
+    A tweet that was imported before gets what it lacks, unless it was edited.
+    """
     FindImported: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindImportedReq, _tweet_service_pb2.FindImportedRes]  # type: ignore[assignment]
     """The keys whose tweets the user has, or has imported before; 1,000 at most."""
     ImportBookmarks: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportBookmarksReq, _tweet_service_pb2.ImportBookmarksRes]  # type: ignore[assignment]
@@ -234,7 +238,9 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.ImportTweetsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.ImportTweetsRes, _abc.Awaitable[_tweet_service_pb2.ImportTweetsRes]]:
-        """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most."""
+        """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most.
+        A tweet that was imported before gets what it lacks, unless it was edited.
+        """
 
     @_abc_1.abstractmethod
     def FindImported(

@@ -765,8 +765,9 @@ class OldRelationStruct(_message.Message):
     HIDES_NOTIFICATIONS_FIELD_NUMBER: _builtins.int
     LIST_NAME_FIELD_NUMBER: _builtins.int
     DURATION_FIELD_NUMBER: _builtins.int
+    NOTE_FIELD_NUMBER: _builtins.int
     kind: _builtins.str
-    """follows, blocks, mutes or members"""
+    """follows, blocks, mutes, members or notes"""
     username: _builtins.str
     hides_notifications: _builtins.bool
     """of a mute"""
@@ -774,6 +775,7 @@ class OldRelationStruct(_message.Message):
     """of a member"""
     duration: _builtins.int
     """of a mute, in seconds from now; 0 is for ever"""
+    note: _builtins.str
     def __init__(
         self,
         *,
@@ -782,10 +784,11 @@ class OldRelationStruct(_message.Message):
         hides_notifications: _builtins.bool = ...,
         list_name: _builtins.str = ...,
         duration: _builtins.int = ...,
+        note: _builtins.str = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["duration", b"duration", "hides_notifications", b"hides_notifications", "kind", b"kind", "list_name", b"list_name", "username", b"username"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["duration", b"duration", "hides_notifications", b"hides_notifications", "kind", b"kind", "list_name", b"list_name", "note", b"note", "username", b"username"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

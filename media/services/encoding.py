@@ -14,6 +14,7 @@ from django.db.models import F
 from django.utils import timezone
 
 from common.errors import OUTAGES, Unavailable
+from grpc_services.clients.imports import UPLOAD_KEY_PREFIX
 from media import files, processing
 from media.models import Media, State
 from media.services.storing import in_progress, store
@@ -78,7 +79,7 @@ def take_next() -> Media | None:
 def encode(media: Media) -> None:
     """Makes a leased video ready or failed, and deletes the upload as it came."""
     try:
-        values = _failed(_LOST) if media.attempts > MAX_ATTEMPTS else _convert(media)
+        values = _failed(media, _LOST) if media.attempts > MAX_ATTEMPTS else _convert(media)
     except (Unavailable, processing.Busy):
         in_progress(media).update(attempts=F("attempts") - 1)  # an outage is not the video's fault
         raise
@@ -94,13 +95,17 @@ def _convert(media: Media) -> dict[str, Any]:
             if not storage.may_delete():  # the right storage may have it
                 raise Unavailable("the storage belongs to another site") from None
             log.error("%s is missing: all processes must share one storage", media.upload_key)
-            return _failed(_LOST)
+            return _failed(media, _LOST)
         try:
             return store(media, processing.encode_video(source, folder))
         except processing.Refused as error:
-            return _failed(f"the file {error}")
+            return _failed(media, f"the file {error}")
 
 
-def _failed(error: str) -> dict[str, Any]:
-    """Frees the idempotency key, so that a repeated upload is a new attempt."""
-    return {"state": State.FAILED, "error": error, "idempotency_key": ""}
+def _failed(media: Media, error: str) -> dict[str, Any]:
+    """Frees the idempotency key, so that a repeated upload is a new attempt.
+
+    An import keeps its key: it repeats its upload to learn the result, and would never end.
+    """
+    key = media.idempotency_key if media.idempotency_key.startswith(UPLOAD_KEY_PREFIX) else ""
+    return {"state": State.FAILED, "error": error, "idempotency_key": key}

@@ -3,9 +3,12 @@
 import io
 import json
 import zipfile
+from contextlib import suppress
 from datetime import datetime
 
 from archives import importing, reading
+from common.errors import TooMany
+from media.services import encoding
 
 FOLLOWS = """Account address,Show boosts,Notify on new posts,Languages
 bob@localhost,true,false,
@@ -83,11 +86,44 @@ def records_of(content, name="", kind=None):
     return list(reading.read(file, kind))
 
 
-def import_file(user, content, *, kind=None, visibility="public"):
+def import_file(user, content, *, kind=None, visibility="public", **options):
     """The number of used records, and the causes of the problems."""
     outcomes = [
-        importing.apply(batch, user_id=user.id, visibility=visibility)
+        importing.apply(batch, user_id=user.id, visibility=visibility, **options)
         for batch in importing.batches(records_of(content, kind=kind))
     ]
     causes = [problem.cause for outcome in outcomes for problem in outcome.problems]
     return sum(outcome.used for outcome in outcomes), causes
+
+
+def import_with_videos(user, content):
+    """Encodes videos whenever the import waits for them."""
+    for _ in range(3):
+        with suppress(TooMany):
+            return import_file(user, content)
+        while video := encoding.take_next():
+            encoding.encode(video)
+    raise AssertionError("the import still waits")
+
+
+ACTOR = "https://toot.example/users/alice"
+EVERYONE = "https://www.w3.org/ns/activitystreams#Public"
+
+
+def toot(number, content="<p>hello</p>", *, to=(EVERYONE,), cc=(), **more):
+    post = {
+        "id": f"{ACTOR}/statuses/{number}",
+        "type": "Note",
+        "url": f"https://toot.example/@alice/{number}",
+        "published": f"2023-05-04T10:{number % 60:02}:00Z",
+        "attributedTo": ACTOR,
+        "to": list(to),
+        "cc": list(cc),
+        "content": content,
+    }
+    return {"type": "Create", "actor": ACTOR, "object": post | more}
+
+
+def outbox(*activities, indent=None):
+    frame = {"@context": ["https://www.w3.org/ns/activitystreams"], "type": "OrderedCollection"}
+    return json.dumps(frame | {"orderedItems": activities}, indent=indent, ensure_ascii=False)

@@ -16,6 +16,10 @@ class Origin(models.Model):
     user_id = models.BigIntegerField()
     # the tweet's name in the archive: see `grpc_services.clients.imports.ImportedTweet`
     key = models.CharField(max_length=40)
+    # its name in the archive from which the exporting site had imported it
+    alias = models.CharField(max_length=40, null=True)  # noqa: DJ001 old processes omit it
+    # It was dated shortly before its import, so it has no rows in `TweetTag`. Null means no.
+    was_recent = models.BooleanField(null=True)
     # counts the user's imports from 1, so checking the limit reads one row; 0 for a posted tweet
     number = models.IntegerField()
 
@@ -24,7 +28,12 @@ class Origin(models.Model):
             models.UniqueConstraint(fields=["user_id", "key"], name="tweets_origin_once"),
         ]
         indexes: ClassVar = [
-            models.Index(fields=["user_id", "number"], name="tweets_origin_of_user")
+            models.Index(fields=["user_id", "number"], name="tweets_origin_of_user"),
+            models.Index(
+                fields=["user_id", "alias"],
+                condition=models.Q(alias__isnull=False),
+                name="tweets_origin_alias",
+            ),
         ]
 
     def __str__(self) -> str:

@@ -12,9 +12,14 @@ _POSTED = Q(imported=False)
 
 # The conditions of the indexes for profiles: see `tweets.selectors.profiles`.
 TABS = {
-    "tweets": Q(parent_id__isnull=True),
-    "replies": Q(parent_id__isnull=False),
+    "tweets": Q(parent_id__isnull=True, parent_url__isnull=True),
+    "replies": Q(parent_id__isnull=False) | Q(parent_url__isnull=False),
     "media": ~Q(media=""),
+}
+_TAB_INDEXES = {
+    "tweets": "tweets_tweet_tab_of_tweets",
+    "replies": "tweets_tweet_tab_of_replies",
+    "media": "tweets_tweet_media_tab",
 }
 ADDRESSES_SOMEBODY = Q(visibility=FOLLOWERS) & (~Q(mentions="") | Q(parent_id__isnull=False))
 # A note is a message for its author alone.
@@ -69,6 +74,9 @@ class Tweet(models.Model):
     parent_id = models.BigIntegerField(null=True, blank=True)
     # the parent's author
     parent_user_id = models.BigIntegerField(null=True, blank=True)
+    # Set in an imported reply whose parent is not on this site. Each is empty if it is unknown.
+    parent_url = models.TextField(null=True, blank=True)  # noqa: DJ001 null means no such reply
+    parent_name = models.TextField(null=True, blank=True)  # noqa: DJ001 as above
     # the first tweet of a reply's thread
     root_id = models.BigIntegerField(null=True, blank=True)
     # the tweet that this one quotes; a quote outlives it, too
@@ -155,7 +163,7 @@ class Tweet(models.Model):
                 models.Index(
                     fields=["user_id", "visibility", "-id"],
                     condition=condition,
-                    name=f"tweets_tweet_{tab}_tab",
+                    name=_TAB_INDEXES[tab],
                 )
                 for tab, condition in TABS.items()
             ),

@@ -12,6 +12,7 @@ from common.http.pagination import Page, cut
 from grpc_services.clients.tweets import MENTIONED
 from tweets.entities import find_tags
 from tweets.models import Like, Tweet, TweetTag
+from tweets.selectors.origins import find_untagged
 
 Counter = Literal["num_likes", "num_replies", "num_reposts", "num_quotes"]
 
@@ -57,16 +58,18 @@ def counter_drift(tweets: Sequence[Tweet]) -> list[Drift]:
 
 
 def hashtag_drift(tweets: Sequence[Tweet]) -> list[int]:
-    """The tweets whose rows of `TweetTag` differ from their content, in one query."""
+    """The tweets whose rows of `TweetTag` differ from their content."""
     stored: dict[int, set[str]] = {tweet.id: set() for tweet in tweets}
     for tweet_id, tag in TweetTag.objects.filter(tweet_id__in=stored).values_list(
         "tweet_id", "tag"
     ):
         stored[tweet_id].add(tag)
+    untagged = find_untagged([tweet.id for tweet in tweets if tweet.imported])
     return [
         tweet.id
         for tweet in tweets
-        if stored[tweet.id] != set(find_tags(tweet.content, tweet.visibility))
+        if tweet.id not in untagged
+        and stored[tweet.id] != set(find_tags(tweet.content, tweet.visibility))
     ]
 
 

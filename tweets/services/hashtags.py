@@ -3,6 +3,7 @@
 from collections.abc import Collection, Mapping
 
 from tweets.models import Tweet, TweetTag
+from tweets.selectors.origins import find_untagged
 
 
 def replace_tags(tags: Mapping[int, Collection[str]]) -> set[str]:
@@ -17,7 +18,10 @@ def replace_tags(tags: Mapping[int, Collection[str]]) -> set[str]:
     added = wanted - stored.keys()
     tagged = Tweet.objects.filter(id__in={tweet_id for _, tweet_id in added})
     imported = set(tagged.filter(imported=True).values_list("id", flat=True))
+    untagged = find_untagged(imported)
     TweetTag.objects.bulk_create(
-        TweetTag(tag=tag, tweet_id=id, imported=id in imported) for tag, id in added
+        TweetTag(tag=tag, tweet_id=id, imported=id in imported)
+        for tag, id in added
+        if id not in untagged
     )
     return {tag for tag, _ in wanted ^ stored.keys()}

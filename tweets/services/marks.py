@@ -6,7 +6,7 @@ Nobody else sees bookmarks and mutes, so their event does not name the tweet. It
 worker drop the user's cached marks again.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from types import MappingProxyType
 
@@ -14,6 +14,7 @@ from django.utils import timezone
 
 from common.db import atomic, lock, with_new_id
 from common.errors import no_such
+from common.ids import new_ids
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import MarksChanged
@@ -31,6 +32,13 @@ def bookmark(*, tweet_id: int, user_id: int, folder: str | None = None) -> Tweet
     return replace(tweet, bookmarked=True)
 
 
+def bookmark_imported(tweet_id: int, folder: str, *, user_id: int) -> None:
+    """A bookmark that is in a folder stays there, since that may be newer than the archive."""
+    filed = Bookmark.objects.filter(user_id=user_id, tweet_id=tweet_id).exclude(folder="")
+    is_moved = folder and not filed.exists()
+    bookmark(tweet_id=tweet_id, user_id=user_id, folder=folder if is_moved else None)
+
+
 def remove_bookmark(*, tweet_id: int, user_id: int) -> TweetRecord | None:
     marked = selectors.find_marked(tweet_id, viewer_id=user_id)
     _unmark(Bookmark, marked.id, user_id)
@@ -43,6 +51,18 @@ def pin(*, tweet_id: int, user_id: int) -> TweetRecord:
     permissions.pin_tweet.check(user_id=user_id, author_id=tweet.user_id)
     _mark(Pin, tweet.id, user_id)
     return replace(tweet, pinned=True)
+
+
+def pin_imported(tweet_ids: Sequence[int], *, user_id: int) -> None:
+    """Pins as many of the user's new tweets as there is room for, in their transaction."""
+    if tweet_ids:
+        lock("tweets", f"pins of {user_id}")
+        room = max(MAX_PINNED - Pin.objects.filter(user_id=user_id).count(), 0)
+        Pin.objects.bulk_create(
+            Pin(id=id, user_id=user_id, tweet_id=tweet_id)
+            for id, tweet_id in zip(new_ids(room), tweet_ids, strict=False)
+        )
+        _announce(user_id)
 
 
 def unpin(*, tweet_id: int, user_id: int) -> TweetRecord | None:

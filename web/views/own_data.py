@@ -44,6 +44,7 @@ def upload(request: Request) -> HttpResponse:
             raise Invalid.of_field("file", "is missing: choose one")
         names = ("kind", "visibility")
         chosen: dict[str, Any] = {name: request.POST.get(name) or None for name in names}
+        chosen["deleted_tweets"] = request.POST.get("deleted_tweets") or "skip"
         with uploads.stored(files[0], is_archive=True) as key, acting_after_upload(request):
             archives.start_import(key, files[0].name or "", **chosen)
 

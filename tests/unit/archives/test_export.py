@@ -25,6 +25,8 @@ from archives.writing.tables import format_lines
 from common.chat_ids import chat_id_of
 from common.media_limits import MEGABYTE
 from media import selectors as of_media
+from moderation import selectors as of_moderation
+from moderation.models import Action, Case
 from operations.declaring import operations_of
 from tests.support.factories import FollowFactory, TweetFactory
 from tests.support.jobs import export, make_export, run_jobs, start_export
@@ -73,6 +75,9 @@ def use_everything(owner: APIClient, alice: User, bob: User, bobs: APIClient) ->
         post(f"/users/{path}")
     post("/users/bob/note", note=MARKUP)
     post("/tags/snow/follow")
+    post("/reports", username="bob", reason="spam", text=MARKUP, tweet_ids=[other])
+    case = Case.objects.create(id=alice.id, username="alice")
+    Action.objects.create(id=1, case=case, moderator="the boss", kind="warn", answer=MARKUP)
     post("/users/me/filters", phrase=MARKUP)
     list_id = post("/users/me/lists", name="=1<u>")["list"]["id"]
     post(f"/lists/{list_id}/members/bob")
@@ -95,7 +100,7 @@ def test_it_has_everything_as_text_and_nothing_of_others(
     assert archive.read("following_accounts.csv").endswith(b"\nbob@blog.example,true,false,\n")
     assert archive.read("lists.csv") == b"'=1<u>,bob@blog.example\n"
     everything = b"".join(map(archive.read, archive.namelist())).decode(errors="replace")
-    for secret in (alice.password, bob.email, "words of bob", "files/"):
+    for secret in (alice.password, bob.email, "words of bob", "files/", "the boss"):
         assert secret not in everything
     for name in (name for name in archive.namelist() if name.endswith(".html")):
         page = archive.read(name).decode()
@@ -107,7 +112,12 @@ def test_it_has_everything_as_text_and_nothing_of_others(
 
 
 def test_it_asks_for_every_part_that_a_service_has() -> None:
-    offered = {*of_accounts.OWN_DATA, *of_tweets.OWN_DATA, *of_media.OWN_DATA}
+    offered = {
+        *of_accounts.OWN_DATA,
+        *of_tweets.OWN_DATA,
+        *of_media.OWN_DATA,
+        *of_moderation.OWN_DATA,
+    }
     assert offered == {"profile", *(part.name for part in PARTS)}
 
 

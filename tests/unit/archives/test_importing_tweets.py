@@ -23,6 +23,7 @@ from search.index import index
 from tests.support import media_samples
 from tests.support.archive_samples import (
     import_file,
+    import_with_videos,
     own_tweet,
     own_zip,
     x_file,
@@ -172,7 +173,7 @@ def test_ones_own_tweets_are_not_doubled_and_those_of_others_not_touched(alice, 
     now = timezone.now().isoformat()
     lines = own_tweet(own.id) + own_tweet(1, parent_id=other.id, quote_of=other.id, created_at=now)
     used, causes = import_file(alice, own_zip({"tweets.jsonl": lines}))
-    assert (used, causes) == (2, ["the quoted tweet is left out: it is not among yours"])
+    assert (used, causes) == (2, ["the quoted tweet is left out"])
     assert stored("parent_id") == stored("quote_of") == [None] * 3
 
 
@@ -215,20 +216,74 @@ def test_photos_come_along_once_and_in_order(alice):
             "data/tweets_media/1-c.jpg": "no picture",
         }
     )
-    _, [cause] = import_file(alice, archive)
-    assert cause.startswith("a picture is left out: it ")
-    assert import_file(alice, archive) == (1, [])
-    assert stored() == ["look"]
+    for _ in range(2):
+        _, [cause] = import_file(alice, archive)
+        assert cause.startswith("a picture or video is left out: it ")
+    assert stored() == ["look https://x.com/a/status/1/photo/1"]
     assert [one.width for one in media.load(stored("media")[0])] == [90, 60]
     assert Media.objects.count() == 2
 
 
-def test_pictures_that_come_after_their_tweet_are_named(alice):
-    tweets = x_file(x_photos(1, "a.jpg"))
-    import_file(alice, tweets)
-    files = {"data/tweets.js": tweets, "data/tweets_media/1-a.jpg": "never read"}
-    _, [cause] = import_file(alice, zipped(files))
-    assert "imported before without its pictures" in cause
+def test_a_reply_to_somebody_else_stands_under_replies_with_a_link(alice, api, client):
+    reply = x_tweet(2, "@zoe yes", answers=7, in_reply_to_screen_name="zoe")
+    import_file(alice, x_file(x_tweet(1, "mine"), reply))
+
+    def tab(name):
+        return api.get(f"/users/alice/tweets?only={name}").json()["tweets"]
+
+    assert [one["content"] for one in tab("tweets")] == ["mine"]
+    [shown] = tab("replies")
+    assert (shown["parent_id"], shown["parent_name"]) == (None, "zoe")
+    for path in ("/@alice/replies", f"/@alice/{shown['id']}"):
+        page = client.get(path, headers={"Accept": "text/html"}).text
+        assert '<a href="https://x.com/zoe/status/7" rel="nofollow noopener ugc"' in page
+        assert "<bdi>Reply to @zoe</bdi> on x.com" in page
+
+
+@pytest.mark.parametrize("url", ["javascript:alert(1)", "https://a.org@b.org/", 'https://a.org/"'])
+def test_a_reply_links_only_to_a_plain_web_address(alice, url):
+    import_file(alice, own_tweet(1, parent_url=url, parent_name="<b>"))
+    assert (stored("parent_url"), stored("parent_name")) == ([""], [""])
+
+
+def test_a_link_to_ones_own_tweet_becomes_a_quote(alice):
+    texts = ["I will", "I did https://x.com/alice/status/1?s=20", "Oh https://x.com/zoe/status/9"]
+    archive = x_file(*(x_tweet(id, text) for id, text in enumerate(texts, 1)))
+    for _ in range(2):
+        assert import_file(alice, archive) == (3, [])
+    assert stored() == ["I will", "I did", texts[2]]
+    assert (stored("quote_of"), stored("num_quotes")) == ([None, stored("id")[0], None], [1, 0, 0])
+
+
+def test_recent_tweets_stay_off_the_pages_of_hashtags(alice, api):
+    import_file(alice, x_file(x_tweet(1, "old #snow")))
+    import_file(alice, recent("new #snow"))
+    Person(alice).edit(stored("id")[-1], "new #snow #rain")
+    services.backfill_tweets(tweet_ids=stored("id"))
+
+    assert [one["content"] for one in api.get("/tags/snow/tweets").json()["tweets"]] == [
+        "old #snow"
+    ]
+    assert api.get("/tags/rain/tweets").json()["tweets"] == []
+
+
+def test_a_tweet_whose_only_picture_is_refused_links_to_it(alice):
+    tweet = x_photos(1, "a.jpg")
+    tweet["tweet"]["full_text"] = "https://t.co/pic"
+    files = {"data/tweets.js": x_file(tweet), "data/tweets_media/1-a.jpg": ""}
+    assert import_file(alice, zipped(files)) == (1, ["a picture or video is left out: it is empty"])
+    assert stored() == ["https://x.com/a/status/1/photo/1"]
+
+
+def test_a_video_that_fails_in_the_encoder_ends_the_wait(alice, monkeypatch):
+    files = {
+        "data/tweets.js": x_file(x_photos(1, "a.jpg")),
+        "data/tweets_media/1-a.mp4": media_samples.video(),
+    }
+    monkeypatch.setattr(encoding, "MAX_ATTEMPTS", 0)
+    _, [cause] = import_with_videos(alice, zipped(files))
+    assert "could not be processed" in cause
+    assert stored() == ["look https://x.com/a/status/1/photo/1"]
 
 
 @pytest.mark.long

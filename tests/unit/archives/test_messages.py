@@ -104,7 +104,9 @@ def test_an_import_takes_sent_messages_whole_for_nobody_and_no_received_ones(
     drain()
     archive = export(Person(alice).client)
 
-    assert import_file(carol, archive.fp.getvalue()) == (1, [])
+    used, causes = import_file(carol, archive.fp.getvalue())
+    assert (used, causes[1]) == (1, "the messages that you received are not imported")
+    assert "no recipients" in causes[0]
     drain()
 
     [imported] = Person(carol).client.get("/tweet").json()["tweets"]

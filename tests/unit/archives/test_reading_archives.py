@@ -1,5 +1,6 @@
 """The tweets of X's archives and of ours, and the files that are refused."""
 
+import gzip
 import io
 import json
 import random
@@ -15,12 +16,13 @@ from common.media_limits import MEGABYTE
 from tests.support.archive_samples import (
     FOLLOWS,
     as_file,
+    outbox,
     own_tweet,
     own_zip,
     records_of,
+    toot,
     x_file,
     x_note,
-    x_photos,
     x_protection,
     x_tweet,
     zipped,
@@ -34,6 +36,14 @@ SAVED = {
     "repacked": zipped({"my x/data/tweets.js": ALONE, "__MACOSX/my x/data/._tweets.js": "\0"}),
     "repacked on Windows": zipped({"X\\Data\\Tweets.js": ALONE}),
     "parts": zipped({"data/tweet.js": x_file(SECOND), "data/tweet-part1.js": x_file(FIRST)}),
+    "monthly": zipped(
+        {
+            "tweets.csv": "tweet_id,in_reply_to_status_id",
+            "data/js/tweet_index.js": "var tweet_index = []",
+            "data/js/tweets/2012_01.js": f"Grailbird.data.t = \n{json.dumps([FIRST['tweet']])}",
+            "data/js/tweets/2022_03.js": f"Grailbird.data.t = \n{json.dumps([SECOND['tweet']])}",
+        }
+    ),
     "before 2020": x_file(SECOND["tweet"], FIRST["tweet"], name="tweet"),
     "plain JSON": json.dumps([SECOND, FIRST]),
     "semicolon and CRLF": f"\n{ALONE};\n".replace("\n", "\r\n"),
@@ -52,7 +62,9 @@ REFUSED = {
     "another file of X": x_file(FIRST, name="deleted_tweets"),
     "has no tweets": zipped({"holiday.jpg": "…"}),
     "save it as CSV": zipped({"xl/workbook.xml": ""}),
-    "Mastodon's posts": zipped({"outbox.json": "{}"}),
+    "has no posts": outbox("https://toot.example/users/bob/statuses/1"),
+    "packed with gzip": gzip.compress(b"outbox.json"),
+    "choose the ZIP file": '"tweet_id","in_reply_to_status_id","expanded_urls"\n"3","","https://a.org/b/1"',
     "unpack it": zipped({"follows.csv": FOLLOWS}),
     "incomplete ZIP": SAVED["ZIP"][:-30],
     "unusual compression": zipped({"tweets.js": ALONE}, zipfile.ZIP_BZIP2),
@@ -118,10 +130,49 @@ def test_a_text_in_an_unknown_code_page_is_not_guessed():
     assert "UTF-8" in record.cause
 
 
-def test_a_missing_photo_becomes_a_link():
-    [record] = records_of(x_file(x_photos(1, "a.jpg")))
-    assert record.text == "look https://x.com/a/status/1/photo/1"
-    assert record.losses
+def test_a_long_tweet_keeps_the_link_to_the_tweet_that_it_quotes():
+    links = {"a": "https://twitter.com/bob/status/7", "b": "https://twitter.com/i/web/status/1"}
+    urls = [{"url": f"https://t.co/{one}", "expanded_url": url} for one, url in links.items()]
+    tweets = x_file(x_tweet(1, "See… https://t.co/a https://t.co/b", entities={"urls": urls}))
+    notes = x_file(x_note("See this:"), name="note_tweet")
+    [record] = records_of(zipped({"data/tweets.js": tweets, "data/note-tweet.js": notes}))
+    assert record.text == "See this: https://twitter.com/bob/status/7"
+
+
+def test_an_edited_tweet_has_the_time_of_its_first_version():
+    first, reply, edit = 1654063315153846272, 1654063566812086272, 1654064573445046272
+    versions = {"edit": {"editControlInitial": {"editTweetIds": [first, edit]}}}
+    records = records_of(
+        x_file(
+            x_tweet(edit, "one", "2023-05-04T10:05:00", edit_info=versions),
+            x_tweet(reply, "two", "2023-05-04T10:01:00", answers=first),
+        )
+    )
+    assert [(one.text, f"{one.created_at:%H:%M}") for one in records] == [
+        ("one", "10:00"),
+        ("two", "10:01"),
+    ]
+    assert records[1].parent_key == records[0].key
+
+
+def test_a_retweet_that_was_typed_is_a_tweet():
+    typed = "RT @bob: rye is best <- I disagree"
+    before_the_button = x_tweet(1, typed, "2009-05-04T10:00:00")
+    of_a_monthly_archive = x_tweet(2, typed, user={"screen_name": "alice"})
+    records = records_of(x_file(before_the_button, of_a_monthly_archive))
+    assert [one.key for one in records] == ["x:1", "x:2"]
+
+
+def test_a_later_part_alone_asks_for_the_zip():
+    *_, warning = records_of(ALONE.replace("part0", "part1"))
+    assert "whole ZIP" in warning.cause
+
+
+@pytest.mark.long
+def test_the_entries_that_macos_adds_do_not_count():
+    names = [f"{'archive' * 12}/data/tweets_media/{id}-{'a' * 30}.jpg" for id in range(30_000)]
+    files = dict.fromkeys([*names, *(f"__MACOSX/{name}" for name in names)], "")
+    assert len(records_of(zipped(files | {"tweets.js": ALONE}, zipfile.ZIP_STORED))) == 2
 
 
 def test_the_person_says_who_may_see_tweets_unless_the_archive_does():
@@ -146,7 +197,7 @@ def test_a_zip_has_limits(limit, monkeypatch):
 def test_a_damaged_file_raises_no_other_error():
     chance = random.Random(1)
     own = own_zip({"tweets.jsonl": own_tweet(1), "following_accounts.csv": FOLLOWS})
-    for sample in [*SAVED.values(), FOLLOWS, own_tweet(1), own] * 500:
+    for sample in [*SAVED.values(), FOLLOWS, own_tweet(1), own, outbox(toot(1))] * 500:
         content = bytearray(as_file(sample).read())
         for _ in range(chance.randint(1, 3)):
             content[chance.randrange(len(content))] = chance.randrange(256)

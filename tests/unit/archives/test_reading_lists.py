@@ -104,3 +104,34 @@ def test_nobody_is_followed_by_a_guess(content, name, kind):
     with pytest.raises(Unreadable) as raised:
         recognise(as_file(content), name=name, kind=kind)
     assert raised.value.field == "kind"
+
+
+LISTS = 'Bäcker,bob@localhost\nBäcker,carol@localhost\n"#1, to me",bob@localhost\n'
+SAVED_LISTS = {
+    "as exported": LISTS,
+    "Excel in German": LISTS.replace(",bob", ";bob").replace(",carol", ";carol").encode("cp1252"),
+    "tabs in UTF-16": LISTS.replace(",bob", "\tbob").replace(",carol", "\tcarol").encode("utf-16"),
+    "titles, a mark and CRLF": f"List name,Account address\n{LISTS}".replace("\n", "\r\n").encode(
+        "utf-8-sig"
+    ),
+    "empty columns": SAVED["empty columns"](LISTS),
+    "a line in one cell": SAVED["a line in one cell"](LISTS),
+}
+
+
+@pytest.mark.parametrize("way", SAVED_LISTS)
+def test_lists_of_people_keep_their_names(way):
+    records = records_of(SAVED_LISTS[way], name="lists.csv")
+    assert [getattr(one, "name", one.text) for one in records] == [
+        *("Bäcker", "bob", "carol"),
+        *("#1, to me", "bob"),
+    ]
+
+
+def test_the_members_of_lists_are_not_followed():
+    with pytest.raises(Unreadable, match="say lists"):
+        recognise(as_file(LISTS), name="lists.csv", kind="follows")
+
+
+def test_mastodons_other_name_for_mutes_tells_the_kind():
+    assert recognise(as_file(BLOCKS), name="mute-2025-01-02-03-04-05.csv") == "mutes"

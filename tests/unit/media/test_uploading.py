@@ -6,14 +6,19 @@ from typing import Any
 
 import pytest
 from django.utils import timezone
+from PIL import Image
 from rest_framework.test import APIClient
 
 from accounts.models import User
 from common import media_limits as limits
+from common.errors import TooMany
 from deploy.local.conditions import wait_until
 from media import files
 from media.models import Media
+from media.processing import pool, stop_idle_decoders
 from media.services import encoding, pruning
+from tests.support.archive_samples import import_file, own_tweet, own_zip
+from tests.support.media_samples import encoded
 from tests.support.races import at_once
 from tests.support.settings import read_settings
 from tests.support.uploads import (
@@ -130,3 +135,19 @@ def test_a_video_fails_after_too_many_attempts(author: APIClient) -> None:
 def test_pages_serve_the_files_unless_media_has_a_server() -> None:
     assert "media" in read_settings({"SERVICES": "web", "MEDIA_GRPC": ""})["SERVICES"]
     assert read_settings({"SERVICES": "web", "MEDIA_GRPC": "127.0.0.1:1"})["SERVICES"] == ["web"]
+
+
+def test_a_busy_server_responds_with_503_and_an_import_waits(
+    author: APIClient, alice: User, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(limits, "DECODER_IMAGE_SECONDS", 0.05)
+    stop_idle_decoders()
+    monkeypatch.setattr(pool, "OWN_SHARE", 1000)  # as if the decoder had got no CPU time
+    slow = encoded(Image.new("L", (6000, 6000)), "JPEG")
+    tweet = own_tweet(1, media=[{"path": "a.jpg"}])
+
+    response = send_file(author, slow)
+
+    assert (response.status_code, response["Retry-After"]) == (503, "1")
+    with pytest.raises(TooMany):
+        import_file(alice, own_zip({"tweets.jsonl": tweet, "a.jpg": slow}))

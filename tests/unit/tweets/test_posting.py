@@ -61,6 +61,8 @@ def test_posting_responds_with_the_tweet(as_alice: APIClient, alice: User) -> No
             "visibility": "public",
             "parent_id": None,
             "parent_user_id": None,
+            "parent_url": None,
+            "parent_name": None,
             "parent_deleted": False,
             "quote_of": None,
             "num_likes": 0,

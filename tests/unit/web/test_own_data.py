@@ -7,10 +7,12 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from accounts.models import User
 from archives.models import Job
+from tests.support.archive_samples import own_tweet
 from tests.support.factories import PASSWORD
 from tests.support.jobs import run_jobs
 from tests.support.uploads import tiny_image
 from tests.unit.web.conftest import Visit
+from tweets.models import Tweet
 
 
 def test_an_export_needs_the_password_and_is_its_owners(
@@ -50,3 +52,12 @@ def test_a_refused_file_keeps_the_choices(alice: User, visit: Visit) -> None:
     page = visit(alice).post("/settings/data/import", form).text
     assert 'role="alert">The file ' in page
     assert 'value="mutes" selected' in page
+
+
+def test_the_page_brings_deleted_tweets_back_only_if_asked(alice: User, visit: Visit) -> None:
+    browser = visit(alice)
+    for choice, expected in [({}, 0), ({"deleted_tweets": "restore"}, 1)]:
+        file = SimpleUploadedFile("tweets.jsonl", own_tweet(1, user_id=str(alice.id)).encode())
+        browser.post("/settings/data/import", {"file": file, **choice})
+        run_jobs()
+        assert Tweet.objects.count() == expected

@@ -1,0 +1,42 @@
+"""Reads `lists.csv` of Mastodon and of this site. Each line has a list's name and a member."""
+
+import csv
+import re
+from collections.abc import Iterator
+from typing import IO
+
+from archives.reading import csv_files
+from archives.reading.records import Listed, Preference, Record, problem
+from common.text.storable import storable
+
+# Our export puts an apostrophe before anything that a spreadsheet would compute.
+_PROTECTION = re.compile(r"(^|[;\t])'(?=[\s\"]*[-+=@])")
+_TITLES = re.compile(r"list[ _]?(name)?\W+(account|member)", re.IGNORECASE)
+
+
+def read(file: IO[bytes]) -> Iterator[Record]:
+    name = ""
+    for number, text, typed in csv_files.read_rows(file):
+        where = f"line {number}"
+        cells = _split(typed or text)
+        member = csv_files.find_account(cells[-1]) if cells else None
+        if _TITLES.match(text.strip('"')) and "@" not in text:
+            continue
+        if len(cells) != 2 or member is None:
+            yield problem(where, text, "write a list's name and one account in each line")
+            continue
+        if name != (name := storable(_PROTECTION.sub(r"\1", cells[0]))):
+            yield Preference(where=where, kind="lists", text=name)
+        host = (member["host"] or "").rstrip(".")
+        yield Listed(
+            where=where, text=text, kind="members", name=member["name"], host=host, list_name=name
+        )
+
+
+def _split(text: str) -> list[str]:
+    """The last delimiter counts, because a name may have the others."""
+    delimiters = re.findall("[\t;,|]", text.rstrip("\t;,| "))
+    cells = next(csv.reader([text], delimiter=[",", *delimiters][-1], skipinitialspace=True), [])
+    cells = [cell.strip() for cell in cells if cell.strip("\t;,| ")]
+    # A spreadsheet with another delimiter had the whole line in one cell.
+    return _split(cells[0]) if len(cells) == 1 and len(cells[0]) < len(text) else cells

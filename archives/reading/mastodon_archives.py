@@ -1,0 +1,175 @@
+"""Reads Mastodon's archives, the oldest post first. `outbox.json` has ActivityPub's activities."""
+
+import json
+import re
+from collections.abc import Iterable, Iterator
+from datetime import UTC, datetime
+from hashlib import sha256
+from typing import IO, Any
+
+from archives.reading import html_text
+from archives.reading.decoding import has_code_page
+from archives.reading.json_records import MISSHAPEN, Json, focus_of, is_true, read_items, text_of
+from archives.reading.records import (
+    MISSING_PICTURE,
+    POLL_AS_TEXT,
+    Picture,
+    Problem,
+    Tweet,
+    excerpt,
+    problem,
+    with_poll,
+)
+from archives.reading.sorting import open_database
+from archives.reading.zips import Zip
+
+OUTBOX = r"outbox\.json"
+START = re.compile(r'(?s:.*?)(?<!\\)"orderedItems"\s*:\s*\[')
+
+_TABLES = """
+CREATE TABLE post (uri TEXT PRIMARY KEY, at, json);
+CREATE INDEX post_by_time ON post (at);
+"""
+_PUBLIC = {"https://www.w3.org/ns/activitystreams#Public", "as:Public", "Public"}
+_ACCOUNT_IN_URL = re.compile(r"https?://(?P<host>[^/]+)/(?:users/|@)(?P<name>[\w.-]+)/")
+_MEDIA = "media_attachments/"
+_MAX_WARNING = 100  # characters on this site
+_NOT_IMPORTED = {
+    "actor.json": "the profile is not imported; set it in Settings",
+    "likes.json": "favourites are not imported, because their posts are on other sites",
+    "bookmarks.json": "bookmarks are not imported, because their posts are on other sites",
+}
+
+
+def read_zip(zip: Zip, folder: str) -> Iterator[Tweet | Problem]:
+    with zip.open_text(f"{folder}outbox.json") as file:
+        yield from _sort(read_items(file, START, "outbox.json"), zip, folder)
+    for name, cause in _NOT_IMPORTED.items():
+        if zip.has_content(folder + name):
+            yield problem(name, "", cause)
+
+
+def read_alone(file: IO[bytes]) -> Iterator[Tweet | Problem]:
+    return _sort(read_items(file, START), None, "")
+
+
+def _sort(
+    activities: Iterable[tuple[str, Json]], zip: Zip | None, folder: str
+) -> Iterator[Tweet | Problem]:
+    with open_database(_TABLES) as database:
+        for where, activity in activities:
+            post = activity.get("object")
+            try:
+                if activity.get("type") == "Announce":
+                    cause = "this is a boost, and its original is not on this site"
+                    yield problem(where, post if isinstance(post, str) else "", cause)
+                elif activity.get("type") != "Create":
+                    yield problem(where, "", "this is no post of yours")
+                else:
+                    post = activity | activity["object"]  # either may have the audience
+                    row = [_key_of(post["id"]), _time_of(post).timestamp(), json.dumps(post)]
+                    database.execute("REPLACE INTO post VALUES (?, ?, ?)", row)
+            except MISSHAPEN:
+                yield problem(where, "", "this post has no readable id or date")
+        for (stored,) in database.execute("SELECT json FROM post ORDER BY at, rowid"):
+            yield _record(json.loads(stored), zip, folder)
+
+
+def _record(post: Json, zip: Zip | None, folder: str) -> Tweet | Problem:
+    where = f"post {excerpt(post['id'].rstrip('/').rpartition('/')[2])}"
+    try:
+        tweet = _read_post(post, where, zip, folder)
+    except MISSHAPEN:
+        return problem(where, "", "this post can't be read")
+    if has_code_page(tweet.text + tweet.content_warning):
+        return problem(where, tweet.text, "this text has an unknown encoding; save it as UTF-8")
+    return tweet
+
+
+def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
+    tags = _list_of(post.get("tag"))
+    names = {tag["href"]: text_of(tag["name"]) for tag in tags if tag.get("type") == "Mention"}
+    languages = post.get("contentMap") or {}
+    html = text_of(post.get("content") or next(iter(languages.values()), ""))
+    options = _list_of(post.get("oneOf") or post.get("anyOf"))
+    text = with_poll(
+        html_text.as_text(html, names),
+        ((text_of(one["name"]), (one.get("replies") or {}).get("totalItems")) for one in options),
+    )
+    warning = " ".join(text_of(post.get("summary")).split())
+    if len(warning) > _MAX_WARNING:
+        text, warning = f"{warning}\n\n{text}", f"{warning[: _MAX_WARNING - 1]}…"
+    pictures = [_find_picture(one, zip, folder) for one in _list_of(post.get("attachment"))]
+    losses = {MISSING_PICTURE: not all(pictures), POLL_AS_TEXT: bool(options)}
+    parent = text_of(post.get("inReplyTo"))
+    quoted = text_of(post.get("quoteUri") or post.get("quoteUrl") or post.get("quote"))
+    # Mastodon writes a link to the quoted post into the text, under another URL.
+    is_linked = "quote-inline" in html
+    return Tweet(
+        where=where,
+        text=text,
+        key=_key_of(post["id"]),
+        created_at=_time_of(post),
+        visibility=_visibility_of(post),
+        url=text_of(post.get("url") or post["id"]),
+        parent_key=parent and _key_of(parent),
+        parent_url=parent or None,
+        parent_name=_find_author(parent, names),
+        quote_key="" if is_linked else quoted and _key_of(quoted),
+        quote_url="" if is_linked else quoted,
+        pictures=tuple(filter(None, pictures)),
+        lacks_pictures=not all(pictures),
+        losses=tuple(cause for cause, applies in losses.items() if applies),
+        content_warning=warning,
+        sensitive=is_true(post.get("sensitive")),
+        language=next(iter(languages), "").lower().partition("-")[0],
+    )
+
+
+def _key_of(uri: str) -> str:
+    """A post's number is unique only on its server."""
+    return f"m:{sha256(uri.encode(errors='replace')).hexdigest()[:32]}"
+
+
+def _time_of(post: Json) -> datetime:
+    moment = datetime.fromisoformat(post["published"].strip())
+    return moment.replace(tzinfo=moment.tzinfo or UTC).astimezone(UTC)
+
+
+def _list_of(value: object) -> list[Any]:
+    """ActivityPub allows a single value in place of a list."""
+    return value if isinstance(value, list) else [value] if value else []
+
+
+def _visibility_of(post: Json) -> str:
+    """Some servers have posts that only their own users see. These are for followers here."""
+    to, copies = set(_list_of(post.get("to"))), set(_list_of(post.get("cc")))
+    if _PUBLIC & (to | copies) and not post.get("localOnly"):
+        return "public" if _PUBLIC & to else "unlisted"
+    author = post.get("attributedTo") or post.get("actor")
+    has_followers = any(
+        uri == f"{author}/followers" if author else uri.endswith("/followers")
+        for uri in to | copies
+    )
+    return "followers" if has_followers or _PUBLIC & (to | copies) else "mentioned"
+
+
+def _find_author(uri: str, names: dict[str, str]) -> str:
+    """The URI of a post begins with that of its author, or names the author."""
+    for account, name in names.items():
+        if uri.startswith(f"{account}/") and "@" in name[1:]:
+            return name.removeprefix("@")
+    if account_in_url := _ACCOUNT_IN_URL.match(uri):
+        return "{name}@{host}".format_map(account_in_url.groupdict())
+    return next(iter(names.values()), "").removeprefix("@") if uri and len(names) == 1 else ""
+
+
+def _find_picture(attachment: Json, zip: Zip | None, folder: str) -> Picture | None:
+    """The URL may begin with the folder of a bucket, which the ZIP does not have."""
+    if zip is None:
+        return None
+    url, alt = text_of(attachment.get("url")), text_of(attachment.get("name"))
+    focus = focus_of(*[*_list_of(attachment.get("focalPoint")), None, None][:2])
+    paths = (url.lstrip("/"), _MEDIA + url.partition(_MEDIA)[2])
+    pictures = (zip.take_picture(folder + path, alt, focus=focus) for path in paths if path)
+    return next(filter(None, pictures), None)

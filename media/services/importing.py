@@ -1,0 +1,36 @@
+"""Takes the files of a user's archive."""
+
+from typing import Any
+
+from common.errors import Invalid, TooMany, Unavailable
+from grpc_services.clients.imports import ArchivedFile
+from media import processing
+from media.models import Media, State
+from media.services import uploading
+from media.services.changes import change
+
+_BUSY_SECONDS = 10
+
+
+def import_upload(file: ArchivedFile, *, user_id: int) -> Media:
+    """Raises `Invalid` for a refused file. After `TooMany`, the import repeats the call.
+
+    An upload from an earlier import gets the kind and the focus that it lacks.
+    """
+    try:
+        media = uploading.upload(
+            file.upload_key, user_id=user_id, alt=file.alt, key=file.idempotency_key
+        )
+    except Unavailable as error:
+        if isinstance(error.__cause__, processing.Busy):  # the job need not read its file again
+            raise TooMany(error.message, retry_after=_BUSY_SECONDS) from None
+        raise
+    if media.state not in (State.PROCESSING, State.READY):
+        raise Invalid(media.error or "it was removed")
+
+    values: dict[str, Any] = {"kind": "gif"} if file.is_gif and media.kind == "video" else {}
+    if (file.focus_x or file.focus_y) and not (media.focus_x or media.focus_y):
+        values |= {"focus_x": file.focus_x, "focus_y": file.focus_y}
+    if values and media.state == State.READY:  # the encoder would overwrite the kind
+        change(Media.objects.filter(id=media.id), **values)
+    return media

@@ -1,0 +1,215 @@
+"""An export holds everything of its owner, and its import keeps that or names it."""
+
+import pytest
+from django.apps import apps
+
+from accounts import services as accounts
+from accounts.models import Note
+from archives.reading.own_archives import NOT_IMPORTED
+from archives.writing.parts import PARTS
+from tests.support import jobs
+from tests.support.archive_samples import import_file, import_with_videos, x_file, x_tweet
+from tests.support.factories import UserFactory
+from tests.support.uploads import make_picture, post_picture
+from tweets.models import Tweet
+
+# The sections that hold each model's rows.
+EXPORTED = {
+    "accounts.User": ["profile"],
+    "accounts.Follow": ["following", "followers"],
+    "accounts.FollowRequest": ["follow_requests"],
+    "accounts.Block": ["blocks"],
+    "accounts.Mute": ["mutes"],
+    "accounts.Note": ["notes"],
+    "accounts.TagFollow": ["hashtags"],
+    "accounts.Filter": ["muted_words"],
+    "accounts.PeopleList": ["lists"],
+    "accounts.ListMember": ["lists"],
+    "tweets.Tweet": ["tweets", "messages", "received_messages", "reposts"],
+    "tweets.TweetVersion": ["tweets", "messages"],
+    "tweets.Origin": ["tweets"],
+    "tweets.Draft": ["drafts", "scheduled"],
+    "tweets.Like": ["likes"],
+    "tweets.Bookmark": ["bookmarks"],
+    "tweets.Vote": ["votes"],
+    "tweets.Pin": ["pins"],
+    "tweets.ThreadMute": ["muted_threads"],
+    "tweets.ChatMute": ["muted_chats"],
+    "media.Media": ["media"],
+    "moderation.Report": ["reports"],
+    "moderation.Action": ["moderation"],
+}
+# The other models, by the reason for leaving them out.
+LEFT_OUT = {
+    "follows from exported rows": [
+        *("accounts.TweetCount", "accounts.Restriction", "tweets.Gap", "tweets.TweetTag"),
+        *("tweets.TweetMedia", "tweets.OpenPoll", "tweets.SensitiveMark", "tweets.ChatTweet"),
+        *("tweets.AddressedDraft", "tweets.DraftMedia"),
+        *("notifications.Group", "notifications.Notification"),
+    ],
+    "only says how far the user has read": [
+        *("tweets.ChatMember", "notifications.Inbox", "notifications.ReadChat"),
+    ],
+    "is a secret of a log-in": [
+        *(
+            "accounts.SpentRefresh",
+            "accounts.Revocation",
+            "accounts.ResetRequest",
+            "web.Session",
+            "otp_totp.TOTPDevice",
+        ),
+    ],
+    "is work in progress": [
+        *("accounts.QueuedMail", "tweets.IdempotencyKey", "tweets.Recount", "tweets.Completion"),
+        *("archives.Job", "archives.Problem"),
+        *("messaging.OutboxEvent", "messaging.QueuedMessage", "messaging.RefusedMessage"),
+    ],
+    "is for moderators, and would reveal who has reported": [
+        *("moderation.Case", "moderation.Snapshot", "moderation.ReportedMedia"),
+        *("moderation.Note", "moderation.LogEntry"),
+    ],
+    "belongs to no account": [
+        *("accounts.Application", "accounts.FormerUsername", "accounts.SitePage"),
+        "messaging.SiteId",
+    ],
+}
+IMPORTED = {
+    *("tweets", "messages", "media", "pins", "bookmarks"),
+    *("following", "blocks", "mutes", "notes", "lists", "muted_words", "hashtags"),
+}
+
+
+@pytest.fixture
+def owner(alice, sign_in):
+    return sign_in(alice)
+
+
+def export(client):
+    jobs.export(client)
+    return client.get("/users/me/export").getvalue()
+
+
+def post(client, path="/tweet", **body):
+    response = client.post(path, body)
+    assert response.status_code == 200, response.content
+    return response.json().get("tweet", {}).get("id")
+
+
+def test_each_model_is_exported_or_has_a_reason():
+    ours = {
+        model._meta.label
+        for model in apps.get_models()
+        if model.__module__.partition(".")[0] not in ("django", "tests")
+    }
+    left_out = {label for labels in LEFT_OUT.values() for label in labels}
+
+    assert ours == EXPORTED.keys() | left_out
+    sections = {section for names in EXPORTED.values() for section in names}
+    assert sections == {"profile", *(part.name for part in PARTS)}
+
+
+def test_each_section_is_imported_or_named():
+    assert {part.name for part in PARTS} == IMPORTED | NOT_IMPORTED.keys()
+
+
+def test_ones_relations_to_a_suspended_user_are_exported(owner, bob, carol):
+    list_id = owner.post("/users/me/lists", {"name": "Bakers"}).json()["list"]["id"]
+    for path in ("/users/bob/follow", "/users/bob/mute", "/users/carol/block"):
+        post(owner, path)
+    post(owner, f"/lists/{list_id}/members/bob")
+    post(owner, "/users/bob/note", note="bakes")
+    for user in (bob, carol):
+        accounts.suspend(user_id=user.id)
+
+    archive = jobs.export(owner)
+
+    for section in ("following", "mutes", "notes", "lists"):
+        assert b'"bob"' in archive.read(f"{section}.jsonl"), section
+    assert b'"carol"' in archive.read("blocks.jsonl")
+
+
+def test_another_site_keeps_the_tweets_whole_and_names_the_rest(
+    owner, alice, bob, sign_in, settings
+):
+    settings.SITE_URL = "https://old.example"
+    of_bob = post(sign_in(bob), content="Rye?")
+    picture = make_picture(alice.id)
+    owner.patch(f"/media/{picture.id}", {"focus": {"x": 0.5, "y": -0.25}})
+    own = post_picture(owner, picture)["id"]
+    post(owner, f"/tweet/{own}/pin")
+    post(owner, f"/tweet/{own}/bookmark", folder="Best")
+    post(owner, f"/tweet/{of_bob}/reply", content="No, never.")
+    post(owner, content="Hear, hear", quote_of=of_bob)
+    post(owner, content="Which?", poll={"options": ["rye", "wheat"]})
+    post(owner, f"/tweet/{of_bob}/like")
+    archive = export(owner)
+    settings.SITE_URL = "https://new.example"
+    moved = UserFactory.create(username="moved")
+
+    _, causes = import_with_videos(moved, archive)
+
+    client = sign_in(moved)
+    poll, quote, reply, first = client.get("/users/moved/tweets").json()["tweets"]
+    assert first["pinned"]
+    assert first["media"][0]["focus"] == {"x": 0.5, "y": -0.25}
+    [bookmarked] = client.get("/users/me/bookmarks?folder=Best").json()["tweets"]
+    assert bookmarked["id"] == first["id"]
+    assert (reply["parent_name"], reply["parent_url"]) == ("bob", f"https://old.example/t/{of_bob}")
+    assert quote["content"] == f"Hear, hear https://old.example/t/{of_bob}"
+    assert poll["content"] == "Which?\n\n○ rye (0)\n○ wheat (0)"
+    assert causes == [
+        "the quoted tweet is not among yours, so it becomes a link",
+        "the poll is kept as text",
+        "likes are not imported",
+    ]
+
+
+def test_notes_return_and_replace_no_newer_one(owner, alice, bob, carol):
+    for name in ("bob", "carol"):
+        post(owner, f"/users/{name}/note", note="old")
+    archive = export(owner)
+    post(owner, "/users/bob/note", note="")
+    post(owner, "/users/carol/note", note="new")
+
+    import_file(alice, archive)
+
+    assert dict(Note.objects.values_list("target_id", "text")) == {bob.id: "old", carol.id: "new"}
+
+
+@pytest.mark.parametrize("x_comes_first", [True, False])
+def test_the_archive_of_x_doubles_nothing_after_a_move(owner, alice, bob, x_comes_first):
+    of_x = x_file(x_tweet(1))
+    import_file(alice, of_x)
+    archives = [of_x, export(owner)]
+
+    for archive in archives if x_comes_first else reversed(archives):
+        assert import_file(bob, archive) == (1, [])
+
+    assert Tweet.objects.filter(user_id=bob.id).count() == 1
+
+
+@pytest.mark.parametrize(
+    ("choice", "expected"),
+    [
+        ({}, ["kept", "gone"]),
+        ({"deleted_tweets": "restore"}, ["kept", "gone"]),
+        ({"deleted_tweets": "skip"}, ["kept"]),
+    ],
+)
+def test_deleted_tweets_return_unless_their_author_declines(owner, choice, expected):
+    post(owner, content="kept")
+    gone = post(owner, content="gone")
+    archive = export(owner)
+    owner.delete(f"/tweet/{gone}")
+
+    job = jobs.start_import(owner, archive, **choice).json()["job"]
+    jobs.run_jobs()
+
+    assert list(Tweet.objects.order_by("id").values_list("content", flat=True)) == expected
+    problems = owner.get(f"/users/me/jobs/{job['id']}/problems").json()["problems"]
+    assert [problem["text"] for problem in problems] == ["gone"] * (2 - len(expected))
+
+
+def test_declining_leaves_out_nothing_of_another_account(owner, bob):
+    post(owner, content="moved")
+    assert import_file(bob, export(owner), skips_deleted=True) == (1, [])

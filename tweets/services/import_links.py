@@ -1,0 +1,40 @@
+"""Links an imported tweet to the tweet that it replies to, and to the one that it quotes."""
+
+import re
+
+from common.text.storable import storable
+from grpc_services.clients.imports import ImportedTweet
+from tweets.models import Tweet
+
+# An archive's values have passed no serializer. Pages link to this URL.
+_URL = re.compile(r"https?://[\w.-]+(:\d+)?(/[!#-;=?-~]*)?")
+_MAX_URL = 500
+_NAME = re.compile(r"[\w.-]{1,64}(@[\w.:-]{1,100})?")
+
+
+def link_parent(row: Tweet, parent: Tweet) -> None:
+    """Also counts the row in its parent, without saving."""
+    row.parent_id, row.parent_user_id = parent.id, parent.user_id
+    row.root_id = parent.root_id or parent.id
+    row.parent_url = row.parent_name = None
+    parent.num_replies += 1
+    parent.last_reply_id = max(parent.last_reply_id or 0, row.id)
+
+
+def mark_as_reply(row: Tweet, tweet: ImportedTweet) -> None:
+    """For a tweet whose parent is not here. Other tweets stay as they are."""
+    if (url := tweet.parent_url) is not None:
+        row.parent_url = url if len(url) <= _MAX_URL and _URL.fullmatch(url) else ""
+        row.parent_name = tweet.parent_name if _NAME.fullmatch(tweet.parent_name) else ""
+
+
+def link_quote(row: Tweet, quoted: Tweet) -> None:
+    """Also counts the row in the quoted tweet, without saving."""
+    row.quote_of, row.quote_user_id = quoted.id, quoted.user_id
+    quoted.num_quotes += 1
+
+
+def content_of(tweet: ImportedTweet, *, is_quote: bool) -> str:
+    """A quote needs no link to the quoted tweet, unless that is all its text."""
+    content = storable(tweet.content)
+    return (is_quote and content.removesuffix(tweet.quote_url).rstrip()) or content

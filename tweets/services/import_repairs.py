@@ -1,0 +1,97 @@
+"""Adds to an imported tweet what an earlier import of it lost. A repair never takes anything away.
+
+The earlier file may have been the more complete one, such as X's ZIP file before its `tweets.js`.
+"""
+
+import re
+from collections.abc import Mapping
+
+from django.db.models import F
+
+from grpc_services.clients import media
+from grpc_services.clients.imports import MAX_CONTENT, ImportedTweet
+from tweets.entities import find_tags
+from tweets.models import Gap, ThreadMute, Tweet, TweetMedia
+from tweets.services.hashtags import replace_tags
+from tweets.services.import_links import content_of, link_parent, link_quote, mark_as_reply
+
+# The columns that a repair may change.
+COLUMNS = (
+    *("content", "media", "quote_of", "quote_user_id"),
+    *("parent_id", "parent_user_id", "root_id", "parent_url", "parent_name"),
+)
+_LINKS = re.compile(r"\s*https?://\S+(\s+https?://\S+)?")
+_MAX_THREAD = 500  # tweets that move to another thread
+
+
+def repair(
+    row: Tweet,
+    tweet: ImportedTweet,
+    claimed: Mapping[int, media.Attachment],
+    *,
+    parent: Tweet | None,
+    quoted: Tweet | None,
+) -> list[Tweet]:
+    """The caller has locked the three rows, and saves them.
+
+    Returns the row and the replies whose root this has changed, or nothing if nothing changed.
+    """
+    before = [getattr(row, name) for name in COLUMNS]
+    gains_quote = bool(quoted and not row.quote_of)
+    if quoted and gains_quote:
+        link_quote(row, quoted)
+    present = {one.id: one for one in media.load(row.media)}
+    if present.keys() <= set(tweet.media_ids) <= {*present, *claimed}:
+        _add_media(row, [present.get(id) or claimed[id] for id in tweet.media_ids])
+        content = content_of(tweet, is_quote=bool(row.quote_of))
+        _complete_text(row, content, may_lose_link=gains_quote or bool(tweet.media_ids))
+
+    replies: list[Tweet] = []
+    if parent and not row.parent_id and (thread := _lock_own_thread(row)) is not None:
+        link_parent(row, parent)
+        replies = thread
+        Tweet.objects.filter(id__in=[reply.id for reply in replies]).update(root_id=row.root_id)
+    elif not row.parent_id and not row.parent_url:
+        mark_as_reply(row, tweet)
+    return [row, *replies] if before != [getattr(row, name) for name in COLUMNS] else []
+
+
+def _add_media(row: Tweet, attachments: list[media.Attachment]) -> None:
+    added = {one.id for one in attachments} - {one.id for one in media.load(row.media)}
+    if added:
+        row.media = media.dump(attachments)
+        TweetMedia.objects.bulk_create(TweetMedia(media_id=id, tweet_id=row.id) for id in added)
+
+
+def _complete_text(row: Tweet, content: str, *, may_lose_link: bool) -> None:
+    """The text grows, or loses the link that stood for its media or its quoted tweet."""
+    beginning, ellipsis, _ = row.content.rpartition("…")
+    beginning = beginning.rstrip()
+    goes_on = content.startswith(beginning) and content[len(beginning) :].lstrip()[:1] not in "…"
+    is_better = (
+        content.startswith(row.content)
+        or (ellipsis and goes_on)
+        or (
+            may_lose_link
+            and row.content.startswith(content)
+            and _LINKS.fullmatch(row.content, len(content))
+        )
+    )
+    if is_better and content != row.content and len(content) <= MAX_CONTENT:
+        row.content = content
+        replace_tags({row.id: find_tags(content, row.visibility)})
+
+
+def _lock_own_thread(root: Tweet) -> list[Tweet] | None:
+    """The replies below the tweet. None if the thread must stay by itself.
+
+    It must if others have replied in it or muted it, or if it has a gap: all these name its root.
+    """
+    own = Tweet.objects.filter(root_id=root.id, user_id=root.user_id, parent_user_id=F("user_id"))
+    replies = Tweet.objects.lock(list(own.values_list("id", flat=True)[:_MAX_THREAD])).values()
+    is_alone = (
+        sum(tweet.num_replies for tweet in (root, *replies)) == len(replies)
+        and not Gap.objects.filter(root_id=root.id).exists()
+        and not ThreadMute.objects.filter(tweet_id=root.id).exists()
+    )
+    return list(replies) if is_alone else None
