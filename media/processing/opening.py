@@ -20,6 +20,8 @@ _TOO_MANY_PIXELS = f"is too large: a picture may have {limits.MAX_MEGAPIXELS} me
 # Pillow does not read this box of an AVIF. The first one belongs to the main image.
 _NCLX = re.compile(rb"colrnclx\0(.)\0(.)", re.DOTALL)
 _AVIF_HEADER_BYTES = 65_536
+# Browsers show these curves of BT.709 and its relatives as that of sRGB, except in a PNG.
+_VIDEO_CURVES = (1, 6, 14, 15)
 
 # By EXIF orientation.
 _TO_UPRIGHT = {
@@ -81,6 +83,7 @@ def _open(source: Path | bytes, format: str) -> ImageFile.ImageFile:
 
 def _describe(image: Image.Image, primaries: int = 0, curve: int = 0) -> Opened:
     profile = image.info.get("icc_profile")
+    curve = 0 if curve in _VIDEO_CURVES else curve
     colours = Colours(profile) if profile else Colours(primaries=primaries, curve=curve)
     return Opened(image, colours, _find_turn(image))
 

@@ -125,6 +125,7 @@ WHOLE = {
 COLOURED = {
     "P3 PNG": (partial(plain_png, RED, b"cICP", bytes([12, 13, 0, 1])), (217, 56, 51), 4),
     "P3 AVIF": (partial(plain_avif, RED, 12, 13), (217, 56, 51), 4),
+    "BT.709 AVIF": (partial(plain_avif, BROWN, 1, 1), BROWN, 3),
     "P3 HEIC": (partial(plain_heic, RED, 12), (217, 56, 51), 4),
     "BT.2020 PNG": (partial(plain_png, BROWN, b"cICP", bytes([9, 14, 0, 1])), (144, 74, 55), 4),
     "linear PNG": (
