@@ -2,6 +2,7 @@
 
 import csv
 import re
+import unicodedata
 from collections.abc import Iterator
 from typing import IO
 
@@ -18,7 +19,7 @@ def read(file: IO[bytes]) -> Iterator[Record]:
     name = ""
     for number, text, typed in csv_files.read_rows(file):
         where = f"line {number}"
-        cells = _split(typed or text)
+        cells = _split(unicodedata.normalize("NFC", typed or text))
         member = csv_files.find_account(cells[-1]) if cells else None
         if _TITLES.match(text.strip('"')) and "@" not in text:
             continue
