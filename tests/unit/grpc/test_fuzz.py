@@ -59,6 +59,7 @@ def values(field: FieldDescriptor, known: dict[str, str]) -> st.SearchStrategy[A
         FieldDescriptor.TYPE_FIXED64: st.integers(0, 2**64 - 1),
         FieldDescriptor.TYPE_UINT64: st.integers(0, 2**64 - 1),
         FieldDescriptor.TYPE_BOOL: st.booleans(),
+        FieldDescriptor.TYPE_DOUBLE: st.floats(),
     }
     one = kinds[field.type] if field.message_type is None else fields(field.message_type, known)
     if not field.is_repeated:
