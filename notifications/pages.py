@@ -17,7 +17,8 @@ from hydration.shapes import Json
 from notifications import selectors
 from notifications.selectors import Item
 
-# A page is read on until it is full, by this many queries at most, each of twice as many items.
+# A page is read on until it is full, by this many queries at most. The second asks for twice as
+# many items as the page lacks, and each later one doubles that factor.
 _ROUNDS = 8
 _MOST = 300
 
@@ -38,7 +39,7 @@ def read_page(
     read_up_to = selectors.find_read_up_to([user_id]).get(user_id, 0)
     shown: list[bytes] = []
     asked = limit + 1
-    for _ in range(_ROUNDS):
+    for round in range(1, _ROUNDS + 1):
         items = selectors.list_items(
             user_id,
             kinds=kinds,
@@ -56,7 +57,7 @@ def read_page(
                 shown.append(visible[item.id])
         if len(items) < asked:
             return Page(shown, None)
-        asked = min(2 * asked, _MOST)
+        asked = min((limit + 1 - len(shown)) * 2**round, _MOST)
     return Page(shown, cursor)
 
 
