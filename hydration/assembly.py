@@ -100,6 +100,10 @@ class Parts:
         """The tweet and the one that it quotes, if they have a poll."""
         return [one for one in (tweet, self._find_quoted(tweet)) if one and one.poll]
 
+    def is_personal(self, tweet: Entry) -> bool:
+        """Whether it or its quoted tweet has a poll, or is not for everyone."""
+        return any(one and (one.poll or one.audience) for one in (tweet, self._find_quoted(tweet)))
+
     def lacking_ballots(self, tweet: Entry) -> list[int]:
         """The ids of those of `with_polls` in which the viewer's part is not known."""
         if not (tweet.poll or tweet.quote_of) or self.marks[tweet.tweet_id] == ANONYMOUS:

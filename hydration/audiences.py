@@ -10,7 +10,7 @@ from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.tweets import Marked, Marks
 from hydration.assembly import HydratedTweet, Parts
-from hydration.codec import mark_of
+from hydration.codec import Entry, mark_of
 from hydration.polls import Ballot
 from hydration.read import read_parts
 from hydration.visibility import People
@@ -55,24 +55,30 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
             if person != viewer_id
         }
     )
-    own: dict[int, Parts] = {}
     loaded = {}
     for id, entry, tweet in pairs:
-        polls = shared.with_polls(tweet)
+        people, is_personal = shared.people_of(entry, tweet), shared.is_personal(tweet)
+        alike: dict[object, HydratedTweet] = {}  # most viewers have the same marks and relations
         for viewer_id in viewers[id]:
-            parts = own.get(viewer_id)
-            if parts is None:
-                people = People(viewer_id, shared.people.users, relations.get(viewer_id, {}))
-                parts = own[viewer_id] = Parts(people, shared.entries)
-            found = marks.get(Marked(tweet.tweet_id, viewer_id))
-            parts.marks[tweet.tweet_id] = mark_of(found) if found else _UNMARKED
-            for one in polls:
-                assert one.poll
-                choices = marks.get(Marked(one.tweet_id, viewer_id), _NO_MARKS).choices
-                is_author = one.user_id == viewer_id
-                parts.ballots[one.tweet_id] = Ballot(one.poll.round, is_author, choices)
-            loaded[id, viewer_id] = parts.assemble(id, entry, tweet)
+            own = relations.get(viewer_id, {})
+            kind: object = viewer_id
+            if not is_personal and viewer_id not in people:
+                kind = (marks.get(Marked(tweet.tweet_id, viewer_id)), *map(own.get, people))
+            if (shown := alike.get(kind)) is None:
+                parts = Parts(People(viewer_id, shared.people.users, own), shared.entries)
+                _add_marks(parts, tweet, viewer_id, marks)
+                shown = alike[kind] = parts.assemble(id, entry, tweet)
+            loaded[id, viewer_id] = shown
     return loaded
+
+
+def _add_marks(parts: Parts, tweet: Entry, viewer_id: int, marks: Mapping[Marked, Marks]) -> None:
+    found = marks.get(Marked(tweet.tweet_id, viewer_id))
+    parts.marks[tweet.tweet_id] = mark_of(found) if found else _UNMARKED
+    for one in parts.with_polls(tweet):
+        assert one.poll
+        choices = marks.get(Marked(one.tweet_id, viewer_id), _NO_MARKS).choices
+        parts.ballots[one.tweet_id] = Ballot(one.poll.round, one.user_id == viewer_id, choices)
 
 
 def _read_relations(pairs: Collection[Pair]) -> dict[int, dict[int, Relation]]:

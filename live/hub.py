@@ -303,7 +303,7 @@ def _of_all_topics(name: str, subscriber: Subscriber, id: EventId | None = None)
 
 def _topics_of(record: Record, subscriber: Subscriber) -> tuple[str, ...]:
     """The record's topics that concern the client."""
-    return tuple(topic for topic in record.topics if topic in subscriber.interests)
+    return tuple(filter(subscriber.interests.__contains__, record.topics))
 
 
 def _discard(index: "defaultdict[Any, set[Subscriber]]", key: Any, subscriber: Subscriber) -> None:

@@ -85,9 +85,9 @@ def present(matched: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
     received = _load_notifications(matched)
     unread = _count_unread(matched)
     asking = _load_asking(matched)
-    made: dict[Event, Event] = {}  # equal events share their text
     presented = []
     for id, record, subscribers in matched:
+        made: dict[tuple[bytes, Topics], Event] = {}  # equal events share their text
         for subscriber, topics in subscribers.items():
             if EVERYTHING in topics:
                 topics = tuple(sorted(subscriber.topics))
@@ -109,8 +109,9 @@ def present(matched: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
             else:
                 data = _show(record)
             if data is not None:
-                event = Event(record.event, data, topics, id)
-                presented.append((subscriber, made.setdefault(event, event)))
+                if (event := made.get((data, topics))) is None:
+                    event = made[data, topics] = Event(record.event, data, topics, id)
+                presented.append((subscriber, event))
     return presented
 
 
@@ -165,7 +166,8 @@ def _find_side_talk(matched: Sequence[Matched], tweets: Tweets) -> set[tuple[int
         for (id, viewer_id), parent in found.items()
         if not (is_message(parent) or filters.get(viewer_id, NO_FILTERS).hides(parent, "home"))
     }
-    messages = {key for key in new & tweets.keys() if is_message(tweets[key])}
+    private = set(filter(is_message, set(tweets.values())))  # many viewers share one
+    messages = {key for key in new & tweets.keys() if tweets[key] in private}
     return messages | {
         (id, viewer_id)
         for (id, viewer_id), reply in replies.items()

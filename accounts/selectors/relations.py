@@ -2,6 +2,7 @@
 
 from collections.abc import Collection
 from datetime import UTC, datetime
+from functools import lru_cache
 from typing import Any
 
 from django.utils import timezone
@@ -71,7 +72,11 @@ def find_relations(pairs: Collection[Pair], *, facts: Collection[str] = ()) -> d
     for fact, viewer_id, user_id, *mute in execute_with_values("accounts", statement, pairs):
         if fields := _fields(fact, *mute):
             found.setdefault((viewer_id, user_id), {}).update(fields)
-    return {pair: Relation(**fields) for pair, fields in found.items()}
+    return {pair: _relation_of(**fields) for pair, fields in found.items()}
+
+
+# Memoized, because hundreds of pairs are alike.
+_relation_of = lru_cache(256)(Relation)
 
 
 def _fields(fact: str, stored_until: datetime | str | None, hides: int | None) -> dict[str, Any]:

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from django.db import connections
 
-from common.db import alias
+from common.db import alias, execute_with_values
 from common.errors import no_such
 from grpc_services import recipients
 from grpc_services.clients import media, polls
@@ -89,18 +89,7 @@ def list_tweets(*, after_id: int | None = None, limit: int) -> list[TweetRecord]
 
 def find_marks(pairs: Collection[Marked]) -> dict[Marked, Marks]:
     """For the pairs with any mark or a vote. Takes one query, and another if there are polls."""
-    if not pairs:
-        return {}
-    values = ", ".join(["(%s, %s)"] * len(pairs))
-    marks = ", ".join(_MARKS.values()).replace("%s", "viewer_id")
-    with connections[alias("tweets")].cursor() as cursor:
-        cursor.execute(
-            f"WITH pair (tweet_id, viewer_id) AS (VALUES {values}) "  # noqa: S608 our names
-            f"SELECT id, viewer_id, poll, {marks} "
-            "FROM pair JOIN tweets_tweet tweet ON id = tweet_id",
-            [id for pair in pairs for id in pair],
-        )
-        rows = cursor.fetchall()
+    rows = execute_with_values("tweets", _MARKED, pairs)
     stored = {tweet_id: poll for tweet_id, _, poll, *_ in rows}
     asked = {id: poll for id, json in stored.items() if (poll := polls.load(json))}
     chosen = find_choices(asked, {pair.user_id for pair in pairs}) if asked else {}
@@ -144,6 +133,13 @@ _MARKS = {
     "pinned": _is_marked("tweets_pin"),
     "muted": _is_marked("tweets_threadmute", "mark.tweet_id = COALESCE(tweet.root_id, tweet.id)"),
 }
+_OF_VIEWER = [condition.replace("%s", "viewer_id") for condition in _MARKS.values()]
+# Most pairs have no mark, so the statement leaves them out.
+_MARKED = f"""
+WITH pair (tweet_id, viewer_id) AS ({{rows}})
+SELECT id, viewer_id, poll, {", ".join(_OF_VIEWER)}
+FROM pair JOIN tweets_tweet tweet ON id = tweet_id WHERE poll <> '' OR {" OR ".join(_OF_VIEWER)}
+"""  # noqa: S608 our names
 # The computed fields, all booleans.
 _COMPUTED = {
     "parent_deleted": """parent_id IS NOT NULL
