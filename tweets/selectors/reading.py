@@ -133,12 +133,10 @@ _MARKS = {
     "pinned": _is_marked("tweets_pin"),
     "muted": _is_marked("tweets_threadmute", "mark.tweet_id = COALESCE(tweet.root_id, tweet.id)"),
 }
-_OF_VIEWER = [condition.replace("%s", "viewer_id") for condition in _MARKS.values()]
-# Most pairs have no mark, so the statement leaves them out.
 _MARKED = f"""
 WITH pair (tweet_id, viewer_id) AS ({{rows}})
-SELECT id, viewer_id, poll, {", ".join(_OF_VIEWER)}
-FROM pair JOIN tweets_tweet tweet ON id = tweet_id WHERE poll <> '' OR {" OR ".join(_OF_VIEWER)}
+SELECT id, viewer_id, poll, {", ".join(_MARKS.values()).replace("%s", "viewer_id")}
+FROM pair JOIN tweets_tweet tweet ON id = tweet_id
 """  # noqa: S608 our names
 # The computed fields, all booleans.
 _COMPUTED = {
