@@ -11,8 +11,9 @@ MAX_VIDEO_BYTES = 250 * MEGABYTE  # animated GIFs, too
 MAX_MEGAPIXELS = 64
 MAX_VIDEO_MEGAPIXELS = 20  # a 6K screen
 MAX_VIDEO_SECONDS = 140  # as on X
-MAX_FRAMES = 7500  # of an animation, or of a video with a higher rate than the next
+MAX_FRAMES = 7500  # of an animation, and of a video that exceeds MAX_FRAME_RATE
 MAX_FRAME_RATE = 250
+MAX_ANIMATION_MEGAPIXELS = 10_000  # in all frames of a WebP, PNG or AVIF, which decode slowly
 
 # The results, in pixels. Nothing is enlarged.
 IMAGE_SIDE = 4096

@@ -4,12 +4,13 @@ Only child processes import the decoders (`child.py`), so a bad file cannot end 
 """
 
 from .pool import encode_video, make_preview, process, stop_idle_decoders
-from .results import CONTENT_TYPES, Busy, Crop, Pending, Processed, Refused
+from .results import CONTENT_TYPES, Busy, Crop, Interrupted, Pending, Processed, Refused
 
 __all__ = [
     "CONTENT_TYPES",
     "Busy",
     "Crop",
+    "Interrupted",
     "Pending",
     "Processed",
     "Refused",

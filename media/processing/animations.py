@@ -1,6 +1,7 @@
 """Checks and decodes animated GIF, WebP, PNG and AVIF files. They last as long as in a browser."""
 
 from collections.abc import Iterator
+from contextlib import suppress
 from fractions import Fraction
 from itertools import islice
 from pathlib import Path
@@ -13,7 +14,7 @@ from common import media_limits as limits
 from . import endings
 from .colours import in_srgb
 from .opening import in_plain_mode, open_image
-from .results import DAMAGED, Refused
+from .results import Refused
 from .video_checks import check_length, check_size, opened
 
 _MILLISECOND = Fraction(1, 1000)
@@ -29,7 +30,13 @@ def check(source: Path, format: str) -> None:
         stated = endings.read_gif_frames(source)
         _check_length(len(stated), sum(map(_shown, stated)))
     else:
-        _check_length(getattr(image, "n_frames", 1), 0)
+        frames = getattr(image, "n_frames", 1)
+        _check_length(frames, 0)
+        if frames * image.width * image.height > limits.MAX_ANIMATION_MEGAPIXELS * 1_000_000:
+            raise Refused(
+                f"is too large: all frames together may have {limits.MAX_ANIMATION_MEGAPIXELS:,} "
+                "megapixels at most; send it as a video"
+            )
     image.load()
 
 
@@ -53,13 +60,15 @@ def _shown(milliseconds: int) -> int:
 
 
 def _decode_gif(source: Path) -> Iterator[tuple[av.VideoFrame, int]]:
-    """FFmpeg is several times as fast as Pillow. It is not asked for a frame in the padding."""
-    with opened(source) as (container, video, _):
-        frames = container.decode(video)
-        for milliseconds in endings.read_gif_frames(source):
-            if (frame := next(frames, None)) is None:
-                raise Refused(DAMAGED)
+    """FFmpeg is several times as fast as Pillow, which takes over where FFmpeg stops early."""
+    stated, done = endings.read_gif_frames(source), 0
+    with opened(source) as (container, video, _), suppress(av.InvalidDataError):
+        # The padding after the last frame is never decoded.
+        for milliseconds, frame in zip(stated, container.decode(video), strict=False):
             yield frame, milliseconds
+            done += 1
+    if done < len(stated):
+        yield from islice(_decode_with_pillow(source, "gif"), done, len(stated))
 
 
 def _decode_with_pillow(source: Path, format: str) -> Iterator[tuple[av.VideoFrame, int]]:

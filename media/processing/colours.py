@@ -1,7 +1,7 @@
 """Converts an image to sRGB, by its ICC profile, its code points (ITU-T H.273) or its gamma.
 
 Little CMS converts profiles and curves. FFmpeg converts primaries, and maps HDR to the range of an
-ordinary screen. Without PyAV, an image keeps its primaries and the curve PQ.
+ordinary screen. Without PyAV, primaries and HDR are not converted.
 """
 
 import io
@@ -27,8 +27,8 @@ _USUAL_GAMMA = (0.432, 0.477)
 
 _SRGB = ImageCms.createProfile("sRGB")
 _GRID = 52  # values of a channel in a table: every fifth
-# These chunks declare PQ, from a screen with 500 nits. With that peak, the result is as bright as
-# in Chromium.
+# These chunks declare PQ, and a mastering display of 500 nits. With that peak, the result is as
+# bright as in Chromium.
 _PQ_TAGS = pngs.pack(b"cICP", bytes([9, _PQ, 0, 1])) + pngs.pack(
     b"mDCV", struct.pack(">8H2I", 35400, 14600, 8500, 39850, 6550, 2300, 15635, 16450, 5_000_000, 1)
 )

@@ -62,6 +62,9 @@ def _read_gif(content: mmap.mmap) -> list[int]:
             position += 2
         elif block == _GIF_FRAME:
             position += 11 + _palette_bytes(content[position + 9])
+        elif content[position : position + 2] in (b"\0!", b"\0,"):  # some programs write one more
+            position += 1
+            continue
         else:
             break
         while length := content[position]:

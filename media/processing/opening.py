@@ -14,12 +14,14 @@ from common import media_limits as limits
 
 from . import avifs, endings, pngs
 from .colours import Colours
-from .results import Refused
+from .results import DAMAGED, Refused
 
 _TOO_MANY_PIXELS = f"is too large: a picture may have {limits.MAX_MEGAPIXELS} megapixels at most"
 # Pillow does not read this box of an AVIF. The first one belongs to the main image.
 _NCLX = re.compile(rb"colrnclx\0(.)\0(.)", re.DOTALL)
 _AVIF_HEADER_BYTES = 65_536
+_FURTHER_BYTES = bytes(range(1, 255))
+_MAX_COMPARED_PIXELS = 13_000_000
 # Browsers show these curves of BT.709 and its relatives as that of sRGB, except in a PNG.
 _VIDEO_CURVES = (1, 6, 14, 15)
 
@@ -108,7 +110,23 @@ def _open_jpeg(source: Path) -> Image.Image:
         components=len(header.getbands()),
         is_progressive="progressive" in header.info,
     )
-    return header if completed is content else _open(completed, "jpeg")
+    if completed is content:
+        return header
+    if "progressive" in header.info:
+        _check_last_scan(completed, header.size)
+    return _open(completed, "jpeg")
+
+
+def _check_last_scan(completed: bytes, size: tuple[int, int]) -> None:
+    """Further bytes before the end mark change the pixels only if the scan lacks some.
+
+    A larger image is refused unseen, because decoding it would take too much memory.
+    """
+    longer = completed[:-2] + _FURTHER_BYTES + completed[-2:]
+    if math.prod(size) > _MAX_COMPARED_PIXELS or (
+        hash(_open(completed, "jpeg").tobytes()) != hash(_open(longer, "jpeg").tobytes())
+    ):
+        raise Refused(DAMAGED)
 
 
 def _open_png(source: Path) -> Opened:

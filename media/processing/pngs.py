@@ -23,8 +23,17 @@ class Png(NamedTuple):
 
 def clean(content: bytes) -> Png:
     chunks = [memoryview(SIGNATURE)]
+    # Pillow raises an error for a shorter chunk. The colour type decides the length of tRNS.
+    least = {
+        b"gAMA": 4,
+        b"sRGB": 1,
+        b"acTL": 8,
+        b"tRNS": {b"\0": 2, b"\2": 6}.get(content[25:26], 0),
+    }
     facts, frames = {}, 0
     for name, chunk in _read_chunks(memoryview(content)):
+        if len(chunk) - 12 < least.get(name, 0):
+            continue
         chunks.append(chunk)
         frames += name == b"fcTL"
         if name in _APPEARANCE:

@@ -15,7 +15,7 @@ from typing import Any
 
 from common import media_limits as limits
 
-from .results import Busy, Crop, Pending, Processed, Refused
+from .results import Busy, Crop, Interrupted, Pending, Processed, Refused
 
 logger = logging.getLogger(__name__)
 
@@ -89,10 +89,10 @@ class _Decoder:
         cpu_seconds, kilobytes = self._reap()
         if time.monotonic() >= deadline:
             if cpu_seconds - self._cpu_seconds < OWN_SHARE * seconds:
-                raise Busy(_TOO_BUSY)
+                raise Interrupted(_TOO_BUSY)
             raise Refused(f"takes more than {seconds} seconds to process; try a smaller one")
         if self.child.returncode == -signal.SIGKILL and kilobytes < _OWN_KILOBYTES:
-            raise Busy(_TOO_BUSY)
+            raise Interrupted(_TOO_BUSY)
         if self.child.returncode == -signal.SIGTERM:
             raise Busy("the server is restarting; try again in a moment")
         logger.warning("a decoder ended with exit code %s", self.child.returncode)

@@ -26,6 +26,10 @@ class Busy(Exception):
     """No decoder is available: the same file may succeed later."""
 
 
+class Interrupted(Busy):
+    """The decoder ran out of time or was killed, and the file may not be the cause."""
+
+
 @dataclass(frozen=True)
 class Pending:
     """A video or an animation that passed the quick checks. It needs `encode_video`."""

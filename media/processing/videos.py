@@ -89,7 +89,7 @@ class _VideoTrack:
         self._held: av.VideoFrame | None = None  # the last one of the current sixtieth of a second
         self._first_shape, self._turns = (first.width, first.height), _turns(first)
         self._size = _even(images.fitted(self._shown_size(first), limits.VIDEO_SIDE))
-        self._graphs: dict[object, Graph] = {}  # only that for the shape of the last frame
+        self._graphs: dict[object, Graph] = {}  # one graph, for the last frame's size and format
 
         rate = min(rate or Fraction(30), Fraction(limits.VIDEO_FRAME_RATE))
         self._stream = output.add_stream("libx264", rate, _X264_OPTIONS)

@@ -80,6 +80,8 @@ def encode(media: Media) -> None:
     """Makes a leased video ready or failed, and deletes the upload as it came."""
     try:
         values = _failed(media, _LOST) if media.attempts > MAX_ATTEMPTS else _convert(media)
+    except processing.Interrupted:
+        raise  # it counts as an attempt, so that no video occupies a slow worker for ever
     except (Unavailable, processing.Busy):
         in_progress(media).update(attempts=F("attempts") - 1)  # an outage is not the video's fault
         raise

@@ -113,6 +113,7 @@ WHOLE = {
     "PNG with a wrong sum in a text": lambda: with_chunk(
         encoded(card(), "PNG"), pack(b"tEXt", b"a\0b")[:-1] + b"?"
     ),
+    "PNG with a short chunk": lambda: with_chunk(encoded(card(), "PNG"), pack(b"tRNS", b"\0")),
     "PNG with a huge text": with_huge_text,
     "PNG with the usual gamma": lambda: with_chunk(
         encoded(card(), "PNG"), pack(b"gAMA", struct.pack(">I", 45455))
@@ -149,6 +150,7 @@ ANIMATIONS = {
     "AVIF": (partial(animation, "AVIF"), 1.0),
     "GIF with padding": (lambda: animation("GIF") + b"\0,!junk" * 20, 1.0),
     "GIF without its last byte": (lambda: animation("GIF")[:-1], 1.0),
+    "GIF with a stray byte": (lambda: animation("GIF").replace(b"\0!\xf9", b"\0\0!\xf9"), 1.0),
     "GIF with frames of 10 ms": (partial(animation, "GIF", [10] * 6), 0.6),
     "WebP with frames of 10 ms": (partial(animation, "WEBP", [10] * 6), 0.6),
 }
@@ -174,6 +176,7 @@ def test_half_an_animation_is_refused_at_once(tmp_path, format):
     "make",
     [
         lambda: half(encoded(card(), "JPEG", progressive=True)),
+        lambda: encoded(Image.effect_noise((200, 200), 60), "JPEG", progressive=True)[:-200],
         lambda: half(encoded(card(), "BMP")),
         partial(samples.claiming_pixels, 100, 100),
     ],

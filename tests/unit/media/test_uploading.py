@@ -15,7 +15,7 @@ from common.errors import TooMany
 from deploy.local.conditions import wait_until
 from media import files
 from media.models import Media
-from media.processing import pool, stop_idle_decoders
+from media.processing import Busy, pool, stop_idle_decoders
 from media.services import encoding, pruning
 from tests.support.archive_samples import import_file, own_tweet, own_zip
 from tests.support.media_samples import encoded
@@ -151,3 +151,19 @@ def test_a_busy_server_responds_with_503_and_an_import_waits(
     assert (response.status_code, response["Retry-After"]) == (503, "1")
     with pytest.raises(TooMany):
         import_file(alice, own_zip({"tweets.jsonl": tweet, "a.jpg": slow}))
+
+
+def test_a_video_that_never_finishes_in_time_is_given_up(
+    author: APIClient, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    send_file(author, GIF)
+    monkeypatch.setattr(limits, "DECODER_VIDEO_SECONDS", 0.001)
+    monkeypatch.setattr(pool, "OWN_SHARE", 10**6)  # as if the decoder had got no CPU time
+    monkeypatch.setattr(encoding, "MAX_ATTEMPTS", 1)
+    with pytest.raises(Busy):
+        encoding.encode(encoding.take_next())
+    Media.objects.update(due_at=timezone.now())
+
+    encoding.encode(encoding.take_next())
+
+    assert Media.objects.get().error == "the file could not be processed; upload it again"
