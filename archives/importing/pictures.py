@@ -26,7 +26,7 @@ def upload_all(tweet: Tweet, user_id: int) -> tuple[list[imports.Upload], list[s
         except Unreadable as error:
             causes.append(f"the file {error.message}")
         except Conflict:
-            causes.append("an earlier import had another file in its place")
+            causes.append("it differs from the file that you imported for this tweet before")
         except Invalid as error:
             causes.append(error.message.replace("file: ", "it ", 1))
     return kept, [f"a picture or video is left out: {cause}" for cause in causes]

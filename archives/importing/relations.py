@@ -38,7 +38,9 @@ def apply(lines: Sequence[Listed], user_id: int, outcome: Outcome) -> None:
 
 def add_bookmarks(lines: Sequence[Listed], user_id: int, outcome: Outcome) -> None:
     """A bookmark of one's own tweet follows that tweet to the id that its import gave it."""
-    own = imports.find_known({line.name for line in lines}, user_id=user_id).tweets
+    keys = {key for line in lines for key in (line.name, line.alias) if key}
+    known = imports.find_known(keys, user_id=user_id).tweets
+    own = {line.name: known[line.alias] for line in lines if line.alias in known} | known
     here = []
     for line in lines:
         if line.name in own or _is_ours(line.host):

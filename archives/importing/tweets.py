@@ -17,8 +17,12 @@ from grpc_services.clients.imports import MAX_CONTENT, ImportedTweet, KnownTweet
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC
 from grpc_services.words import WIDEST_FIRST
 
-_DELETED = "you deleted this tweet after the export; import again and choose to bring it back"
+_DELETED = "you deleted this tweet after the export; to restore it, choose that and import again"
 _LEFT_ALONE = "this tweet is here already without its pictures, and stays as it is"
+_WIDER = (
+    "this tweet is here already, for more readers than this import allows, so nothing is added; "
+    "delete it if they should not see it"
+)
 _REMOVED = "no picture is added to this tweet, because moderators have removed some of yours"
 _UNQUOTED = "the quoted tweet is not among yours, so it becomes a link"
 _VIDEO_SECONDS = 3  # between two looks at a video that is being encoded
@@ -45,19 +49,27 @@ def apply(
     sent: list[tuple[Tweet, list[str]]] = []  # each with its losses
     is_ready = True
     for tweet in tweets:
-        here = known.tweets.get(tweet.key)
+        existing = known.tweets.get(tweet.key)
         is_new = known.keys.isdisjoint({tweet.key, tweet.alias})
         post = _as_post(tweet, _narrowest(tweet.visibility, visibility, user))
         if is_new and skips_deleted and tweet.author_id == user.id:
             outcome.report(tweet, _DELETED)
-        elif is_new or (here and here.is_repairable):
-            media = _bring_media(tweet, user.id, here, were_any_removed)
+        elif (
+            existing and existing.is_repairable and _is_wider(existing.visibility, post.visibility)
+        ):
+            outcome.add(tweet, None)
+            outcome.report(tweet, _WIDER)
+        elif is_new or (existing and existing.is_repairable):
+            if existing:  # its new continuations get no more readers than it has
+                post = replace(post, visibility=existing.visibility)
+            media = _bring_media(tweet, user.id, existing, were_any_removed)
             is_ready &= media.is_ready
             posts += _split(_with_links(post, tweet, media), media.groups)
             sent.append((tweet, [*tweet.losses, *media.losses]))
         else:
-            posts.append(replace(post, content=post.content[:MAX_CONTENT]))  # to learn its fate
-            is_bare = tweet.pictures and here and not here.media_ids
+            # The response says whether it was deleted.
+            posts.append(replace(post, content=post.content[:MAX_CONTENT]))
+            is_bare = tweet.pictures and existing and not existing.media_ids
             sent.append((tweet, [_LEFT_ALONE] if is_bare else []))
     if not is_ready:
         raise TooMany("a video is being processed", retry_after=_VIDEO_SECONDS)
@@ -79,11 +91,11 @@ def apply(
 
 
 def _bring_media(
-    tweet: Tweet, user_id: int, here: KnownTweet | None, were_any_removed: Callable[[], bool]
+    tweet: Tweet, user_id: int, existing: KnownTweet | None, were_any_removed: Callable[[], bool]
 ) -> _Media:
-    """`here` is the tweet as an earlier import left it."""
-    present = here.media_ids if here else ()
-    if here and tweet.pictures:
+    """`existing` is the tweet as an earlier import left it."""
+    present = existing.media_ids if existing else ()
+    if existing and tweet.pictures:
         is_whole = len(present) >= len(tweet.pictures)
         if is_whole and not any(one.is_gif or any(one.focus) for one in tweet.pictures):
             return _Media([present])
@@ -123,6 +135,10 @@ def _storable_attributes(tweet: Tweet) -> dict[str, Any]:
         name: storable(value) if isinstance(value, str) else value
         for name, value in attributes_of(tweet).items()
     }
+
+
+def _is_wider(visibility: str, other: str) -> bool:
+    return WIDEST_FIRST.index(visibility) < WIDEST_FIRST.index(other)
 
 
 def _narrowest(archived: str | None, chosen: str | None, user: User) -> str:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Mapping
 from html.parser import HTMLParser
+from urllib.parse import unquote
 
 _BLOCKS = {"p", "blockquote", "pre", "ul", "ol", "div", *(f"h{level}" for level in range(1, 7))}
 _HIDDEN = {"script", "style"}
@@ -58,4 +59,5 @@ class _Parser(HTMLParser):
         if text.startswith("@"):
             host = target.split("/")[2]
             return self._names.get(target) or (text if "@" in text[1:] else f"{text}@{host}")
-        return target if text.rstrip("…") in target else f"{text} ({target})"
+        is_url = unquote(text.rstrip("…")) in unquote(target)
+        return target if is_url else f"{text} ({target})"

@@ -32,8 +32,11 @@ CREATE INDEX post_by_time ON post (at);
 """
 _PUBLIC = {"https://www.w3.org/ns/activitystreams#Public", "as:Public", "Public"}
 _ACCOUNT_IN_URL = re.compile(r"https?://(?P<host>[^/]+)/(?:users/|@)(?P<name>[\w.-]+)/")
+_INLINE_QUOTE = re.compile(r"RE: https?://\S+")
 _MEDIA = "media_attachments/"
 _MAX_WARNING = 100  # characters on this site
+_HEAD_BYTES = 4096
+_NO_ITEMS = re.compile(rb'"orderedItems"\s*:\s*\[\s*\]')
 _NOT_IMPORTED = {
     "actor.json": "the profile is not imported; set it in Settings",
     "likes.json": "favourites are not imported, because their posts are on other sites",
@@ -46,7 +49,10 @@ def read_zip(zip: Zip, folder: str) -> Iterator[Tweet | Problem]:
         yield from _sort(read_items(file, START, "outbox.json"), zip, folder)
     for name, cause in _NOT_IMPORTED.items():
         if zip.has_content(folder + name):
-            yield problem(name, "", cause)
+            with zip.open_text(folder + name) as file:
+                is_empty = _NO_ITEMS.search(file.read(_HEAD_BYTES))
+            if not is_empty:
+                yield problem(name, "", cause)
 
 
 def read_alone(file: IO[bytes]) -> Iterator[Tweet | Problem]:
@@ -64,7 +70,7 @@ def _sort(
                     cause = "this is a boost, and its original is not on this site"
                     yield problem(where, post if isinstance(post, str) else "", cause)
                 elif activity.get("type") != "Create":
-                    yield problem(where, "", "this is no post of yours")
+                    yield problem(where, "", "this activity is not a post, so it is left out")
                 else:
                     post = activity | activity["object"]  # either may have the audience
                     row = [_key_of(post["id"]), _time_of(post).timestamp(), json.dumps(post)]
@@ -104,7 +110,7 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
     parent = text_of(post.get("inReplyTo"))
     quoted = text_of(post.get("quoteUri") or post.get("quoteUrl") or post.get("quote"))
     # Mastodon writes a link to the quoted post into the text, under another URL.
-    is_linked = "quote-inline" in html
+    inline = _INLINE_QUOTE.search(text) if quoted and "quote-inline" in html else None
     return Tweet(
         where=where,
         text=text,
@@ -115,8 +121,8 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
         parent_key=parent and _key_of(parent),
         parent_url=parent or None,
         parent_name=_find_author(parent, names),
-        quote_key="" if is_linked else quoted and _key_of(quoted),
-        quote_url="" if is_linked else quoted,
+        quote_key=quoted and _key_of(quoted),
+        quote_url=inline[0] if inline else quoted,
         pictures=tuple(filter(None, pictures)),
         lacks_pictures=not all(pictures),
         losses=tuple(cause for cause, applies in losses.items() if applies),

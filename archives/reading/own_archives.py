@@ -1,5 +1,6 @@
 """Reads the archives that this program exports, on any site."""
 
+import heapq
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
@@ -115,10 +116,17 @@ def read_zip(zip: Zip, folder: str) -> Iterator[Record]:
     manifest = _read_manifest(zip, folder)
     yield from own_preferences.read(zip, folder, manifest)
     around = _read_surroundings(zip, folder, manifest)
-    for name in (r"tweets\.jsonl", r"messages\.jsonl"):
-        yield from read_tweets(zip.read_objects(name, folder), around)
+    # Each file is in the order of its ids. A tweet in one may reply to a tweet in the other.
+    both = [zip.read_objects(name, folder) for name in (r"tweets\.jsonl", r"messages\.jsonl")]
+    yield from read_tweets(heapq.merge(*both, key=_place_of), around)
     yield from _read_bookmarks(zip, folder)
     yield from _name_the_rest(zip, folder)
+
+
+def _place_of(line: tuple[str, Json]) -> int:
+    with suppress(*MISSHAPEN):
+        return id_of(line[1]["id"])
+    return 0
 
 
 def _read_surroundings(zip: Zip, folder: str, manifest: Json) -> _Surroundings:
@@ -134,16 +142,17 @@ def _read_surroundings(zip: Zip, folder: str, manifest: Json) -> _Surroundings:
 
 def _read_bookmarks(zip: Zip, folder: str) -> Iterator[Record]:
     """Mastodon's file has no column for the folder."""
-    folders = {}
+    details: dict[str, Json] = {}
     for _, entry in islice(zip.read_objects(r"bookmarks\.jsonl", folder), MAX_LINES):
         with suppress(*MISSHAPEN):
-            if entry["folder"]:
-                folders[str(id_of(entry["tweet_id"]))] = storable(entry["folder"])[:_MAX_FOLDER]
+            name, alias = storable(entry["folder"])[:_MAX_FOLDER], _read_key(entry.get("origin"))
+            if name or alias:
+                details[str(id_of(entry["tweet_id"]))] = {"folder": name, "alias": alias}
     for path in zip.find(r"bookmarks\.csv", folder):
         with zip.open_text(path) as file:
             for line in csv_files.read(file, "bookmarks", "bookmarks.csv"):
                 if isinstance(line, Listed):
-                    yield replace(line, folder=folders.get(line.name, ""))
+                    yield replace(line, **details.get(line.name, {}))
                 else:
                     yield line
 
@@ -199,9 +208,7 @@ def _read_tweet(entry: Json, around: _Surroundings) -> Tweet:
             entry.get("recipients")
         ),
     }
-    origin, parent_url = text_of(entry.get("origin")), entry.get("parent_url")
-    if parent_id:
-        parent_url = around.url_of(parent_id)
+    parent_url = around.url_of(parent_id) if parent_id else entry.get("parent_url")
     return Tweet(
         where=f"tweet {id}",
         text=with_poll(
@@ -209,15 +216,15 @@ def _read_tweet(entry: Json, around: _Surroundings) -> Tweet:
             ((text_of(one["text"]), one.get("num_votes")) for one in options),
         ),
         key=str(id),
-        alias=origin if _KEY.fullmatch(origin) else "",
+        alias=_read_key(entry.get("origin")),
         author_id=id_of(entry.get("user_id")) or around.user_id,
         created_at=parse_time(entry["created_at"].strip()),
         visibility=word_of(entry.get("visibility")) or "mentioned",
         url=around.url_of(id),
-        parent_key=str(parent_id or ""),
+        parent_key=_read_key(entry.get("parent_origin")) or str(parent_id or ""),
         parent_url=None if parent_url is None else text_of(parent_url),
         parent_name=text_of(entry.get("parent_name")),
-        quote_key=str(quote_id or ""),
+        quote_key=_read_key(entry.get("quote_origin")) or str(quote_id or ""),
         quote_url=around.url_of(quote_id),
         is_pinned=id in around.pinned_ids,
         pictures=tuple(filter(None, pictures)),
@@ -225,6 +232,10 @@ def _read_tweet(entry: Json, around: _Surroundings) -> Tweet:
         losses=tuple(cause for cause, applies in losses.items() if applies),
         **_read_attributes(entry),
     )
+
+
+def _read_key(value: object) -> str:
+    return value if isinstance(value, str) and _KEY.fullmatch(value) else ""
 
 
 def _find_picture(entry: Json, around: _Surroundings) -> Picture | None:

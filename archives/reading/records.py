@@ -64,6 +64,7 @@ class Listed:
     until: datetime | None = None  # of a mute
     list_name: str = ""  # of a member
     folder: str = ""  # of a bookmark
+    alias: str = ""  # of a bookmarked tweet
     note: str = ""
 
 

@@ -126,7 +126,7 @@ def complete(tweet: XTweet, notes: Iterable[str]) -> str:
 
 
 def _find_further_links(end: str, note: str, id: int) -> list[str]:
-    """X puts the link to a quoted tweet after the cut, where also the link to the rest stands."""
+    """After the cut, X puts a link to the quoted tweet and one to the whole text."""
     return [
         link
         for link in _LINK.findall(end)

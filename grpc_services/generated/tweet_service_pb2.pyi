@@ -1187,10 +1187,12 @@ class KnownTweetStruct(_message.Message):
     ID_FIELD_NUMBER: _builtins.int
     MEDIA_IDS_FIELD_NUMBER: _builtins.int
     IS_REPAIRABLE_FIELD_NUMBER: _builtins.int
+    VISIBILITY_FIELD_NUMBER: _builtins.int
     key: _builtins.str
     id: _builtins.str
     is_repairable: _builtins.bool
     """it was imported under this key, and has not been edited"""
+    visibility: _builtins.str
     @_builtins.property
     def media_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
     def __init__(
@@ -1200,10 +1202,11 @@ class KnownTweetStruct(_message.Message):
         id: _builtins.str = ...,
         media_ids: _abc.Iterable[_builtins.str] | None = ...,
         is_repairable: _builtins.bool = ...,
+        visibility: _builtins.str = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["id", b"id", "is_repairable", b"is_repairable", "key", b"key", "media_ids", b"media_ids"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["id", b"id", "is_repairable", b"is_repairable", "key", b"key", "media_ids", b"media_ids", "visibility", b"visibility"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

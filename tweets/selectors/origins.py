@@ -23,28 +23,35 @@ def find_known(keys: Collection[str], *, user_id: int) -> dict[str, int]:
 
 def describe_known(known: dict[str, int]) -> list[KnownTweet]:
     """Takes the result of `find_known`. Deleted tweets are left out."""
-    tweets = Tweet.objects.only("media", "imported", "edited_at").in_bulk(known.values())
-    keys = find_repairable(tweets.values())
+    columns = ("media", "imported", "edited_at", "visibility")
+    tweets = Tweet.objects.only(*columns).in_bulk(known.values())
+    repairable = find_repairable(tweets.values())
     return [
-        KnownTweet(key, id, [one.id for one in media.load(tweets[id].media)], keys.get(id) == key)
+        KnownTweet(
+            key=key,
+            id=id,
+            media_ids=[attachment.id for attachment in media.load(tweets[id].media)],
+            is_repairable=repairable.get(id) == key,
+            visibility=tweets[id].visibility,
+        )
         for key, id in known.items()
         if id in tweets
     ]
 
 
 def find_repairable(tweets: Collection[Tweet]) -> dict[int, str]:
-    """The keys, by id, of the imported ones that their author has not edited."""
+    """The keys, by id, of the imported tweets that their author has not edited."""
     ids = [tweet.id for tweet in tweets if tweet.imported and not tweet.edited_at]
     return dict(Origin.objects.filter(id__in=ids).values_list("id", "key"))
 
 
-def find_first_keys(tweets: Collection[Tweet]) -> dict[int, str]:
-    """The key, by id, that each imported one had in the first archive that held it."""
-    origins = Origin.objects.filter(id__in=[tweet.id for tweet in tweets if tweet.imported])
-    return {id: alias or key for id, key, alias in origins.values_list("id", "key", "alias")}
+def find_first_keys(tweet_ids: Collection[int], *, user_id: int) -> dict[int, str]:
+    """The key, by id, that each of the user's imported tweets had in its first archive."""
+    origins = Origin.objects.filter(id__in=tweet_ids).values_list("id", "user_id", "key", "alias")
+    return {id: alias or key for id, author_id, key, alias in origins if author_id == user_id}
 
 
 def find_untagged(imported_ids: Collection[int]) -> set[int]:
-    """Those that stay off the pages of their hashtags."""
+    """Returns the ids of the tweets that stay off the pages of their hashtags."""
     origins = Origin.objects.filter(id__in=imported_ids, was_recent=True)
     return set(origins.values_list("id", flat=True))

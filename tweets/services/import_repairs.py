@@ -1,23 +1,28 @@
 """Adds to an imported tweet what an earlier import of it lost. A repair never takes anything away.
 
 The earlier file may have been the more complete one, such as X's ZIP file before its `tweets.js`.
+
+Anybody can write an archive. So a repair counts as an edit if others have reacted to the tweet.
 """
 
 import re
 from collections.abc import Mapping
+from copy import copy
 
 from django.db.models import F
+from django.utils import timezone
 
 from grpc_services.clients import media
 from grpc_services.clients.imports import MAX_CONTENT, ImportedTweet
 from tweets.entities import find_tags
 from tweets.models import Gap, ThreadMute, Tweet, TweetMedia
+from tweets.services.editing import keep_version
 from tweets.services.hashtags import replace_tags
 from tweets.services.import_links import content_of, link_parent, link_quote, mark_as_reply
 
 # The columns that a repair may change.
 COLUMNS = (
-    *("content", "media", "quote_of", "quote_user_id"),
+    *("content", "media", "quote_of", "quote_user_id", "edited_at"),
     *("parent_id", "parent_user_id", "root_id", "parent_url", "parent_name"),
 )
 _LINKS = re.compile(r"\s*https?://\S+(\s+https?://\S+)?")
@@ -36,7 +41,9 @@ def repair(
 
     Returns the row and the replies whose root this has changed, or nothing if nothing changed.
     """
-    before = [getattr(row, name) for name in COLUMNS]
+    if tweet.visibility != row.visibility:
+        return []
+    before = copy(row)
     gains_quote = bool(quoted and not row.quote_of)
     if quoted and gains_quote:
         link_quote(row, quoted)
@@ -53,7 +60,21 @@ def repair(
         Tweet.objects.filter(id__in=[reply.id for reply in replies]).update(root_id=row.root_id)
     elif not row.parent_id and not row.parent_url:
         mark_as_reply(row, tweet)
-    return [row, *replies] if before != [getattr(row, name) for name in COLUMNS] else []
+
+    changed = {name for name in COLUMNS if getattr(row, name) != getattr(before, name)}
+    if changed & {"content", "media", "quote_of"} and _has_reactions(row):
+        keep_version(before)
+        row.edited_at = timezone.now()
+    return [row, *replies] if changed else []
+
+
+def _has_reactions(row: Tweet) -> bool:
+    """The author's own replies and quotes do not count."""
+    if row.num_likes or row.num_reposts:
+        return True
+    others = Tweet.objects.exclude(user_id=row.user_id)
+    is_answered = row.num_replies > 0 and others.filter(parent_id=row.id).exists()
+    return is_answered or (row.num_quotes > 0 and others.filter(quote_of=row.id).exists())
 
 
 def _add_media(row: Tweet, attachments: list[media.Attachment]) -> None:
@@ -65,12 +86,12 @@ def _add_media(row: Tweet, attachments: list[media.Attachment]) -> None:
 
 def _complete_text(row: Tweet, content: str, *, may_lose_link: bool) -> None:
     """The text grows, or loses the link that stood for its media or its quoted tweet."""
-    beginning, ellipsis, _ = row.content.rpartition("…")
+    beginning, _, end = row.content.rpartition("…")
     beginning = beginning.rstrip()
     goes_on = content.startswith(beginning) and content[len(beginning) :].lstrip()[:1] not in "…"
     is_better = (
         content.startswith(row.content)
-        or (ellipsis and goes_on)
+        or (beginning and goes_on and (not end or _LINKS.fullmatch(end)))
         or (
             may_lose_link
             and row.content.startswith(content)
@@ -83,9 +104,10 @@ def _complete_text(row: Tweet, content: str, *, may_lose_link: bool) -> None:
 
 
 def _lock_own_thread(root: Tweet) -> list[Tweet] | None:
-    """The replies below the tweet. None if the thread must stay by itself.
+    """Returns the replies below the tweet.
 
-    It must if others have replied in it or muted it, or if it has a gap: all these name its root.
+    Returns None if others have replied, a user has muted the thread, or it has a gap. Those rows
+    store the root's id.
     """
     own = Tweet.objects.filter(root_id=root.id, user_id=root.user_id, parent_user_id=F("user_id"))
     replies = Tweet.objects.lock(list(own.values_list("id", flat=True)[:_MAX_THREAD])).values()

@@ -98,6 +98,9 @@ def _write(
         claimed = pictures.get(tweet.key, {})
         parent, quoted = rows.get(tweet.parent_key), rows.get(tweet.quote_key)
         if row := rows.get(tweet.key):
+            if tweet.alias and tweet.alias not in known:  # an older export lacked it
+                Origin.objects.filter(id=row.id, key=tweet.key).update(alias=tweet.alias)
+                rows[tweet.alias] = row
             if repairable.get(row.id) == tweet.key:
                 older = {"parent": _if_older(parent, row), "quoted": _if_older(quoted, row)}
                 repaired += _repair(row, tweet, claimed, rows.values(), **older)
@@ -108,6 +111,8 @@ def _write(
             continue
         id = _draw_id(tweet.created_at, [previous, parent], spread)
         rows[tweet.key] = previous = row = _row(tweet, id, user_id, copies or "")
+        if tweet.alias:
+            rows[tweet.alias] = row
         _link(row, tweet, parent=_if_older(parent, row), quoted=_if_older(quoted, row))
         if tweet.quote_key and not row.quote_of:
             imported.unquoted.add(tweet.key)

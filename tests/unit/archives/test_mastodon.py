@@ -55,6 +55,7 @@ def test_a_file_of_one_long_line_is_read():
         (f"<p>{MENTION} hi</p>", "@bob@other.example hi"),
         ('<a href="https://toot.example/tags/snow" rel="tag">#<span>Snow</span></a>', "#Snow"),
         ('<a href="https://a.org/b/c"><span>https://</span>a.org/b</a>', "https://a.org/b/c"),
+        ('<a href="https://a.org/K%C3%B6ln">https://a.org/Köln</a>', "https://a.org/K%C3%B6ln"),
         ('<a href="https://a.org/">my site</a>', "my site (https://a.org/)"),
         ('<a href="javascript:x">click</a><script>x</script><![', "click<!["),
         ("<ul><li>a</li><li>b</li></ul><![x]>c", "- a\n- b\n\nc"),
@@ -128,3 +129,12 @@ def test_nothing_is_lost_silently(alice):
         "Which?\n\n○ rye (3)\n○ wheat",
         f"{'w' * 101}\n\nhello",
     ]
+
+
+def test_a_quote_of_ones_own_post_stays_a_quote(alice):
+    link = '<p class="quote-inline">RE: https://toot.example/@alice/1</p>'
+    posts = outbox(toot(1), toot(2, f"<p>Yes</p>{link}", quoteUri=f"{ACTOR}/statuses/1"))
+
+    assert import_file(alice, zipped({"outbox.json": posts, "likes.json": outbox()})) == (2, [])
+
+    assert (stored()[1], stored("quote_of")[1]) == ("Yes", stored("id")[0])

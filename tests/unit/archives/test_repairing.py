@@ -22,7 +22,7 @@ from tests.support.archive_samples import (
 from tests.support.media_samples import photo, video
 from tests.support.timelines import Person
 from tweets import services
-from tweets.models import Tweet
+from tweets.models import Tweet, TweetVersion
 
 LINK = "https://x.com/a/status/1/photo/1"
 WITH_PHOTO = x_file(x_photos(1, "a.jpg"))
@@ -155,3 +155,35 @@ def test_a_job_that_an_older_worker_began_starts_again(alice, sign_in):
 
     assert list(Job.objects.values_list("total", "done", "used")) == [(3, 3, 3)]
     assert len(stored()) == 3
+
+
+def test_the_rest_of_a_private_tweet_is_private(alice):
+    text = "word " * 500
+    cut = x_file(x_tweet(1, f"{text[:200]}…"))
+    notes = x_file(x_note(text), name="note_tweet")
+    import_file(alice, cut, visibility="mentioned")
+
+    import_file(alice, zipped({"data/tweets.js": cut, "data/note-tweet.js": notes}))
+
+    assert stored("visibility") == ["mentioned", "mentioned"]
+
+
+def test_a_public_tweet_gets_no_private_photo(alice):
+    import_file(alice, WITH_PHOTO)
+
+    _, [cause] = import_file(alice, PHOTO_ZIP, visibility="followers")
+
+    assert "more readers" in cause
+    assert (kinds(), Media.objects.count()) == ([[]], 0)
+
+
+def test_a_tweet_that_others_have_liked_changes_only_with_an_edit_mark(alice, bob, api):
+    import_file(alice, x_file(x_tweet(1, "I love dogs"), x_tweet(2, "…and cats")))
+    liked, _ = stored("id")
+    Person(bob).client.post(f"/tweet/{liked}/like")
+
+    import_file(alice, x_file(x_tweet(1, "I love dogs as food"), x_tweet(2, "Something else")))
+
+    assert stored() == ["I love dogs as food", "…and cats"]
+    assert api.get(f"/tweet/{liked}").json()["tweet"]["edited_at"]
+    assert TweetVersion.objects.get(tweet_id=liked).content == "I love dogs"

@@ -5,10 +5,18 @@ from django.apps import apps
 
 from accounts import services as accounts
 from accounts.models import Note
+from archives.importing import applying
 from archives.reading.own_archives import NOT_IMPORTED
 from archives.writing.parts import PARTS
 from tests.support import jobs
-from tests.support.archive_samples import import_file, import_with_videos, x_file, x_tweet
+from tests.support.archive_samples import (
+    import_file,
+    import_with_videos,
+    own_tweet,
+    own_zip,
+    x_file,
+    x_tweet,
+)
 from tests.support.factories import UserFactory
 from tests.support.uploads import make_picture, post_picture
 from tweets.models import Tweet
@@ -213,3 +221,32 @@ def test_deleted_tweets_return_unless_their_author_declines(owner, choice, expec
 def test_declining_leaves_out_nothing_of_another_account(owner, bob):
     post(owner, content="moved")
     assert import_file(bob, export(owner), skips_deleted=True) == (1, [])
+
+
+def test_a_new_export_adds_the_origins_that_an_older_one_lacked(bob):
+    for archive in (own_tweet(5), own_tweet(5, origin="x:1"), x_file(x_tweet(1))):
+        import_file(bob, archive)
+    assert Tweet.objects.count() == 1
+
+
+def test_after_a_move_and_back_replies_and_bookmarks_find_their_tweets(
+    owner, alice, bob, sign_in, monkeypatch
+):
+    monkeypatch.setattr(applying, "_BATCH", 1)
+    root = post(owner, content="root")
+    import_file(bob, export(owner))
+    moved, copy = sign_in(bob), Tweet.objects.get(user_id=bob.id).id
+    post(moved, f"/tweet/{copy}/reply", content="more", quote_of=str(copy))
+    post(moved, f"/tweet/{copy}/bookmark")
+
+    assert import_file(alice, export(moved)) == (3, [])
+
+    reply, first = owner.get("/users/alice/tweets").json()["tweets"]
+    assert (reply["parent_id"], reply["quote_of"], first["bookmarked"]) == (root, root, True)
+
+
+def test_a_tweet_keeps_its_place_below_a_message(alice):
+    reply = own_tweet(2, parent_id="1", created_at="2024-06-01T00:00:00Z")
+    files = {"tweets.jsonl": reply, "messages.jsonl": own_tweet(1, visibility="mentioned")}
+    import_file(alice, own_zip(files))
+    assert Tweet.objects.get(visibility="mentioned").num_replies == 1
