@@ -50,19 +50,18 @@ def apply(
     is_ready = True
     for tweet in tweets:
         existing = known.tweets.get(tweet.key)
+        repaired = existing if existing and existing.is_repairable else None
         is_new = known.keys.isdisjoint({tweet.key, tweet.alias})
         post = _as_post(tweet, _narrowest(tweet.visibility, visibility, user))
         if is_new and skips_deleted and tweet.author_id == user.id:
             outcome.report(tweet, _DELETED)
-        elif (
-            existing and existing.is_repairable and _is_wider(existing.visibility, post.visibility)
-        ):
+        elif repaired and _is_wider(repaired.visibility, post.visibility):
             outcome.add(tweet, None)
             outcome.report(tweet, _WIDER)
-        elif is_new or (existing and existing.is_repairable):
-            if existing:  # its new continuations get no more readers than it has
-                post = replace(post, visibility=existing.visibility)
-            media = _bring_media(tweet, user.id, existing, were_any_removed)
+        elif is_new or repaired:
+            if repaired:  # its new continuations get no more readers than it has
+                post = replace(post, visibility=repaired.visibility)
+            media = _bring_media(tweet, user.id, repaired, were_any_removed)
             is_ready &= media.is_ready
             posts += _split(_with_links(post, tweet, media), media.groups)
             sent.append((tweet, [*tweet.losses, *media.losses]))
@@ -82,9 +81,8 @@ def apply(
         outcome.add(tweet, response.refusals.get(tweet.key))
         if tweet.key in of_replies and known.keys.isdisjoint({tweet.key, tweet.alias}):
             losses.append(f"its continuation is left out: {of_replies[tweet.key]}")
-        if tweet.key in response.unquoted and not (
-            tweet.quote_url and tweet.quote_url in tweet.text
-        ):
+        had_link = tweet.quote_url and tweet.quote_url in tweet.text
+        if tweet.key in response.unquoted and not had_link:
             losses.append(_UNQUOTED if tweet.quote_url else "the quoted tweet is left out")
         for cause in losses:
             outcome.report(tweet, cause)

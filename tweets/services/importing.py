@@ -97,10 +97,11 @@ def _write(
     for tweet in tweets:
         claimed = pictures.get(tweet.key, {})
         parent, quoted = rows.get(tweet.parent_key), rows.get(tweet.quote_key)
-        if row := rows.get(tweet.key):
+        if row := rows.get(tweet.key) or rows.get(tweet.alias):
+            rows[tweet.key] = row
             if tweet.alias and tweet.alias not in known:  # an older export lacked it
                 Origin.objects.filter(id=row.id, key=tweet.key).update(alias=tweet.alias)
-                rows[tweet.alias] = row
+                rows.setdefault(tweet.alias, row)
             if repairable.get(row.id) == tweet.key:
                 older = {"parent": _if_older(parent, row), "quoted": _if_older(quoted, row)}
                 repaired += _repair(row, tweet, claimed, rows.values(), **older)

@@ -229,6 +229,11 @@ def test_a_new_export_adds_the_origins_that_an_older_one_lacked(bob):
     assert Tweet.objects.count() == 1
 
 
+def test_a_file_that_has_a_tweet_and_its_copy_gives_one(bob):
+    assert import_file(bob, own_tweet(5) + own_tweet(6, origin="5")) == (2, [])
+    assert Tweet.objects.count() == 1
+
+
 def test_after_a_move_and_back_replies_and_bookmarks_find_their_tweets(
     owner, alice, bob, sign_in, monkeypatch
 ):
