@@ -14,7 +14,7 @@ from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.operations.base import Operation
 
 from common.constraints import AddCheckForNewRows
-from common.indexes import AddIndexOnline
+from common.indexes import AddIndexOnline, RemoveIndexOnline
 from common.newer_databases import BREAKING
 
 APPS = {
@@ -91,11 +91,14 @@ def test_migrations_after_the_first_only_add() -> None:
     assert {app for app, _ in loader.disk_migrations} >= {"accounts", "tweets", "messaging"}
 
 
-def test_only_indexes_are_added_without_a_transaction() -> None:
+def test_only_indexes_are_changed_without_a_transaction() -> None:
     """Nothing else would limit the wait for a lock, or could be repeated after an interruption."""
     for migration in MigrationLoader(None).disk_migrations.values():
         if migration.app_label in APPS:
-            online = [isinstance(operation, AddIndexOnline) for operation in migration.operations]
+            online = [
+                isinstance(operation, AddIndexOnline | RemoveIndexOnline)
+                for operation in migration.operations
+            ]
             assert all(online) if not migration.atomic else not any(online), migration
 
 

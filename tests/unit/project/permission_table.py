@@ -257,7 +257,7 @@ user_service.User/CheckPassword        UNAUTHENTICATED  none   none   UNAUTHENTI
 user_service.User/GetOwnData           UNAUTHENTICATED  found  none   none       none
 tweet_service.Tweet/GetOwnData         UNAUTHENTICATED  found  none   none       none
 media_service.Media/GetOwnData         UNAUTHENTICATED  found  none   none       none
-moderation_service.Moderation/GetOwnData UNAUTHENTICATED  none   none   none       none
+moderation_service.Moderation/GetOwnData UNAUTHENTICATED  found  none   none       none
 moderation_service.Moderation/FindReportedMedia UNAUTHENTICATED  none   none   none       none
 media_service.Media/Claim              UNAUTHENTICATED  found  invalid invalid   invalid
 media_service.Media/ImportUpload       UNAUTHENTICATED  invalid invalid invalid  invalid
