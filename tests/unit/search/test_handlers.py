@@ -347,4 +347,4 @@ def test_messages_stay_in_the_queue_while_the_index_is_down(
     broker().close()  # closing returns the unacknowledged message
 
     index.cache_clear()
-    assert broker().depth(WORKER.queue) == 1
+    wait_until(lambda: broker().depth(WORKER.queue) == 1)  # RabbitMQ requeues it a moment later
