@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from archives.importing import pictures
 from archives.importing.outcomes import Outcome
-from archives.reading.records import Tweet
+from archives.reading.records import MISSING_PICTURE, Tweet
 from common.errors import TooMany
 from common.text.storable import storable
 from grpc_services.attributes import attributes_of
@@ -122,7 +122,7 @@ def _as_post(tweet: Tweet, visibility: str) -> ImportedTweet:
 
 def _with_links(post: ImportedTweet, tweet: Tweet, media: _Media) -> ImportedTweet:
     """Adds a link to the original if a picture is lost, and one to the quoted tweet."""
-    is_lost = tweet.lacks_pictures or set(media.losses) - {_REMOVED}
+    is_lost = MISSING_PICTURE in tweet.losses or set(media.losses) - {_REMOVED}
     links = [storable(tweet.url)[:MAX_CONTENT] if is_lost else "", post.quote_url]
     content = " ".join([post.content, *(link for link in links if link not in post.content)])
     return replace(post, content=content.strip())

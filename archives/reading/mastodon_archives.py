@@ -13,6 +13,8 @@ from archives.reading.json_records import MISSHAPEN, Json, focus_of, is_true, re
 from archives.reading.records import (
     MISSING_PICTURE,
     POLL_AS_TEXT,
+    PROFILE_LEFT_OUT,
+    UNKNOWN_ENCODING,
     Picture,
     Problem,
     Tweet,
@@ -38,7 +40,7 @@ _MAX_WARNING = 100  # characters on this site
 _HEAD_BYTES = 4096
 _NO_ITEMS = re.compile(rb'"orderedItems"\s*:\s*\[\s*\]')
 _NOT_IMPORTED = {
-    "actor.json": "the profile is not imported; set it in Settings",
+    "actor.json": PROFILE_LEFT_OUT,
     "likes.json": "favourites are not imported, because their posts are on other sites",
     "bookmarks.json": "bookmarks are not imported, because their posts are on other sites",
 }
@@ -88,7 +90,7 @@ def _record(post: Json, zip: Zip | None, folder: str) -> Tweet | Problem:
     except MISSHAPEN:
         return problem(where, "", "this post can't be read")
     if has_code_page(tweet.text + tweet.content_warning):
-        return problem(where, tweet.text, "this text has an unknown encoding; save it as UTF-8")
+        return problem(where, tweet.text, UNKNOWN_ENCODING)
     return tweet
 
 
@@ -124,7 +126,6 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
         quote_key=quoted and _key_of(quoted),
         quote_url=inline[0] if inline else quoted,
         pictures=tuple(filter(None, pictures)),
-        lacks_pictures=not all(pictures),
         losses=tuple(cause for cause, applies in losses.items() if applies),
         content_warning=warning,
         sensitive=is_true(post.get("sensitive")),

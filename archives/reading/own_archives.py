@@ -22,6 +22,8 @@ from archives.reading.records import (
     MAX_LINES,
     MISSING_PICTURE,
     POLL_AS_TEXT,
+    PROFILE_LEFT_OUT,
+    UNKNOWN_ENCODING,
     Kind,
     Listed,
     Picture,
@@ -166,7 +168,7 @@ def _name_the_rest(zip: Zip, folder: str) -> Iterator[Problem]:
         profile.get(name) not in (None, "", [], False, profile.get("username"))
         for name in _OF_PROFILE
     ):
-        yield problem("profile.json", "", "the profile is not imported; set it in Settings")
+        yield problem("profile.json", "", PROFILE_LEFT_OUT)
 
 
 def _with_ends(mutes: Iterable[Record], zip: Zip, folder: str) -> Iterator[Record]:
@@ -189,7 +191,7 @@ def read_tweets(
             yield problem(where, "", "this tweet has no readable id, created_at or content")
             continue
         if has_code_page(tweet.text + "".join(getattr(tweet, name) for name in _TEXTS)):
-            yield problem(where, tweet.text, "this text has an unknown encoding; save it as UTF-8")
+            yield problem(where, tweet.text, UNKNOWN_ENCODING)
         else:
             yield tweet
 
@@ -228,7 +230,6 @@ def _read_tweet(entry: Json, around: _Surroundings) -> Tweet:
         quote_url=around.url_of(quote_id),
         is_pinned=id in around.pinned_ids,
         pictures=tuple(filter(None, pictures)),
-        lacks_pictures=not all(pictures),
         losses=tuple(cause for cause, applies in losses.items() if applies),
         **_read_attributes(entry),
     )

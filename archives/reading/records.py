@@ -112,12 +112,13 @@ class Tweet(Attributes):
     quote_url: str = ""
     is_pinned: bool = False
     pictures: tuple[Picture, ...] = ()
-    lacks_pictures: bool = False  # the archive names some that it does not hold
     losses: tuple[str, ...] = ()  # a cause for each part that can't be imported
 
 
 MISSING_PICTURE = "a picture or video is not in the file"
 POLL_AS_TEXT = "the poll is kept as text"
+PROFILE_LEFT_OUT = "the profile is not imported; set it in Settings"
+UNKNOWN_ENCODING = "this text has an unknown encoding; save it as UTF-8"
 
 
 def with_poll(text: str, options: Iterable[tuple[str, object]]) -> str:

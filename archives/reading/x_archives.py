@@ -17,6 +17,7 @@ from archives.reading.json_records import MISSHAPEN, Json, too_many
 from archives.reading.records import (
     MAX_TWEETS,
     MISSING_PICTURE,
+    UNKNOWN_ENCODING,
     Problem,
     Tweet,
     Unreadable,
@@ -126,7 +127,7 @@ def _record(tweet: XTweet, database: sqlite3.Connection, around: _Surroundings) 
     if tweet.newest_id != tweet.id and _find_key(tweet.newest_id, database):
         return problem(where, tweet.text, "this is an earlier version of an edited tweet")
     if has_code_page(tweet.text) and tweet.language not in _WESTERN:
-        return problem(where, tweet.text, "this text has an unknown encoding; save it as UTF-8")
+        return problem(where, tweet.text, UNKNOWN_ENCODING)
 
     notes = (json.loads(note) for (note,) in database.execute(_NEAR_NOTES, {"at": tweet.at_ms}))
     restricted = database.execute("SELECT 1 FROM restricted WHERE id = ?", [tweet.id]).fetchone()
@@ -175,4 +176,4 @@ def _with_pictures(record: Tweet, tweet: XTweet, around: _Surroundings) -> Tweet
     )
     if len(pictures) == len(tweet.files):
         return replace(record, pictures=pictures)
-    return replace(record, pictures=pictures, lacks_pictures=True, losses=(MISSING_PICTURE,))
+    return replace(record, pictures=pictures, losses=(MISSING_PICTURE,))
