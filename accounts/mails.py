@@ -29,15 +29,22 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "A new password for {site}",
         "Hello @{username},",
         "somebody, hopefully you, asked for a new password. Choose it here within an hour:",
-        "{url}/forgot?link={link}",
+        "{url}/forgot?link={reset_link}",
         "The link works once. If it was not you, ignore this e-mail: your password stays as it is.",
+    ),
+    "first_reset": (
+        "A new password for {site}",
+        "Somebody asked for a new password for @{username}, which has this address.",
+        "If it is your account, choose the password here within an hour:",
+        "{url}/forgot?link={reset_link}",
+        _RELEASE,
     ),
     "no_reset": (
         "Your address is not confirmed on {site}",
         "Somebody asked for a new password for @{username}. That account has not confirmed this "
         "address, so this e-mail has no link for a new password.",
         "If it is your account and you are still logged in somewhere, confirm the address in its "
-        "settings, then ask again. Otherwise write to us: {url}/about/contact",
+        "settings, then ask again. Otherwise ask a moderator: {url}/about/contact",
         _RELEASE,
     ),
     "registered": (
@@ -68,6 +75,13 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         _CONFIRM,
         _RELEASE,
     ),
+    "waiting": (
+        "Moderation on {site}: {summary}",
+        "Hello @{username},",
+        "This work waits for a moderator:",
+        "{links}",
+        "You get this e-mail because you are a moderator, and at most once in ten minutes.",
+    ),
     "refused": (
         "Your application to {site}",
         "The application for the account @{username} was not approved. We have deleted it.",
@@ -80,9 +94,10 @@ def can_send() -> bool:
     return bool(settings.DEFAULT_FROM_EMAIL)
 
 
-def send(kind: str, *, email: str, username: str, link: str) -> Outcome:
+def send(kind: str, *, email: str, username: str, **values: str) -> Outcome:
+    """`values` fill the further fields of the kind's text."""
     subject, *paragraphs = (
-        text.format(site=settings.SITE_NAME, url=settings.SITE_URL, username=username, link=link)
+        text.format(site=settings.SITE_NAME, url=settings.SITE_URL, username=username, **values)
         for text in TEXTS[kind]
     )
     return deliver(subject, "\n\n".join(paragraphs) + "\n", email=email, username=username)

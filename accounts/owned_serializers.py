@@ -5,7 +5,7 @@ from typing import Any, get_args
 from rest_framework import serializers
 
 from accounts.models.owned import MAX_LIST_NAME_LENGTH, MAX_PHRASE_LENGTH
-from accounts.serializers import MAX_MUTE_SECONDS
+from accounts.serializers import MAX_MUTE_SECONDS, OwnPeopleQuery
 from common.http.pagination import MAX_LIMIT, PageQuery
 from common.http.serializers import (
     CountField,
@@ -95,7 +95,7 @@ class ListsQuery(PageQuery):
     )
 
 
-class MembersQuery(PageQuery):
+class MembersQuery(OwnPeopleQuery):
     among = serializers.RegexField(
         f"^{PATTERN}(,{PATTERN}){{0,{MAX_LIMIT - 1}}}$",
         required=False,

@@ -4,7 +4,7 @@ from collections.abc import Container, Mapping
 from typing import Protocol
 
 from common.errors import Forbidden, Invalid, Malformed, Unauthenticated, no_such
-from common.permissions import Decision, Rule
+from common.permissions import Decision, Rule, may_moderate
 from common.suspension import SUSPENDED
 
 # Actions that the admin offers to staff, by model. Staff need Django's permission for it, too.
@@ -37,6 +37,12 @@ def confirm_email(*, user_id: int, owner_id: int) -> Decision:
     return user_id == owner_id or Forbidden.of_field(
         "link", "is for another account; log in to that one"
     )
+
+
+@Rule
+def reset_password(*, has_trusted_email: bool, is_unused: bool) -> Decision:
+    """An unconfirmed address may be a stranger's, who must get nothing of value by it."""
+    return has_trusted_email or is_unused
 
 
 @Rule
@@ -90,11 +96,12 @@ def act_on_another(*, user_id: int, target_id: int) -> Decision:
 
 
 @Rule
-def act_on(*, user: Account | None, target: Account | None) -> Decision:
+def act_on(*, user: Account | None, target: Account | None, is_defence: bool = False) -> Decision:
+    """A defence works on a suspended account, too, because that account may return."""
     session = use_account.decide(user)
     if session is not True:
         return session
-    return (target is not None and target.is_active) or no_such("user")
+    return (target is not None and (target.is_active or is_defence)) or no_such("user")
 
 
 # Follows
@@ -172,6 +179,6 @@ def grant_privileges(*, by_superuser: bool) -> Decision:
 @Rule
 def manage(*, by_superuser: bool, of_staff: bool) -> Decision:
     """Edit, suspend or restore someone else's account."""
-    if by_superuser or not of_staff:
+    if may_moderate(by_superuser=by_superuser, of_staff=of_staff):
         return True
     return Forbidden("is staff; ask a superuser")

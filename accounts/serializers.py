@@ -11,7 +11,7 @@ from accounts.passwords import MAX_LENGTH as MAX_PASSWORD_LENGTH
 from accounts.passwords import MIN_LENGTH as MIN_PASSWORD_LENGTH
 from accounts.usernames import MAX_LENGTH, PLACEHOLDER_DOMAIN, is_reserved, is_username
 from common.http.lookups import CommaListField, IdsField
-from common.http.pagination import LimitField
+from common.http.pagination import LimitField, PageQuery
 from common.http.serializers import (
     CountField,
     FlagField,
@@ -210,6 +210,18 @@ class MuteBody(StrictSerializer):
 
 class NoteBody(StrictSerializer):
     note = TextField(max_length=2000, allow_blank=True, help_text="empty removes the note")
+
+
+class SuspendedQuery(serializers.Serializer[Any]):
+    with_suspended = OptionField(
+        ["true", "false"],
+        default="false",
+        help_text="`true` includes suspended accounts, with empty profiles; it needs a token",
+    )
+
+
+class OwnPeopleQuery(SuspendedQuery, PageQuery):
+    pass
 
 
 class UserAnswer(serializers.Serializer[Any]):

@@ -33,3 +33,8 @@ class Rule(Generic[Facts]):
             raise decision
         if decision is not True:
             raise Forbidden("you may not do this")
+
+
+def may_moderate(*, by_superuser: bool, of_staff: bool) -> bool:
+    """Only superusers act on the accounts of staff, and on their tweets and uploads."""
+    return by_superuser or not of_staff

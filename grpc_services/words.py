@@ -48,4 +48,5 @@ NotificationKind = Literal[
     "moderation",  # moderators decided on the recipient, who is the actor, too
     "poll",
     "draft_failed",  # a scheduled tweet was not posted; the actor is the recipient
+    "report",  # moderators closed a report of the recipient; the API calls it `moderation`
 ]

@@ -148,6 +148,9 @@ class UserSerializer(ShapeSerializer):
     email = serializers.EmailField(required=False, help_text="only for the user itself")
     messages_from = serializers.CharField(required=False, help_text="only for the user itself")
     moderator = serializers.BooleanField(required=False, help_text="only for a moderator itself")
+    suspended = serializers.BooleanField(
+        required=False, help_text="only for a suspended account, whose profile is empty"
+    )
 
 
 def show_author(user: User) -> Json:

@@ -3,6 +3,8 @@
 A picture that may belong to a direct message is listed without its file and its description.
 """
 
+from datetime import datetime
+
 from django.contrib import admin
 from django.core.exceptions import PermissionDenied
 from django.db.models import Q, QuerySet
@@ -10,19 +12,20 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.urls import URLPattern, path, reverse
 from django.utils.html import format_html
 
-from common.admin import LargeTableAdmin, is_granted
+from common.admin import is_granted
 from common.errors import NotFound, Unavailable
 from common.ids import created_at, parse_id
 from common.index_order import by_index
-from grpc_services.clients import accounts, moderation
+from grpc_services.clients import enforcement, moderation
 from grpc_services.clients.tweets import MENTIONED
+from grpc_services.staff_content import ContentAdmin
 from media import names, permissions, views
 from media.models import Media, State
-from media.services import changes
+from media.services import bans
 
 
 @admin.register(Media)
-class MediaAdmin(LargeTableAdmin):
+class MediaAdmin(ContentAdmin):
     staff_may = permissions.STAFF_MAY["media"]
     list_display = ("id", "preview", "kind", "purpose", "user_id", "holder_id", "uploaded_at")
     fields = (
@@ -58,8 +61,8 @@ class MediaAdmin(LargeTableAdmin):
         return "(private)" if _may_be_private(media) else media.alt
 
     @admin.display
-    def uploaded_at(self, media: Media) -> str:
-        return f"{created_at(media.id):%Y-%m-%d %H:%M:%S}"
+    def uploaded_at(self, media: Media) -> datetime:
+        return created_at(media.id)
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Media]:
         return Media.objects.exclude(state=State.REMOVED).order_by("-id")
@@ -78,10 +81,10 @@ class MediaAdmin(LargeTableAdmin):
         return queryset.filter(Q(id=id) | Q(holder_id=id)), False
 
     def delete_model(self, request: HttpRequest, obj: Media) -> None:
-        changes.remove_as_staff(Media.objects.filter(id=obj.id), moderator=str(request.user))
+        bans.remove_as_staff(Media.objects.filter(id=obj.id), moderator=str(request.user))
 
     def delete_queryset(self, request: HttpRequest, queryset: QuerySet[Media]) -> None:
-        changes.remove_as_staff(queryset, moderator=str(request.user))
+        bans.remove_as_staff(queryset, moderator=str(request.user))
 
     def get_urls(self) -> list[URLPattern]:
         view = self.admin_site.admin_view(self.file_view)
@@ -128,11 +131,10 @@ class MediaAdmin(LargeTableAdmin):
 
     def _find_user_id(self, request: HttpRequest, username: str) -> int | None:
         try:
-            user = accounts.find_user(username=username)
+            return enforcement.find_user_id(username)
         except Unavailable:
             self.message_user(request, "accounts is down; search by the owner's id", "warning")
             return None
-        return user.id if user else None
 
 
 def _may_be_private(media: Media) -> bool:

@@ -1,5 +1,6 @@
 """The files in the storage. Each function raises `Unavailable` while the storage is down."""
 
+import hashlib
 import secrets
 import shutil
 import tempfile
@@ -44,6 +45,11 @@ def fetch(key: str, folder: Path) -> Path:
                 with closing(storage.stream(key)) as body:
                     shutil.copyfileobj(body, copy)
         return path
+
+
+def digest_of(path: Path) -> str:
+    with path.open("rb") as content:
+        return hashlib.file_digest(content, "sha256").hexdigest()
 
 
 def delete(keys: Iterable[str]) -> None:

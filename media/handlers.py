@@ -3,17 +3,20 @@
 from collections import defaultdict
 from collections.abc import Sequence
 
-from media.models import Media
-from media.services import changes, url_rotation
+from grpc_services.clients import accounts
+from media.models import Ban, Media
+from media.services import bans, changes, url_rotation
 from messaging import events
 from messaging.worker import Handler, Worker
 
 
 def release_from_tweets(batch: Sequence[events.TweetDeleted]) -> None:
-    url_rotation.release_from_tweets(
-        {event.id: event.user_id for event in batch},
-        moderated=[event.id for event in batch if event.deleted_by == "moderator"],
-    )
+    moderated = [event for event in batch if event.deleted_by == "moderator"]
+    bans.remove_and_ban([id for event in moderated for id in event.media_ids or ()])
+    url_rotation.release_deleted({id: one.id for one in batch for id in one.media_ids or ()})
+    if authors := {event.id: event.user_id for event in batch if event.media_ids is None}:
+        moderated_ids = [event.id for event in moderated]
+        url_rotation.release_from_tweets(authors, moderated=moderated_ids)
 
 
 def rename_after_edits(batch: Sequence[events.TweetEdited]) -> None:
@@ -44,16 +47,25 @@ def release_from_profiles(batch: Sequence[events.UserUpdated]) -> None:
 
 def apply_suspensions(batch: Sequence[events.UserSuspended | events.UserRestored]) -> None:
     changes.apply_suspensions({event.id for event in batch})
+    for user_id in {event.id for event in batch if isinstance(event, events.UserSuspended)}:
+        url_rotation.rename_for_followers(list(accounts.iter_following_ids(user_id)))
+
+
+def rename_after_deletions(batch: Sequence[events.FollowsRemoved]) -> None:
+    url_rotation.rename_for_followers({id for event in batch for id in event.following_ids})
 
 
 def remove_of_users(batch: Sequence[events.UserDeleted]) -> None:
-    changes.remove(Media.objects.filter(user_id__in={event.id for event in batch}))
+    user_ids = {event.id for event in batch}
+    changes.remove(Media.objects.filter(user_id__in=user_ids))
+    Ban.objects.filter(user_id__in=user_ids).delete()
 
 
 HANDLERS: dict[str, Handler] = {
     events.TweetDeleted.routing_key: release_from_tweets,
     events.TweetEdited.routing_key: rename_after_edits,
     events.UserUnfollowed.routing_key: rename_after_unfollows,
+    events.FollowsRemoved.routing_key: rename_after_deletions,
     events.UserBlocked.routing_key: rename_after_blocks,
     events.UserUpdated.routing_key: release_from_profiles,
     events.UserSuspended.routing_key: apply_suspensions,

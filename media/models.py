@@ -64,9 +64,12 @@ class Media(models.Model):
 
     idempotency_key = models.TextField(default="")
     request_hash = models.TextField(default="")
+    # SHA-256 of the file as it came; empty in uploads of format 3
+    upload_digest = models.CharField(max_length=64, default="", db_default="")
 
     class Meta:
-        verbose_name = "picture"
+        verbose_name = "image or video"
+        verbose_name_plural = "images and videos"
         constraints = (
             models.UniqueConstraint(
                 fields=("user_id", "idempotency_key"),
@@ -95,3 +98,20 @@ class Media(models.Model):
     @property
     def storage_keys(self) -> list[str]:
         return [key for key in (self.upload_key, self.file_key, self.preview_key) if key]
+
+
+class Ban(models.Model):
+    """Moderators removed an upload, so its owner cannot upload the same file again."""
+
+    # the upload's
+    id = models.BigIntegerField(primary_key=True)
+    # accounts' id of the owner; 0 if the ban was lifted before it was imposed
+    user_id = models.BigIntegerField(db_index=True)
+    # SHA-256 of the file as it came, and as the site served and exported it
+    upload_digest = models.CharField(max_length=64, default="")
+    file_digest = models.CharField(max_length=64, default="")
+    # The row stays after a granted appeal, so that a late call cannot impose the ban again.
+    is_lifted = models.BooleanField(default=False)
+
+    def __str__(self) -> str:
+        return f"ban of upload {self.id}"

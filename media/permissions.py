@@ -2,7 +2,7 @@
 
 from collections.abc import Container, Mapping
 
-from common.errors import Forbidden, no_such
+from common.errors import Forbidden, Invalid, no_such
 from common.permissions import Decision, Rule
 from media.models import State
 
@@ -10,6 +10,12 @@ from media.models import State
 STAFF_MAY: Mapping[str, Container[str]] = {
     "media": {"view", "delete"},
 }
+
+
+@Rule
+def upload_file(*, is_banned: bool) -> Decision:
+    problem = "was removed by a moderator, so you cannot upload it again"
+    return not is_banned or Invalid.of_field("file", problem)
 
 
 @Rule

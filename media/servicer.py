@@ -16,7 +16,7 @@ from grpc_services.requests import check_size, read_ids, read_option
 from media import selectors
 from media.models import State
 from media.selectors import OWN_DATA
-from media.services import claims, importing
+from media.services import bans, claims, importing
 
 
 class MediaServicer(Base):
@@ -56,3 +56,9 @@ class MediaServicer(Base):
     ) -> pb.FileKeysRes:
         keys = selectors.find_file_keys(read_ids("ids", request.ids))
         return pb.FileKeysRes(keys={str(id): key for id, key in keys.items()})
+
+    def RemoveMedia(
+        self, request: pb.RemoveMediaReq, context: grpc.ServicerContext
+    ) -> pb.RemoveMediaRes:
+        (bans.lift if request.is_lifted else bans.remove_and_ban)(read_ids("ids", request.ids))
+        return pb.RemoveMediaRes()

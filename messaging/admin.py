@@ -44,8 +44,10 @@ class OutboxEventAdmin(LargeTableAdmin):
 
     @admin.display(description="body")
     def content(self, event: OutboxEvent) -> str:
-        """Leaves out the text of a direct message."""
+        """Leaves out the text of a direct message, and reporters."""
         body = orjson.loads(event.body)
+        if "reporter_ids" in body:
+            return orjson.dumps(body | {"reporter_ids": "(hidden)"}).decode()
         if body.get("visibility") == "mentioned" and "content" in body:
             return orjson.dumps(body | {"content": "(a direct message)"}).decode()
         return event.body

@@ -110,6 +110,7 @@ _READ: dict[Any, tuple[Callable[[Any], Any], str]] = {
     int: (_read_id, "an id"),
     int | None: (lambda value: None if value is None else _read_id(value), "an id or null"),
     tuple[int, ...]: (_read_ids, "a list of ids"),
+    tuple[int, ...] | None: (_read_ids, "a list of ids"),
     str: (_read_text, "a string"),
     tuple[str, ...]: (_read_texts, "a list of strings"),
     datetime: (parse_time, "a time with a zone"),

@@ -1,7 +1,8 @@
 """Publishes the actions of the services' own admin pages, for moderation's log."""
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
 
 from django.utils import timezone
 
@@ -9,23 +10,37 @@ from common.ids import new_id
 from messaging.events import StaffActed
 from messaging.outbox import publish
 
+# An event has the beginnings of the first tweets only, because its size is limited.
+_TEXTS, _TEXT_LENGTH = 20, 300
+
+
+class Removed(NamedTuple):
+    """A tweet or an upload."""
+
+    id: int
+    user_id: int
+    text: str = ""
+    media_ids: Sequence[int] = ()
+
 
 def publish_removals(
-    kind: str, removed: Iterable[tuple[int, int]], *, moderator: str, service: str
+    kind: str, removed: Iterable[Removed], *, moderator: str, service: str
 ) -> None:
-    """One event for each owner. `removed` has the ids of tweets or pictures with their owners'."""
+    """One event for each owner."""
     by_owner = defaultdict(list)
-    for id, user_id in removed:
-        by_owner[user_id].append(id)
+    for subject in removed:
+        by_owner[subject.user_id].append(subject)
     events = [
         StaffActed(
             id=new_id(),
             user_id=user_id,
             moderator=moderator,
             kind=kind,
-            subject_ids=tuple(ids),
+            subject_ids=tuple(subject.id for subject in subjects),
+            texts=tuple(subject.text[:_TEXT_LENGTH] for subject in subjects[:_TEXTS]),
+            media_ids=tuple(id for subject in subjects for id in subject.media_ids),
             at=timezone.now(),
         )
-        for user_id, ids in by_owner.items()
+        for user_id, subjects in by_owner.items()
     ]
     publish(*events, service=service)

@@ -4,7 +4,7 @@ from collections.abc import Collection, Container, Mapping
 from dataclasses import dataclass
 
 from common.errors import Forbidden, Invalid
-from common.permissions import Decision, Rule
+from common.permissions import Decision, Rule, may_moderate
 from moderation.models import Kind
 
 # Actions that the admin offers to staff, by model. Staff need Django's permission for it, too.
@@ -57,10 +57,10 @@ def decide(moderator: Moderator, kind: str, *, user_id: int, of_staff: bool) -> 
     """Take, undo or uphold an action."""
     if kind == Kind.SUSPEND and moderator.id == user_id:
         return Forbidden("you cannot suspend yourself")
+    if not may_moderate(by_superuser=moderator.is_superuser, of_staff=of_staff):
+        return Forbidden("this account is staff; ask a superuser")
     if moderator.is_superuser:
         return True
-    if of_staff:
-        return Forbidden("this account is staff; ask a superuser")
     if kind in _NEEDS and _NEEDS[kind] not in moderator.permissions:
         return Forbidden(f"you lack the permission {_NEEDS[kind]}; ask a superuser")
     return "moderation.change_case" in moderator.permissions

@@ -1,5 +1,7 @@
 """The admin's pages of notifications, which show them only."""
 
+from datetime import datetime
+
 from django.contrib import admin
 from django.db.models import Q, QuerySet
 from django.http import HttpRequest
@@ -19,6 +21,10 @@ class NotificationAdmin(LargeTableAdmin):
     search_fields = ("user_id",)
     search_help_text = "the id of the recipient or of the actor"
 
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Notification]:
+        """Leaves out those to reporters, which would name them to reported staff."""
+        return Notification.objects.exclude(kind="report").order_by("-id")
+
     def get_search_results(
         self, request: HttpRequest, queryset: QuerySet[Notification], search_term: str
     ) -> tuple[QuerySet[Notification], bool]:
@@ -34,5 +40,5 @@ class NotificationAdmin(LargeTableAdmin):
         return notification.group.subject_id
 
     @admin.display
-    def notified_at(self, notification: Notification) -> str:
-        return f"{created_at(notification.id):%Y-%m-%d %H:%M:%S}"
+    def notified_at(self, notification: Notification) -> datetime:
+        return created_at(notification.id)

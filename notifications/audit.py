@@ -127,7 +127,7 @@ _CAUSING = [
         *(events.TweetCreated, events.TweetEdited, events.TweetLiked, events.TweetReposted),
         events.PollEnded,
         events.DraftFailed,
-        events.ModerationDecided,
+        *(events.ModerationDecided, events.ReportsClosed),
         *(events.UserFollowed, events.FollowRequested, events.FollowAccepted),
     )
 ]
@@ -149,6 +149,8 @@ def _caused_by(event: events.Event) -> Iterator[Key]:
             yield Key(event.author_id, "repost", event.tweet_id, event.user_id)
         case events.ModerationDecided():
             yield Key(event.user_id, "moderation", event.id, event.user_id)
+        case events.ReportsClosed():
+            yield from (Key(id, "report", event.id, id) for id in event.reporter_ids)
         case events.UserFollowed():
             yield Key(event.following_id, "follow", NO_SUBJECT, event.follower_id)
         case events.FollowRequested():
@@ -159,16 +161,23 @@ def _caused_by(event: events.Event) -> Iterator[Key]:
 
 def _caused_by_poll(event: events.PollEnded) -> Iterator[Key]:
     yield Key(event.author_id, "poll", event.tweet_id, event.author_id)
+    for user_id in _iter_voter_ids(event.tweet_id, were_reset=False):
+        yield Key(user_id, "poll", event.tweet_id, event.author_id)
+
+
+def _iter_voter_ids(tweet_id: int, *, were_reset: bool) -> Iterator[int]:
     after_id: int | None = 0
     while after_id is not None:
-        page = tweets.get_voter_ids(event.tweet_id, after_id=after_id)
-        yield from (Key(user_id, "poll", event.tweet_id, event.author_id) for user_id in page.items)
+        page = tweets.get_voter_ids(tweet_id, after_id=after_id, were_reset=were_reset)
+        yield from page.items
         after_id = page.next
 
 
 def _caused_by_edit(event: events.TweetEdited) -> Iterator[Key]:
     for user_id in event.mentioned_ids:
         yield Key(user_id, "mention", event.id, event.user_id)
+    for user_id in _iter_voter_ids(event.id, were_reset=True) if event.poll_round else ():
+        yield Key(user_id, "edited", event.id, event.user_id)
     before_id: int | None = first_id_at(event.edited_at)
     while before_id:
         page = tweets.get_involved_ids(event.id, before_id=before_id)

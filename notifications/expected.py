@@ -21,7 +21,7 @@ BATCH = 1000
 REACTIONS: tuple[ReactionKind, ...] = ("like", "repost")
 ABOUT_TWEETS: tuple[Kind, ...] = (*REACTIONS, *POSTS)
 # The kinds whose actor may be the recipient.
-_ABOUT_ONESELF: tuple[Kind, ...] = ("poll", "draft_failed", "moderation")
+_ABOUT_ONESELF: tuple[Kind, ...] = ("poll", "draft_failed", "moderation", "report")
 NO_SUBJECT = 0
 
 # Facts that may hide an actor from the recipient. Reactions of a deleted account need no look-up:
@@ -110,7 +110,7 @@ def _find_states(keys: Collection[Key], found: Mapping[int, Tweet]) -> dict[Key,
             _find_polls(keys, found),
             _find_failed_drafts(keys),
             # Moderation's log is append-only, so its notifications never lose their reason.
-            (key for key in keys if key.kind == "moderation"),
+            (key for key in keys if key.kind in ("moderation", "report")),
             _find_follows(keys, relations),
         )
     elif not relations:  # most often nothing hides anybody

@@ -24,6 +24,7 @@ from messaging.events import (
     NotificationsSliced,
     PollEnded,
     PollSliced,
+    ReportsClosed,
     TweetCreated,
     TweetDeleted,
     TweetEdited,
@@ -71,12 +72,23 @@ def notify_of_edits(events: Sequence[TweetEdited]) -> None:
     for event in events:
         before_id = first_id_at(event.edited_at)
         services.notify_of_edit(event.id, before_id=before_id, mentioned_ids=event.mentioned_ids)
+        if event.poll_round:
+            services.notify_of_poll(event.id, author_id=event.user_id, is_reset=True)
 
 
-def notify_of_polls(events: Sequence[PollEnded] | Sequence[PollSliced]) -> None:
+def notify_of_polls(events: Sequence[PollEnded]) -> None:
     for event in events:
-        after_id = event.after_id if isinstance(event, PollSliced) else 0
-        services.notify_of_poll(event.tweet_id, author_id=event.author_id, after_id=after_id)
+        services.notify_of_poll(event.tweet_id, author_id=event.author_id)
+
+
+def notify_more_voters(events: Sequence[PollSliced]) -> None:
+    for event in events:
+        services.notify_of_poll(
+            event.tweet_id,
+            author_id=event.author_id,
+            after_id=event.after_id,
+            is_reset=event.kind == "edited",
+        )
 
 
 def mark_chats_read(events: Sequence[ChatRead]) -> None:
@@ -151,6 +163,12 @@ def notify_of_acceptances(events: Sequence[FollowAccepted]) -> None:
 def notify_of_decisions(events: Sequence[ModerationDecided]) -> None:
     """The recipient stands in for the actor, because moderators stay unnamed."""
     services.refresh(Key(one.user_id, "moderation", one.id, one.user_id) for one in events)
+
+
+def notify_reporters(events: Sequence[ReportsClosed]) -> None:
+    services.refresh(
+        Key(id, "report", event.id, id) for event in events for id in event.reporter_ids
+    )
 
 
 def refresh_between(events: Sequence[UserBlocked] | Sequence[UserUnblocked]) -> None:
@@ -231,9 +249,10 @@ HANDLERS: dict[str, Handler] = {
     "user.suspended": refresh_caused,
     "user.restored": refresh_caused,
     "moderation.decided": notify_of_decisions,
+    "reports.closed": notify_reporters,
     "user.deleted": forget_users,
     "notifications.sliced": go_on,
-    "notifications.poll_sliced": notify_of_polls,
+    "notifications.poll_sliced": notify_more_voters,
     "notifications.filtering_sliced": refresh_more_filtered,
     "notifications.edit_sliced": notify_more_of_edits,
 }

@@ -21,6 +21,8 @@ from notifications.selectors import Item
 # many items as the page lacks, and each later one doubles that factor.
 _ROUNDS = 8
 _MOST = 300
+# Released clients and pages fail on a kind that they do not know.
+_ABOUT_A_REPORT = {"kind": "moderation", "about": "report"}
 
 
 def read_page(
@@ -117,7 +119,7 @@ def _show_item(
     facts = orjson.dumps(
         {
             "id": str(item.id),
-            "kind": item.kind,
+            **(_ABOUT_A_REPORT if item.kind == "report" else {"kind": item.kind}),
             "actors": actors,
             "count": item.num_actors,
             "created_at": format_time(created_at(item.id)),

@@ -237,6 +237,13 @@ def find_received(ids: Collection[int]) -> list[tuple[int, Item]]:
     ]
 
 
+def find_recipients_of_posts(user_ids: Collection[int]) -> list[int]:
+    """Those of the users with a notification, shown or not, of a tweet that addresses them."""
+    posts = Notification.objects.filter(user_id=OuterRef("pk"), kind__in=POSTS)  # has an index
+    inboxes = Inbox.objects.filter(Exists(posts.filter(kind__in=ADDRESSED)), user_id__in=user_ids)
+    return list(inboxes.values_list("user_id", flat=True))
+
+
 def list_items(
     user_id: int,
     *,

@@ -8,8 +8,9 @@ from rest_framework import serializers
 from common.http.pagination import PageQuery
 from common.http.serializers import OptionField, StrictSerializer, TextField
 from hydration.shapes import TweetSerializer, UserSerializer
-from notifications.models import KINDS
+from notifications import models
 
+KINDS = tuple(kind for kind in models.KINDS if kind != "report")  # see `notifications.pages`
 _KIND = "|".join(KINDS)
 
 
@@ -70,6 +71,9 @@ class ReadEachBody(StrictSerializer):
 class NotificationSerializer(serializers.Serializer[Any]):
     id = serializers.CharField(help_text="of a group, its newest notification's")
     kind = serializers.ChoiceField(KINDS)
+    about = serializers.CharField(
+        required=False, help_text="`report` in a `moderation` that says that yours was handled"
+    )
     actors = UserSerializer(many=True, help_text="the newest first, three at most")
     count = serializers.IntegerField(help_text="the number of actors")
     tweet = TweetSerializer(allow_null=True, help_text="null if it is about no tweet")

@@ -29,3 +29,9 @@ class NotificationServicer(Base):
                 pb.ShownNotification(id=str(id), json=json) for id, json in shown.items()
             ]
         )
+
+    def FindAddressed(
+        self, request: pb.FindAddressedReq, context: grpc.ServicerContext
+    ) -> pb.FindAddressedRes:
+        found = selectors.find_recipients_of_posts(read_ids("user_ids", request.user_ids))
+        return pb.FindAddressedRes(user_ids=map(str, found))

@@ -4,7 +4,7 @@ They leave out direct messages and their likes. Moderation shows those that were
 """
 
 from collections.abc import Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from django.contrib import admin, messages
 from django.contrib.admin.views.main import ChangeList
@@ -18,8 +18,9 @@ from common.admin import MAX_ROWS, LargeTableAdmin
 from common.errors import Unavailable
 from common.ids import first_id_at, parse_id
 from common.index_order import newest_of
-from grpc_services.clients import accounts, media, polls
+from grpc_services.clients import enforcement, media, polls
 from grpc_services.clients.tweets import MENTIONED
+from grpc_services.staff_content import ContentAdmin
 from tweets import permissions, services
 from tweets.models import Like, Tweet, TweetQuerySet
 from tweets.models.tweets import TABS
@@ -66,17 +67,18 @@ class TweetList(ChangeList):
         super().get_results(request)
         tweets = list(self.result_list)
         try:
-            authors = accounts.get_users({tweet.user_id for tweet in tweets})
+            authors = enforcement.get_standings({tweet.user_id for tweet in tweets})
         except Unavailable:
             authors = {}
         for tweet in tweets:
-            author = authors.get(tweet.user_id)
-            tweet.author_name = author.username if author else None
+            if author := authors.get(tweet.user_id):
+                state = " (suspended)" if author.is_suspended else ""
+                tweet.author_name = f"{author.username}{state}"
         self.result_list = tweets
 
 
 @admin.register(Tweet)
-class TweetAdmin(LargeTableAdmin):
+class TweetAdmin(ContentAdmin):
     staff_may = permissions.STAFF_MAY["tweet"]
     list_display = (
         "author",
@@ -84,7 +86,7 @@ class TweetAdmin(LargeTableAdmin):
         "likes",
         "replies",
         "reposts",
-        "created_at",
+        "posted",
     )
     list_display_links = ("content",)
     list_filter = (KindFilter, PostedFilter)
@@ -103,10 +105,10 @@ class TweetAdmin(LargeTableAdmin):
         "poll_options",
         "parent_id",
         "parent_url",
-        "num_likes",
-        "num_replies",
-        "num_reposts",
-        "created_at",
+        "likes",
+        "replies",
+        "reposts",
+        "posted",
     )
 
     @admin.display(empty_value="(not known)")
@@ -123,6 +125,10 @@ class TweetAdmin(LargeTableAdmin):
     def poll_options(self, tweet: Tweet) -> str:
         poll = polls.load(tweet.poll)
         return "\n".join(poll.options) if poll else ""
+
+    @admin.display
+    def posted(self, tweet: Tweet) -> datetime:
+        return tweet.created_at
 
     # Short column headings leave room for the content.
     @admin.display
@@ -168,13 +174,13 @@ class TweetAdmin(LargeTableAdmin):
         self, request: HttpRequest, queryset: QuerySet[Tweet], username: str
     ) -> QuerySet[Tweet]:
         try:
-            author = accounts.find_user(username=username)
+            author_id = enforcement.find_user_id(username)
         except Unavailable:
             self.message_user(
                 request, "accounts is down; search by the author's id", messages.WARNING
             )
             return queryset.none()
-        return newest_of(queryset, "user_id", author.id) if author else queryset.none()
+        return newest_of(queryset, "user_id", author_id) if author_id else queryset.none()
 
 
 def _by_id(queryset: QuerySet[Tweet], id: int) -> QuerySet[Tweet]:

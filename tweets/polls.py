@@ -41,13 +41,16 @@ def change_poll(poll: Poll | None, asked: AskedPoll) -> Poll:
         hide_totals=asked.get("hide_totals", poll.hide_totals),
     )
     if changed != poll:
-        votes = (0,) * len(changed.options)
-        changed = replace(changed, votes=votes, num_voters=0, round=poll.round + 1)
+        changed = reset_poll(changed)
     if "expires_in" in asked:
         changed = replace(changed, expires_at=_after(asked["expires_in"]))
     if changed != poll and is_over(poll):
         raise Invalid.of_field("poll", "has ended, so it cannot be changed")
     return changed
+
+
+def reset_poll(poll: Poll) -> Poll:
+    return replace(poll, votes=(0,) * len(poll.options), num_voters=0, round=poll.round + 1)
 
 
 def is_over(poll: Poll) -> bool:

@@ -8,7 +8,7 @@ from accounts.examples import PERSON, related
 from accounts.operations.shared import act, changes_person, lists_people
 from accounts.presentation import show_follow, show_follows, show_users
 from common.errors import NotFound
-from common.http.pagination import DEFAULT_LIMIT, PageQuery, read_cursor
+from common.http.pagination import DEFAULT_LIMIT, read_cursor
 from common.ids import require_id
 from hydration.shapes import USER_EXAMPLE, Json, example
 from operations.declaring import OptionalAuth, SignedIn, operation
@@ -77,46 +77,60 @@ def unfollow_user(caller: SignedIn, name: str) -> Json:
         with suppress(NotFound):
             services.unfollow(follower_id=user_id, following_id=target_id)
 
-    return act(write, caller, name)
+    return act(write, caller, name, with_suspended=True)
 
 
 @operation(
     "GET /follow",
     tag="follows",
     scope="read",
-    query=PageQuery,
+    query=shapes.OwnPeopleQuery,
     response=shapes.FollowsAnswer,
     response_example={"result": [_FOLLOW | {"user": PERSON}], "next": None},
 )
-def list_followers(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
+def list_followers(
+    caller: SignedIn,
+    cursor: str | None = None,
+    limit: int = DEFAULT_LIMIT,
+    with_suspended: str = "false",
+) -> Json:
     """List my followers.
 
     Newest follow first, each with its user.
     """
-    return _list_own("follower_id", caller, cursor, limit)
+    return _list_own("follower_id", caller, cursor, limit, with_suspended == "true")
 
 
 @operation(
     "GET /following",
     tag="follows",
     scope="read",
-    query=PageQuery,
+    query=shapes.OwnPeopleQuery,
     response=shapes.FollowsAnswer,
     response_example={"result": [_FOLLOW | {"user": PERSON}], "next": None},
 )
-def list_following(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
+def list_following(
+    caller: SignedIn,
+    cursor: str | None = None,
+    limit: int = DEFAULT_LIMIT,
+    with_suspended: str = "false",
+) -> Json:
     """List the users I follow.
 
     Newest follow first, each with its user.
     """
-    return _list_own("following_id", caller, cursor, limit)
+    return _list_own("following_id", caller, cursor, limit, with_suspended == "true")
 
 
-def _list_own(listed: selectors.Side, caller: SignedIn, cursor: str | None, limit: int) -> Json:
+def _list_own(
+    listed: selectors.Side, caller: SignedIn, cursor: str | None, limit: int, with_suspended: bool
+) -> Json:
     me = caller.viewer_id
     last = read_cursor(cursor)
     return show_follows(
-        selectors.list_follows(me, listed=listed, viewer_id=me, cursor=last, limit=limit)
+        selectors.list_follows(
+            me, listed=listed, viewer_id=me, cursor=last, limit=limit, with_suspended=with_suspended
+        )
     )
 
 

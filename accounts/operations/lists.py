@@ -106,6 +106,7 @@ def list_members(
     among: str | None = None,
     cursor: str | None = None,
     limit: int = DEFAULT_LIMIT,
+    with_suspended: str = "false",
 ) -> Json:
     """The people on a list.
 
@@ -117,6 +118,7 @@ def list_members(
         among=None if among is None else [parse_id(id) or 0 for id in among.split(",")],
         cursor=read_cursor(cursor),
         limit=limit,
+        with_suspended=with_suspended == "true",
     )
     return show_people(page)
 
@@ -137,7 +139,8 @@ def remove_member(caller: SignedIn, list_id: str, name: str) -> Json:
 
     A user who is not on it is no error.
     """
-    return act(services.remove_member, caller, name, list_id=require_id(list_id, "list"))
+    id = require_id(list_id, "list")
+    return act(services.remove_member, caller, name, with_suspended=True, list_id=id)
 
 
 def _show(row: PeopleList) -> Json:

@@ -77,7 +77,7 @@ def remove_follower(caller: SignedIn, name: str) -> Json:
 
     By id or username. The user is not told, and may follow you again.
     """
-    return act(services.remove_follower, caller, name)
+    return act(services.remove_follower, caller, name, with_suspended=True)
 
 
 @changes_person(
@@ -102,39 +102,61 @@ def refuse_request(caller: SignedIn, name: str) -> Json:
 
     By id or username. The user may ask again.
     """
-    return act(services.refuse_request, caller, name)
+    return act(services.refuse_request, caller, name, with_suspended=True)
 
 
-@lists_people("GET /users/me/blocks", related(blocking=True))
-def list_blocks(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
+@lists_people("GET /users/me/blocks", related(blocking=True), query=shapes.OwnPeopleQuery)
+def list_blocks(
+    caller: SignedIn,
+    cursor: str | None = None,
+    limit: int = DEFAULT_LIMIT,
+    with_suspended: str = "false",
+) -> Json:
     """List the users I block.
 
     The last one first. Only you can read the list.
     """
-    return _list(selectors.list_blocked, caller, cursor, limit)
+    return _list(selectors.list_blocked, caller, cursor, limit, with_suspended)
 
 
-@lists_people("GET /users/me/mutes", related(muting=True))
-def list_mutes(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
+@lists_people("GET /users/me/mutes", related(muting=True), query=shapes.OwnPeopleQuery)
+def list_mutes(
+    caller: SignedIn,
+    cursor: str | None = None,
+    limit: int = DEFAULT_LIMIT,
+    with_suspended: str = "false",
+) -> Json:
     """List the users I mute.
 
     The last one first. Only you can read the list.
     """
-    return _list(selectors.list_muted, caller, cursor, limit)
+    return _list(selectors.list_muted, caller, cursor, limit, with_suspended)
 
 
-@lists_people("GET /users/me/follow-requests", related(requested_by=True))
+@lists_people(
+    "GET /users/me/follow-requests", related(requested_by=True), query=shapes.OwnPeopleQuery
+)
 def list_follow_requests(
-    caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT
+    caller: SignedIn,
+    cursor: str | None = None,
+    limit: int = DEFAULT_LIMIT,
+    with_suspended: str = "false",
 ) -> Json:
     """List the users who ask to follow me.
 
     The last one first. Only you can read the list.
     """
-    return _list(selectors.list_requesters, caller, cursor, limit)
+    return _list(selectors.list_requesters, caller, cursor, limit, with_suspended)
 
 
 def _list(
-    find: Callable[..., Page[selectors.Person]], caller: SignedIn, cursor: str | None, limit: int
+    find: Callable[..., Page[selectors.Person]],
+    caller: SignedIn,
+    cursor: str | None,
+    limit: int,
+    with_suspended: str,
 ) -> Json:
-    return show_people(find(caller.viewer_id, cursor=read_cursor(cursor), limit=limit))
+    last = read_cursor(cursor)
+    return show_people(
+        find(caller.viewer_id, cursor=last, limit=limit, with_suspended=with_suspended == "true")
+    )

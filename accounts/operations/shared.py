@@ -40,14 +40,17 @@ def act(
     name: str,
     *,
     was_defence: bool = False,
+    with_suspended: bool = False,
     **options: Any,
 ) -> Json:
-    target_id = selectors.get_user(name).id
+    target_id = selectors.get_id(name, with_suspended=with_suspended)
     write(user_id=caller.viewer_id, target_id=target_id, **options)
-    found = selectors.get_profile(name, viewer_id=caller.viewer_id, was_defence=was_defence)
+    found = selectors.get_profile(
+        name, viewer_id=caller.viewer_id, was_defence=was_defence, with_suspended=with_suspended
+    )
     return {"user": show_person(found)}
 
 
 def defend(write: Callable[..., object], caller: SignedIn, name: str, **options: Any) -> Json:
-    """Blocked users may do this to those who block them, too: defence, and what only they see."""
-    return act(write, caller, name, was_defence=True, **options)
+    """Also works on a suspended account, and on one that blocks the caller."""
+    return act(write, caller, name, was_defence=True, with_suspended=True, **options)

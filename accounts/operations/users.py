@@ -63,15 +63,19 @@ def delete_account(caller: SignedIn, password: str) -> None:
     "GET /users/{name}",
     tag="users",
     scope="read",
+    query=shapes.SuspendedQuery,
     response=shapes.UserAnswer,
     response_example={"user": PERSON},
 )
-def get_user(caller: OptionalAuth, name: str) -> Json:
+def get_user(caller: OptionalAuth, name: str, with_suspended: str = "false") -> Json:
     """Get a user.
 
     By id or by username, ignoring case.
     """
-    return {"user": show_person(selectors.get_profile(name, viewer_id=caller.viewer_id))}
+    person = selectors.get_profile(
+        name, viewer_id=caller.viewer_id, with_suspended=with_suspended == "true"
+    )
+    return {"user": show_person(person)}
 
 
 @operation(

@@ -25,6 +25,7 @@ from accounts.selectors.lists import (
 )
 from accounts.selectors.people import (
     Person,
+    get_id,
     get_people,
     get_person,
     get_profile,
@@ -46,6 +47,7 @@ from accounts.selectors.users import (
     find_user_named,
     get_account,
     get_accounts,
+    get_accounts_named,
     get_user,
     get_users,
     get_users_named,

@@ -48,13 +48,19 @@ def find_follows_version(user_id: int) -> int | None:
 
 
 def get_follows(
-    user_id: int, *, listed: Side, viewer_id: int | None = None, cursor: int | None, limit: int
+    user_id: int,
+    *,
+    listed: Side,
+    viewer_id: int | None = None,
+    cursor: int | None,
+    limit: int,
+    with_suspended: bool = False,
 ) -> Page[Follow]:
     """The follows of the user's followers or the user's own, newest first.
 
     Leaves out the users whom blocks hide from the viewer.
     """
-    rows = _select(user_id, listed, viewer_id, cursor)
+    rows = _select(user_id, listed, viewer_id, cursor, with_suspended=with_suspended)
     found = rows.values("id", "follower_id", "following_id", "created_at")
     return cut([Follow(**row) for row in found[: limit + 1]], limit, key=lambda follow: follow.id)
 
@@ -67,15 +73,28 @@ def list_ids(user_id: int, *, listed: Side, cursor: int | None, limit: int) -> P
 
 
 def list_follows(
-    user_id: int, *, listed: Side, viewer_id: int | None, cursor: int | None, limit: int
+    user_id: int,
+    *,
+    listed: Side,
+    viewer_id: int | None,
+    cursor: int | None,
+    limit: int,
+    with_suspended: bool = False,
 ) -> Page[ListedFollow]:
-    """A page of the user's followers or followed users, in at most three queries.
+    """A page of the user's followers or followed users, in at most four queries.
 
     Skips users who are deleted or suspended after the first query.
     """
-    page = get_follows(user_id, listed=listed, viewer_id=viewer_id, cursor=cursor, limit=limit)
+    page = get_follows(
+        user_id,
+        listed=listed,
+        viewer_id=viewer_id,
+        cursor=cursor,
+        limit=limit,
+        with_suspended=with_suspended,
+    )
     ids = [getattr(follow, listed) for follow in page.items]
-    people = get_people(ids, viewer_id=viewer_id)
+    people = get_people(ids, viewer_id=viewer_id, with_suspended=with_suspended)
     shown = [
         ListedFollow(follow=follow, person=people[id])
         for follow, id in zip(page.items, ids, strict=True)
@@ -85,10 +104,15 @@ def list_follows(
 
 
 def _select(
-    user_id: int, listed: Side, viewer_id: int | None, cursor: int | None
+    user_id: int,
+    listed: Side,
+    viewer_id: int | None,
+    cursor: int | None,
+    *,
+    with_suspended: bool = False,
 ) -> QuerySet[models.Follow]:
     own = "following_id" if listed == "follower_id" else "follower_id"
-    is_active = {f"{listed.removesuffix('_id')}__suspended_at": None}
+    is_active = {} if with_suspended else {f"{listed.removesuffix('_id')}__suspended_at": None}
     rows = newest_of(models.Follow.objects.filter(**is_active), own, user_id)
     rows = without_blocked(rows, listed=listed, viewer_id=viewer_id)
     return rows if cursor is None else rows.filter(id__lt=cursor)

@@ -1,4 +1,4 @@
-"""Reads of lists of people. Suspended and deleted members are left out."""
+"""Reads of lists of people. Deleted members are left out, and by default suspended ones."""
 
 from collections.abc import Collection
 
@@ -41,14 +41,20 @@ def get_member_ids(list_id: int, *, user_id: int) -> list[int]:
 
 
 def list_members(
-    list_id: int, *, user_id: int, among: Collection[int] | None, cursor: int | None, limit: int
+    list_id: int,
+    *,
+    user_id: int,
+    among: Collection[int] | None,
+    cursor: int | None,
+    limit: int,
+    with_suspended: bool = False,
 ) -> Page[Person]:
     """The last added first."""
     get_list(list_id, user_id=user_id)
-    rows = _members([list_id])
+    rows = ListMember.objects.filter(list_id=list_id)
     if among is not None:
         rows = rows.filter(target_id__in=among)
-    return list_side(rows, "target", user_id, cursor, limit)
+    return list_side(rows, "target", user_id, cursor, limit, with_suspended=with_suspended)
 
 
 def _members(list_ids: Collection[int]) -> QuerySet[ListMember]:

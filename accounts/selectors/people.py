@@ -1,4 +1,8 @@
-"""Users as one viewer sees them. Suspended users appear nowhere."""
+"""Users as one viewer sees them.
+
+Suspended users are left out. With `with_suspended`, they have an empty profile instead, so that the
+viewer can still block or remove them.
+"""
 
 from collections.abc import Collection
 from dataclasses import dataclass, replace
@@ -10,7 +14,8 @@ from django.utils import timezone
 from accounts import permissions
 from accounts.models import Block, FollowRequest, Mute, Note
 from accounts.selectors.relations import get_relations
-from accounts.selectors.users import get_user, get_users
+from accounts.selectors.users import find_suspended, get_accounts, get_user, get_users
+from common.errors import NotFound
 from common.http.pagination import Page, cut
 from common.ids import created_at
 from grpc_services.clients.accounts import Relation, User
@@ -25,48 +30,81 @@ class Person:
     user: User
     relation: Relation | None
     note: str | None = None  # the viewer's; None if it was not read
+    is_suspended: bool = False
 
 
-def get_person(name: str, *, viewer_id: int | None, was_defence: bool = False) -> Person:
+def get_id(name: str, *, with_suspended: bool) -> int:
+    """Finds by id or by username, and ignores blocks. Raises `NotFound`."""
+    return _get_named(name, with_suspended).user.id
+
+
+def get_person(
+    name: str, *, viewer_id: int | None, was_defence: bool = False, with_suspended: bool = False
+) -> Person:
     """Finds by id or by username. Raises `NotFound`, also for a user who blocks the viewer."""
-    user = get_user(name)
+    person = _get_named(name, with_suspended and viewer_id is not None)
     if viewer_id is None:
-        return Person(user=user, relation=None)
-    relation = get_relations(viewer_id, [user.id])[user.id]
+        return person
+    relation = get_relations(viewer_id, [person.user.id])[person.user.id]
     permissions.meet.check(blocked_by=relation.blocked_by and not was_defence)
-    return _as_met(user, relation)
+    return _as_met(person.user, relation, is_suspended=person.is_suspended)
 
 
-def get_profile(name: str, *, viewer_id: int | None, was_defence: bool = False) -> Person:
+def get_profile(
+    name: str, *, viewer_id: int | None, was_defence: bool = False, with_suspended: bool = False
+) -> Person:
     """As `get_person`, with the viewer's note. `was_defence` finds their blockers, too."""
-    person = get_person(name, viewer_id=viewer_id, was_defence=was_defence)
+    person = get_person(
+        name, viewer_id=viewer_id, was_defence=was_defence, with_suspended=with_suspended
+    )
     if viewer_id is None:
         return person
     notes = Note.objects.filter(user_id=viewer_id, target_id=person.user.id)
     return replace(person, note=notes.values_list("text", flat=True).first() or "")
 
 
-def get_people(user_ids: Collection[int], *, viewer_id: int | None) -> dict[int, Person]:
-    """The users that exist, by id, with the viewer's relation to each: two queries."""
+def get_people(
+    user_ids: Collection[int], *, viewer_id: int | None, with_suspended: bool = False
+) -> dict[int, Person]:
+    """The users that exist, by id, with the viewer's relation to each: three queries at most."""
     users = get_users(user_ids)
+    missing = set(user_ids) - users.keys() if with_suspended else ()
+    suspended = {row.id: _empty(row.id, row.username) for row in get_accounts(missing)}
+    users |= suspended
     relations = {} if viewer_id is None else get_relations(viewer_id, users)
-    return {id: _as_met(user, relations.get(id)) for id, user in users.items()}
+    return {
+        id: _as_met(user, relations.get(id), is_suspended=id in suspended)
+        for id, user in users.items()
+    }
 
 
-def _as_met(user: User, relation: Relation | None) -> Person:
+def _get_named(name: str, with_suspended: bool) -> Person:
+    try:
+        return Person(user=get_user(name), relation=None)
+    except NotFound:
+        if with_suspended and (row := find_suspended(name)):
+            return Person(user=_empty(row.id, row.username), relation=None, is_suspended=True)
+        raise
+
+
+def _as_met(user: User, relation: Relation | None, *, is_suspended: bool) -> Person:
     """A user who blocks the viewer has an empty profile."""
     if relation is not None and relation.blocked_by:
-        user = User(
-            id=user.id,
-            username=user.username,
-            display_name=user.username,
-            bio="",
-            num_tweets=0,
-            num_followers=0,
-            num_following=0,
-            created_at=created_at(user.id),
-        )
-    return Person(user=user, relation=relation)
+        user = _empty(user.id, user.username)
+    return Person(user=user, relation=relation, is_suspended=is_suspended)
+
+
+def _empty(user_id: int, username: str) -> User:
+    return User(
+        id=user_id,
+        username=username,
+        display_name=username,
+        bio="",
+        num_tweets=0,
+        num_followers=0,
+        num_following=0,
+        created_at=created_at(user_id),
+    )
 
 
 def without_blocked(rows: QuerySet[Row], *, listed: str, viewer_id: int | None) -> QuerySet[Row]:
@@ -78,23 +116,29 @@ def without_blocked(rows: QuerySet[Row], *, listed: str, viewer_id: int | None) 
     return rows.filter(~Exists(blocking), ~Exists(blocked))
 
 
-def list_blocked(user_id: int, *, cursor: int | None, limit: int) -> Page[Person]:
+def list_blocked(
+    user_id: int, *, cursor: int | None, limit: int, with_suspended: bool = False
+) -> Page[Person]:
     """The users that the user blocks, the last one first."""
-    return list_side(Block.objects.filter(user_id=user_id), "target", user_id, cursor, limit)
+    blocks = Block.objects.filter(user_id=user_id)
+    return list_side(blocks, "target", user_id, cursor, limit, with_suspended=with_suspended)
 
 
-def list_muted(user_id: int, *, cursor: int | None, limit: int) -> Page[Person]:
+def list_muted(
+    user_id: int, *, cursor: int | None, limit: int, with_suspended: bool = False
+) -> Page[Person]:
     """The users that the user mutes now, the last one first."""
     mutes = Mute.objects.filter(Q(until=None) | Q(until__gt=timezone.now()), user_id=user_id)
     mutes = without_blocked(mutes, listed="target_id", viewer_id=user_id)
-    return list_side(mutes, "target", user_id, cursor, limit)
+    return list_side(mutes, "target", user_id, cursor, limit, with_suspended=with_suspended)
 
 
-def list_requesters(user_id: int, *, cursor: int | None, limit: int) -> Page[Person]:
+def list_requesters(
+    user_id: int, *, cursor: int | None, limit: int, with_suspended: bool = False
+) -> Page[Person]:
     """The users that ask to follow the user, the last one first."""
-    return list_side(
-        FollowRequest.objects.filter(target_id=user_id), "user", user_id, cursor, limit
-    )
+    requests = FollowRequest.objects.filter(target_id=user_id)
+    return list_side(requests, "user", user_id, cursor, limit, with_suspended=with_suspended)
 
 
 def list_side(
@@ -103,12 +147,16 @@ def list_side(
     viewer_id: int,
     cursor: int | None,
     limit: int,
+    *,
+    with_suspended: bool,
 ) -> Page[Person]:
-    """A page of the users on one side of the rows, in three queries."""
-    rows = rows.filter(**{f"{listed}__suspended_at": None})
+    """A page of the users on one side of the rows, in four queries at most."""
+    if not with_suspended:
+        rows = rows.filter(**{f"{listed}__suspended_at": None})
     if cursor is not None:
         rows = rows.filter(id__lt=cursor)
     pairs = rows.order_by("-id").values_list("id", f"{listed}_id")[: limit + 1]
     page = cut(list(pairs), limit, key=lambda pair: pair[0])
-    people = get_people([id for _, id in page.items], viewer_id=viewer_id)
-    return Page([people[id] for _, id in page.items if id in people], page.next)
+    ids = [id for _, id in page.items]
+    people = get_people(ids, viewer_id=viewer_id, with_suspended=with_suspended)
+    return Page([people[id] for id in ids if id in people], page.next)

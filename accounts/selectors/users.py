@@ -120,7 +120,20 @@ def find_deleted(user_ids: Collection[int]) -> set[int]:
 
 def get_accounts(user_ids: Collection[int]) -> list[models.User]:
     """The rows, also of suspended users."""
-    return list(models.User.objects.filter(id__in=user_ids))
+    return list(models.User.objects.filter(id__in=user_ids)) if user_ids else []
+
+
+def get_accounts_named(usernames: Collection[str]) -> list[models.User]:
+    """The rows, also of suspended users, by username in any case."""
+    named = models.User.objects.alias(lower_username=Lower("username"))
+    return list(named.filter(lower_username__in=_valid_names(usernames)))
+
+
+def find_suspended(name: str) -> models.User | None:
+    """Finds a suspended account by id or by username."""
+    user_id = find_named_id(name)
+    rows = get_accounts_named([name]) if user_id is None else get_accounts([user_id])
+    return next((row for row in rows if not row.is_active), None)
 
 
 def find_hidden(user_ids: Collection[int], *, with_limited: bool = False) -> Hidden:

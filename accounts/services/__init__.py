@@ -12,6 +12,7 @@ from accounts.services.emails import (
     confirm_email,
     release_email,
     resend_confirmation,
+    trust_email,
 )
 from accounts.services.filters import create_filter, delete_filter, end_filters, update_filter
 from accounts.services.follows import follow, remove_follower, unfollow

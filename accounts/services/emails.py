@@ -72,9 +72,19 @@ def confirm_email(*, user_id: int, link: str) -> Session:
         elif mailbox == mails.fingerprint(user.email) and _awaits_confirmation(user):
             user.email_state = EmailState.CONFIRMED
             user.save(update_fields=["email_state"])
-        else:
+        elif mailbox != mails.fingerprint(user.email):  # else the link was used before
             raise mails.outdated_link()
     return Session(user=user, tokens=tokens.issue(user))
+
+
+def trust_email(*, user_id: int, by_superuser: bool) -> None:
+    """Staff vouch for an unconfirmed address, so that its reader can reset the password."""
+    with atomic("accounts"):
+        user = User.objects.lock(user_id).get(user_id)
+        if user is None or user.email_state != EmailState.UNCONFIRMED:
+            raise Conflict("has no unconfirmed e-mail address")
+        permissions.manage.check(by_superuser=by_superuser, of_staff=user.has_privileges)
+        User.objects.filter(id=user_id).update(email_state=EmailState.ASSUMED)
 
 
 def release_email(*, link: str) -> None:

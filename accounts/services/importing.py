@@ -25,7 +25,7 @@ PREFERENCES = ("lists", "muted_words", "hashtags")
 
 def import_relations(relations: Sequence[ImportedRelation], *, user_id: int) -> list[str]:
     """Returns for each the reason of its refusal, or an empty text."""
-    named = selectors.get_users_named([one.username for one in relations])
+    named = selectors.get_accounts_named([one.username for one in relations])
     ids = {user.username.lower(): user.id for user in named}
     lists = dict(PeopleList.objects.filter(user_id=user_id).values_list("name", "id"))
     return [_add(one, user_id, ids.get(one.username.lower()), lists) for one in relations]

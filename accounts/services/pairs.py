@@ -21,14 +21,14 @@ class LockedPair(NamedTuple):
 def locked_pair(user_id: int, target_id: int, *, is_defence: bool = False) -> Iterator[LockedPair]:
     """Opens a transaction in which nobody else changes the relation of the two.
 
-    Raises an error unless the user may act on the target. Those whom the target blocks may do it
-    only if `is_defence`. The commit drops the cached relation.
+    Raises an error unless the user may act on the target. With `is_defence`, the target may be
+    suspended or may block the user. The commit drops the cached relation.
     """
     permissions.act_on_another.check(user_id=user_id, target_id=target_id)
     with atomic("accounts"):
         users = User.objects.lock(user_id, target_id)
         user, target = users.get(user_id), users.get(target_id)
-        permissions.act_on.check(user=user, target=target)
+        permissions.act_on.check(user=user, target=target, is_defence=is_defence)
         assert user is not None  # refused by the rule
         assert target is not None
         relation = selectors.get_relations(user_id, [target_id])[target_id]

@@ -9,9 +9,10 @@ from datetime import timedelta
 from django.core import signing
 from django.utils import timezone
 
-from accounts import mails, tokens
+from accounts import mails, permissions, selectors, tokens
 from accounts.mail_delivery import Outcome
-from accounts.models import ResetRequest, User
+from accounts.models import EmailState, ResetRequest, User
+from accounts.selectors.unused import is_unused
 from accounts.services.mailing import send_due
 from accounts.services.sessions import Session, set_password
 from common.errors import NotFound, TooMany, Unauthenticated, Unavailable
@@ -54,9 +55,16 @@ def reset_password(*, link: str, new_password: str) -> Session:
     """
     try:
         user_id, epoch = signing.loads(link, salt=_SALT, max_age=VALID)
+        user = selectors.get_account(user_id)
+        if not _may_reset(user):  # since the mail, the account was used or lost its address
+            raise mails.outdated_link()
         user = set_password(user_id=user_id, new_password=new_password, of_epoch=epoch)
     except (signing.BadSignature, NotFound, Unauthenticated):
         raise mails.outdated_link() from None
+    if User.objects.filter(id=user_id, email_state=EmailState.UNCONFIRMED).update(
+        email_state=EmailState.CONFIRMED
+    ):
+        user.email_state = EmailState.CONFIRMED
     return Session(user=user, tokens=tokens.issue(user))
 
 
@@ -64,18 +72,24 @@ def make_link(user: User) -> str:
     return signing.dumps([user.id, user.session_epoch], salt=_SALT)
 
 
+def _may_reset(user: User) -> bool:
+    return permissions.reset_password.allows(
+        has_trusted_email=user.has_trusted_email,
+        is_unused=user.email_state == EmailState.UNCONFIRMED and is_unused(user),
+    )
+
+
 def _mail(request: ResetRequest) -> Outcome:
-    """An unconfirmed address may be a stranger's. Its reader can only take it off the account.
+    """The reader of an unconfirmed address can always take it off the account.
 
     That holds for a suspended account, too: spammers register with other people's addresses.
     """
     user = User.objects.with_email(request.email).first()
-    if user is None:
+    if user is None or (user.has_trusted_email and not user.is_active):
         return Outcome.DONE
-    if not user.has_trusted_email:
-        kind, link = "no_reset", mails.make_link(user.id, user.email)
-    elif user.is_active:
-        kind, link = "reset", make_link(user)
+    if user.is_active and _may_reset(user):
+        kind = "reset" if user.has_trusted_email else "first_reset"
     else:
-        return Outcome.DONE
-    return mails.send(kind, email=user.email, username=user.username, link=link)
+        kind = "no_reset"
+    links = {"link": mails.make_link(user.id, user.email), "reset_link": make_link(user)}
+    return mails.send(kind, email=user.email, username=user.username, **links)

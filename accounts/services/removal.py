@@ -19,7 +19,7 @@ from accounts.models import (
 )
 from common.db import atomic, prune
 from messaging import outbox
-from messaging.events import FollowersRemoved
+from messaging.events import Event, FollowersRemoved, FollowsRemoved
 
 # Follows that one transaction removes, and so users that it locks.
 BATCH = 200
@@ -67,9 +67,12 @@ def _remove_follows(user_id: int, side: str, other_side: str, counter: str) -> b
         remaining.delete()
         # A drifted counter must not fall below zero.
         User.objects.filter(id__in=ids).update(**{counter: Greatest(F(counter) - 1, 0)})
-        if ids and side == "following_id":
-            outbox.publish(
-                FollowersRemoved(user_id=user_id, follower_ids=tuple(ids), at=timezone.now()),
-                service="accounts",
-            )
+        if ids:
+            outbox.publish(_event(user_id, side, tuple(ids)), service="accounts")
     return True
+
+
+def _event(user_id: int, side: str, other_ids: tuple[int, ...]) -> Event:
+    if side == "following_id":
+        return FollowersRemoved(user_id=user_id, follower_ids=other_ids, at=timezone.now())
+    return FollowsRemoved(user_id=user_id, following_ids=other_ids, at=timezone.now())

@@ -31,7 +31,7 @@ def accept_request(*, user_id: int, target_id: int) -> None:
 
 def refuse_request(*, user_id: int, target_id: int) -> None:
     """Idempotent. The target may ask again."""
-    with locked_pair(user_id, target_id):
+    with locked_pair(user_id, target_id, is_defence=True):
         end_request(target_id, user_id)
 
 

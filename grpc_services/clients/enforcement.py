@@ -1,15 +1,16 @@
-"""The calls by which moderators' actions take effect in accounts and tweets.
+"""The calls by which moderators' actions take effect in accounts, tweets and media.
 
-Both services keep a row for each action, and a lifted row stays lifted. So calls may come twice and
+Each service keeps a row for an action, and a lifted row stays lifted. So calls may come twice and
 in any order, and lifting one action leaves the others.
 """
 
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from grpc_services.clients import accounts, tweets
-from grpc_services.clients.calls import call, call_batches
-from grpc_services.generated import tweet_service_pb2, user_service_pb2
+from common.batches import batched
+from grpc_services.clients import accounts, media, tweets
+from grpc_services.clients.calls import MAX_IDS, call, call_batches
+from grpc_services.generated import media_service_pb2, tweet_service_pb2, user_service_pb2
 from grpc_services.mapping import Mapper
 
 
@@ -21,6 +22,7 @@ class Standing:
     is_staff: bool
     is_suspended: bool
     is_limited: bool
+    is_unconfirmed: bool = False  # it has no e-mail address that the site trusts
 
 
 STANDING = Mapper(Standing, user_service_pb2.StandingStruct)
@@ -39,6 +41,13 @@ def get_standings(user_ids: Collection[int]) -> dict[int, Standing]:
     }
 
 
+def find_user_id(username: str) -> int | None:
+    """Also finds a suspended account."""
+    request = user_service_pb2.GetStandingsReq(usernames=[username])
+    response = call(accounts.stub().GetStandings, request, accounts.SERVICE)
+    return next((int(standing.user_id) for standing in response.standings), None)
+
+
 def restrict(*, action_id: int, user_id: int, kind: str, is_lifted: bool) -> None:
     """`kind` is limit or suspend. Ignores a deleted account."""
     request = user_service_pb2.RestrictReq(
@@ -55,7 +64,16 @@ def mark_sensitive(tweet_ids: Collection[int], *, action_id: int, is_lifted: boo
     call(tweets.stub().MarkSensitive, request, tweets.SERVICE)
 
 
-def remove_tweets(tweet_ids: Collection[int]) -> None:
-    """Takes `MAX_IDS` tweets at most, and ignores deleted ones."""
-    request = tweet_service_pb2.RemoveTweetsReq(tweet_ids=map(str, tweet_ids))
+def remove_tweets(tweet_ids: Collection[int], *, user_id: int | None = None) -> None:
+    """Takes `MAX_IDS` tweets at most. Those that `user_id` has deleted cannot be imported again."""
+    request = tweet_service_pb2.RemoveTweetsReq(
+        tweet_ids=map(str, tweet_ids), user_id=str(user_id or "")
+    )
     call(tweets.stub().RemoveTweets, request, tweets.SERVICE)
+
+
+def remove_media(media_ids: Collection[int], *, is_lifted: bool) -> None:
+    """Removes the uploads wherever they are, and bans their files. Lifting only ends the ban."""
+    for ids in batched(media_ids, MAX_IDS):
+        request = media_service_pb2.RemoveMediaReq(ids=map(str, ids), is_lifted=is_lifted)
+        call(media.stub().RemoveMedia, request, media.SERVICE)

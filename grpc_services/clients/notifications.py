@@ -5,7 +5,7 @@ from functools import cache
 from typing import NamedTuple
 
 from grpc_services.channels import channel
-from grpc_services.clients.calls import call_batches
+from grpc_services.clients.calls import call, call_batches
 from grpc_services.generated import notification_service_pb2 as pb
 from grpc_services.generated.notification_service_pb2_grpc import NotificationStub
 from grpc_services.words import NotificationKind
@@ -43,6 +43,12 @@ def show_notifications(ids: Collection[int]) -> dict[int, bytes]:
         SERVICE,
     )
     return {int(shown.id): shown.json for answer in answers for shown in answer.notifications}
+
+
+def was_addressed(user_id: int) -> bool:
+    """Whether the user has a notification of a mention, a reply or a quote."""
+    request = pb.FindAddressedReq(user_ids=[str(user_id)])
+    return bool(call(stub().FindAddressed, request, SERVICE).user_ids)
 
 
 @cache

@@ -15,18 +15,24 @@ class EarlierVersion:
     content: str
     content_warning: str
     poll_options: tuple[str, ...]
+    descriptions: tuple[str, ...] = ()  # the alt texts of its media
 
 
 EARLIER_VERSION = Mapper(EarlierVersion, pb.EarlierVersionStruct)
 
 
 def get_earlier_versions(
-    tweet_ids: Collection[int], *, viewer_id: int
+    tweet_ids: Collection[int], *, viewer_id: int | None
 ) -> dict[int, list[EarlierVersion]]:
-    """By tweet: the first ten and last ten that the viewer may read, newest first."""
+    """By tweet: the first ten and last ten that the viewer may read, newest first.
+
+    Without a viewer, every version counts.
+    """
     answers = call_batches(
         tweets.stub().GetEarlierVersions,
-        lambda ids: pb.GetEarlierVersionsReq(tweet_ids=map(str, ids), viewer_id=str(viewer_id)),
+        lambda ids: pb.GetEarlierVersionsReq(
+            tweet_ids=map(str, ids), viewer_id=str(viewer_id or "")
+        ),
         tweet_ids,
         tweets.SERVICE,
     )

@@ -61,6 +61,11 @@ class MediaStub:
                 request_serializer=grpc__services_dot_generated_dot_media__service__pb2.GetAttachmentsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.FileKeysRes.FromString,
                 _registered_method=True)
+        self.RemoveMedia = channel.unary_unary(
+                '/media_service.Media/RemoveMedia',
+                request_serializer=grpc__services_dot_generated_dot_media__service__pb2.RemoveMediaReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.RemoveMediaRes.FromString,
+                _registered_method=True)
 
 
 class MediaServicer:
@@ -103,6 +108,13 @@ class MediaServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def RemoveMedia(self, request, context):
+        """Removes uploads for a moderator, and bans their files for their owners; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
 
 def add_MediaServicer_to_server(servicer, server):
     rpc_method_handlers = {
@@ -130,6 +142,11 @@ def add_MediaServicer_to_server(servicer, server):
                     servicer.GetFileKeys,
                     request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.GetAttachmentsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_media__service__pb2.FileKeysRes.SerializeToString,
+            ),
+            'RemoveMedia': grpc.unary_unary_rpc_method_handler(
+                    servicer.RemoveMedia,
+                    request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.RemoveMediaReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_media__service__pb2.RemoveMediaRes.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -268,6 +285,33 @@ class Media:
             '/media_service.Media/GetFileKeys',
             grpc__services_dot_generated_dot_media__service__pb2.GetAttachmentsReq.SerializeToString,
             grpc__services_dot_generated_dot_media__service__pb2.FileKeysRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def RemoveMedia(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/media_service.Media/RemoveMedia',
+            grpc__services_dot_generated_dot_media__service__pb2.RemoveMediaReq.SerializeToString,
+            grpc__services_dot_generated_dot_media__service__pb2.RemoveMediaRes.FromString,
             options,
             channel_credentials,
             insecure,

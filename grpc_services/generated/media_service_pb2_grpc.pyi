@@ -46,6 +46,8 @@ class MediaStub:
     """For an export: the storage keys of those that are ready and not hidden; 1,000 ids at most. The
     caller checks who may have them.
     """
+    RemoveMedia: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.RemoveMediaReq, _media_service_pb2.RemoveMediaRes]
+    """Removes uploads for a moderator, and bans their files for their owners; 1,000 ids at most."""
 
 @_typing.type_check_only
 class MediaAsyncStub(MediaStub):
@@ -64,6 +66,8 @@ class MediaAsyncStub(MediaStub):
     """For an export: the storage keys of those that are ready and not hidden; 1,000 ids at most. The
     caller checks who may have them.
     """
+    RemoveMedia: _aio.UnaryUnaryMultiCallable[_media_service_pb2.RemoveMediaReq, _media_service_pb2.RemoveMediaRes]  # type: ignore[assignment]
+    """Removes uploads for a moderator, and bans their files for their owners; 1,000 ids at most."""
 
 class MediaServicer(metaclass=_abc_1.ABCMeta):
     """Gives tweets and profiles their pictures. Ids are decimal strings."""
@@ -109,5 +113,13 @@ class MediaServicer(metaclass=_abc_1.ABCMeta):
         """For an export: the storage keys of those that are ready and not hidden; 1,000 ids at most. The
         caller checks who may have them.
         """
+
+    @_abc_1.abstractmethod
+    def RemoveMedia(
+        self,
+        request: _media_service_pb2.RemoveMediaReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_media_service_pb2.RemoveMediaRes, _abc.Awaitable[_media_service_pb2.RemoveMediaRes]]:
+        """Removes uploads for a moderator, and bans their files for their owners; 1,000 ids at most."""
 
 def add_MediaServicer_to_server(servicer: MediaServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

@@ -24,7 +24,7 @@ _sym_db = _symbol_database.Default()
 
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n2grpc_services/generated/notification_service.proto\x12\x14notification_service\" \n\x0cGetUnreadReq\x12\x10\n\x08user_ids\x18\x01 \x03(\t\"I\n\x0cUnreadStruct\x12\x0f\n\x07user_id\x18\x01 \x01(\t\x12\x12\n\nnum_unread\x18\x02 \x01(\x03\x12\x14\n\x0cnum_messages\x18\x03 \x01(\x03\"B\n\x0cGetUnreadRes\x12\x32\n\x06unread\x18\x01 \x03(\x0b\x32\".notification_service.UnreadStruct\"#\n\x14ShowNotificationsReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\"-\n\x11ShownNotification\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0c\n\x04json\x18\x02 \x01(\x0c\"V\n\x14ShowNotificationsRes\x12>\n\rnotifications\x18\x01 \x03(\x0b\x32\'.notification_service.ShownNotification2\xd0\x01\n\x0cNotification\x12S\n\tGetUnread\x12\".notification_service.GetUnreadReq\x1a\".notification_service.GetUnreadRes\x12k\n\x11ShowNotifications\x12*.notification_service.ShowNotificationsReq\x1a*.notification_service.ShowNotificationsResb\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n2grpc_services/generated/notification_service.proto\x12\x14notification_service\" \n\x0cGetUnreadReq\x12\x10\n\x08user_ids\x18\x01 \x03(\t\"I\n\x0cUnreadStruct\x12\x0f\n\x07user_id\x18\x01 \x01(\t\x12\x12\n\nnum_unread\x18\x02 \x01(\x03\x12\x14\n\x0cnum_messages\x18\x03 \x01(\x03\"B\n\x0cGetUnreadRes\x12\x32\n\x06unread\x18\x01 \x03(\x0b\x32\".notification_service.UnreadStruct\"#\n\x14ShowNotificationsReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\"-\n\x11ShownNotification\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0c\n\x04json\x18\x02 \x01(\x0c\"V\n\x14ShowNotificationsRes\x12>\n\rnotifications\x18\x01 \x03(\x0b\x32\'.notification_service.ShownNotification\"$\n\x10\x46indAddressedReq\x12\x10\n\x08user_ids\x18\x01 \x03(\t\"$\n\x10\x46indAddressedRes\x12\x10\n\x08user_ids\x18\x01 \x03(\t2\xb1\x02\n\x0cNotification\x12S\n\tGetUnread\x12\".notification_service.GetUnreadReq\x1a\".notification_service.GetUnreadRes\x12k\n\x11ShowNotifications\x12*.notification_service.ShowNotificationsReq\x1a*.notification_service.ShowNotificationsRes\x12_\n\rFindAddressed\x12&.notification_service.FindAddressedReq\x1a&.notification_service.FindAddressedResb\x06proto3')
 
 _globals = globals()
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, _globals)
@@ -43,6 +43,10 @@ if not _descriptor._USE_C_DESCRIPTORS:
   _globals['_SHOWNNOTIFICATION']._serialized_end=335
   _globals['_SHOWNOTIFICATIONSRES']._serialized_start=337
   _globals['_SHOWNOTIFICATIONSRES']._serialized_end=423
-  _globals['_NOTIFICATION']._serialized_start=426
-  _globals['_NOTIFICATION']._serialized_end=634
+  _globals['_FINDADDRESSEDREQ']._serialized_start=425
+  _globals['_FINDADDRESSEDREQ']._serialized_end=461
+  _globals['_FINDADDRESSEDRES']._serialized_start=463
+  _globals['_FINDADDRESSEDRES']._serialized_end=499
+  _globals['_NOTIFICATION']._serialized_start=502
+  _globals['_NOTIFICATION']._serialized_end=807
 # @@protoc_insertion_point(module_scope)

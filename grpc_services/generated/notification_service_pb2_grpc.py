@@ -45,6 +45,11 @@ class NotificationStub:
                 request_serializer=grpc__services_dot_generated_dot_notification__service__pb2.ShowNotificationsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_notification__service__pb2.ShowNotificationsRes.FromString,
                 _registered_method=True)
+        self.FindAddressed = channel.unary_unary(
+                '/notification_service.Notification/FindAddressed',
+                request_serializer=grpc__services_dot_generated_dot_notification__service__pb2.FindAddressedReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_notification__service__pb2.FindAddressedRes.FromString,
+                _registered_method=True)
 
 
 class NotificationServicer:
@@ -66,6 +71,13 @@ class NotificationServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def FindAddressed(self, request, context):
+        """Those of the users who have a notification of a tweet that addresses them; 1,000 at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
 
 def add_NotificationServicer_to_server(servicer, server):
     rpc_method_handlers = {
@@ -78,6 +90,11 @@ def add_NotificationServicer_to_server(servicer, server):
                     servicer.ShowNotifications,
                     request_deserializer=grpc__services_dot_generated_dot_notification__service__pb2.ShowNotificationsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_notification__service__pb2.ShowNotificationsRes.SerializeToString,
+            ),
+            'FindAddressed': grpc.unary_unary_rpc_method_handler(
+                    servicer.FindAddressed,
+                    request_deserializer=grpc__services_dot_generated_dot_notification__service__pb2.FindAddressedReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_notification__service__pb2.FindAddressedRes.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -135,6 +152,33 @@ class Notification:
             '/notification_service.Notification/ShowNotifications',
             grpc__services_dot_generated_dot_notification__service__pb2.ShowNotificationsReq.SerializeToString,
             grpc__services_dot_generated_dot_notification__service__pb2.ShowNotificationsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def FindAddressed(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/notification_service.Notification/FindAddressed',
+            grpc__services_dot_generated_dot_notification__service__pb2.FindAddressedReq.SerializeToString,
+            grpc__services_dot_generated_dot_notification__service__pb2.FindAddressedRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -39,6 +39,8 @@ class NotificationStub:
     """Notifications as the HTTP API shows them to their recipients, without those that these may not
     see now; 1,000 ids at most.
     """
+    FindAddressed: _grpc.UnaryUnaryMultiCallable[_notification_service_pb2.FindAddressedReq, _notification_service_pb2.FindAddressedRes]
+    """Those of the users who have a notification of a tweet that addresses them; 1,000 at most."""
 
 @_typing.type_check_only
 class NotificationAsyncStub(NotificationStub):
@@ -51,6 +53,8 @@ class NotificationAsyncStub(NotificationStub):
     """Notifications as the HTTP API shows them to their recipients, without those that these may not
     see now; 1,000 ids at most.
     """
+    FindAddressed: _aio.UnaryUnaryMultiCallable[_notification_service_pb2.FindAddressedReq, _notification_service_pb2.FindAddressedRes]  # type: ignore[assignment]
+    """Those of the users who have a notification of a tweet that addresses them; 1,000 at most."""
 
 class NotificationServicer(metaclass=_abc_1.ABCMeta):
     """Reads what users are notified of. Ids are decimal strings."""
@@ -72,5 +76,13 @@ class NotificationServicer(metaclass=_abc_1.ABCMeta):
         """Notifications as the HTTP API shows them to their recipients, without those that these may not
         see now; 1,000 ids at most.
         """
+
+    @_abc_1.abstractmethod
+    def FindAddressed(
+        self,
+        request: _notification_service_pb2.FindAddressedReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_notification_service_pb2.FindAddressedRes, _abc.Awaitable[_notification_service_pb2.FindAddressedRes]]:
+        """Those of the users who have a notification of a tweet that addresses them; 1,000 at most."""
 
 def add_NotificationServicer_to_server(servicer: NotificationServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

@@ -790,18 +790,22 @@ class GetVoterIdsReq(_message.Message):
 
     TWEET_ID_FIELD_NUMBER: _builtins.int
     AFTER_ID_FIELD_NUMBER: _builtins.int
+    WERE_RESET_FIELD_NUMBER: _builtins.int
     tweet_id: _builtins.str
     after_id: _builtins.str
     """empty for the first page"""
+    were_reset: _builtins.bool
+    """instead, the users whose votes an edit has reset"""
     def __init__(
         self,
         *,
         tweet_id: _builtins.str = ...,
         after_id: _builtins.str = ...,
+        were_reset: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["after_id", b"after_id", "tweet_id", b"tweet_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["after_id", b"after_id", "tweet_id", b"tweet_id", "were_reset", b"were_reset"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -907,12 +911,15 @@ class EarlierVersionStruct(_message.Message):
     CONTENT_FIELD_NUMBER: _builtins.int
     CONTENT_WARNING_FIELD_NUMBER: _builtins.int
     POLL_OPTIONS_FIELD_NUMBER: _builtins.int
+    DESCRIPTIONS_FIELD_NUMBER: _builtins.int
     tweet_id: _builtins.str
     number: _builtins.int
     content: _builtins.str
     content_warning: _builtins.str
     @_builtins.property
     def poll_options(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    @_builtins.property
+    def descriptions(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
     def __init__(
         self,
         *,
@@ -921,10 +928,11 @@ class EarlierVersionStruct(_message.Message):
         content: _builtins.str = ...,
         content_warning: _builtins.str = ...,
         poll_options: _abc.Iterable[_builtins.str] | None = ...,
+        descriptions: _abc.Iterable[_builtins.str] | None = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["content", b"content", "content_warning", b"content_warning", "number", b"number", "poll_options", b"poll_options", "tweet_id", b"tweet_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["content", b"content", "content_warning", b"content_warning", "descriptions", b"descriptions", "number", b"number", "poll_options", b"poll_options", "tweet_id", b"tweet_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -955,16 +963,20 @@ class RemoveTweetsReq(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 
     TWEET_IDS_FIELD_NUMBER: _builtins.int
+    USER_ID_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    """their author, who may have deleted some of them already"""
     @_builtins.property
     def tweet_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
     def __init__(
         self,
         *,
         tweet_ids: _abc.Iterable[_builtins.str] | None = ...,
+        user_id: _builtins.str = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["tweet_ids", b"tweet_ids"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["tweet_ids", b"tweet_ids", "user_id", b"user_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

@@ -259,7 +259,7 @@ class TweetServicer:
 
     def GetInvolvedIds(self, request, context):
         """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
-        be there twice.
+        be there twice. With among_ids, the voters of a poll that was reset count, too.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')

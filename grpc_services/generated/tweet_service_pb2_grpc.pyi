@@ -76,7 +76,7 @@ class TweetStub:
     """Deletes tweets for a moderator; 1,000 ids at most."""
     GetInvolvedIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetInvolvedIdsReq, _tweet_service_pb2.GetInvolvedIdsRes]
     """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
-    be there twice.
+    be there twice. With among_ids, the voters of a poll that was reset count, too.
     """
     GetVoterIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetVoterIdsReq, _tweet_service_pb2.GetVoterIdsRes]
     """The users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
@@ -136,7 +136,7 @@ class TweetAsyncStub(TweetStub):
     """Deletes tweets for a moderator; 1,000 ids at most."""
     GetInvolvedIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetInvolvedIdsReq, _tweet_service_pb2.GetInvolvedIdsRes]  # type: ignore[assignment]
     """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
-    be there twice.
+    be there twice. With among_ids, the voters of a poll that was reset count, too.
     """
     GetVoterIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetVoterIdsReq, _tweet_service_pb2.GetVoterIdsRes]  # type: ignore[assignment]
     """The users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
@@ -289,7 +289,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetInvolvedIdsRes, _abc.Awaitable[_tweet_service_pb2.GetInvolvedIdsRes]]:
         """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
-        be there twice.
+        be there twice. With among_ids, the voters of a poll that was reset count, too.
         """
 
     @_abc_1.abstractmethod

@@ -968,16 +968,20 @@ class GetStandingsReq(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 
     USER_IDS_FIELD_NUMBER: _builtins.int
+    USERNAMES_FIELD_NUMBER: _builtins.int
     @_builtins.property
     def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    @_builtins.property
+    def usernames(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
     def __init__(
         self,
         *,
         user_ids: _abc.Iterable[_builtins.str] | None = ...,
+        usernames: _abc.Iterable[_builtins.str] | None = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["user_ids", b"user_ids"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["user_ids", b"user_ids", "usernames", b"usernames"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -992,11 +996,14 @@ class StandingStruct(_message.Message):
     IS_STAFF_FIELD_NUMBER: _builtins.int
     IS_SUSPENDED_FIELD_NUMBER: _builtins.int
     IS_LIMITED_FIELD_NUMBER: _builtins.int
+    IS_UNCONFIRMED_FIELD_NUMBER: _builtins.int
     user_id: _builtins.str
     username: _builtins.str
     is_staff: _builtins.bool
     is_suspended: _builtins.bool
     is_limited: _builtins.bool
+    is_unconfirmed: _builtins.bool
+    """it has no e-mail address that the site trusts"""
     def __init__(
         self,
         *,
@@ -1005,10 +1012,11 @@ class StandingStruct(_message.Message):
         is_staff: _builtins.bool = ...,
         is_suspended: _builtins.bool = ...,
         is_limited: _builtins.bool = ...,
+        is_unconfirmed: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["is_limited", b"is_limited", "is_staff", b"is_staff", "is_suspended", b"is_suspended", "user_id", b"user_id", "username", b"username"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["is_limited", b"is_limited", "is_staff", b"is_staff", "is_suspended", b"is_suspended", "is_unconfirmed", b"is_unconfirmed", "user_id", b"user_id", "username", b"username"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

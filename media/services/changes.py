@@ -15,7 +15,6 @@ from media import permissions, selectors
 from media.models import Media, State
 from messaging.events import MediaChanged
 from messaging.outbox import publish
-from messaging.staff import publish_removals
 
 # Pictures in one statement, one event or one question to their holders.
 BATCH = 200
@@ -47,14 +46,6 @@ def rename(rows: QuerySet[Media], **values: Any) -> None:
 def remove(rows: QuerySet[Media]) -> None:
     """Takes the pictures out of reach for good. The worker deletes their files."""
     change(rows, state=State.REMOVED, claimed_at=None, idempotency_key="")
-
-
-def remove_as_staff(rows: QuerySet[Media], *, moderator: str) -> None:
-    """Removes pictures for the admin's list. Moderation logs it and notifies the owners."""
-    with atomic("media"):
-        removed = rows.values_list("id", "user_id")
-        publish_removals("remove_media", removed, moderator=moderator, service="media")
-        remove(rows)
 
 
 def change(rows: QuerySet[Media], **values: Any) -> None:

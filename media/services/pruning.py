@@ -14,6 +14,7 @@ from common.observability.metrics import ROWS_PRUNED
 from grpc_services.clients import drafts, moderation
 from media import files, names
 from media.models import Media, State
+from media.services.bans import add_file_digests
 from media.services.changes import BATCH, remove
 from media.services.claims import reconcile
 from messaging import periodic
@@ -77,6 +78,7 @@ def _delete_removed() -> None:
     ids = set(_removed(now).values_list("id", flat=True)[:BATCH])
     if not ids or not storage.may_delete():
         return
+    add_file_digests(ids)
     reported = moderation.find_reported_media(ids)
     if reported:
         Media.objects.filter(id__in=reported).update(kept_until=now + _ASK_AGAIN_AFTER)

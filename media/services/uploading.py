@@ -18,6 +18,7 @@ from common.idempotency import check_key, reused_key
 from common.ids import first_id_at
 from media import files, processing, selectors
 from media.models import Media, State
+from media.services.bans import check_file
 from media.services.changes import remove
 from media.services.storing import in_progress, store
 
@@ -40,11 +41,13 @@ def upload(
     draft = Media(user_id=user_id, purpose=purpose, alt=alt, state=State.PROCESSING)
     with files.work_folder() as folder:
         source = _fetch(upload_key, folder)
+        draft.upload_digest = files.digest_of(source)
         if key is not None:
             check_key(key)
-            draft.request_hash = _hash(source, f"{purpose} {box} {alt}")
+            draft.request_hash = _hash(draft.upload_digest, f"{purpose} {box} {alt}")
         media = _find_repeated(draft, key)
         if media is None:
+            check_file(draft.upload_digest, user_id=user_id)
             _check_quotas(draft)  # before the work, and again under a lock
             result = _process(source, folder, purpose, box)
             draft.kind = result.kind
@@ -79,10 +82,8 @@ def _fetch(upload_key: str, folder: Path) -> Path:
         raise Unavailable("the file was lost on its way: try again later") from None
 
 
-def _hash(source: Path, fields: str) -> str:
-    with source.open("rb") as content:
-        digest = hashlib.file_digest(content, "sha256").digest()
-    return hashlib.sha256(digest + fields.encode()).hexdigest()
+def _hash(digest: str, fields: str) -> str:
+    return hashlib.sha256(bytes.fromhex(digest) + fields.encode()).hexdigest()
 
 
 def _find_repeated(draft: Media, key: str | None) -> Media | None:

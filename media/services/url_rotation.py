@@ -9,20 +9,43 @@ from contextlib import suppress
 from django.db.models import Q
 from django.utils import timezone
 
+from common.batches import batched
+from common.db import execute_with_values
 from common.errors import Unavailable
 from common.ids import MAX_ID
 from common.index_order import newest_of
 from grpc_services.clients import tweets
 from grpc_services.clients.tweets import FOLLOWERS
 from media.models import RESTRICTED, Media
-from media.services.changes import BATCH, remove, rename
+from media.services.bans import remove_and_ban
+from media.services.changes import BATCH, rename
 from media.services.claims import reconcile, release
 from messaging.events import RenamingSliced
 from messaging.outbox import publish_alone
 
+_WITH_MEDIA_FOR_FOLLOWERS = """
+WITH asked (id) AS ({rows}) SELECT id FROM asked WHERE EXISTS (
+    SELECT 1 FROM media_media WHERE user_id = asked.id
+        AND visibility IN ('followers', 'mentioned') AND visibility = 'followers'
+)
+"""  # the first condition is that of the index `media_restricted`
+
+
+def release_deleted(tweet_ids: Mapping[int, int]) -> None:
+    """`tweet_ids` maps uploads to the deleted tweets that showed them."""
+    if not tweet_ids:
+        return
+    rows = Media.objects.filter(id__in=list(tweet_ids))
+    deleted = set(tweet_ids.values())
+    rename(rows.exclude(holder_id__in=deleted))  # their holder is unknown, or a newer tweet
+    release(rows.filter(holder_id__in=deleted))
+
 
 def release_from_tweets(authors: Mapping[int, int], *, moderated: Collection[int]) -> None:
-    """`authors` maps deleted tweets to their authors. Pictures of `moderated` ones are removed."""
+    """Does the same for events that name no uploads, and removes those of `moderated` tweets.
+
+    `authors` maps deleted tweets to their authors.
+    """
     own = Media.objects.filter(purpose="tweet", user_id__in=set(authors.values()))
     if not own.exists():
         return
@@ -30,7 +53,7 @@ def release_from_tweets(authors: Mapping[int, int], *, moderated: Collection[int
     posted_again = Q()
     for tweet_id, user_id in authors.items():
         posted_again |= Q(user_id=user_id, id__lt=tweet_id, holder_id__gt=tweet_id)
-    remove(own.filter(holder_id__in=moderated))
+    remove_and_ban(list(own.filter(holder_id__in=moderated).values_list("id", flat=True)))
     _rename_claimed(set(authors.values()))
     rename(own.filter(posted_again))
     release(own.filter(holder_id__in=list(authors)))
@@ -47,6 +70,18 @@ def rename_of_authors(losses: Mapping[int, Collection[int]]) -> None:
     _rename_claimed(set(losses))
     for user_id, other_ids in losses.items():
         rename_slice(user_id, other_ids=tuple(sorted(other_ids)))
+
+
+def rename_for_followers(author_ids: Collection[int]) -> None:
+    """The authors have lost a follower. Publishes a slice for each who has media for followers."""
+    for ids in batched(author_ids, BATCH):
+        _rename_claimed(ids)
+        found = execute_with_values("media", _WITH_MEDIA_FOR_FOLLOWERS, [(id,) for id in ids])
+        now = timezone.now()
+        slices = (
+            RenamingSliced(user_id=id, other_ids=(), before_id=MAX_ID, at=now) for (id,) in found
+        )
+        publish_alone(*slices, service="media")
 
 
 def rename_slice(user_id: int, *, other_ids: tuple[int, ...], before_id: int = MAX_ID) -> None:

@@ -97,12 +97,13 @@ class NotificationsSliced(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class PollSliced(Event):
-    """For notifications only: more voters must be notified of a poll's end."""
+    """For notifications only: more voters must be notified of a poll's end or reset."""
 
     routing_key = "notifications.poll_sliced"
     tweet_id: int
     author_id: int
     after_id: int  # voters up to this id are done
+    kind: str = "poll"  # of the notifications; `edited` for a reset
     at: datetime
 
 

@@ -42,6 +42,7 @@ class TweetEdited(Event):
     changed_tags: tuple[str, ...] = ()  # folded hashtags that came or went
     mentioned_ids: tuple[int, ...] = ()  # whom only the new version mentions
     unmentioned_ids: tuple[int, ...] = ()  # whom only the version before mentions
+    poll_round: int | None = None  # the poll's new round, if the edit has reset its votes
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -67,6 +68,7 @@ class TweetDeleted(Event):
     quote_of: int | None = None
     quote_user_id: int | None = None
     deleted_by: str = "author"  # or moderator
+    media_ids: tuple[int, ...] | None = None  # None from processes of format 3
 
 
 @dataclass(frozen=True, kw_only=True)

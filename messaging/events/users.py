@@ -55,6 +55,8 @@ class StaffActed(Event):
     moderator: str  # a username
     kind: str  # suspend, restore, remove or remove_media
     subject_ids: tuple[int, ...] = ()  # the tweets, the pictures, or the suspensions that end
+    texts: tuple[str, ...] = ()  # of the first of those tweets
+    media_ids: tuple[int, ...] = ()  # of those tweets
     at: datetime
 
 
@@ -65,6 +67,25 @@ class ModerationDecided(Event):
     routing_key = "moderation.decided"
     id: int  # of the log's entry
     user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class ModerationRequested(Event):
+    """For moderation only: a report or an appeal about a user has entered the queue."""
+
+    routing_key = "moderation.requested"
+    user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReportsClosed(Event):
+    """An action closed reports of these users. It does not say whom they reported."""
+
+    routing_key = "reports.closed"
+    id: int  # of this event
+    reporter_ids: tuple[int, ...]
     at: datetime
 
 
@@ -82,6 +103,16 @@ class FollowersRemoved(Event):
     routing_key = "user.followers_removed"
     user_id: int  # the account that they followed
     follower_ids: tuple[int, ...]
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class FollowsRemoved(Event):
+    """A deleted account no longer follows these users."""
+
+    routing_key = "user.follows_removed"
+    user_id: int
+    following_ids: tuple[int, ...]
     at: datetime
 
 

@@ -11,6 +11,7 @@ from django.utils import timezone
 from common.db import atomic
 from common.ids import MAX_ID
 from grpc_services.clients import tweets
+from grpc_services.clients.notifications import Kind
 from messaging.events import EditSliced, FilteringSliced, NotificationsSliced, PollSliced
 from messaging.outbox import publish_alone
 from notifications import selectors
@@ -102,14 +103,19 @@ def notify_of_edit(tweet_id: int, *, before_id: int, mentioned_ids: Collection[i
             publish_alone(next, service="notifications")
 
 
-def notify_of_poll(tweet_id: int, *, author_id: int, after_id: int = 0) -> None:
-    """Notifies the author of a poll that has ended, and its voters above `after_id`."""
-    page = tweets.get_voter_ids(tweet_id, after_id=after_id)
-    user_ids = page.items if after_id else [author_id, *page.items]
-    refresh(Key(user_id, "poll", tweet_id, author_id) for user_id in user_ids)
+def notify_of_poll(
+    tweet_id: int, *, author_id: int, after_id: int = 0, is_reset: bool = False
+) -> None:
+    """Notifies the voters above `after_id` of a poll's reset, or them and the author of its end."""
+    kind: Kind = "edited" if is_reset else "poll"
+    page = tweets.get_voter_ids(tweet_id, after_id=after_id, were_reset=is_reset)
+    user_ids = page.items if after_id or is_reset else [author_id, *page.items]
+    refresh(Key(user_id, kind, tweet_id, author_id) for user_id in user_ids)
     if page.next is not None:
         now = timezone.now()
         publish_alone(
-            PollSliced(tweet_id=tweet_id, author_id=author_id, after_id=page.next, at=now),
+            PollSliced(
+                tweet_id=tweet_id, author_id=author_id, after_id=page.next, kind=kind, at=now
+            ),
             service="notifications",
         )

@@ -244,6 +244,8 @@ class TweetVersion(models.Model):
     language = models.CharField(max_length=3, blank=True, default="", db_default="")
     # a line each
     poll_options = models.TextField(blank=True, default="", db_default="")
+    # the id and the alt text of each attachment; null without media, and from format 3
+    descriptions = models.JSONField(null=True, blank=True)
     # when this version was posted
     written_at = models.DateTimeField()
 

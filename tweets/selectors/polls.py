@@ -4,13 +4,14 @@ from collections import Counter
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
-from django.db.models import Count
+from django.db.models import Count, Q
 
 from common.http.pagination import Page, cut
 from grpc_services.clients import polls
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import Marked
 from tweets.models import Tweet, Vote
+from tweets.polls import is_over
 
 
 def find_choices(
@@ -25,18 +26,37 @@ def find_choices(
     }
 
 
-def list_voter_ids(tweet_id: int, *, after_id: int | None, limit: int) -> Page[int]:
-    """In the order of their ids."""
-    poll = polls.load(Tweet.objects.filter(id=tweet_id).values_list("poll", flat=True).first())
+def list_voter_ids(
+    tweet_id: int, *, after_id: int | None, limit: int, were_reset: bool = False
+) -> Page[int]:
+    """In the order of their ids. `were_reset` lists those of earlier rounds instead."""
+    poll = _find_poll(tweet_id)
     if poll is None:
         return Page([], None)
-    votes = Vote.objects.filter(tweet_id=tweet_id, round=poll.round, user_id__gt=after_id or 0)
+    of_round = Q(round__lt=poll.round) if were_reset else Q(round=poll.round)
+    votes = Vote.objects.filter(of_round, tweet_id=tweet_id, user_id__gt=after_id or 0)
     ids = votes.order_by("user_id").values_list("user_id", flat=True)
     return cut(list(ids[: limit + 1]), limit, key=lambda id: id)
 
 
+def find_voters_of_reset(tweet_id: int, *, among: Collection[int]) -> list[int]:
+    """Those of the users who have voted in any round, if the poll has had several."""
+    poll = _find_poll(tweet_id)
+    if poll is None or not poll.round:
+        return []
+    votes = Vote.objects.filter(tweet_id=tweet_id, user_id__in=among)
+    return list(votes.values_list("user_id", flat=True))
+
+
+def _find_poll(tweet_id: int) -> Poll | None:
+    return polls.load(Tweet.objects.filter(id=tweet_id).values_list("poll", flat=True).first())
+
+
 def recount(found: Mapping[int, Poll]) -> dict[int, Poll]:
-    """The polls with the numbers that their votes' rows give, by tweet."""
+    """The polls with the numbers that their votes' rows give, by tweet.
+
+    A poll that is over keeps higher numbers, because it still counts deleted accounts' votes.
+    """
     voters: Counter[int] = Counter()
     votes: Counter[tuple[int, int]] = Counter()  # by tweet and option
     rows = Vote.objects.filter(tweet_id__in=list(found)).values_list("tweet_id", "round", "choices")
@@ -44,6 +64,10 @@ def recount(found: Mapping[int, Poll]) -> dict[int, Poll]:
         if round == found[id].round:
             voters[id] += number
             votes.update({(id, int(choice)): number for choice in choices})
+    for id, poll in found.items():
+        if is_over(poll):
+            voters |= Counter({id: poll.num_voters})
+            votes |= Counter({(id, option): number for option, number in enumerate(poll.votes)})
     return {
         id: replace(
             poll,

@@ -12,6 +12,7 @@ from messaging.events import TweetsAmended
 from messaging.outbox import publish
 from tweets import selectors
 from tweets.models import Tweet, TweetMedia
+from tweets.services.editing import find_new_descriptions, write_edit
 
 # The pictures of one transaction.
 BATCH = 200
@@ -25,7 +26,7 @@ WHERE id IN (SELECT id FROM copies)
 
 
 def refresh_media(media_ids: Collection[int]) -> None:
-    """Idempotent. The change is no edit, and makes no version."""
+    """Idempotent. Only a changed description counts as an edit, and makes a version."""
     for ids in batched(media_ids, BATCH):
         if tweet_ids := selectors.find_ids_by_media(ids):
             _refresh(tweet_ids, ids)
@@ -36,6 +37,8 @@ def _refresh(tweet_ids: Collection[int], media_ids: Collection[int]) -> None:
     with atomic("tweets"):
         tweets = Tweet.objects.lock(tweet_ids).values()
         for tweet in tweets:
+            if edited := find_new_descriptions(tweet, current):
+                write_edit(tweet, edited)
             tweet.media = media.dump(media.refreshed(media.load(tweet.media), current))
         execute_with_values("tweets", _UPDATE, [(tweet.id, tweet.media) for tweet in tweets])
         if emptied := tuple(tweet.id for tweet in tweets if not tweet.media):

@@ -18,6 +18,7 @@ from common.db import atomic
 from common.errors import no_such
 from common.ids import MAX_ID
 from common.index_order import newest_of
+from grpc_services.clients import media
 from grpc_services.clients.tweets import MENTIONED
 from hydration.invalidate import Change, drop, drop_after_commit
 from messaging.events import RemainsSliced, RemovalSliced, TweetDeleted
@@ -185,7 +186,7 @@ def _remove(tweet_ids: Collection[int], by_moderator: bool) -> int:
         Tweet.objects.filter(id__in=removed_ids).delete()
         _leave_gaps(removed)
         if by_moderator:
-            _prevent_import(removed)
+            prevent_import({tweet.id: tweet.user_id for tweet in removed})
         file_in_chats([one.id for one in removed if one.visibility == MENTIONED])
         drop_after_commit("tweets", Change(entries=removed_ids))
         # `parent_deleted` changes in the replies. The worker drops those beyond the first batch.
@@ -215,9 +216,9 @@ def _leave_gaps(removed: Collection[Tweet]) -> None:
     )
 
 
-def _prevent_import(removed: Collection[Tweet]) -> None:
+def prevent_import(authors: Mapping[int, int]) -> None:
     """An earlier export has these tweets. Imported ones have their rows already."""
-    rows = [Origin(id=one.id, user_id=one.user_id, key=str(one.id), number=0) for one in removed]
+    rows = [Origin(id=id, user_id=author, key=str(id), number=0) for id, author in authors.items()]
     Origin.objects.bulk_create(rows, ignore_conflicts=True)
 
 
@@ -234,6 +235,7 @@ def _event(tweet: Tweet, deleted_at: datetime, by_moderator: bool) -> TweetDelet
         quote_of=tweet.quote_of,
         quote_user_id=tweet.quote_user_id,
         deleted_by="moderator" if by_moderator else "author",
+        media_ids=tuple(attachment.id for attachment in media.load(tweet.media)),
     )
 
 

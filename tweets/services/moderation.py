@@ -4,10 +4,11 @@ from collections.abc import Collection
 
 from common.batches import batched
 from common.db import atomic
+from grpc_services.clients import media
 from hydration.invalidate import Change, drop
-from messaging.staff import publish_removals
+from messaging.staff import Removed, publish_removals
 from tweets.models import SensitiveMark, Tweet
-from tweets.services.deletion import BATCH, remove_tweets
+from tweets.services.deletion import BATCH, prevent_import, remove_tweets
 
 
 def mark_sensitive(tweet_ids: Collection[int], *, action_id: int, is_lifted: bool) -> None:
@@ -32,10 +33,25 @@ def mark_sensitive(tweet_ids: Collection[int], *, action_id: int, is_lifted: boo
     drop(Change(entries=tweet_ids))
 
 
+def remove_for_moderator(tweet_ids: Collection[int], *, user_id: int | None) -> None:
+    """The author, `user_id`, cannot import them again, even those that were deleted before."""
+    remove_tweets(tweet_ids, by_moderator=True)
+    if user_id:
+        prevent_import(dict.fromkeys(tweet_ids, user_id))
+
+
 def remove_as_staff(tweet_ids: Collection[int], *, moderator: str) -> None:
     """Deletes tweets for the admin's list. Moderation logs it and notifies the authors."""
     for ids in batched(tweet_ids, BATCH):
         with atomic("tweets"):
-            removed = Tweet.objects.tweets().filter(id__in=ids).values_list("id", "user_id")
+            removed = [
+                Removed(
+                    id=tweet.id,
+                    user_id=tweet.user_id,
+                    text=tweet.content,
+                    media_ids=[attachment.id for attachment in media.load(tweet.media)],
+                )
+                for tweet in Tweet.objects.tweets().filter(id__in=ids).order_by("-id")
+            ]
             publish_removals("remove", removed, moderator=moderator, service="tweets")
             remove_tweets(ids, by_moderator=True)

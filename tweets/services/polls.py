@@ -66,12 +66,16 @@ def vote(
 
 
 def remove_votes(user_id: int, tweet_ids: Collection[int]) -> None:
-    """Deletes and uncounts the votes of a deleted account."""
+    """Deletes the votes of a deleted account, and uncounts them in open polls.
+
+    A poll that is over keeps its result, since a change would also reveal the vote.
+    """
     with atomic("tweets"):
         found = _polls_of(Tweet.objects.lock(tweet_ids))
         changed = {
             id: count_vote(found[id], choices, -1)
             for (id, _), choices in selectors.find_choices(found, [user_id]).items()
+            if not is_over(found[id])
         }
         Vote.objects.filter(user_id=user_id, tweet_id__in=tweet_ids).delete()
         _save_votes(changed, user_id)

@@ -43,10 +43,11 @@ def members(request: Request, list_id: int) -> HttpResponse:
     elif "following" in request.GET:
         source = "following"
         found = accounts.list_following_of(str(request.viewer_id), cursor=cursor)
-    elif own["num_members"]:
-        source, found = "members", accounts.list_members(own["id"], cursor=cursor)
     else:
-        return redirect(f"{request.path}?following")
+        source = "members"
+        found = accounts.list_members(own["id"], cursor=cursor, with_suspended="true")
+        if not found["users"] and not cursor:
+            return redirect(f"{request.path}?following")
 
     users = listed = found["users"]
     if users and source != "members":

@@ -1,0 +1,59 @@
+"""The base of the admin's lists of tweets and uploads, which delete users' content."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.contrib.admin.helpers import ACTION_CHECKBOX_NAME
+from django.db.models import QuerySet
+from django.forms import BooleanField
+from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
+from django.urls import reverse
+
+from common.admin import MAX_SELECTED, LargeTableAdmin
+from common.errors import Unavailable
+from common.ids import parse_id
+from common.permissions import may_moderate
+from grpc_services.clients import enforcement
+
+
+class ContentAdmin(LargeTableAdmin):
+    """Deletes nothing if a chosen row's `user_id` is of an account that the user may not moderate.
+
+    It asks accounts before Django's views begin their transaction.
+    """
+
+    def delete_view(
+        self, request: HttpRequest, object_id: str, *args: Any, **kwargs: Any
+    ) -> HttpResponse:
+        chosen = self.get_queryset(request).filter(id=parse_id(object_id) or 0)
+        if self.has_delete_permission(request) and self._refuse(request, chosen):
+            name = f"admin:{self.opts.app_label}_{self.opts.model_name}_changelist"
+            return HttpResponseRedirect(reverse(name))
+        return super().delete_view(request, object_id, *args, **kwargs)
+
+    def response_action(
+        self, request: HttpRequest, queryset: QuerySet[Any], *args: Any, **kwargs: Any
+    ) -> HttpResponse | None:
+        if BooleanField().to_python(request.POST.get("select_across")):
+            chosen = queryset[: MAX_SELECTED + 1]  # the base class refuses more
+        else:
+            chosen = queryset.filter(id__in=request.POST.getlist(ACTION_CHECKBOX_NAME))
+        if self._refuse(request, chosen):
+            return HttpResponseRedirect(request.get_full_path())
+        return super().response_action(request, queryset, *args, **kwargs)
+
+    def _refuse(self, request: HttpRequest, chosen: QuerySet[Any]) -> bool:
+        """Returns whether it has shown a refusal."""
+        by_superuser = getattr(request.user, "is_superuser", False)
+        if may_moderate(by_superuser=by_superuser, of_staff=True):
+            return False
+        try:
+            owners = enforcement.get_standings(set(chosen.values_list("user_id", flat=True)))
+        except Unavailable:
+            messages.error(request, "Nothing was deleted, because accounts is down. Try again.")
+            return True
+        staff = sorted(f"@{owner.username}" for owner in owners.values() if owner.is_staff)
+        if staff:
+            problem = f"Nothing was deleted. Only a superuser can act on staff: {', '.join(staff)}."
+            messages.error(request, problem)
+        return bool(staff)

@@ -1,0 +1,65 @@
+"""Moderators' removals. The owner of a removed upload cannot upload the same file again.
+
+A ban knows a file by its digest, so it does not recognize a copy that was changed in any way.
+"""
+
+from collections.abc import Collection
+from contextlib import suppress
+
+from django.db.models import Q, QuerySet
+
+from common.batches import batched
+from common.db import atomic
+from media import files, permissions
+from media.models import Ban, Media
+from media.services.changes import BATCH, remove
+from messaging.staff import Removed, publish_removals
+
+
+def remove_and_ban(media_ids: Collection[int]) -> None:
+    """Also removes the owners' other uploads of these files for the same purpose. Idempotent."""
+    for ids in batched(media_ids, BATCH):
+        uploads = list(Media.objects.filter(id__in=ids))
+        Ban.objects.bulk_create(
+            (
+                Ban(id=one.id, user_id=one.user_id, upload_digest=one.upload_digest)
+                for one in uploads
+            ),
+            ignore_conflicts=True,
+        )
+        lifted = set(Ban.objects.filter(id__in=ids, is_lifted=True).values_list("id", flat=True))
+        same = Q(id__in=ids)
+        for one in uploads:
+            if one.upload_digest and one.id not in lifted:
+                same |= Q(user_id=one.user_id, purpose=one.purpose, upload_digest=one.upload_digest)
+        remove(Media.objects.filter(same))
+
+
+def remove_as_staff(rows: QuerySet[Media], *, moderator: str) -> None:
+    """Removes uploads for the admin's list. Moderation logs it and notifies the owners."""
+    with atomic("media"):
+        removed = [Removed(*row) for row in rows.values_list("id", "user_id")]
+        publish_removals("remove_media", removed, moderator=moderator, service="media")
+        remove_and_ban([upload.id for upload in removed])
+
+
+def lift(media_ids: Collection[int]) -> None:
+    """The uploads stay removed, but their owners may upload the files again."""
+    Ban.objects.bulk_create(
+        (Ban(id=id, user_id=0, is_lifted=True) for id in media_ids), ignore_conflicts=True
+    )
+    Ban.objects.filter(id__in=media_ids).update(is_lifted=True)
+
+
+def check_file(digest: str, *, user_id: int) -> None:
+    bans = Ban.objects.filter(Q(upload_digest=digest) | Q(file_digest=digest), user_id=user_id)
+    permissions.upload_file.check(is_banned=bans.filter(is_lifted=False).exists())
+
+
+def add_file_digests(media_ids: Collection[int]) -> None:
+    """Reads the stored files of banned uploads. The worker calls it before it deletes them."""
+    lacking = Ban.objects.filter(id__in=media_ids, file_digest="", is_lifted=False)
+    for media in Media.objects.filter(id__in=lacking.values("id")).exclude(file_key=""):
+        with suppress(FileNotFoundError), files.work_folder() as folder:
+            digest = files.digest_of(files.fetch(media.file_key, folder))
+            lacking.filter(id=media.id).update(file_digest=digest)
