@@ -26,6 +26,7 @@ x-app: &app
     SITE_NAME: # without a value: that of .env, if it has one
     SITE_URL: ${SITE_URL:-http://127.0.0.1:8000}
     REGISTRATION:
+    REQUIRE_CONFIRMED_EMAIL:
     EMAIL_FROM: ${EMAIL_FROM:-}
     SECURE_SSL_REDIRECT: ${SECURE_SSL_REDIRECT:-false}
     SECURE_HSTS_SECONDS:

@@ -58,7 +58,12 @@ def counted(*, account: str, address: str, is_signed_in: bool = False) -> Iterat
         give_back(buckets)  # the server failed, not the client
         raise
     give_back(buckets)
-    cache.set(_known_key(account, address), 1, KNOWN.total_seconds())
+    remember(account=account, address=address)
+
+
+def remember(*, account: str, address: str) -> None:
+    """Makes the address known to the account."""
+    cache.set(_known_key(account.lower(), address), 1, KNOWN.total_seconds())
 
 
 def _buckets(account: str, address: str, *, is_signed_in: bool) -> list[Bucket]:

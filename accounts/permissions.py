@@ -13,6 +13,8 @@ STAFF_MAY: Mapping[str, Container[str]] = {
     "follow": {"view"},
     "application": {"view", "change"},  # "change" approves and refuses
     "sitepage": {"view", "add", "change", "delete"},
+    "invitation": {"view", "add", "delete"},
+    "refuseddomain": {"view", "add", "delete"},
 }
 
 
@@ -26,9 +28,13 @@ class Account(Protocol):
 
 
 @Rule
-def register(*, registration: str) -> Decision:
+def register(*, registration: str, is_invited: bool = False) -> Decision:
     """Register, or apply for an account."""
-    return registration in ("open", "approval") or Forbidden("this site takes no new accounts")
+    return (
+        registration in ("open", "approval")
+        or is_invited
+        or Forbidden("this site takes no new accounts")
+    )
 
 
 @Rule
@@ -168,6 +174,11 @@ def add_one_more_member(*, num_members: int, limit: int) -> Decision:
 
 
 # Staff
+
+
+@Rule
+def count_waiting(*, is_staff: bool) -> Decision:
+    return is_staff or Forbidden("only moderators have a queue")
 
 
 @Rule

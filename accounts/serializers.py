@@ -102,10 +102,16 @@ class RegisterBody(StrictSerializer):
         allow_blank=True,
         help_text="why you want to join; needed where registration is by approval",
     )
+    invitation = TextField(
+        max_length=100,
+        required=False,
+        allow_blank=True,
+        help_text="the value of `invitation` in an invitation's link",
+    )
 
 
 class LoginBody(StrictSerializer):
-    email = TextField(max_length=254)
+    email = TextField(max_length=254, help_text="the account's e-mail address, or its username")
     password = PasswordField()
 
 
@@ -248,9 +254,19 @@ class ApplicationAnswer(serializers.Serializer[Any]):
 class EmailAnswer(serializers.Serializer[Any]):
     email = serializers.CharField(allow_null=True, help_text="null if its owner released it")
     email_state = serializers.ChoiceField(
-        EmailState.values, help_text="only `confirmed` and `assumed` addresses can reset a password"
+        EmailState.values, help_text="the site trusts `confirmed` and `assumed` addresses"
     )
     new_email = serializers.CharField(allow_null=True, help_text="waits for its confirmation")
+
+
+class SiteQuery(serializers.Serializer[Any]):
+    invitation = TextField(max_length=100, required=False, allow_blank=True)
+
+
+class WaitingAnswer(serializers.Serializer[Any]):
+    reports = serializers.IntegerField(help_text="the accounts with an open report")
+    appeals = serializers.IntegerField()
+    applications = serializers.IntegerField()
 
 
 class SiteAnswer(serializers.Serializer[Any]):
@@ -261,6 +277,9 @@ class SiteAnswer(serializers.Serializer[Any]):
         help_text="the plain texts `rules`, `privacy` and `contact`, as far as they are written",
     )
     is_demo = serializers.BooleanField(help_text="whether the front page offers alice's log-in")
+    is_invited = serializers.BooleanField(
+        required=False, help_text="only with `invitation`: whether that admits somebody now"
+    )
 
 
 class UsersAnswer(serializers.Serializer[Any]):

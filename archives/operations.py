@@ -10,6 +10,7 @@ from archives.services import starting
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
 from common.idempotency import key_header
 from common.ids import created_at, require_id
+from grpc_services.confirmed_email import check_may_post
 from operations.declaring import Json, SignedIn, operation
 
 _KEY = key_header("starts no second job and gets the first one, as long as that exists")
@@ -89,6 +90,7 @@ def start_import(
     Starts a job that adds follows, blocks, mutes, bookmarks, lists or tweets. Any other file is a
     422.
     """
+    check_may_post(caller.viewer_id)
     job = starting.start_import(
         file,
         user_id=caller.viewer_id,

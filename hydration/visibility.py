@@ -34,6 +34,16 @@ def audience_of(tweet: Tweet) -> Audience | None:
     return Audience(tweet.visibility == FOLLOWERS, tweet.recipient_ids)
 
 
+def may_report_under_block(audience: Audience | None, reporter_id: int) -> bool:
+    """A block must not protect a tweet that is for everyone, or that addresses the reporter.
+
+    Direct messages follow `People.may_still_read` instead.
+    """
+    return audience is None or (
+        audience.includes_followers and reporter_id in audience.recipient_ids
+    )
+
+
 def is_listed(is_limited: bool, relation: Relation) -> bool:
     """Whether search, public lists and hashtags may bring an account to a viewer.
 

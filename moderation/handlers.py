@@ -1,8 +1,9 @@
-"""The queue `moderation` logs staff's actions in other services, and forgets deleted accounts."""
+"""The queue `moderation` logs staff's actions, alerts moderators, and forgets deleted accounts."""
 
 from collections.abc import Sequence
 
-from messaging.events import StaffActed, UserDeleted
+from grpc_services.clients import enforcement
+from messaging.events import ModerationRequested, StaffActed, UserDeleted
 from messaging.worker import Handler, Worker
 from moderation.services import pruning, recording
 
@@ -12,7 +13,12 @@ def forget_users(events: Sequence[UserDeleted]) -> None:
         pruning.forget_user(event.id)
 
 
+def alert_moderators(events: Sequence[ModerationRequested]) -> None:
+    enforcement.alert_moderators({event.user_id for event in events})
+
+
 HANDLERS: dict[str, Handler] = {
+    ModerationRequested.routing_key: alert_moderators,
     StaffActed.routing_key: recording.record,
     UserDeleted.routing_key: forget_users,
 }

@@ -7,6 +7,7 @@ from datetime import datetime
 
 from django.db import models
 from django.db.models import Q
+from django.utils import timezone
 
 from common import ids
 
@@ -35,6 +36,7 @@ class Kind(models.TextChoices):
 
 ON_TWEETS = (Kind.SENSITIVE, Kind.REMOVE)
 FINAL = (Kind.REMOVE, Kind.REMOVE_MEDIA)
+ON_ACCOUNT = (Kind.LIMIT, Kind.SUSPEND)  # these may have an end
 
 
 class Case(models.Model):
@@ -49,7 +51,7 @@ class Case(models.Model):
     # These summarize the open reports and answers: see `services.cases.summarize`.
     waiting_since = models.DateTimeField(null=True, db_index=True)
     num_reports = models.IntegerField("reports", default=0)
-    num_answers = models.IntegerField("answers", default=0)
+    num_answers = models.IntegerField("appeals", default=0)
     reasons = models.TextField(default="")
 
     class Meta:
@@ -82,7 +84,13 @@ class Action(Dated):
     reason = models.CharField(max_length=16, choices=Reason, default=Reason.OTHER)
     explanation = models.TextField(default="")
     tweet_ids = models.JSONField(default=list)
+    # for a removal: the uploads that it bans, and the texts of its first tweets by their ids
+    media_ids = models.JSONField(null=True)
+    texts = models.JSONField(null=True)
     undone_at = models.DateTimeField(null=True)
+    # when a suspension or a limit ends by itself, and whether accounts has lifted it
+    ends_at = models.DateTimeField(null=True)
+    has_ended = models.BooleanField(default=False, db_default=False)
     # set until accounts or tweets has this state: see `services.enforcing`
     due_at = models.DateTimeField(null=True, db_index=True)
 
@@ -91,9 +99,29 @@ class Action(Dated):
     answered_at = models.DateTimeField(null=True)
     # when a moderator read the answer and kept the action
     upheld_at = models.DateTimeField(null=True)
+    # the sentence with which a moderator granted or refused the appeal
+    response = models.TextField(default="", db_default="")
+
+    class Meta:
+        indexes = (
+            models.Index(
+                fields=("ends_at",),
+                condition=Q(ends_at__isnull=False, has_ended=False),
+                name="moderation_action_ending",
+            ),
+        )
 
     def __str__(self) -> str:
         return self.get_kind_display()
+
+    @property
+    def is_lifted(self) -> bool:
+        return bool(self.undone_at or (self.ends_at and self.ends_at <= timezone.now()))
+
+    @property
+    def removed_tweets(self) -> list[tuple[str, str]]:
+        """The id and the text of each, newest first."""
+        return sorted((self.texts or {}).items(), key=lambda pair: -int(pair[0]))
 
     @property
     def has_open_answer(self) -> bool:
@@ -125,6 +153,10 @@ class Report(Dated):
     def __str__(self) -> str:
         return f"report {self.id}"
 
+    @property
+    def username(self) -> str:
+        return self.case.username
+
 
 class Snapshot(models.Model):
     """A tweet or a profile as it was reported."""
@@ -137,6 +169,10 @@ class Snapshot(models.Model):
     is_message = models.BooleanField(default=False, db_default=False)
     # the id, kind and alt text of each picture
     pictures = models.JSONField(default=list)
+    # These two are null for the profile, and in copies of format 3.
+    posted_at = models.DateTimeField(null=True)
+    # the tweets that it replies to and quotes: see `services.copying`
+    context = models.JSONField(null=True)
 
     def __str__(self) -> str:
         return self.text[:50]
@@ -172,12 +208,12 @@ class LogEntry(Dated):
     moderator = models.CharField(max_length=30, db_index=True)
     # accounts' id of the person concerned
     user_id = models.BigIntegerField(db_index=True)
-    # a `Kind`, or undo, uphold, restore, note, open_messages
+    # a `Kind`, or undo, uphold, grant, restore, note, open_messages
     step = models.CharField(max_length=16)
     detail = models.TextField(default="")
 
     class Meta:
-        verbose_name_plural = "log"
+        verbose_name_plural = "log entries"
 
     def __str__(self) -> str:
         return f"{self.step} by {self.moderator}"

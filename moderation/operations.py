@@ -48,8 +48,8 @@ def report(
 ) -> Json:
     """Report a user to the moderators.
 
-    They get a copy of the profile and the tweets. The user never learns who reported. A user who
-    blocks you can be reported, too, with the direct messages that you received from them.
+    They get a copy of the profile and the tweets. The user never learns who reported. After a block
+    in either direction, you can still report the user's public tweets, and those that address you.
     """
     sent = reporting.report(
         reporter_id=caller.viewer_id,
@@ -60,6 +60,23 @@ def report(
         idempotency_key=idempotency_key,
     )
     return {"report": show(shapes.REPORT, sent)}
+
+
+@operation(
+    "GET /reports",
+    scope="read",
+    query=PageQuery,
+    response=shapes.ReportsAnswer,
+    response_example={"reports": [example(shapes.OWN_REPORT)], "next": None},
+)
+def list_reports(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
+    """List my reports.
+
+    Newest first. A report is deleted 30 days after moderators have handled it.
+    """
+    page = selectors.list_reports(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
+    reports = [show(shapes.OWN_REPORT, sent) for sent in page.items]
+    return {"reports": reports, "next": format_cursor(page.next)}
 
 
 @operation(

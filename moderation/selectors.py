@@ -2,32 +2,44 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any
 
-from django.db.models import Count, F, Q, QuerySet
+from django.db.models import Count, F, Max, Q, QuerySet
 
 from common.http.pagination import Page, cut
-from common.ids import MAX_ID
+from common.ids import MAX_ID, created_at
 from grpc_services.clients.own_data import Row
 from grpc_services.own_data import Source, each
 from hydration.shapes import show
-from moderation.models import Action, Kind, Report, ReportedMedia, Snapshot
+from moderation.models import Action, Case, Kind, Report, ReportedMedia, Snapshot
 from moderation.serializers import ACTION, REPORT
 
 # The tweets that one action concerns.
 MAX_TWEETS = 1000
+_MAX_COUNTED = 1000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Evidence:
-    """Equal snapshots of several reports."""
+    """Equal snapshots of several reports, or a tweet that nobody has reported."""
 
     tweet_id: int | None
     text: str
     is_message: bool
     pictures: list[dict[str, Any]]
-    num_reports: int
-    num_open: int
+    posted_at: datetime | None
+    context: list[dict[str, Any]] | None
+    num_reports: int = 0
+    num_open: int = 0
+    newest_report_id: int | None = None
+
+    @property
+    def reported_at(self) -> datetime | None:
+        return created_at(self.newest_report_id) if self.newest_report_id else None
+
+
+COPIED = ("tweet_id", "text", "is_message", "pictures", "posted_at", "context")
 
 
 def told_to(user_id: int) -> QuerySet[Action]:
@@ -44,11 +56,26 @@ def list_evidence(user_id: int, *, limit: int) -> list[Evidence]:
     """The reported versions of the profile and of tweets, those with most open reports first."""
     rows = (
         Snapshot.objects.filter(report__case=user_id)
-        .values("tweet_id", "text", "is_message", "pictures")
+        .values(*COPIED)
         .annotate(num_reports=Count("id"), num_open=Count("id", filter=Q(report__closed_at=None)))
+        .annotate(newest_report_id=Max("report_id"))
         .order_by("-num_open", F("tweet_id").desc(nulls_first=True))
     )
     return [Evidence(**row) for row in rows[:limit]]
+
+
+def list_reports(reporter_id: int, *, cursor: int | None, limit: int) -> Page[Report]:
+    """The user's own reports, newest first, with their cases."""
+    rows = Report.objects.filter(reporter_id=reporter_id, id__lt=cursor or MAX_ID).order_by("-id")
+    return cut(list(rows.select_related("case")[: limit + 1]), limit, lambda report: report.id)
+
+
+def count_waiting(*, except_id: int | None) -> tuple[int, int]:
+    """The accounts with open reports, and the open appeals."""
+    waiting = Case.objects.exclude(waiting_since=None).exclude(id=except_id or 0)
+    rows = waiting.order_by("waiting_since").values_list("num_reports", "num_answers")
+    numbers = list(rows[:_MAX_COUNTED])
+    return sum(reports > 0 for reports, _ in numbers), sum(appeals for _, appeals in numbers)
 
 
 def find_reported_media(media_ids: Collection[int]) -> set[int]:

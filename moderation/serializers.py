@@ -1,5 +1,6 @@
 """The bodies of requests, and the shapes of responses."""
 
+from functools import partial
 from typing import Any
 
 from rest_framework import serializers
@@ -20,6 +21,21 @@ REPORT = (
     Field("text", TEXT_OR_EMPTY, ""),
     Field("created_at", TIME, "2026-11-23T07:31:00.000Z"),
 )
+OWN_REPORT = (
+    *REPORT,
+    Field("username", TEXT, "bob", "of the reported user"),
+    Field("closed_at", TIME, None, "when moderators handled it", is_nullable=True),
+)
+
+
+class RemovedTweetSerializer(ShapeSerializer):
+    shape = (Field("id", ID), Field("text", TEXT_OR_EMPTY))
+
+
+_REMOVED = Kind(
+    lambda pairs: [{"id": id, "text": text} for id, text in pairs],
+    partial(RemovedTweetSerializer, many=True),
+)
 ACTION = (
     Field("id", ID, "923456789012345692"),
     Field("kind", TEXT, "warn", "warn, sensitive, limit, suspend, remove or remove_media"),
@@ -30,6 +46,9 @@ ACTION = (
     Field("answer", TEXT_OR_EMPTY, "", "yours; empty if you have not answered"),
     Field("upheld_at", TIME, None, "when a moderator kept it after your answer", is_nullable=True),
     Field("undone_at", TIME, None, is_nullable=True),
+    Field("response", TEXT_OR_EMPTY, "", "the moderator's sentence on your appeal"),
+    Field("ends_at", TIME, None, "when a suspension or a limit ends", is_nullable=True),
+    Field("removed_tweets", _REMOVED, [], "the texts of the first 100"),
 )
 
 
@@ -73,6 +92,15 @@ class ActionSerializer(ShapeSerializer):
 
 class ReportAnswer(serializers.Serializer[Any]):
     report = ReportSerializer()
+
+
+class OwnReportSerializer(ShapeSerializer):
+    shape = OWN_REPORT
+
+
+class ReportsAnswer(serializers.Serializer[Any]):
+    reports = OwnReportSerializer(many=True)
+    next = serializers.CharField(allow_null=True, help_text="the cursor of the next page")
 
 
 class ActionAnswer(serializers.Serializer[Any]):

@@ -2,6 +2,7 @@
 
 import grpc
 
+from common.ids import parse_id
 from grpc_services.generated import moderation_service_pb2 as pb
 from grpc_services.generated.moderation_service_pb2_grpc import ModerationServicer as Base
 from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
@@ -16,6 +17,12 @@ class ModerationServicer(Base):
     ) -> pb.FindReportedMediaRes:
         found = selectors.find_reported_media(read_ids("media_ids", request.media_ids))
         return pb.FindReportedMediaRes(media_ids=map(str, found))
+
+    def CountWaiting(
+        self, request: pb.CountWaitingReq, context: grpc.ServicerContext
+    ) -> pb.CountWaitingRes:
+        reported, appeals = selectors.count_waiting(except_id=parse_id(request.except_id))
+        return pb.CountWaitingRes(num_reported=reported, num_appeals=appeals)
 
     def GetOwnData(self, request: OwnDataReq, context: grpc.ServicerContext) -> OwnDataRes:
         return answer_own_data(request, selectors.OWN_DATA)

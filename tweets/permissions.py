@@ -26,7 +26,7 @@ def delete_tweet(*, user_id: int, author_id: int) -> Decision:
 @Rule
 def unmark_sensitive(*, by_moderator: bool) -> Decision:
     """Authors remove only their own mark."""
-    problem = "was set by a moderator; you can answer that decision in the settings"
+    problem = "was set by a moderator; you can appeal against that in the settings"
     return not by_moderator or Forbidden.of_field("sensitive", problem)
 
 

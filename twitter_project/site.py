@@ -9,23 +9,29 @@ from django.contrib.admin import AdminSite
 from django.contrib.admin.forms import AdminPasswordChangeForm
 from django.contrib.admin.helpers import ACTION_CHECKBOX_NAME
 from django.contrib.admin.models import LogEntry
+from django.contrib.auth.forms import UsernameField
 from django.contrib.auth.views import PasswordChangeView
 from django.core.exceptions import BadRequest, ValidationError
 from django.db.models import QuerySet
+from django.forms import TextInput
 from django.http import HttpRequest
 from django.http.response import HttpResponseBase
 from django.urls import reverse
+from django.utils.functional import SimpleLazyObject
 from django_otp import devices_for_user, user_has_device
 from django_otp.admin import OTPAdminAuthenticationForm
 
 from accounts import attempts, services
 from accounts.models import User
+from accounts.selectors.waiting import count_waiting
 from common.db import atomic
-from common.errors import ServiceError, TooMany
+from common.errors import ServiceError, TooMany, Unavailable
 from common.http.throttling import client_address
 from common.ids import parse_id
 
 View = TypeVar("View", bound=Callable[..., Any])
+
+_APPS = ("moderation", "accounts", "tweets", "media")
 
 
 class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]
@@ -33,7 +39,11 @@ class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["username"].widget.attrs["placeholder"] = "not your e-mail address"
+        self.fields["username"] = UsernameField(
+            label="Username or e-mail address",
+            max_length=254,
+            widget=TextInput({"autofocus": True}),
+        )
         if not settings.ADMIN_TWO_FACTOR:
             self.fields["otp_token"].widget.attrs["placeholder"] = "only if you have set up codes"
 
@@ -45,16 +55,10 @@ class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]
         except TooMany as error:
             raise _too_many(error) from None
 
-    def get_invalid_login_error(self) -> ValidationError:
-        """The site's own form takes an e-mail address, so moderators type it here, too."""
-        if "@" in self.cleaned_data.get("username", ""):
-            return ValidationError(
-                "Enter your username without an @, not your e-mail address.", code="invalid_login"
-            )
-        error: ValidationError = super().get_invalid_login_error()
-        return error
-
     def _check(self) -> dict[str, Any]:
+        if name := self.cleaned_data.get("username"):
+            owner = User.objects.with_email(name).first()
+            self.cleaned_data["username"] = owner.username if owner else name.removeprefix("@")
         # skips OTPAdminAuthenticationForm, which always asks for a code
         cleaned: dict[str, Any] = super(OTPAdminAuthenticationForm, self).clean()
         user = self.get_user()
@@ -116,10 +120,23 @@ def _too_many(error: TooMany) -> ValidationError:
 
 
 class Site(AdminSite):
-    site_header = site_title = "Microblog"
+    site_header = site_title = settings.SITE_NAME
+    index_title = "Administration"
     enable_nav_sidebar = False  # lists need the width
     login_form = SignInForm
     login_template = "otp/admin111/login.html"
+
+    def each_context(self, request: HttpRequest) -> dict[str, Any]:
+        """`waiting` is read when the page is rendered, after the view's transaction has ended."""
+        return super().each_context(request) | {
+            "waiting": SimpleLazyObject(partial(_find_waiting, request))
+        }
+
+    def get_app_list(self, request: HttpRequest, app_label: str | None = None) -> list[Any]:
+        """The moderators' pages come first."""
+        order = {label: position for position, label in enumerate(_APPS)}
+        apps = super().get_app_list(request, app_label)
+        return sorted(apps, key=lambda app: order.get(app["app_label"], len(order)))
 
     def password_change(  # type: ignore[override]  # the stubs lack the redirect
         self, request: HttpRequest, extra_context: dict[str, Any] | None = None
@@ -144,6 +161,15 @@ class Site(AdminSite):
 
     def admin_view(self, view: View, cacheable: bool = False) -> View:
         return super().admin_view(_refuse_bad_ids(view), cacheable)
+
+
+def _find_waiting(request: HttpRequest) -> dict[str, int]:
+    """Empty while moderation is down."""
+    try:
+        waiting = count_waiting(cast(User, request.user))
+    except Unavailable:
+        return {}
+    return waiting._asdict() | {"cases": waiting.reports + waiting.appeals}
 
 
 def _refuse_bad_ids(view: View) -> View:

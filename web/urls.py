@@ -33,6 +33,7 @@ from web.views import (
     timelines,
     tweets,
     uploads,
+    welcome,
 )
 
 
@@ -72,6 +73,9 @@ READ: Mapping[str, Callable[..., HttpResponseBase]] = {
     "settings/data/export": own_data.download,
     "report": moderation.choose,
     "moderate": moderation.queue,
+    "moderate/count": moderation.count,
+    "settings/reports": moderation.own_reports,
+    "welcome/people": welcome.people,
     "about": site.about,
     "about/design": design.design,
     "avatars/me": people.own_avatar,
@@ -104,6 +108,7 @@ FORMS = {
     "explore": explore.explore,
     "tags/<str:tag>": timelines.hashtag,
     "signup": sessions.sign_up,
+    "welcome": welcome.profile,
     "login": sessions.log_in,
     "forgot": sessions.forgot,
     "release": emails.release,

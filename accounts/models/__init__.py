@@ -1,6 +1,7 @@
+from accounts.models.admission import Invitation, RefusedDomain
 from accounts.models.applications import MAX_REASON_LENGTH, Application
 from accounts.models.former_usernames import FormerUsername
-from accounts.models.mails import QueuedMail
+from accounts.models.mails import Alert, QueuedMail
 from accounts.models.owned import Filter, ListMember, PeopleList
 from accounts.models.relations import Block, Follow, FollowRequest, Mute, Note, TagFollow
 from accounts.models.restrictions import LIMIT, SUSPEND, Restriction

@@ -23,3 +23,17 @@ class QueuedMail(models.Model):
 
     def __str__(self) -> str:
         return f"{self.kind} for {self.username}"
+
+
+class Alert(models.Model):
+    """The state of a moderator's mails about waiting work: see `accounts.services.alerts`."""
+
+    user_id = models.BigIntegerField(primary_key=True)
+    # when the newest work arrived
+    asked_at = models.DateTimeField(null=True)
+    # no relay sends the next mail before; null while there is nothing new
+    due_at = models.DateTimeField(null=True, db_index=True)
+    sent_at = models.DateTimeField(null=True)
+
+    def __str__(self) -> str:
+        return f"alert of {self.user_id}"

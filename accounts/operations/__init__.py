@@ -8,6 +8,7 @@ from accounts.operations.discovery import (
     unfollow_tag,
 )
 from accounts.operations.emails import (
+    ALREADY_CONFIRMED,
     cancel_email_change,
     change_email,
     confirm_email,
@@ -67,7 +68,7 @@ from accounts.operations.sessions import (
     register,
     reset_password,
 )
-from accounts.operations.site import get_site
+from accounts.operations.site import count_waiting, get_site
 from accounts.operations.users import (
     delete_account,
     get_account,

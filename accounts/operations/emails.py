@@ -4,8 +4,12 @@ from accounts import selectors, services
 from accounts import serializers as shapes
 from accounts.examples import ACCOUNT, TOKENS
 from accounts.presentation import show_account, show_email, show_tokens
+from accounts.services import emails
 from hydration.shapes import Json
 from operations.declaring import NoToken, SignedIn, operation
+
+# The problem with a `link` that is used again, for gateways.
+ALREADY_CONFIRMED = emails.ALREADY_CONFIRMED
 
 _EMAIL = {"email": "alice@example.com", "email_state": "confirmed", "new_email": None}
 _LINK = {"link": "WzkwNzMxMy…"}

@@ -30,14 +30,26 @@ def _find_session(body: Json) -> str | None:
     response_example={"user": ACCOUNT, **TOKENS},
     response_examples={"application": {"awaits_approval": True}},
 )
-def register(caller: NoToken, email: str, username: str, password: str, reason: str = "") -> Json:
+def register(
+    caller: NoToken,
+    email: str,
+    username: str,
+    password: str,
+    reason: str = "",
+    invitation: str = "",
+) -> Json:
     """Register.
 
     Where registration is by approval, the answer is a 202 without tokens. Where it is closed, the
-    answer is a 403. `GET /site` says which it is.
+    answer is a 403. `GET /site` says which it is. An `invitation` admits you at once in both cases.
     """
     session = services.register(
-        email=email, username=username, password=password, reason=reason, address=caller.address
+        email=email,
+        username=username,
+        password=password,
+        reason=reason,
+        address=caller.address,
+        invitation=invitation,
     )
     return _show(session) if session else {"awaits_approval": True}
 
@@ -53,7 +65,10 @@ def register(caller: NoToken, email: str, username: str, password: str, reason: 
     response_example={"user": ACCOUNT, **TOKENS},
 )
 def log_in(caller: NoToken, email: str, password: str) -> Json:
-    """Log in."""
+    """Log in.
+
+    The field `email` takes the username, too.
+    """
     return _show(services.log_in(email=email, password=password, address=caller.address))
 
 

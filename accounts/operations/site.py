@@ -1,17 +1,19 @@
-"""Facts about the site that a newcomer needs."""
+"""Facts about the site, for newcomers and for moderators."""
 
 from django.conf import settings
 
-from accounts import demo, mails, selectors
+from accounts import demo, mails, permissions, selectors, services
 from accounts import serializers as shapes
+from accounts.selectors import waiting
 from hydration.shapes import Json
-from operations.declaring import OptionalAuth, operation
+from operations.declaring import OptionalAuth, SignedIn, operation
 
 
 @operation(
     "GET /site",
     tag="sessions",
     scope="read",
+    query=shapes.SiteQuery,
     response=shapes.SiteAnswer,
     response_example={
         "registration": "open",
@@ -20,11 +22,29 @@ from operations.declaring import OptionalAuth, operation
         "is_demo": False,
     },
 )
-def get_site(caller: OptionalAuth) -> Json:
+def get_site(caller: OptionalAuth, invitation: str = "") -> Json:
     """Get the site's rules, and how to register."""
     return {
         "registration": settings.REGISTRATION,
         "sends_email": mails.can_send(),
         "pages": selectors.get_site_pages(),
         "is_demo": settings.EMBEDDED_DATABASE and bool(demo.find_logins(["alice"])),
+        **({"is_invited": services.is_invitation(invitation)} if invitation else {}),
     }
+
+
+@operation(
+    "GET /users/me/queue",
+    tag="moderation",
+    response=shapes.WaitingAnswer,
+    errors=[403],
+    response_example={"reports": 2, "appeals": 0, "applications": 1},
+)
+def count_waiting(caller: SignedIn) -> Json:
+    """Count the work that waits for me as a moderator.
+
+    Each number counts up to 1,000.
+    """
+    user = selectors.get_account(caller.viewer_id)
+    permissions.count_waiting.check(is_staff=user.is_staff)
+    return waiting.count_waiting(user)._asdict()

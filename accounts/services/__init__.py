@@ -1,5 +1,7 @@
 """Every write of accounts, each with its events."""
 
+from accounts.services.admission import is_invitation
+from accounts.services.alerts import alert_of_cases, send_alerts
 from accounts.services.counters import (
     increment_tweets,
     prune_tweet_counts,

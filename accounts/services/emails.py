@@ -8,12 +8,15 @@ from django.db import IntegrityError
 
 from accounts import mails, permissions, selectors, tokens
 from accounts.models import EmailState, User
+from accounts.services.admission import check_domain
 from accounts.services.mailing import count_mail, queue_mail
 from accounts.services.revocations import end_all
 from accounts.services.sessions import Session, check_own_password
 from accounts.usernames import placeholder_email
 from common.db import atomic, violated
 from common.errors import Conflict, Invalid, Unauthenticated, Unavailable
+
+ALREADY_CONFIRMED = "was used before, and your address is confirmed"
 
 
 def change_email(*, user_id: int, email: str, password: str, address: str) -> User:
@@ -22,6 +25,7 @@ def change_email(*, user_id: int, email: str, password: str, address: str) -> Us
     checked = check_own_password(user_id=user_id, password=password, address=address)
     if email.lower() == checked.email.lower():
         raise Invalid.of_field("email", "is your present address")
+    check_domain(email)
     count_mail(email=email, username=checked.username, address=address)
     with atomic("accounts"):
         user = _lock(user_id)
@@ -72,7 +76,9 @@ def confirm_email(*, user_id: int, link: str) -> Session:
         elif mailbox == mails.fingerprint(user.email) and _awaits_confirmation(user):
             user.email_state = EmailState.CONFIRMED
             user.save(update_fields=["email_state"])
-        elif mailbox != mails.fingerprint(user.email):  # else the link was used before
+        elif mailbox == mails.fingerprint(user.email) and user.email_state == EmailState.CONFIRMED:
+            raise Invalid.of_field("link", ALREADY_CONFIRMED)
+        else:
             raise mails.outdated_link()
     return Session(user=user, tokens=tokens.issue(user))
 

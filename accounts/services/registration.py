@@ -10,6 +10,8 @@ from django.utils import timezone
 
 from accounts import passwords, permissions, tokens
 from accounts.models import Application, EmailState, FormerUsername, User
+from accounts.services.admission import check_domain, check_invitation, use_invitation
+from accounts.services.alerts import alert_of_application
 from accounts.services.mailing import count_mail, queue_mail
 from accounts.services.sessions import Session
 from common.db import atomic, prune, violated, with_new_id
@@ -26,15 +28,26 @@ _UNIQUE = {"email": "accounts_user_email_unique", "username": "accounts_user_use
 
 
 def register(
-    *, email: str, username: str, password: str, reason: str = "", address: str = ""
+    *,
+    email: str,
+    username: str,
+    password: str,
+    reason: str = "",
+    address: str = "",
+    invitation: str = "",
 ) -> Session | None:
     """Returns None if the account waits for approval. `address` is the client's IP address.
 
     Raises `Conflict` with the taken fields; of racing requests, one succeeds.
     """
-    permissions.register.check(registration=settings.REGISTRATION)
+    if settings.REGISTRATION == "open":
+        invitation = ""
+    if invitation:
+        check_invitation(invitation)
+    permissions.register.check(registration=settings.REGISTRATION, is_invited=bool(invitation))
+    check_domain(email)
     _refuse_taken(email, username)  # before the costly hash
-    if settings.REGISTRATION == "approval":
+    if settings.REGISTRATION == "approval" and not invitation:
         _apply(email=email, username=username, password=password, reason=reason, address=address)
         return None
 
@@ -43,7 +56,9 @@ def register(
         mail = "registered"
     except TooMany:  # the account can ask for its link later
         mail = None
-    user = _create_user(email, username, passwords.encode(password), mail=mail)
+    user = _create_user(
+        email, username, passwords.encode(password), mail=mail, invitation=invitation
+    )
     return Session(user=user, tokens=tokens.issue(user))
 
 
@@ -83,6 +98,7 @@ def _apply(*, email: str, username: str, password: str, reason: str, address: st
             Application.objects.create(
                 email=email.lower(), username=username, password=encoded, reason=reason
             )
+            alert_of_application()
     except IntegrityError as error:
         if not violated(error, "accounts_application_username_unique"):
             raise
@@ -103,8 +119,9 @@ def _create_user(
     *,
     mail: str | None,
     application: Application | None = None,
+    invitation: str = "",
 ) -> User:
-    """One transaction creates the account, queues its mail and removes its application."""
+    """One transaction creates the account, queues its mail, and uses up what admits it."""
 
     def write(id: int) -> User:
         user = User(
@@ -118,6 +135,8 @@ def _create_user(
         with atomic("accounts"):
             if application:
                 _remove(application)
+            if invitation:
+                use_invitation(invitation)
             user.save(force_insert=True)
             if FormerUsername.is_former(username):  # deleted since `_refuse_taken`
                 raise _conflict(["username"])

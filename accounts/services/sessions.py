@@ -7,8 +7,8 @@ from datetime import timedelta
 from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
 from django.contrib.sessions.models import Session as AdminSession
 from django.db import IntegrityError
-from django.db.models import Exists
-from django.db.models.functions import Now
+from django.db.models import Exists, Q
+from django.db.models.functions import Lower, Now
 from django.utils import timezone
 
 from accounts import attempts, passwords, permissions, selectors, tokens
@@ -46,23 +46,31 @@ def log_in_suspended(*, email: str, password: str, address: str) -> str:
 
 
 def _authenticate(email: str, password: str, address: str, rule: Rule[[User]]) -> User:
-    """Gives one answer, in equal time, for an unknown e-mail address and for a wrong password.
+    """Gives one response, in equal time, for an unknown account and for a wrong password.
 
-    `address` is the client's IP address, for `accounts.attempts`. An account without an e-mail
-    address gives its username.
+    `email` may be a username. `address` is the client's IP address, for `accounts.attempts`. The
+    two names of an account are counted apart, or the limits would show that they belong together.
     """
-    if "@" not in email[1:]:
-        email = placeholder_email(email.removeprefix("@"))
-    with attempts.counted(account=email, address=address):
-        user: User | None = User.objects.with_email(email).first()
-        application = Application.objects.filter(email=email.lower()).last()
+    if "@" in email[1:]:
+        named, counted = "e-mail address", email
+        users, applied = User.objects.with_email(email), Q(email=email.lower())
+    else:
+        name = email.removeprefix("@")
+        named, counted = "username", placeholder_email(name)
+        users, applied = User.objects.named(name), Q(lower_username=name.lower())
+    with attempts.counted(account=counted, address=address):
+        user: User | None = users.first()
+        applications = Application.objects.alias(lower_username=Lower("username"))
+        application = applications.filter(applied).last()
         # An unusable password costs as many hashes, and fails.
         dummy = User(password=application.password if application else UNUSABLE_PASSWORD_PREFIX)
         if not (user or dummy).check_password(password):
-            raise Unauthenticated("there is no account with this e-mail address and password")
+            raise Unauthenticated(f"there is no account with this {named} and password")
         if user is None:
             raise Unauthenticated("this account is still waiting for approval")
         rule.check(user)
+    if counted != email:
+        attempts.remember(account=user.email, address=address)  # for `check_own_password`
     return user
 
 

@@ -6,7 +6,7 @@ from typing import Any, Unpack, cast
 from django.utils import timezone
 
 from accounts import permissions
-from accounts.models import FormerUsername, QueuedMail, User
+from accounts.models import Alert, FormerUsername, QueuedMail, User
 from accounts.profiles import Profile, check_profile, dump_fields, is_kept
 from accounts.services.pictures import PICTURES, claim_picture
 from accounts.services.revocations import revoke
@@ -82,6 +82,7 @@ def delete_user(*, user_id: int) -> None:
         FormerUsername.objects.bulk_create([former], ignore_conflicts=True)
         User.objects.filter(id=user_id).delete()
         QueuedMail.objects.filter(user_id=user_id).delete()
+        Alert.objects.filter(user_id=user_id).delete()
         outbox.publish(UserDeleted(id=user_id, at=timezone.now()), service="accounts")
         revoke(of_user(user_id))
         drop_after_commit("accounts", Change(users=[user_id]))

@@ -77,3 +77,10 @@ def remove_media(media_ids: Collection[int], *, is_lifted: bool) -> None:
     for ids in batched(media_ids, MAX_IDS):
         request = media_service_pb2.RemoveMediaReq(ids=map(str, ids), is_lifted=is_lifted)
         call(media.stub().RemoveMedia, request, media.SERVICE)
+
+
+def alert_moderators(user_ids: Collection[int]) -> None:
+    """Lets accounts mail the moderators that reports or appeals about these users wait."""
+    for ids in batched(user_ids, MAX_IDS):
+        request = user_service_pb2.AlertModeratorsReq(user_ids=map(str, ids))
+        call(accounts.stub().AlertModerators, request, accounts.SERVICE)

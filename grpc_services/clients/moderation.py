@@ -4,7 +4,7 @@ from collections.abc import Collection
 from functools import cache
 
 from grpc_services.channels import channel
-from grpc_services.clients.calls import call_batches
+from grpc_services.clients.calls import call, call_batches
 from grpc_services.generated import moderation_service_pb2 as pb
 from grpc_services.generated.moderation_service_pb2_grpc import ModerationStub
 
@@ -20,6 +20,13 @@ def find_reported_media(media_ids: Collection[int]) -> set[int]:
         SERVICE,
     )
     return {int(id) for answer in answers for id in answer.media_ids}
+
+
+def count_waiting(*, except_id: int | None) -> tuple[int, int]:
+    """The numbers of reported accounts and of appeals in the queue, without this user's."""
+    request = pb.CountWaitingReq(except_id=str(except_id or ""))
+    response = call(stub().CountWaiting, request, SERVICE)
+    return response.num_reported, response.num_appeals
 
 
 @cache

@@ -25,7 +25,7 @@ _sym_db = _symbol_database.Default()
 from grpc_services.generated import own_data_pb2 as grpc__services_dot_generated_dot_own__data__pb2
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n0grpc_services/generated/moderation_service.proto\x12\x12moderation_service\x1a&grpc_services/generated/own_data.proto\")\n\x14\x46indReportedMediaReq\x12\x11\n\tmedia_ids\x18\x01 \x03(\t\")\n\x14\x46indReportedMediaRes\x12\x11\n\tmedia_ids\x18\x01 \x03(\t2\xaf\x01\n\nModeration\x12g\n\x11\x46indReportedMedia\x12(.moderation_service.FindReportedMediaReq\x1a(.moderation_service.FindReportedMediaRes\x12\x38\n\nGetOwnData\x12\x14.own_data.OwnDataReq\x1a\x14.own_data.OwnDataResb\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n0grpc_services/generated/moderation_service.proto\x12\x12moderation_service\x1a&grpc_services/generated/own_data.proto\")\n\x14\x46indReportedMediaReq\x12\x11\n\tmedia_ids\x18\x01 \x03(\t\")\n\x14\x46indReportedMediaRes\x12\x11\n\tmedia_ids\x18\x01 \x03(\t\"$\n\x0f\x43ountWaitingReq\x12\x11\n\texcept_id\x18\x01 \x01(\t\"<\n\x0f\x43ountWaitingRes\x12\x14\n\x0cnum_reported\x18\x01 \x01(\x05\x12\x13\n\x0bnum_appeals\x18\x02 \x01(\x05\x32\x89\x02\n\nModeration\x12g\n\x11\x46indReportedMedia\x12(.moderation_service.FindReportedMediaReq\x1a(.moderation_service.FindReportedMediaRes\x12X\n\x0c\x43ountWaiting\x12#.moderation_service.CountWaitingReq\x1a#.moderation_service.CountWaitingRes\x12\x38\n\nGetOwnData\x12\x14.own_data.OwnDataReq\x1a\x14.own_data.OwnDataResb\x06proto3')
 
 _globals = globals()
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, _globals)
@@ -36,6 +36,10 @@ if not _descriptor._USE_C_DESCRIPTORS:
   _globals['_FINDREPORTEDMEDIAREQ']._serialized_end=153
   _globals['_FINDREPORTEDMEDIARES']._serialized_start=155
   _globals['_FINDREPORTEDMEDIARES']._serialized_end=196
-  _globals['_MODERATION']._serialized_start=199
-  _globals['_MODERATION']._serialized_end=374
+  _globals['_COUNTWAITINGREQ']._serialized_start=198
+  _globals['_COUNTWAITINGREQ']._serialized_end=234
+  _globals['_COUNTWAITINGRES']._serialized_start=236
+  _globals['_COUNTWAITINGRES']._serialized_end=296
+  _globals['_MODERATION']._serialized_start=299
+  _globals['_MODERATION']._serialized_end=564
 # @@protoc_insertion_point(module_scope)

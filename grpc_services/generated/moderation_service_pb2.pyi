@@ -57,3 +57,46 @@ class FindReportedMediaRes(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___FindReportedMediaRes: _TypeAlias = FindReportedMediaRes  # noqa: Y015
+
+@_typing.final
+class CountWaitingReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    EXCEPT_ID_FIELD_NUMBER: _builtins.int
+    except_id: _builtins.str
+    """leaves out the case of this user"""
+    def __init__(
+        self,
+        *,
+        except_id: _builtins.str = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["except_id", b"except_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___CountWaitingReq: _TypeAlias = CountWaitingReq  # noqa: Y015
+
+@_typing.final
+class CountWaitingRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    NUM_REPORTED_FIELD_NUMBER: _builtins.int
+    NUM_APPEALS_FIELD_NUMBER: _builtins.int
+    num_reported: _builtins.int
+    """accounts with an open report"""
+    num_appeals: _builtins.int
+    def __init__(
+        self,
+        *,
+        num_reported: _builtins.int = ...,
+        num_appeals: _builtins.int = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["num_appeals", b"num_appeals", "num_reported", b"num_reported"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___CountWaitingRes: _TypeAlias = CountWaitingRes  # noqa: Y015

@@ -41,6 +41,11 @@ class ModerationStub:
                 request_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedMediaReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedMediaRes.FromString,
                 _registered_method=True)
+        self.CountWaiting = channel.unary_unary(
+                '/moderation_service.Moderation/CountWaiting',
+                request_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.CountWaitingReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.CountWaitingRes.FromString,
+                _registered_method=True)
         self.GetOwnData = channel.unary_unary(
                 '/moderation_service.Moderation/GetOwnData',
                 request_serializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.SerializeToString,
@@ -54,6 +59,13 @@ class ModerationServicer:
 
     def FindReportedMedia(self, request, context):
         """Those among the pictures that a report shows; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def CountWaiting(self, request, context):
+        """The size of the queue. It counts up to 1,000 accounts.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -73,6 +85,11 @@ def add_ModerationServicer_to_server(servicer, server):
                     servicer.FindReportedMedia,
                     request_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedMediaReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedMediaRes.SerializeToString,
+            ),
+            'CountWaiting': grpc.unary_unary_rpc_method_handler(
+                    servicer.CountWaiting,
+                    request_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.CountWaitingReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.CountWaitingRes.SerializeToString,
             ),
             'GetOwnData': grpc.unary_unary_rpc_method_handler(
                     servicer.GetOwnData,
@@ -108,6 +125,33 @@ class Moderation:
             '/moderation_service.Moderation/FindReportedMedia',
             grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedMediaReq.SerializeToString,
             grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedMediaRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def CountWaiting(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/moderation_service.Moderation/CountWaiting',
+            grpc__services_dot_generated_dot_moderation__service__pb2.CountWaitingReq.SerializeToString,
+            grpc__services_dot_generated_dot_moderation__service__pb2.CountWaitingRes.FromString,
             options,
             channel_credentials,
             insecure,

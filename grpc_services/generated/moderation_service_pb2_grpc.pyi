@@ -36,6 +36,8 @@ class ModerationStub:
     def __new__(cls, channel: _aio.Channel) -> ModerationAsyncStub: ...
     FindReportedMedia: _grpc.UnaryUnaryMultiCallable[_moderation_service_pb2.FindReportedMediaReq, _moderation_service_pb2.FindReportedMediaRes]
     """Those among the pictures that a report shows; 1,000 ids at most."""
+    CountWaiting: _grpc.UnaryUnaryMultiCallable[_moderation_service_pb2.CountWaitingReq, _moderation_service_pb2.CountWaitingRes]
+    """The size of the queue. It counts up to 1,000 accounts."""
     GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
     """A page of a section of a user's export."""
 
@@ -46,6 +48,8 @@ class ModerationAsyncStub(ModerationStub):
     def __init__(self, channel: _aio.Channel) -> None: ...
     FindReportedMedia: _aio.UnaryUnaryMultiCallable[_moderation_service_pb2.FindReportedMediaReq, _moderation_service_pb2.FindReportedMediaRes]  # type: ignore[assignment]
     """Those among the pictures that a report shows; 1,000 ids at most."""
+    CountWaiting: _aio.UnaryUnaryMultiCallable[_moderation_service_pb2.CountWaitingReq, _moderation_service_pb2.CountWaitingRes]  # type: ignore[assignment]
+    """The size of the queue. It counts up to 1,000 accounts."""
     GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
     """A page of a section of a user's export."""
 
@@ -59,6 +63,14 @@ class ModerationServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_moderation_service_pb2.FindReportedMediaRes, _abc.Awaitable[_moderation_service_pb2.FindReportedMediaRes]]:
         """Those among the pictures that a report shows; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def CountWaiting(
+        self,
+        request: _moderation_service_pb2.CountWaitingReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_moderation_service_pb2.CountWaitingRes, _abc.Awaitable[_moderation_service_pb2.CountWaitingRes]]:
+        """The size of the queue. It counts up to 1,000 accounts."""
 
     @_abc_1.abstractmethod
     def GetOwnData(

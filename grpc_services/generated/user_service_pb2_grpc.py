@@ -132,6 +132,11 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.RestrictReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RestrictRes.FromString,
                 _registered_method=True)
+        self.AlertModerators = channel.unary_unary(
+                '/user_service.User/AlertModerators',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.AlertModeratorsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.AlertModeratorsRes.FromString,
+                _registered_method=True)
         self.RemoveFollows = channel.unary_unary(
                 '/user_service.User/RemoveFollows',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoveFollowsReq.SerializeToString,
@@ -312,6 +317,13 @@ class UserServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def AlertModerators(self, request, context):
+        """Mails moderators that reports or appeals about these users wait; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def RemoveFollows(self, request, context):
         """Deletes some hundred follows of a deleted account. Call it until it finds none.
         """
@@ -464,6 +476,11 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.Restrict,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RestrictReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.RestrictRes.SerializeToString,
+            ),
+            'AlertModerators': grpc.unary_unary_rpc_method_handler(
+                    servicer.AlertModerators,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.AlertModeratorsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.AlertModeratorsRes.SerializeToString,
             ),
             'RemoveFollows': grpc.unary_unary_rpc_method_handler(
                     servicer.RemoveFollows,
@@ -1021,6 +1038,33 @@ class User:
             '/user_service.User/Restrict',
             grpc__services_dot_generated_dot_user__service__pb2.RestrictReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.RestrictRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def AlertModerators(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/AlertModerators',
+            grpc__services_dot_generated_dot_user__service__pb2.AlertModeratorsReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.AlertModeratorsRes.FromString,
             options,
             channel_credentials,
             insecure,

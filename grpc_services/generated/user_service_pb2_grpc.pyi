@@ -75,6 +75,8 @@ class UserStub:
     """The facts that moderators need, also of suspended users; 1,000 ids at most."""
     Restrict: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RestrictReq, _user_service_pb2.RestrictRes]
     """Imposes or lifts a moderator's restriction. A lifted one is never imposed again."""
+    AlertModerators: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.AlertModeratorsReq, _user_service_pb2.AlertModeratorsRes]
+    """Mails moderators that reports or appeals about these users wait; 1,000 ids at most."""
     RemoveFollows: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]
     """Deletes some hundred follows of a deleted account. Call it until it finds none."""
     RefreshPictures: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]
@@ -137,6 +139,8 @@ class UserAsyncStub(UserStub):
     """The facts that moderators need, also of suspended users; 1,000 ids at most."""
     Restrict: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RestrictReq, _user_service_pb2.RestrictRes]  # type: ignore[assignment]
     """Imposes or lifts a moderator's restriction. A lifted one is never imposed again."""
+    AlertModerators: _aio.UnaryUnaryMultiCallable[_user_service_pb2.AlertModeratorsReq, _user_service_pb2.AlertModeratorsRes]  # type: ignore[assignment]
+    """Mails moderators that reports or appeals about these users wait; 1,000 ids at most."""
     RemoveFollows: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]  # type: ignore[assignment]
     """Deletes some hundred follows of a deleted account. Call it until it finds none."""
     RefreshPictures: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]  # type: ignore[assignment]
@@ -310,6 +314,14 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.RestrictRes, _abc.Awaitable[_user_service_pb2.RestrictRes]]:
         """Imposes or lifts a moderator's restriction. A lifted one is never imposed again."""
+
+    @_abc_1.abstractmethod
+    def AlertModerators(
+        self,
+        request: _user_service_pb2.AlertModeratorsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.AlertModeratorsRes, _abc.Awaitable[_user_service_pb2.AlertModeratorsRes]]:
+        """Mails moderators that reports or appeals about these users wait; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def RemoveFollows(

@@ -1,4 +1,4 @@
-"""The page of one reported person: evidence, reports, decisions, answers and notes."""
+"""The page of one reported person: evidence, reports, decisions, appeals and notes."""
 
 from typing import Any
 
@@ -8,22 +8,21 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.text import capfirst
 
-from common.errors import ServiceError
+from common.errors import Invalid, ServiceError
 from common.ids import new_id, parse_id
 from grpc_services.clients import enforcement
-from moderation import permissions, selectors
-from moderation.admin.forms import DecisionForm, NoteForm, moderator_of
-from moderation.models import FINAL, Action, Case
+from moderation import permissions
+from moderation.admin.evidence import read_evidence
+from moderation.admin.forms import AppealForm, DecisionForm, NoteForm, moderator_of
+from moderation.models import FINAL, MAX_TEXT, Action, Case, Kind
 from moderation.services import deciding
 
 # The reports, actions and notes that the page shows, of each.
 _SHOWN = 100
-# Each has a checkbox, and Django reads 1,000 fields of a form at most.
-_EVIDENCE = 500
 
 
 def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> HttpResponse:
-    """Also opens for an account that nobody has reported."""
+    """Also opens for an account that nobody has reported. The query's `tweet` is ticked."""
     user_id, seen = parse_id(object_id) or 0, new_id()
     standing = enforcement.get_standings([user_id]).get(user_id)
     case = Case.objects.filter(id=user_id).first()
@@ -33,10 +32,11 @@ def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> Ht
         raise Http404
 
     sent = request.POST.copy()
-    initial = {"seen": seen, "reason": case.reasons.partition(",")[0]}
+    initial = {"seen": seen, "reason": _suggest_reason(case)}
     form = DecisionForm(sent if "decide" in sent else None, initial=initial)
     note_form = NoteForm(sent if "note" in sent else None)
-    chosen = [id for id in map(parse_id, sent.getlist("tweets")) if id]
+    ticked = sent.getlist("tweets") if form.is_bound else request.GET.getlist("tweet")[:1]
+    chosen = [id for id in map(parse_id, ticked) if id]
     try:
         if _submit(request, case, form, note_form, chosen):
             return redirect(request.path)
@@ -45,7 +45,14 @@ def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> Ht
     sent["seen"] = str(seen)  # a refused form comes back on a current page
 
     context |= {"standing": standing, "form": form, "note_form": note_form, "chosen": chosen}
-    return render(request, "moderation/case.html", context | _read(request, case))
+    context["typed_response"] = sent.get("response", "")
+    return render(request, "moderation/case.html", context | _read(request, case, chosen))
+
+
+def _suggest_reason(case: Case) -> str:
+    """That of most open reports, or else that of the last action. It may be empty."""
+    actions = case.actions.exclude(kind=Kind.DISMISS).order_by("-id")
+    return case.reasons.partition(",")[0] or actions.values_list("reason", flat=True).first() or ""
 
 
 def confirm(request: HttpRequest, case: Case, action: Action) -> None:
@@ -69,29 +76,44 @@ def _submit(
         messages.success(request, "The note is saved.")
     elif id := parse_id(request.POST.get("undo", "")):
         confirm(request, case, deciding.undo(moderator, user_id=case.id, action_id=id))
-    elif id := parse_id(request.POST.get("uphold", "")):
-        deciding.uphold(moderator, user_id=case.id, action_id=id)
-        messages.success(request, f"The decision stays, and {case} is told so.")
+    elif id := parse_id(request.POST.get("grant") or request.POST.get("uphold", "")):
+        _decide_appeal(request, case, id)
     else:
         return False
     return True
 
 
-def _read(request: HttpRequest, case: Case) -> dict[str, Any]:
-    evidence = selectors.list_evidence(case.id, limit=_EVIDENCE + 1)
+def _decide_appeal(request: HttpRequest, case: Case, action_id: int) -> None:
+    form = AppealForm(request.POST)
+    if not form.is_valid():
+        raise Invalid(f"your sentence must have at most {MAX_TEXT:,} characters")
+    moderator, response = moderator_of(request), form.cleaned_data["response"]
+    if "grant" in request.POST:
+        action = deciding.grant(moderator, user_id=case.id, action_id=action_id, response=response)
+        confirm(request, case, action)
+    else:
+        deciding.uphold(moderator, user_id=case.id, action_id=action_id, response=response)
+        messages.success(request, f"The decision stays, and {case} is told so.")
+
+
+def _read(request: HttpRequest, case: Case, chosen: list[int]) -> dict[str, Any]:
+    knows_reporters = permissions.know_reporters.allows(moderator_of(request), user_id=case.id)
     answered = case.actions.filter(upheld_at=None, undone_at=None).exclude(answered_at=None)
     actions = [*answered.order_by("id")[:_SHOWN], *case.actions.order_by("-id")[:_SHOWN]]
     shown = {
         "title": str(case),
         "case": case,
-        "evidence": evidence[:_EVIDENCE],
-        "has_more_evidence": len(evidence) > _EVIDENCE,
+        **read_evidence(
+            case.id,
+            named_ids=chosen,
+            with_messages=knows_reporters,  # only its readers can report a message
+            with_recent=request.user.has_perm("tweets.view_tweet"),
+        ),
         "actions": list(dict.fromkeys(actions)),
         "final": FINAL,
     }
-    if not permissions.know_reporters.allows(moderator_of(request), user_id=case.id):
-        # Only its readers can report a message.
-        return shown | {"evidence": [one for one in evidence[:_EVIDENCE] if not one.is_message]}
+    if not knows_reporters:
+        return shown
     reports = list(case.reports.order_by(F("closed_at").desc(nulls_first=True), "-id")[:_SHOWN])
     reporters = enforcement.get_standings({one.reporter_id for one in reports if one.reporter_id})
     return shown | {

@@ -1,5 +1,6 @@
 """The forms of the queue."""
 
+from datetime import timedelta
 from typing import Any
 
 from django import forms
@@ -17,6 +18,14 @@ CHOICES = {
     Kind.LIMIT: "Hide the account from search, trends and public lists.",
     Kind.SUSPEND: "Suspend the account.",
     Kind.REMOVE: "Remove the tweets. This cannot be undone.",
+}
+_DURATIONS = {
+    "": "Until a moderator undoes it",
+    "1": "1 day",
+    "3": "3 days",
+    "7": "1 week",
+    "30": "30 days",
+    "365": "1 year",
 }
 
 
@@ -45,12 +54,30 @@ class DecisionForm(forms.Form):
     kind = forms.ChoiceField(
         label="Action", choices=list(CHOICES.items()), widget=forms.RadioSelect
     )
-    reason = forms.ChoiceField(choices=Reason.choices)
+    reason = forms.ChoiceField(choices=[("", "Choose a reason"), *Reason.choices], required=False)
+    duration = forms.TypedChoiceField(
+        label="Suspend or hide for",
+        choices=list(_DURATIONS.items()),
+        coerce=lambda days: timedelta(days=int(days)),
+        empty_value=None,
+        required=False,
+    )
     explanation = _TextField(
         required=False,
         help_text="The person reads the reason and this text, but not your name. Name no reporter.",
     )
     seen = forms.IntegerField(min_value=0, max_value=MAX_ID, widget=forms.HiddenInput)
+
+    def clean_reason(self) -> str:
+        """A dismissal needs none, because nobody reads it."""
+        reason: str = self.cleaned_data["reason"]
+        if not reason and self.cleaned_data.get("kind") != Kind.DISMISS:
+            raise forms.ValidationError("Choose a reason. The person reads it.")
+        return reason or Reason.OTHER
+
+
+class AppealForm(forms.Form):
+    response = _TextField(required=False)
 
 
 class NoteForm(forms.Form):

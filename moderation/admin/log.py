@@ -1,5 +1,7 @@
 """The admin's list of the log."""
 
+from datetime import datetime
+
 from django.contrib import admin
 from django.db.models import OuterRef, Q, QuerySet, Subquery
 from django.http import HttpRequest
@@ -18,10 +20,14 @@ from moderation.models import Case, LogEntry
 class LogAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["logentry"]
     actions = None
-    list_display = ("created_at", "moderator", "step", "account", "content")
-    fields = readonly_fields = ("created_at", "moderator", "step", "account", "detail")
+    list_display = ("time", "moderator", "step", "account", "content")
+    fields = readonly_fields = ("time", "moderator", "step", "account", "detail")
     search_fields = ("moderator",)
     search_help_text = "the id or username of an account, or the username of a moderator"
+
+    @admin.display
+    def time(self, entry: LogEntry) -> datetime:
+        return entry.created_at
 
     @admin.display
     def account(self, entry: LogEntry) -> str:

@@ -6,10 +6,13 @@ from typing import Any
 from django.contrib import admin, messages
 from django.contrib.admin.views.main import ChangeList
 from django.core.exceptions import PermissionDenied
-from django.db.models import QuerySet
+from django.db.models import F, OuterRef, QuerySet, Subquery
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.template.defaultfilters import pluralize
 from django.urls import URLPattern, path
+from django.utils.text import Truncator
+from django.utils.timesince import timesince
 
 from common.admin import LargeTableAdmin
 from common.errors import ServiceError, Unavailable
@@ -17,8 +20,10 @@ from common.ids import find_named_id, new_id
 from moderation import permissions
 from moderation.admin import case_page, messages_page
 from moderation.admin.forms import DecisionForm, moderator_of
-from moderation.models import Case
+from moderation.models import Action, Case, Reason, Snapshot
 from moderation.services import deciding
+
+_EXCERPT = 140
 
 
 class StateFilter(admin.SimpleListFilter):
@@ -30,7 +35,7 @@ class StateFilter(admin.SimpleListFilter):
     def lookups(
         self, request: HttpRequest, model_admin: "admin.ModelAdmin[Case]"
     ) -> Sequence[tuple[str, str]]:
-        return [("answered", "With an answer"), ("closed", "Closed")]
+        return [("answered", "With an appeal"), ("closed", "Closed")]
 
     def choices(self, changelist: ChangeList) -> Iterator[Any]:
         default, *others = super().choices(changelist)
@@ -46,10 +51,34 @@ class StateFilter(admin.SimpleListFilter):
         return queryset if request.GET.get("q") else waiting
 
 
+class Queue(ChangeList):
+    """Adds to each case of a page the text of a reported tweet or profile, and of an appeal.
+
+    It leaves out direct messages, which only the case's own page shows.
+    """
+
+    def get_results(self, request: HttpRequest) -> None:
+        super().get_results(request)
+        copies = Snapshot.objects.filter(
+            report__case=OuterRef("pk"), report__closed_at=None, is_message=False
+        ).order_by(F("tweet_id").desc(nulls_last=True))
+        appeals = Action.objects.filter(case=OuterRef("pk"), upheld_at=None, undone_at=None)
+        cases = list(self.result_list)
+        rows = Case.objects.filter(id__in=[case.id for case in cases]).values_list(
+            "id",
+            Subquery(copies.values("text")[:1]),
+            Subquery(appeals.exclude(answered_at=None).values("answer")[:1]),
+        )
+        texts = {id: pair for id, *pair in rows}
+        for case in cases:
+            case.copied, case.appeal = texts.get(case.id, (None, None))
+        self.result_list = cases
+
+
 @admin.register(Case)
 class QueueAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["case"]
-    list_display = ("account", "num_reports", "reasons", "num_answers", "waiting_since")
+    list_display = ("account", "excerpt", "open_work", "waiting")
     list_filter = (StateFilter,)
     show_facets = admin.ShowFacets.NEVER
     search_fields = ("username",)
@@ -59,6 +88,28 @@ class QueueAdmin(LargeTableAdmin):
     @admin.display
     def account(self, case: Case) -> str:
         return f"{case} (deleted)" if case.is_deleted else str(case)
+
+    @admin.display
+    def excerpt(self, case: Case) -> str:
+        appeal, copied = getattr(case, "appeal", None), getattr(case, "copied", None)
+        return Truncator(copied or (appeal and f"Appeal: {appeal}") or "").chars(_EXCERPT)
+
+    @admin.display(description="open")
+    def open_work(self, case: Case) -> str:
+        work = []
+        if case.num_reports:
+            reasons = "; ".join(Reason(reason).label for reason in case.reasons.split(", "))
+            work.append(f"{case.num_reports} report{pluralize(case.num_reports)}: {reasons}.")
+        if case.num_answers:
+            work.append(f"{case.num_answers} appeal{pluralize(case.num_answers)}.")
+        return " ".join(work)
+
+    @admin.display(description="waiting for")
+    def waiting(self, case: Case) -> str:
+        return timesince(case.waiting_since, depth=1) if case.waiting_since else ""
+
+    def get_changelist(self, request: HttpRequest, **kwargs: object) -> type[ChangeList]:
+        return Queue
 
     def get_ordering(self, request: HttpRequest) -> tuple[str, ...]:
         return ("waiting_since",)
@@ -121,7 +172,7 @@ class QueueAdmin(LargeTableAdmin):
         """Asks for the action, and then takes it for each account."""
         cases = list(queryset)
         sent = request.POST if "seen" in request.POST else None
-        form = DecisionForm(sent, initial={"seen": new_id()})
+        form = DecisionForm(sent, initial={"seen": new_id(), "reason": _common_reason(cases)})
         if not form.is_valid():
             context = {"title": "Decide on several accounts", "cases": cases, "form": form}
             return render(
@@ -136,3 +187,9 @@ class QueueAdmin(LargeTableAdmin):
             else:
                 case_page.confirm(request, case, action)
         return None
+
+
+def _common_reason(cases: Sequence[Case]) -> str:
+    """Empty unless most reports of each case give the same reason."""
+    reasons = {case.reasons.partition(",")[0] for case in cases}
+    return reasons.pop() if len(reasons) == 1 else ""

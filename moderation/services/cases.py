@@ -5,7 +5,7 @@ from django.utils import timezone
 
 from common.db import lock
 from common.ids import created_at, new_id
-from messaging.events import ModerationDecided
+from messaging.events import ModerationDecided, ModerationRequested
 from messaging.outbox import publish
 from moderation.models import Case, LogEntry
 
@@ -39,6 +39,10 @@ def summarize(case: Case) -> None:
         num_answers=answers["number"],
         reasons=", ".join(row["reason"] for row in reports),
     )
+
+
+def request_moderators(user_id: int) -> None:
+    publish(ModerationRequested(user_id=user_id, at=timezone.now()), service="moderation")
 
 
 def log(

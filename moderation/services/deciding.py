@@ -1,17 +1,23 @@
-"""Moderators take, undo and uphold actions, and write notes. The person concerned answers."""
+"""Moderators take and undo actions, decide on appeals, and write notes. Users appeal."""
 
 from collections.abc import Collection
+from datetime import datetime, timedelta
 
 from django.utils import timezone
 
+from common.batches import batched
 from common.db import atomic
-from common.errors import Conflict, Invalid, no_such
+from common.errors import Conflict, no_such
 from common.ids import MAX_ID, new_id
 from grpc_services.clients import enforcement
+from grpc_services.clients.calls import MAX_IDS
+from messaging.events import ReportsClosed
+from messaging.outbox import publish
 from moderation import permissions, selectors
-from moderation.models import FINAL, ON_TWEETS, Action, Case, Kind, Reason, Snapshot
+from moderation.models import FINAL, ON_ACCOUNT, ON_TWEETS, Action, Case, Kind, Reason
 from moderation.permissions import Moderator
-from moderation.services.cases import lock_case, log, open_case, summarize
+from moderation.services.cases import lock_case, log, open_case, request_moderators, summarize
+from moderation.services.choosing import choose
 from moderation.services.enforcing import enforce
 
 
@@ -24,17 +30,20 @@ def act(
     explanation: str = "",
     tweet_ids: Collection[int] | None = None,
     seen: int = MAX_ID,
+    duration: timedelta | None = None,
 ) -> Action:
     """Takes an action and closes the open reports. Its `due_at` is set if the effect is delayed.
 
     `seen` is an id of the time when the moderator read the case. Later reports stay open, and a
     later action raises `Conflict`. `tweet_ids` are by default those of the reports that it closes.
+    A suspension or a limit ends after `duration`, and other actions ignore it.
     """
     username = _check(moderator, kind, user_id)
+    _check_no_later(user_id, seen)
+    subjects = choose(kind, user_id=user_id, chosen=tweet_ids, seen=seen)
     with atomic("moderation"):
         case = open_case(user_id, username)
-        if later := case.actions.filter(id__gt=seen).first():
-            raise Conflict(f"{later.moderator} has just decided on this account; read that first")
+        _check_no_later(user_id, seen)
         now = timezone.now()
         action = case.actions.create(
             id=new_id(),
@@ -42,7 +51,8 @@ def act(
             kind=kind,
             reason=reason,
             explanation=explanation,
-            tweet_ids=_choose_tweets(case, kind, tweet_ids, seen),
+            **subjects._asdict(),
+            ends_at=now + duration if duration and kind in ON_ACCOUNT else None,
             due_at=now,
         )
         reports = case.reports.filter(closed_at=None, id__lte=seen)
@@ -51,6 +61,7 @@ def act(
             raise Conflict("there is no open report to dismiss")
         summarize(case)
         _log(moderator, kind, action, _describe(action, closed))
+        _notify_reporters(action)
     enforce(action)
     return action
 
@@ -72,15 +83,39 @@ def undo(moderator: Moderator, *, user_id: int, action_id: int) -> Action:
     return action
 
 
-def uphold(moderator: Moderator, *, user_id: int, action_id: int) -> None:
-    """Keeps an action after its answer, which leaves the queue. Idempotent."""
+def grant(moderator: Moderator, *, user_id: int, action_id: int, response: str = "") -> Action:
+    """Grants an appeal, which lifts the action. Its reports stay closed.
+
+    Removed tweets and uploads do not return, but their author may post them again.
+    """
     action = _get_action(moderator, user_id, action_id)
+    now = timezone.now()
+    _close_appeal(moderator, "grant", action, response, undone_at=now, due_at=now)
+    enforce(action)
+    return action
+
+
+def uphold(moderator: Moderator, *, user_id: int, action_id: int, response: str = "") -> None:
+    """Refuses an appeal, so the action stays."""
+    action = _get_action(moderator, user_id, action_id)
+    _close_appeal(moderator, "uphold", action, response, upheld_at=timezone.now())
+
+
+def _close_appeal(
+    moderator: Moderator, step: str, action: Action, response: str, **values: datetime
+) -> None:
+    """The same decision again changes nothing. The opposite one raises `Conflict`."""
     with atomic("moderation"):
-        lock_case(user_id)
-        undecided = Action.objects.filter(id=action_id, upheld_at=None, undone_at=None)
-        if undecided.exclude(answered_at=None).update(upheld_at=timezone.now()):
+        lock_case(action.case_id)
+        undecided = Action.objects.filter(id=action.id, upheld_at=None, undone_at=None)
+        if undecided.exclude(answered_at=None).update(response=response, **values):
             summarize(action.case)
-            _log(moderator, "uphold", action, action.kind)
+            _log(moderator, step, action, "; ".join(filter(None, [action.kind, response])))
+        action.refresh_from_db()
+    if action.answered_at is None:
+        raise Conflict("this decision has no appeal")
+    if (step == "grant") != bool(action.undone_at):
+        raise Conflict("another moderator has just decided on this appeal; read that first")
 
 
 def write_note(moderator: Moderator, case: Case, text: str) -> None:
@@ -100,13 +135,28 @@ def answer(*, user_id: int, action_id: int, text: str) -> Action:
         if action.answer == text:
             return action
         if action.answered_at:
-            raise Conflict("you have already answered this decision")
+            raise Conflict("you have already appealed against this decision")
         if action.undone_at:
-            raise Conflict("this decision was undone, so it needs no answer")
+            raise Conflict("this decision was undone, so it needs no appeal")
         action.answer, action.answered_at = text, timezone.now()
         action.save(update_fields=["answer", "answered_at"])
         summarize(action.case)
+        request_moderators(user_id)
     return action
+
+
+def _check_no_later(user_id: int, seen: int) -> None:
+    if later := Action.objects.filter(case=user_id, id__gt=seen).first():
+        raise Conflict(f"{later.moderator} has just decided on this account; read that first")
+
+
+def _notify_reporters(action: Action) -> None:
+    reporters = action.reports.exclude(reporter_id=None).values_list("reporter_id").distinct()
+    events = (
+        ReportsClosed(id=new_id(), reporter_ids=tuple(ids), at=timezone.now())
+        for ids in batched([id for (id,) in reporters if id], MAX_IDS)
+    )
+    publish(*events, service="moderation")
 
 
 def _check(moderator: Moderator, kind: str, user_id: int) -> str:
@@ -127,26 +177,12 @@ def _get_action(moderator: Moderator, user_id: int, action_id: int) -> Action:
     return action
 
 
-def _choose_tweets(case: Case, kind: str, chosen: Collection[int] | None, seen: int) -> list[int]:
-    """Only reported tweets of this person can be chosen."""
-    reported = Snapshot.objects.filter(report__case=case, report__id__lte=seen)
-    if chosen is None:
-        reported = reported.filter(report__closed_at=None)
-    else:
-        reported = reported.filter(tweet_id__in=chosen)
-    if kind not in ON_TWEETS:
-        reported = reported.filter(is_message=False)
-    newest = reported.exclude(tweet_id=None).order_by("-tweet_id").values_list("tweet_id")
-    ids = [id for (id,) in newest.distinct()[: selectors.MAX_TWEETS + 1] if id]
-    if kind in ON_TWEETS and not 0 < len(ids) <= selectors.MAX_TWEETS:
-        raise Invalid(f"this action needs 1 to {selectors.MAX_TWEETS:,} reported tweets")
-    return ids[: selectors.MAX_TWEETS]
-
-
 def _describe(action: Action, closed: int) -> str:
     facts = [f"reports closed: {closed}"]
     if action.kind != Kind.DISMISS:
         facts.append(f"reason: {action.reason}")
+    if action.ends_at:
+        facts.append(f"until: {action.ends_at:%Y-%m-%d %H:%M} UTC")
     if action.kind in ON_TWEETS:
         facts.append(f"tweets: {', '.join(map(str, action.tweet_ids))}")
     return "; ".join(filter(None, [*facts, action.explanation]))

@@ -1,4 +1,4 @@
-"""Makes actions take effect in accounts and tweets.
+"""Makes actions take effect in accounts, tweets and media, and ends those with a time.
 
 An action commits with `due_at` set. The request calls the other service and then clears it. After a
 crash or an outage, the relay repeats the call.
@@ -7,14 +7,15 @@ crash or an outage, the relay repeats the call.
 import logging
 from datetime import datetime
 
-from django.db.models import Min
+from django.db.models import Min, QuerySet
 from django.utils import timezone
 
 from common.errors import OUTAGES, Unavailable
 from common.observability.metrics import MODERATION_WAIT
 from grpc_services.clients import enforcement
 from messaging import periodic
-from moderation.models import Action, Case, Kind
+from messaging.watches import Now
+from moderation.models import FINAL, ON_ACCOUNT, Action, Case, Kind
 
 _BATCH = 100
 
@@ -23,25 +24,36 @@ log = logging.getLogger(__name__)
 
 def enforce(action: Action) -> None:
     """Idempotent. During an outage `due_at` stays set."""
-    is_lifted = action.undone_at is not None
+    is_undone = action.undone_at is not None
     try:
-        if action.kind in (Kind.LIMIT, Kind.SUSPEND):
-            enforcement.restrict(
-                action_id=action.id, user_id=action.case_id, kind=action.kind, is_lifted=is_lifted
-            )
-        elif action.kind == Kind.SENSITIVE:
-            enforcement.mark_sensitive(action.tweet_ids, action_id=action.id, is_lifted=is_lifted)
-        elif action.kind == Kind.REMOVE:
-            enforcement.remove_tweets(action.tweet_ids)
+        _apply(action, is_lifted=action.is_lifted)
     except (Unavailable, *OUTAGES) as error:
         log.warning("action %s waits for a service: %s", action.id, error)
         return
     # An action that was undone during the call stays due.
-    Action.objects.filter(id=action.id, undone_at__isnull=not is_lifted).update(due_at=None)
+    Action.objects.filter(id=action.id, undone_at__isnull=not is_undone).update(due_at=None)
     action.due_at = None
 
 
-@periodic.when(lambda now: Action.objects.exclude(due_at=None).order_by("due_at"))
+def _apply(action: Action, *, is_lifted: bool) -> None:
+    if action.kind in ON_ACCOUNT:
+        enforcement.restrict(
+            action_id=action.id, user_id=action.case_id, kind=action.kind, is_lifted=is_lifted
+        )
+    elif action.kind == Kind.SENSITIVE:
+        enforcement.mark_sensitive(action.tweet_ids, action_id=action.id, is_lifted=is_lifted)
+    elif action.kind in FINAL:
+        if action.tweet_ids and not is_lifted:
+            enforcement.remove_tweets(action.tweet_ids, user_id=action.case_id)
+        enforcement.remove_media(action.media_ids or (), is_lifted=is_lifted)
+
+
+def _ending(now: datetime | Now) -> QuerySet[Action]:
+    timed = Action.objects.filter(ends_at__isnull=False, has_ended=False)
+    return timed.filter(ends_at__lte=now).order_by("ends_at")
+
+
+@periodic.when(lambda now: Action.objects.exclude(due_at=None).order_by("due_at"), _ending)
 def enforce_due_actions() -> None:
     """The relay calls it. It also measures how long effects and the queue have waited."""
     due = Action.objects.exclude(due_at=None)
@@ -50,6 +62,10 @@ def enforce_due_actions() -> None:
     # In random order, so that actions that keep failing do not starve the others.
     for action in due.order_by("?")[:_BATCH]:
         enforce(action)
+    # Ends do not use `due_at`, because a relay of format 3 would clear it without lifting anything.
+    for action in _ending(timezone.now())[:_BATCH]:
+        _apply(action, is_lifted=True)
+        Action.objects.filter(id=action.id).update(has_ended=True)
 
 
 def _measure(part: str, since: datetime | None) -> None:

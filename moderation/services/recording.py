@@ -32,8 +32,12 @@ def record(events: Sequence[StaffActed]) -> None:
 
 def _write_actions(case: Case, event: StaffActed) -> None:
     if event.kind != "restore":
-        tweet_ids = list(event.subject_ids) if event.kind == Kind.REMOVE else []
-        values = {"moderator": event.moderator, "kind": event.kind, "tweet_ids": tweet_ids}
+        values: dict[str, object] = {"moderator": event.moderator, "kind": event.kind}
+        if event.kind == Kind.REMOVE:
+            texts = dict(zip(map(str, event.subject_ids), event.texts, strict=False))
+            values |= {"tweet_ids": event.subject_ids, "media_ids": event.media_ids, "texts": texts}
+        elif event.kind == Kind.REMOVE_MEDIA:
+            values["media_ids"] = event.subject_ids
         case.actions.update_or_create(id=event.id, defaults=values)
         return
     for id in event.subject_ids:  # the event of the suspension may come later

@@ -1,10 +1,7 @@
-"""Reports, with their copies of the profile and the tweets.
-
-A report copies only those tweets and earlier versions that the reporter may read.
-"""
+"""Reports. Each has copies of the profile and the tweets: see `copying`."""
 
 import hashlib
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Sequence
 from datetime import timedelta
 
 import orjson
@@ -14,12 +11,11 @@ from common.db import atomic, lock, with_new_id
 from common.errors import NotFound, TooMany, no_such
 from common.idempotency import check_key, reused_key
 from common.ids import created_at, first_id_at
-from grpc_services.clients import accounts, tweets
-from grpc_services.clients.media import Attachment
-from grpc_services.clients.versions import EarlierVersion, get_earlier_versions
+from grpc_services.clients import accounts
 from moderation import permissions
 from moderation.models import Report, ReportedMedia, Snapshot
-from moderation.services.cases import open_case, summarize
+from moderation.services.cases import open_case, request_moderators, summarize
+from moderation.services.copying import copy_profile, copy_reported
 
 MAX_A_DAY = 50  # reports by one person
 _DAY = timedelta(days=1)
@@ -48,10 +44,8 @@ def report(
     user = accounts.find_user(user_id=user_id)
     if user is None:
         raise no_such("user")
-    shown = _get_readable(tweet_ids, author_id=user_id, reporter_id=reporter_id)
-    edited_ids = [tweet.id for tweet in shown if tweet.edited_at]
-    versions = get_earlier_versions(edited_ids, viewer_id=reporter_id)
-    snapshots = [copy_profile(user), *(_copy_tweet(one, versions.get(one.id, ())) for one in shown)]
+    copies = copy_reported(tweet_ids, author_id=user_id, reporter_id=reporter_id)
+    snapshots = [copy_profile(user), *copies]
 
     def write(id: int) -> Report:
         with atomic("moderation"):
@@ -61,6 +55,7 @@ def report(
             _check_limit(reporter_id)
             new.id = id
             store(new, snapshots, username=user.username)
+            request_moderators(user_id)
         return new
 
     return with_new_id(write, model=Report)
@@ -108,41 +103,3 @@ def _check_limit(reporter_id: int) -> None:
             f"you have sent {MAX_A_DAY} reports within a day; try again later",
             retry_after=int((created_at(min(ids)) - since).total_seconds()) + 1,
         )
-
-
-def _get_readable(ids: Collection[int], *, author_id: int, reporter_id: int) -> list[tweets.Tweet]:
-    """Gives one error for a missing, a hidden and another author's tweet."""
-    readable = [
-        tweet
-        for tweet in tweets.get_readable(ids, viewer_id=reporter_id)
-        if tweet.user_id == author_id and tweet.reposted_by_id is None
-    ]
-    if len(readable) < len(ids):
-        problem = "must be tweets of this user that you can still see"
-        raise NotFound("there is no such tweet", fields={"tweet_ids": [problem]})
-    return readable
-
-
-def copy_profile(user: accounts.User) -> Snapshot:
-    fields = [f"{name}: {value}" for name, value in user.fields]
-    lines = [user.display_name, user.bio, user.website, user.location, *fields]
-    return _copy(None, lines, filter(None, (user.avatar, user.header)))
-
-
-def _copy_tweet(tweet: tweets.Tweet, versions: Iterable[EarlierVersion]) -> Snapshot:
-    lines = _lines(tweet.content_warning, tweet.content, tweet.poll.options if tweet.poll else ())
-    for version in versions:
-        lines.append(f"\nBefore edit {version.number}:")
-        lines += _lines(version.content_warning, version.content, version.poll_options)
-    snapshot = _copy(tweet.id, lines, tweet.media)
-    snapshot.is_message = tweet.visibility == tweets.MENTIONED
-    return snapshot
-
-
-def _lines(warning: str, content: str, options: Iterable[str]) -> list[str]:
-    return [warning and f"Warning: {warning}", content, *(f"Poll: {one}" for one in options)]
-
-
-def _copy(tweet_id: int | None, lines: Iterable[str], media: Iterable[Attachment]) -> Snapshot:
-    pictures = [{"id": one.id, "kind": one.kind, "alt": one.alt} for one in media]
-    return Snapshot(tweet_id=tweet_id, text="\n".join(filter(None, lines)), pictures=pictures)

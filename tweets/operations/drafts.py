@@ -10,6 +10,7 @@ from common.idempotency import key_header
 from common.ids import parse_id, require_id
 from common.times import format_time, parse_time
 from grpc_services.clients import media
+from grpc_services.confirmed_email import check_may_post
 from hydration.shapes import TWEET_EXAMPLE, Json
 from operations.declaring import SignedIn, operation
 from tweets import draft_serializers as shapes
@@ -73,6 +74,7 @@ def post_thread(
     Each part answers the one before it, and counts for the rate of tweets. With the visibility
     `mentioned`, a later part that names nobody gets the recipients of the part above it.
     """
+    check_may_post(caller.viewer_id)
     ids = threads.post_thread(
         user_id=caller.viewer_id,
         parts=parts,
@@ -176,7 +178,9 @@ def get_draft(caller: SignedIn, draft_id: str) -> Json:
 def change_draft(caller: SignedIn, draft_id: str, **given: Unpack[Given]) -> Json:
     """Change one's draft, or set, move or cancel its time."""
     id = require_id(draft_id, "draft")
-    return _show_one(drafts.change_draft(draft_id=id, user_id=caller.viewer_id, **_read(given)))
+    return _show_one(
+        drafts.change_draft(draft_id=id, user_id=caller.viewer_id, **_read(caller, given))
+    )
 
 
 @operation(
@@ -203,16 +207,19 @@ def delete_draft(caller: SignedIn, draft_id: str) -> Json:
 def post_draft(caller: SignedIn, draft_id: str, idempotency_key: str | None = None) -> bytes:
     """Post one's draft now, which deletes it."""
     id, viewer_id = require_id(draft_id, "draft"), caller.viewer_id
+    check_may_post(viewer_id)
     ids = drafts.post_draft(draft_id=id, user_id=viewer_id, idempotency_key=idempotency_key)
     return show_posted(ids, viewer_id=viewer_id)
 
 
 def _save(caller: SignedIn, key: str | None, given: Given) -> Json:
-    draft = drafts.save_draft(user_id=caller.viewer_id, idempotency_key=key, **_read(given))
+    draft = drafts.save_draft(user_id=caller.viewer_id, idempotency_key=key, **_read(caller, given))
     return _show_one(draft)
 
 
-def _read(given: Given) -> drafts.Fields:
+def _read(caller: SignedIn, given: Given) -> drafts.Fields:
+    if given.get("scheduled_at"):
+        check_may_post(caller.viewer_id)
     fields: drafts.Fields = {}
     if "parts" in given:
         fields["parts"] = given["parts"]

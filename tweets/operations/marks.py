@@ -5,6 +5,7 @@ from typing import Any, Unpack
 
 from common.ids import require_id
 from grpc_services.clients.tweets import Tweet
+from grpc_services.confirmed_email import check_may_post
 from hydration.shapes import Json
 from operations.declaring import Declare, Options, SignedIn, operation
 from tweets import examples, services
@@ -51,6 +52,7 @@ def repost(caller: SignedIn, tweet_id: str) -> bytes:
     Reposting a tweet twice is the same as reposting it once. A tweet that is not for everyone is
     refused (403), but you may repost yours to your followers.
     """
+    check_may_post(caller.viewer_id)
     return _act(services.repost, "tweet reposted", caller, tweet_id)
 
 

@@ -22,6 +22,7 @@ IS_PRODUCTION = False
 USE_TZ = True
 TIME_ZONE = "UTC"
 USE_I18N = False
+FORMAT_MODULE_PATH = "twitter_project.formats"
 
 INSTALLED_APPS = [
     "twitter_project",  # before staticfiles, whose runserver it replaces

@@ -63,6 +63,7 @@ PERIODIC: dict[str, list[str]] = {
         "accounts.services.end_filters",
         "accounts.services.mail_links",
         "accounts.services.send_mails",
+        "accounts.services.send_alerts",
     ],
     "tweets": [
         "tweets.services.complete_old_tweets",

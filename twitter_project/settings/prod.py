@@ -50,6 +50,8 @@ if not (GRPC_TLS or GRPC_TOKEN_KEYS):
             )
 
 DEFAULT_FROM_EMAIL = env.str("EMAIL_FROM", "")
+if REQUIRE_CONFIRMED_EMAIL and not DEFAULT_FROM_EMAIL:
+    raise ImproperlyConfigured("REQUIRE_CONFIRMED_EMAIL needs EMAIL_FROM, or nobody could confirm")
 EMAIL_BACKEND = "common.smtp.EmailBackend"
 SITE_URL = SITE_URL or f"https://{ALLOWED_HOSTS[0]}"
 

@@ -11,6 +11,7 @@ PASSWORD_HASHERS = [
     "django.contrib.auth.hashers.BCryptSHA256PasswordHasher",  # 12 rounds
 ]
 MAX_FOLLOWING: int = env.int("MAX_FOLLOWING", 7500)  # lowering it removes no follows
+REQUIRE_CONFIRMED_EMAIL: bool = env.bool("REQUIRE_CONFIRMED_EMAIL", False)  # before posting
 
 # False refuses blocks, locked accounts and tweets that are not for everyone: see common/privacy.py.
 PRIVACY: bool = env.bool("PRIVACY", True)

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator, Sequence
 
 from accounts.models import Restriction, User
 from accounts.selectors import find_deleted
+from media.models import Media, State
 from moderation.models import ON_TWEETS, Action, Case, Kind, Report
 from moderation.services.enforcing import enforce
 from moderation.services.pruning import forget_user
@@ -47,13 +48,15 @@ def _compare(actions: Collection[Action]) -> list[Finding]:
     sensitive = dict(Tweet.objects.filter(id__in=tweet_ids).values_list("id", "sensitive"))
     marks = SensitiveMark.objects.filter(tweet_id__in=sensitive, is_lifted=False)
     restrictions = Restriction.objects.filter(user_id__in=users, is_lifted=False)
+    uploads = Media.objects.filter(id__in={id for one in actions for id in one.media_ids or ()})
+    kept = set(uploads.exclude(state=State.REMOVED).values_list("id", flat=True))
     imposed = {
         *marks.values_list("action_id", flat=True),
         *restrictions.values_list("id", flat=True),
     }
 
     def is_right(action: Action, user: User) -> bool:
-        if action.undone_at:
+        if action.is_lifted:
             return action.id not in imposed
         has_effect: dict[str, bool] = {
             Kind.SUSPEND: not user.is_active,
@@ -61,7 +64,7 @@ def _compare(actions: Collection[Action]) -> list[Finding]:
             Kind.SENSITIVE: all(sensitive.get(id, True) for id in action.tweet_ids),
             Kind.REMOVE: sensitive.keys().isdisjoint(action.tweet_ids),
         }
-        return has_effect.get(action.kind, True)
+        return has_effect.get(action.kind, True) and kept.isdisjoint(action.media_ids or ())
 
     return [
         Finding(f"action {action.id}", _NO_EFFECT, action.id)

@@ -7,7 +7,8 @@ from datetime import datetime, timedelta
 from accounts.models import User
 from accounts.selectors import as_shown
 from moderation.models import Reason, Report, Snapshot
-from moderation.services.reporting import copy_profile, store
+from moderation.services.copying import copy_profile
+from moderation.services.reporting import store
 from tweets.models import Tweet
 from upkeep.seeding.rows import id_at
 
@@ -30,6 +31,6 @@ def add_reports(
         )
         snapshots = [
             copy_profile(as_shown(dave)),
-            Snapshot(tweet_id=tweet.id, text=tweet.content),
+            Snapshot(tweet_id=tweet.id, text=tweet.content, posted_at=tweet.created_at),
         ]
         store(report, snapshots, username=dave.username)

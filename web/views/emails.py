@@ -5,7 +5,7 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
-from common.errors import TooMany
+from common.errors import Invalid, TooMany
 from web.pages import page, signed_in, submit
 from web.visitors import Request, end_session, sign_in
 
@@ -43,7 +43,13 @@ def confirm(request: Request) -> HttpResponse:
     link = _read_link(request)
 
     def save() -> HttpResponse:
-        session = accounts.confirm_email(link=link)
+        try:
+            session = accounts.confirm_email(link=link)
+        except Invalid as error:
+            if error.fields.get("link") != [accounts.ALREADY_CONFIRMED]:
+                raise
+            messages.success(request, "Your address is already confirmed.")
+            return redirect("/home")
         messages.success(request, "Your address is confirmed.")
         response = redirect("/home")
         end_session(request)

@@ -44,7 +44,6 @@ def _show_news(request: Request) -> HttpResponse:
         return show_tweets(request, "explore.html", found)
     others: dict[str, Any] = {
         "trends": tweets.list_trends()["trends"][:8],
-        "welcome": "welcome" in request.GET,
         "recent": recent_searches.read(request),
     }
     if request.visitor:

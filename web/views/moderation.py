@@ -8,22 +8,26 @@ from functools import partial
 
 from django.http import HttpResponse, QueryDict
 from django.shortcuts import redirect
+from django.urls import reverse
 
 from accounts import operations as accounts
 from common import suspension
-from common.errors import NotFound, Unauthenticated
+from common.errors import Invalid, NotFound, Unauthenticated, Unavailable
+from common.http.throttling import client_address
 from common.ids import EPOCH, created_at
 from common.times import format_time
+from grpc_services.people import acting
 from grpc_services.words import USERNAME
 from hydration.shapes import Json
 from moderation import operations as moderation
 from tweets import operations as tweets
-from web.pages import find_origin, is_part, page, show, signed_in, submit
+from web.pages import count_waiting, find_origin, is_part, page, show, signed_in, submit
 from web.unsent import form_page
 from web.visitors import Request, remember_moderator
 
 _SUSPENDED = "/suspended"
 _COOKIE = "suspension"
+_TWEET_LINK = re.compile(r"(?:^|/)([0-9]{1,19})/?(?:[?#].*)?$")
 _OFFERED = 20  # as many tweets as a report takes
 _READ = 100  # the chats, and the messages of one, among which the form looks for the user's
 # The heading of each kind of action, and its consequence.
@@ -73,7 +77,7 @@ def report(request: Request, name: str) -> HttpResponse:
             user_id=user["id"],
             username=name,
             reason=typed.get("reason", ""),
-            tweet_ids=typed.getlist("tweet_ids"),
+            tweet_ids=[*typed.getlist("tweet_ids"), *_read_link(typed.get("link", ""))],
             text=typed.get("text", ""),
             idempotency_key=typed.get("key"),
         )
@@ -86,29 +90,47 @@ def report(request: Request, name: str) -> HttpResponse:
         "report.html",
         save,
         reasons=moderation.REASONS.items(),
-        offered=_offer_tweets(user, first),
+        offered=_offer_tweets(request, user, first),
         first=first,
         chosen=chosen,
         reason=typed.get("reason"),
         text=typed.get("text", ""),
+        link=typed.get("link", ""),
         key=typed.get("key") or secrets.token_urlsafe(),
         **context,
     )
 
 
-def _offer_tweets(user: Json, first: str) -> list[Json]:
-    """A block hides the user's tweets, but not the messages in the visitor's chats."""
+def _read_link(text: str) -> list[str]:
+    if not text.strip():
+        return []
+    if found := _TWEET_LINK.search(text.strip()):
+        return [found[1]]
+    raise Invalid.of_field("link", "this is not the link of a tweet")
+
+
+def _offer_tweets(request: Request, user: Json, first: str) -> list[Json]:
+    """After a block, these are the messages in the visitor's chats.
+
+    A visitor who blocks the user also gets the tweets that everybody can read without an account.
+    """
     found, name = [], user["username"].lower()
+    is_blocking = (user.get("relation") or {}).get("blocking")
     if first:
         with suppress(NotFound):
             found.append(tweets.get_thread(first, limit=1)["tweet"])
     chat_id = found[0].get("conversation_id") if found else None
-    is_hidden = not user["id"] or (user.get("relation") or {}).get("blocking")
+    is_hidden = not user["id"] or is_blocking
     if chat_id := chat_id or (is_hidden and _find_chat_id(name)):
         with suppress(NotFound):
             found += tweets.get_conversation(chat_id, limit=_READ)["tweets"]
     if not is_hidden:
         found += tweets.list_of_user(user["id"], limit=_OFFERED)["tweets"]
+    elif is_blocking:
+        with acting(token=None, address=client_address(request)):
+            with suppress(NotFound):
+                found[:0] = [tweets.get_thread(first, limit=1)["tweet"]] if first else []
+            found += tweets.list_of_user(user["id"], limit=_OFFERED)["tweets"]
     theirs = {one["id"]: one for one in found if _is_named(one["author"], name)}
     return list(theirs.values())[:_OFFERED]
 
@@ -142,7 +164,27 @@ def queue(request: Request) -> HttpResponse:
     """Leads moderators to the admin, which has its own sign-in. Others do not learn its path."""
     if not accounts.get_account()["user"].get("moderator"):
         raise NotFound("there is no such page")
+    if tweet_id := request.GET.get("tweet"):
+        tweet = tweets.get_thread(tweet_id, limit=1)["tweet"]
+        case = reverse("admin:moderation_case_change", args=[tweet["user_id"]])
+        return redirect(f"{case}?tweet={tweet['id']}")
+    with suppress(Unavailable):
+        waiting = accounts.count_waiting()
+        if waiting["applications"] and not (waiting["reports"] or waiting["appeals"]):
+            return redirect("admin:accounts_application_changelist")
     return redirect("admin:moderation_case_changelist")
+
+
+@signed_in
+def count(request: Request) -> HttpResponse:
+    """For the number in the navigation."""
+    return show(request, "waiting.html", waiting=count_waiting())
+
+
+@signed_in
+def own_reports(request: Request) -> HttpResponse:
+    found = moderation.list_reports(cursor=request.GET.get("cursor") or None)
+    return show(request, "own_reports.html", reasons=moderation.REASONS, **found)
 
 
 def enter_suspended(request: Request, *, email: str, password: str) -> HttpResponse:

@@ -19,18 +19,25 @@ from web.pages import back, page, problems, show
 from web.views.moderation import enter_suspended
 from web.visitors import Request, sign_in, sign_out
 
+_CODE_LENGTH = 100  # of an invitation, at most
+
 
 @page
 def sign_up(request: Request) -> HttpResponse:
+    invitation = (request.POST.get("invitation") or request.GET.get("invitation", ""))[
+        :_CODE_LENGTH
+    ]
     try:
-        facts = accounts.get_site()
+        facts = accounts.get_site(invitation=invitation if invitation.isprintable() else "?")
     except Unavailable:  # the form keeps what was typed, and accounts decides when it is back
         facts = {}
     facts["is_sent"] = "sent" in request.GET
-    names = ("username", "email", "password", "reason")
-    return _enter(
-        request, "signup.html", accounts.register, names, start="/explore?welcome=1", **facts
-    )
+    if facts.get("is_invited", bool(invitation)):
+        facts |= {"registration": "open", "code": invitation}
+    elif invitation and facts["registration"] != "open":
+        facts["has_old_invitation"] = True
+    names = ("username", "email", "password", "reason", "invitation")
+    return _enter(request, "signup.html", accounts.register, names, start="/welcome", **facts)
 
 
 @page

@@ -38,10 +38,10 @@ def profile(request: Request) -> HttpResponse:
         if user["website"] and "://" not in user["website"]:
             user["website"] = f"https://{user['website']}"
         user |= {"fields": fields, "bot": "bot" in typed}
-    chosen = _read_pictures(typed, user)
+    chosen = read_pictures(typed, user)
 
     def save() -> HttpResponse:
-        _upload_pictures(request, chosen, user)
+        upload_pictures(request, chosen, user)
         if not all(field["name"] and field["value"] for field in user["fields"]):
             raise Invalid("", fields={"fields": ["give each fact a name and a value"]})
         names = (*_TEXTS, "fields", "bot")
@@ -113,7 +113,7 @@ def theme(request: Request) -> HttpResponse:
     return response
 
 
-def _read_pictures(typed: QueryDict, user: Json) -> dict[str, str]:
+def read_pictures(typed: QueryDict, user: Json) -> dict[str, str]:
     """The ids of the form's uploads by purpose; "" removes one. `user` gets their previews."""
     chosen = {}
     for purpose in _PICTURES:
@@ -124,7 +124,7 @@ def _read_pictures(typed: QueryDict, user: Json) -> dict[str, str]:
     return chosen
 
 
-def _upload_pictures(request: Request, chosen: dict[str, str], user: Json) -> None:
+def upload_pictures(request: Request, chosen: dict[str, str], user: Json) -> None:
     """Adds the files that a browser without scripts sends. Their crop is centred."""
     refused = {}
     for purpose in request.FILES.keys() & _PICTURES:

@@ -1,4 +1,4 @@
-"""The admin of users, follows, applications and the site's pages.
+"""The admin of users and follows.
 
 Changes that have events go through `services`.
 Staff suspend accounts. They cannot delete one: see `manage.py delete_account`.
@@ -6,7 +6,7 @@ Staff suspend accounts. They cannot delete one: see `manage.py delete_account`.
 
 import re
 from collections.abc import Callable, Sequence
-from functools import partial
+from datetime import datetime
 from typing import Any
 
 from django.contrib import admin, messages
@@ -16,14 +16,14 @@ from django.forms import ModelForm, ModelMultipleChoiceField
 from django.http import HttpRequest
 
 from accounts import permissions, services
-from accounts.models import Application, Follow, SitePage, User, UserQuerySet
+from accounts.models import Follow, User, UserQuerySet
 from accounts.profiles import check_profile, is_kept
-from common.admin import LargeTableAdmin, LongTextAdmin
+from common.admin import LargeTableAdmin
 from common.errors import Invalid, ServiceError
 from common.ids import find_named_id
 
 _PROFILE = ("display_name", "bio", "website", "location")
-_FACTS = ("num_tweets", "num_followers", "num_following", "created_at", "suspended_at")
+_FACTS = ("tweets", "followers", "following", "joined", "suspended_at")
 # Access to the admin, and permissions in it.
 _FLAGS = ("is_staff", "is_superuser")
 _PRIVILEGES = (*_FLAGS, "groups")
@@ -97,11 +97,11 @@ class UserForm(ModelForm):  # type: ignore[type-arg]
 class UserAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["user"]
     form = UserForm
-    list_display = ("id", "username", "email", *_FACTS)
+    list_display = ("username", "email", "state", "tweets", "followers", "joined")
     list_filter = (StateFilter,)
     search_fields = ("username",)
     search_help_text = "an id, an e-mail address, or the start of a username"
-    actions = ("suspend", "restore")
+    actions = ("suspend", "restore", "trust_email")
     fields = (
         "id",
         "username",
@@ -114,6 +114,32 @@ class UserAdmin(LargeTableAdmin):
     )
     readonly_fields = tuple(name for name in fields if name not in (*_PROFILE, *_PRIVILEGES))
 
+    @admin.display
+    def state(self, user: User) -> str:
+        states = {
+            "suspended": not user.is_active,
+            "hidden": user.limited,
+            "staff": user.has_privileges,
+            "unconfirmed": not user.has_trusted_email,
+        }
+        return ", ".join(word for word, holds in states.items() if holds)
+
+    @admin.display
+    def tweets(self, user: User) -> int:
+        return user.num_tweets
+
+    @admin.display
+    def followers(self, user: User) -> int:
+        return user.num_followers
+
+    @admin.display
+    def following(self, user: User) -> int:
+        return user.num_following
+
+    @admin.display
+    def joined(self, user: User) -> datetime:
+        return user.created_at
+
     def get_search_results(
         self, request: HttpRequest, queryset: QuerySet[User], search_term: str
     ) -> tuple[QuerySet[User], bool]:
@@ -122,9 +148,9 @@ class UserAdmin(LargeTableAdmin):
         id = find_named_id(term)
         if id:
             return queryset.filter(id=id), False
-        if "@" in term:
+        if "@" in term[1:]:
             return queryset.with_email(term), False
-        return (queryset.beginning_with(term) if term else queryset), False
+        return (queryset.beginning_with(term.removeprefix("@")) if term else queryset), False
 
     def formfield_for_manytomany(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
         return super().formfield_for_manytomany(db_field, request, form_class=GroupsField, **kwargs)
@@ -173,6 +199,14 @@ class UserAdmin(LargeTableAdmin):
     def restore(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
         self._each(request, queryset, services.restore, "restored")
 
+    @admin.action(description="Trust the e-mail address for a new password", permissions=["change"])
+    def trust_email(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
+        def trust(*, user_id: int, by_superuser: bool, moderator: str) -> None:
+            services.trust_email(user_id=user_id, by_superuser=by_superuser)
+            self.log_change(request, User(id=user_id), "Trusted the e-mail address.")
+
+        self._each(request, queryset, trust, "can now ask for a new password")
+
     def _each(
         self, request: HttpRequest, queryset: QuerySet[User], do: Callable[..., Any], done: str
     ) -> None:
@@ -195,7 +229,7 @@ def _is_superuser(request: HttpRequest) -> bool:
 class FollowAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["follow"]
     actions = None
-    list_display = ("id", "follower", "following", "created_at")
+    list_display = ("follower", "following", "created_at")
     list_select_related = ("follower", "following")
     search_fields = ("follower",)
     search_help_text = "the id or the username of the follower or the followed user"
@@ -210,57 +244,3 @@ class FollowAdmin(LargeTableAdmin):
         if user_id is None:
             user_id = User.objects.named(term).values_list("id", flat=True).first()
         return queryset.filter(Q(follower_id=user_id) | Q(following_id=user_id)), False
-
-
-@admin.register(Application)
-class ApplicationAdmin(LargeTableAdmin):
-    staff_may = permissions.STAFF_MAY["application"]
-    list_display = fields = readonly_fields = ("username", "email", "reason", "created_at")
-    list_display_links = None
-    actions = ("approve", "refuse", "discard")
-
-    def has_change_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
-        """Allows the actions only: saving a form could bring a decided application back."""
-        return obj is None and super().has_change_permission(request)
-
-    @admin.action(description="Approve the selected applications", permissions=["change"])
-    def approve(self, request: HttpRequest, queryset: QuerySet[Application]) -> None:
-        self._decide(request, queryset, services.approve_application, "approved")
-
-    @admin.action(description="Refuse the selected applications", permissions=["change"])
-    def refuse(self, request: HttpRequest, queryset: QuerySet[Application]) -> None:
-        self._decide(request, queryset, services.refuse_application, "refused")
-
-    @admin.action(description="Refuse as spam, without a mail", permissions=["change"])
-    def discard(self, request: HttpRequest, queryset: QuerySet[Application]) -> None:
-        refuse = partial(services.refuse_application, with_mail=False)
-        self._decide(request, queryset, refuse, "refused")
-
-    def _decide(
-        self,
-        request: HttpRequest,
-        queryset: QuerySet[Application],
-        decide: Callable[[Application], User | None],
-        done: str,
-    ) -> None:
-        count = 0
-        for application in queryset:
-            try:
-                user = decide(application)
-            except ServiceError as error:
-                self.message_user(request, f"{application}: {error.message}", messages.ERROR)
-                continue
-            count += 1
-            if user:
-                self.log_addition(request, user, "Approved the application.")
-            else:
-                self.log_deletions(request, [application])  # type: ignore[arg-type]  # iterates
-        self.message_user(request, f"{count} {done}")
-
-
-@admin.register(SitePage)
-class SitePageAdmin(LongTextAdmin):
-    staff_may = permissions.STAFF_MAY["sitepage"]
-
-    def view_on_site(self, page: SitePage) -> str:
-        return f"/about/{page.name}"

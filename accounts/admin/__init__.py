@@ -1,0 +1,1 @@
+from accounts.admin import admission, site_pages, users

@@ -1,0 +1,116 @@
+"""The admin of applications, invitations and refused e-mail domains."""
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from django import forms
+from django.conf import settings
+from django.contrib import admin, messages
+from django.db.models import Model, QuerySet
+from django.http import HttpRequest
+from django.utils import timezone
+
+from accounts import permissions, services
+from accounts.models import Application, Invitation, RefusedDomain, User
+from accounts.selectors.waiting import APPROVES
+from common.admin import LargeTableAdmin
+from common.errors import ServiceError
+
+
+@admin.register(Application)
+class ApplicationAdmin(LargeTableAdmin):
+    staff_may = permissions.STAFF_MAY["application"]
+    list_display = fields = readonly_fields = ("username", "email", "reason", "created_at")
+    list_display_links = None
+    actions = ("approve", "refuse", "discard")
+
+    def has_change_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
+        """Allows the actions only: saving a form could bring a decided application back."""
+        return obj is None and super().has_change_permission(request)
+
+    @admin.action(description="Approve the selected applications", permissions=["change"])
+    def approve(self, request: HttpRequest, queryset: QuerySet[Application]) -> None:
+        self._decide(request, queryset, services.approve_application, "approved")
+
+    @admin.action(description="Refuse the selected applications", permissions=["change"])
+    def refuse(self, request: HttpRequest, queryset: QuerySet[Application]) -> None:
+        self._decide(request, queryset, services.refuse_application, "refused")
+
+    @admin.action(description="Refuse as spam, without a mail", permissions=["change"])
+    def discard(self, request: HttpRequest, queryset: QuerySet[Application]) -> None:
+        refuse = partial(services.refuse_application, with_mail=False)
+        self._decide(request, queryset, refuse, "refused")
+
+    def _decide(
+        self,
+        request: HttpRequest,
+        queryset: QuerySet[Application],
+        decide: Callable[[Application], User | None],
+        done: str,
+    ) -> None:
+        count = 0
+        for application in queryset:
+            try:
+                user = decide(application)
+            except ServiceError as error:
+                self.message_user(request, f"{application}: {error.message}", messages.ERROR)
+                continue
+            count += 1
+            if user:
+                self.log_addition(request, user, "Approved the application.")
+            else:
+                self.log_deletions(request, [application])  # type: ignore[arg-type]  # iterates
+        self.message_user(request, f"{count} {done}")
+
+
+class AdmissionAdmin(LargeTableAdmin):
+    """Staff who approve applications may use it, so existing groups need no new permission."""
+
+    def has_view_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
+        return self._may(request, "view")
+
+    def has_add_permission(self, request: HttpRequest) -> bool:
+        return self._may(request, "add")
+
+    def has_delete_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
+        return self._may(request, "delete")
+
+    def _may(self, request: HttpRequest, action: str) -> bool:
+        return action in self.staff_may and request.user.has_perm(APPROVES)
+
+
+@admin.register(Invitation)
+class InvitationAdmin(AdmissionAdmin):
+    staff_may = permissions.STAFF_MAY["invitation"]
+    list_display = ("link", "note", "num_uses", "max_uses", "expires_at", "created_by")
+    list_display_links = None
+    fields = ("note", "max_uses", "expires_at")
+
+    @admin.display
+    def link(self, invitation: Invitation) -> str:
+        if invitation.num_uses >= invitation.max_uses:
+            return "(used up)"
+        if invitation.expires_at <= timezone.now():
+            return "(expired)"
+        return f"{settings.SITE_URL}/signup?invitation={invitation.code}"
+
+    def save_model(self, request: HttpRequest, obj: Invitation, form: Any, change: bool) -> None:
+        obj.created_by = str(request.user)
+        super().save_model(request, obj, form, change)
+
+
+class DomainField(forms.CharField):
+    """Takes the domain of a pasted e-mail address, too."""
+
+    def to_python(self, value: Any) -> str:
+        return (super().to_python(value) or "").rpartition("@")[2].strip(".").lower()
+
+
+@admin.register(RefusedDomain)
+class RefusedDomainAdmin(AdmissionAdmin):
+    staff_may = permissions.STAFF_MAY["refuseddomain"]
+    list_display_links = None
+
+    def formfield_for_dbfield(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
+        return super().formfield_for_dbfield(db_field, request, form_class=DomainField, **kwargs)

@@ -1,0 +1,39 @@
+"""Checks invitations and e-mail domains."""
+
+from django.db.models import F, QuerySet
+from django.utils import timezone
+
+from accounts.models import Invitation, RefusedDomain
+from common.errors import Invalid
+
+
+def is_invitation(code: str) -> bool:
+    """Whether the code admits somebody now."""
+    return bool(code) and _usable(code).exists()
+
+
+def check_invitation(code: str) -> None:
+    if not is_invitation(code):
+        raise _no_invitation()
+
+
+def use_invitation(code: str) -> None:
+    """Counts one use, in the transaction that creates the account."""
+    if not _usable(code).update(num_uses=F("num_uses") + 1):
+        raise _no_invitation()
+
+
+def check_domain(email: str) -> None:
+    labels = email.rpartition("@")[2].lower().split(".")
+    domains = [".".join(labels[start:]) for start in range(len(labels))]
+    if RefusedDomain.objects.filter(name__in=domains).exists():
+        raise Invalid.of_field("email", "is from a provider that this site refuses; use another")
+
+
+def _usable(code: str) -> QuerySet[Invitation]:
+    invitation = Invitation.objects.filter(code=code)
+    return invitation.filter(expires_at__gt=timezone.now(), num_uses__lt=F("max_uses"))
+
+
+def _no_invitation() -> Invalid:
+    return Invalid.of_field("invitation", "has expired or is used up; ask for a new one")

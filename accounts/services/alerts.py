@@ -1,0 +1,89 @@
+"""Mails moderators when reports, appeals or applications arrive, at most once in ten minutes."""
+
+from collections.abc import Collection
+from datetime import timedelta
+
+from django.conf import settings
+from django.db.models import F, Q, Value
+from django.db.models.functions import Coalesce, Greatest
+from django.template.defaultfilters import pluralize
+from django.utils import timezone
+
+from accounts import mails
+from accounts.mail_delivery import Outcome
+from accounts.models import Alert, User
+from accounts.selectors.waiting import APPROVES, READS_CASES, count_waiting
+from messaging import periodic
+
+PAUSE = timedelta(minutes=10)
+_BATCH = 100
+# The noun of each field of `Waiting`, and its page in the admin.
+_WORK = (
+    ("reported account", "moderation/case/"),
+    ("appeal", "moderation/case/?state=answered"),
+    ("application", "accounts/application/"),
+)
+
+
+def alert_of_cases(user_ids: Collection[int]) -> None:
+    """Reports or appeals about these users have arrived. Nobody is alerted of their own case."""
+    moderators = _find_staff(READS_CASES)
+    _alert([id for id in moderators if set(user_ids) - {id}])
+
+
+def alert_of_application() -> None:
+    _alert(_find_staff(APPROVES))
+
+
+@periodic.when(lambda now: Alert.objects.filter(due_at__lte=now).order_by("due_at"))
+def send_alerts() -> None:
+    """The relay calls it. A mail that fails, or whose relay dies, is sent after the pause."""
+    for alert in Alert.objects.filter(due_at__lte=timezone.now()).order_by("due_at")[:_BATCH]:
+        row, now = Alert.objects.filter(user_id=alert.user_id), timezone.now()
+        if not row.filter(due_at=alert.due_at).update(due_at=now + PAUSE):
+            continue  # another relay has it
+        outcome = _send(alert.user_id)
+        if outcome is not Outcome.DEFERRED:
+            if outcome is not None:
+                row.update(sent_at=now)
+            row.filter(asked_at=alert.asked_at).update(due_at=None)  # unless more has arrived
+
+
+def _find_staff(permission: str) -> list[int]:
+    if not mails.can_send():
+        return []
+    app, _, name = permission.partition(".")
+    has_it = Q(is_superuser=True)
+    for path in ("groups__permissions", "user_permissions"):
+        has_it |= Q(**{f"{path}__codename": name, f"{path}__content_type__app_label": app})
+    staff = User.objects.active().filter(has_it, is_staff=True)
+    return list(staff.values_list("id", flat=True).distinct())
+
+
+def _alert(user_ids: Collection[int]) -> None:
+    now = timezone.now()
+    Alert.objects.bulk_create((Alert(user_id=id) for id in sorted(user_ids)), ignore_conflicts=True)
+    after_pause = Greatest(Coalesce(F("sent_at") + PAUSE, Value(now)), Value(now))
+    rows = Alert.objects.filter(user_id__in=user_ids)
+    rows.update(asked_at=now, due_at=Coalesce("due_at", after_pause))
+
+
+def _send(user_id: int) -> Outcome | None:
+    """Returns None if there is nothing to send. The mail has numbers, and no text of a user."""
+    user = User.objects.active().filter(id=user_id, is_staff=True).first()
+    if user is None or not user.has_trusted_email:
+        return None
+    work = {
+        f"{number} {noun}{pluralize(number)}": f"{settings.SITE_URL}/{settings.ADMIN_PATH}{page}"
+        for number, (noun, page) in zip(count_waiting(user), _WORK, strict=True)
+        if number
+    }
+    if not work:
+        return None
+    return mails.send(
+        "waiting",
+        email=user.email,
+        username=user.username,
+        summary=", ".join(work),
+        links="\n".join(f"{words}: {url}" for words, url in work.items()),
+    )

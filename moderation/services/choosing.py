@@ -1,0 +1,66 @@
+"""Finds the tweets that an action concerns, and what a removal keeps of them."""
+
+from collections.abc import Collection
+from contextlib import suppress
+from typing import NamedTuple
+
+from django.utils.text import Truncator
+
+from common.errors import Invalid, Unavailable
+from grpc_services.clients import tweets
+from grpc_services.clients.tweets import MENTIONED
+from moderation.models import MAX_TEXT, ON_TWEETS, Kind, Snapshot
+from moderation.selectors import MAX_TWEETS
+from moderation.services.copying import is_by, text_of
+
+# The tweets of one removal whose text their author can read.
+MAX_TEXTS = 100
+
+
+class Subjects(NamedTuple):
+    """The fields of an `Action`."""
+
+    tweet_ids: list[int]
+    media_ids: list[int] | None = None
+    texts: dict[str, str] | None = None
+
+
+def choose(kind: str, *, user_id: int, chosen: Collection[int] | None, seen: int) -> Subjects:
+    """`chosen` may name any tweets of the user, but direct messages only if they were reported.
+
+    Without it, the action concerns the tweets of the open reports up to `seen`.
+    """
+    reported = Snapshot.objects.filter(report__case=user_id, report__id__lte=seen)
+    if kind not in ON_TWEETS:
+        reported = reported.filter(is_message=False)
+    if chosen is None:
+        named = reported.filter(report__closed_at=None).exclude(tweet_id=None)
+    else:
+        named = reported.filter(tweet_id__in=chosen)
+    newest = named.order_by("-tweet_id").values_list("tweet_id").distinct()
+    ids = {id for (id,) in newest[: MAX_TWEETS + 1] if id}
+    ids |= {
+        tweet.id
+        for tweet in tweets.get_tweets(set(chosen or ()) - ids)
+        if is_by(tweet, user_id) and tweet.visibility != MENTIONED
+    }
+    if kind in ON_TWEETS and not 0 < len(ids) <= MAX_TWEETS:
+        raise Invalid(f"this action needs 1 to {MAX_TWEETS:,} tweets; tick them first")
+    tweet_ids = sorted(ids, reverse=True)[:MAX_TWEETS]
+    return _copy_removed(user_id, tweet_ids) if kind == Kind.REMOVE else Subjects(tweet_ids)
+
+
+def _copy_removed(user_id: int, tweet_ids: list[int]) -> Subjects:
+    """The reports' copies stand in for deleted tweets, whose uploads may be in use again."""
+    copies = Snapshot.objects.filter(report__case=user_id, tweet_id__in=tweet_ids)
+    texts, media_ids = {}, set()
+    for id, text, pictures in copies.values_list("tweet_id", "text", "pictures").distinct():
+        texts[id] = text
+        media_ids |= {picture["id"] for picture in pictures}
+    with suppress(Unavailable):  # the event `tweet.deleted` names their uploads, too
+        for tweet in tweets.get_tweets(tweet_ids):
+            texts[tweet.id] = text_of(tweet)
+            media_ids |= {attachment.id for attachment in tweet.media}
+    first = [id for id in tweet_ids if id in texts][:MAX_TEXTS]
+    shortened = {str(id): Truncator(texts[id]).chars(MAX_TEXT) for id in first}
+    return Subjects(tweet_ids, sorted(media_ids), shortened)
