@@ -21,7 +21,7 @@ from notifications.selectors import Item
 # many items as the page lacks, and each later one doubles that factor.
 _ROUNDS = 8
 _MOST = 300
-# Released clients and pages fail on a kind that they do not know.
+# Web processes of format 3 fail on a kind that they do not know.
 _ABOUT_A_REPORT = {"kind": "moderation", "about": "report"}
 
 

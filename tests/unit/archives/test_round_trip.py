@@ -69,16 +69,16 @@ LEFT_OUT = {
     ],
     "is work in progress": [
         *("accounts.QueuedMail", "tweets.IdempotencyKey", "tweets.Recount", "tweets.Completion"),
-        *("archives.Job", "archives.Problem"),
+        *("accounts.Alert", "archives.Job", "archives.Problem"),
         *("messaging.OutboxEvent", "messaging.QueuedMessage", "messaging.RefusedMessage"),
     ],
     "is for moderators, and would reveal who has reported": [
         *("moderation.Case", "moderation.Snapshot", "moderation.ReportedMedia"),
-        *("moderation.Note", "moderation.LogEntry"),
+        *("moderation.Note", "moderation.LogEntry", "media.Ban"),
     ],
     "belongs to no account": [
         *("accounts.Application", "accounts.FormerUsername", "accounts.SitePage"),
-        "messaging.SiteId",
+        *("accounts.Invitation", "accounts.RefusedDomain", "messaging.SiteId"),
     ],
 }
 IMPORTED = {

@@ -202,3 +202,27 @@ def test_a_lost_follower_renames_the_pictures_of_every_slice(
     drain()
     assert not any(loads(url_of(one)) for one in tweets)
     assert all(loads(url_of(reread(author, one))) for one in tweets)
+
+
+def test_deleting_another_tweet_keeps_the_address_of_an_older_upload(author, alice, drain):
+    picture = make_picture(alice.id)
+    other = author.post("/tweet", {"content": "between"}).json()["tweet"]
+    tweet = post_picture(author, picture)
+
+    author.delete(f"/tweet/{other['id']}")
+    drain()
+
+    assert loads(url_of(tweet))
+
+
+@pytest.mark.parametrize("leave", [accounts.delete_user, accounts.suspend])
+def test_a_follower_who_leaves_the_site_loses_the_addresses(author, alice, bob, drain, leave):
+    accounts.follow(follower_id=bob.id, following_id=alice.id)
+    public = post_picture(author, make_picture(alice.id))
+    restricted = post_picture(author, make_picture(alice.id), visibility="followers")
+
+    leave(user_id=bob.id)
+    drain()
+
+    assert (loads(url_of(public)), loads(url_of(restricted))) == (True, False)
+    assert loads(url_of(reread(author, restricted)))

@@ -138,6 +138,8 @@ POST    /users/me/notifications/read-each                   401     200    200  
 DELETE  /users/me/notifications/<notification_id>           401     204    404    401        404
 
 POST    /reports                                            401     422    200    401        200
+GET     /reports                                            401     200    200    401        200
+GET     /users/me/queue                                     401     403    403    401        200
 GET     /users/me/moderation                                401     200    200    401        200
 POST    /users/me/moderation/<action_id>/answer             401     200    404    401        404
 POST    /users/login/suspended                              401     401    401    200        401
@@ -223,6 +225,7 @@ user_service.User/ImportRelations      UNAUTHENTICATED  none   none   none      
 user_service.User/ImportPreferences    UNAUTHENTICATED  none   none   none       none
 user_service.User/FindDeleted          UNAUTHENTICATED  none   none   none       none
 user_service.User/GetStandings         UNAUTHENTICATED  found  found  found      found
+user_service.User/AlertModerators      UNAUTHENTICATED  none   none   none       none
 user_service.User/Restrict             UNAUTHENTICATED  none   none   none       none
 user_service.User/FindHidden           UNAUTHENTICATED  found  found  found      found
 user_service.User/RefreshPictures      UNAUTHENTICATED  none   none   none       none
@@ -261,8 +264,11 @@ moderation_service.Moderation/GetOwnData UNAUTHENTICATED  found  none   none    
 moderation_service.Moderation/FindReportedMedia UNAUTHENTICATED  none   none   none       none
 media_service.Media/Claim              UNAUTHENTICATED  found  invalid invalid   invalid
 media_service.Media/ImportUpload       UNAUTHENTICATED  invalid invalid invalid  invalid
+moderation_service.Moderation/CountWaiting UNAUTHENTICATED  none   none   none       none
+media_service.Media/RemoveMedia        UNAUTHENTICATED  none   none   none       none
 media_service.Media/GetFileKeys        UNAUTHENTICATED  found  found  found      found
 media_service.Media/GetAttachments                 UNAUTHENTICATED found found found found
+notification_service.Notification/FindAddressed    UNAUTHENTICATED none none none none
 notification_service.Notification/GetUnread        UNAUTHENTICATED found none none none
 notification_service.Notification/ShowNotifications UNAUTHENTICATED none none none none
 """
@@ -273,6 +279,12 @@ RULES = """
 accounts.register            registration=open                        allowed
 accounts.register            registration=approval                    allowed
 accounts.register            registration=closed                      forbidden
+accounts.register            registration=closed is_invited=yes       allowed
+accounts.reset_password      has_trusted_email=yes is_unused=no       allowed
+accounts.reset_password      has_trusted_email=no is_unused=yes       allowed
+accounts.reset_password      has_trusted_email=no is_unused=no        forbidden
+accounts.count_waiting       is_staff=yes                             allowed
+accounts.count_waiting       is_staff=no                              forbidden
 accounts.confirm_email       user_id=1 owner_id=1                     allowed
 accounts.confirm_email       user_id=2 owner_id=1                     forbidden
 accounts.log_in              account=active                           allowed
@@ -296,6 +308,7 @@ accounts.act_on_another      user_id=1 target_id=2                    allowed
 accounts.act_on_another      user_id=1 target_id=1                    bad_request
 accounts.act_on              user=active target=active                allowed
 accounts.act_on              user=active target=suspended             not_found
+accounts.act_on              user=active target=suspended is_defence=yes allowed
 accounts.act_on              user=active target=none                  not_found
 accounts.act_on              user=suspended target=active             not_authenticated
 accounts.act_on              user=none target=active                  not_authenticated
@@ -372,6 +385,8 @@ moderation.decide            moderator=root kind=suspend user_id=1 of_staff=yes 
 media.use_upload             user_id=1 owner_id=1 state=ready         allowed
 media.use_upload             user_id=2 owner_id=1 state=ready         not_found
 media.use_upload             user_id=1 owner_id=1 state=removed       not_found
+media.upload_file            is_banned=no                             allowed
+media.upload_file            is_banned=yes                            invalid
 media.describe_in_message    is_under_block=no                        allowed
 media.describe_in_message    is_under_block=yes                       forbidden
 media.load_file              knows_name=yes state=ready is_hidden=no  allowed

@@ -17,7 +17,7 @@ from django.utils import timezone
 from rest_framework.test import APIClient
 
 from accounts import mails, services, tokens
-from accounts.models import Application, SitePage, User
+from accounts.models import Application, Invitation, RefusedDomain, SitePage, User
 from accounts.services.recovery import make_link
 from common.chat_ids import chat_id_of
 from common.http.revocation import revocations
@@ -129,6 +129,8 @@ class Scenario:
         self.owner: User = self.users["owner"]
         self.application = Application.objects.create(username="applicant")
         self.page = SitePage.objects.create(name="rules")
+        self.invitation = Invitation.objects.create()
+        self.domain = RefusedDomain.objects.create(name="spam.example")
         self.friend = FollowFactory.create(follower=self.owner, following__username="friend")
         post_tweet(user_id=self.friend.following_id, content="@owner hi", visibility="mentioned")
         poll = polls.dump(start_poll({"options": ["a", "b"]}))
@@ -182,6 +184,8 @@ class Scenario:
             "/admin/accounts/user/": self.owner.id,
             "/admin/accounts/application/": self.application.id,
             "/admin/accounts/sitepage/": self.page.id,
+            "/admin/accounts/invitation/": self.invitation.id,
+            "/admin/accounts/refuseddomain/": self.domain.id,
             "/admin/accounts/follow/": self.friend.id,
             "/admin/tweets/tweet/": self.tweet.id,
             "/admin/tweets/like/": self.like.id,

@@ -106,6 +106,8 @@ def _ask(
     ids |= {"ids": [str(scenario.picture.id)], "owner_id": ids["user_id"], "purpose": "tweet"}
     if method.name == "RemoveTweets":  # later rows need the tweet
         ids["tweet_ids"] = ["1"]
+    if method.name == "RemoveMedia":
+        ids["ids"] = ["1"]
     asked = method.input_type
     for field in asked.fields:
         if field.type == FieldDescriptor.TYPE_FIXED64 and field.is_repeated:

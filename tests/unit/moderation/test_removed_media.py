@@ -1,0 +1,102 @@
+"""Removed media are out of reach wherever they are attached, and do not come back."""
+
+import pytest
+
+from media import files
+from media.models import Ban, Media
+from media.services import pruning
+from tests.support.factories import PASSWORD
+from tests.support.moderation import report
+from tests.support.uploads import loads, make_picture, post_picture, send_file
+from tweets.models import Origin
+
+
+def attachments(person, tweet):
+    return person.client.get(f"/tweet/{tweet['id']}").json()["tweet"]["media"]
+
+
+def upload(person):
+    return Media.objects.get(id=send_file(person.client).json()["media"]["id"])
+
+
+def test_a_removal_finds_the_picture_of_a_deleted_tweet_in_its_new_one(
+    author, reporter, desk, drain
+):
+    picture = make_picture(author.id)
+    first = int(post_picture(author.client, picture)["id"])
+    report(reporter, author, first)
+    author.delete(first)
+    second = post_picture(author.client, picture)
+    drain()
+    [shown] = attachments(author, second)
+
+    desk.act("remove", first)
+
+    assert not loads(shown["url"])
+    drain()
+    assert attachments(author, second) == []
+    assert Origin.objects.get().key == str(first)  # so no import restores it
+
+
+@pytest.mark.parametrize("place", ["queue", "list"])
+def test_a_removal_right_after_posting_takes_the_upload(author, desk, drain, place):
+    picture = make_picture(author.id)
+    tweet = int(post_picture(author.client, picture)["id"])
+
+    if place == "queue":
+        desk.act("remove", tweet)
+    else:
+        desk.select("tweets/tweet", "delete_selected", tweet)
+    drain()
+
+    assert author.client.post("/tweet", {"media_ids": [str(picture.id)]}).status_code == 422
+
+
+def test_the_file_cannot_be_uploaded_again_until_an_appeal_is_granted(
+    author, reader, desk, drain, tmp_path
+):
+    picture, spare = upload(author), upload(author)
+    exported = files.fetch(picture.file_key, tmp_path).read_bytes()
+    action = desk.act("remove", int(post_picture(author.client, picture)["id"]))
+    drain()
+    pruning.prune_media()
+
+    assert author.client.get(f"/media/{spare.id}").status_code == 404
+    assert "was removed by a moderator" in send_file(author.client).text
+    assert "was removed by a moderator" in send_file(author.client, exported).text
+    assert send_file(reader.client).status_code == 200
+
+    author.client.post(f"/users/me/moderation/{action}/answer", {"text": "It is mine."})
+    desk.press(grant=action)
+    assert send_file(author.client).status_code == 200
+
+
+def test_bans_are_deleted_with_the_account(author, desk, drain):
+    desk.select("media/media", "delete_selected", make_picture(author.id).id)
+    assert Ban.objects.exists()
+
+    author.client.delete("/users/me", {"password": PASSWORD})
+    drain()
+
+    assert not Ban.objects.exists()
+
+
+def test_a_changed_description_leaves_a_version_that_reports_copy(author, reporter, desk, drain):
+    picture = make_picture(author.id, alt="an insult")
+    tweet = post_picture(author.client, picture)
+    author.client.patch(f"/media/{picture.id}", {"focus": {"x": 1, "y": 0}})
+    drain()
+    author.client.patch(f"/media/{picture.id}", {"alt": "a cat"})
+    drain()
+    author.client.patch(f"/media/{picture.id}", {"alt": "a tabby"})
+    author.edit(tweet["id"], "with the text")
+    drain()
+
+    versions = reporter.client.get(f"/tweet/{tweet['id']}/history").json()["versions"]
+    assert [version["descriptions"] for version in versions] == [
+        ["a tabby"],
+        ["a cat"],
+        ["an insult"],
+    ]
+    report(reporter, author, tweet["id"])
+    assert "Description: an insult" in desk.read()
