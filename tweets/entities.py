@@ -12,7 +12,7 @@ from typing import TypeAlias
 import orjson
 
 from common.text.hashtags import find_hashtags
-from common.text.links import find_links
+from common.text.links import find_urls
 from common.text.mentions import find_mentions
 from common.text.spans import Span
 from common.text.tags import hashtags
@@ -31,9 +31,9 @@ from tweets.models import Tweet
 
 MAX_MENTIONS = 50
 
-# Most contents have no sign of a hashtag, and no dot within a word as links have.
-_SIGN = re.compile(r"[#＃]|\.\w")  # noqa: RUF001 a sign of East Asian keyboards
-_DOT = re.compile(r"\.\w")
+# Most contents have no sign of a hashtag, and neither the dot nor the slashes of a link.
+_SIGN = re.compile(r"[#＃]|\.\w|://")  # noqa: RUF001 a sign of East Asian keyboards
+_MAY_BE_LINK = re.compile(r"\.\w|://")
 _NAME_END = re.compile(r"[.-]+")
 
 # An account's id and username. None is an account that can't be mentioned.
@@ -50,13 +50,13 @@ def entities_of(content: str, mentions: tuple[Mention, ...]) -> Entities:
             for start, end in find_hashtags(content)
         ),
         urls=tuple(
-            Url(url=content[start:end], start=start, end=end) for start, end in find_links(content)
+            Url(url=content[start:end], start=start, end=end) for start, end in find_urls(content)
         ),
     )
 
 
 def has_link(content: str) -> bool:
-    return bool(_DOT.search(content) and find_links(content))
+    return bool(_MAY_BE_LINK.search(content) and find_urls(content))
 
 
 def find_tags(content: str, visibility: str) -> list[str]:

@@ -8,7 +8,7 @@ from django.utils.html import escape, format_html
 from django.utils.safestring import SafeString, mark_safe
 
 from common.text.hashtags import find_hashtags
-from common.text.links import find_links
+from common.text.links import find_urls
 from common.text.mentions import find_mentions
 from hydration.shapes import Json
 from web.lookups import get_users_named
@@ -48,7 +48,7 @@ def find_mentioned(user: Json) -> Collection[str]:
 
 
 def _find_entities(text: str) -> Json:
-    finders = {"mentions": find_mentions, "hashtags": find_hashtags, "urls": find_links}
+    finders = {"mentions": find_mentions, "hashtags": find_hashtags, "urls": find_urls}
     return {
         kind: [
             {"start": start, "end": end, _NAMES[kind]: text[start + 1 : end]}

@@ -3,7 +3,7 @@
 import re
 import unicodedata
 
-from common.text.links import find_links
+from common.text.links import find_urls
 from common.text.spans import Span, drop_starting_in
 
 _SIGN = re.compile("[#＃]")  # noqa: RUF001 a sign of East Asian keyboards
@@ -11,7 +11,7 @@ _SPECIAL = frozenset("_\u200c\u200d\ua67e\u05be\u05f3\u05f4～〜\u309b\u309c゠
 _VARIATIONS = "\ufe0e\ufe0f"  # they select the style of the emoji before them
 _KEYCAP = "\ufe0f\u20e3"
 
-# A URL with a path and any host. The hosts of links are under known top-level domains only.
+# A URL with a path and any scheme and host, which need not be a link.
 _ADDRESS = re.compile(r"(?<!\w)\w+://[^\s/?#]+[/?]")
 _HAS_PATH = re.compile(r"(?:\w+://)?[^/?]+[/?]")
 # The rest of a URL after a letter that twitter-text allows in no path: a fragment may follow.
@@ -21,7 +21,7 @@ _REST = re.compile(r"[\w\-.~:/?#\[\]@!$&*+,;=%]*")
 def find_hashtags(text: str) -> list[Span]:
     """The start, at the sign, and the end of each hashtag."""
     hashtags = [found for sign in _SIGN.finditer(text) if (found := _read(text, sign.start()))]
-    return list(drop_starting_in(hashtags, _find_addresses(text))) if hashtags else []
+    return list(drop_starting_in(hashtags, find_addresses(text))) if hashtags else []
 
 
 def _read(text: str, sign: int) -> Span | None:
@@ -45,13 +45,13 @@ def _is_allowed(character: str) -> bool:
     return category[0] in "LM" or category == "Nd" or character in _SPECIAL
 
 
-def _find_addresses(text: str) -> list[Span]:
+def find_addresses(text: str) -> list[Span]:
     """The URLs with a path, with their fragments, in order."""
     if "/" not in text and "?" not in text:  # saves the search for links
         return []
     spans = [match.span() for match in _ADDRESS.finditer(text)]
     spans += [
-        (start, end) for start, end in find_links(text) if _HAS_PATH.match(text, start, end + 1)
+        (start, end) for start, end in find_urls(text) if _HAS_PATH.match(text, start, end + 1)
     ]
     addresses: list[Span] = []
     for start, end in sorted(spans):

@@ -2,12 +2,15 @@
 
 A link has a domain: one or more labels, each followed by a dot, and a top-level domain of
 twitter-text's table. A label may have hyphens inside, and each label but the last underscores.
+
+`find_urls` adds the URLs of private networks, which twitter-text does not know.
 """
 
 import re
 from bisect import bisect_left
 from collections.abc import Iterator
 from functools import cache
+from ipaddress import ip_address
 from pathlib import Path
 
 from common.text.spans import Span
@@ -58,6 +61,54 @@ _MAX_SLUG = 40
 
 _MAX_DOMAIN = 253  # RFC 1035
 _MAX_URL = 4096
+
+_LABEL = "[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?"
+_ANY_HOST = re.compile(
+    rf"(?<![a-z0-9@＠$#＃])https?://"  # noqa: RUF001
+    rf"(?P<host>\[[0-9a-f:.]{{2,45}}\]|{_LABEL}(?:\.{_LABEL}){{0,9}})(?!\.?[-_@a-z0-9])",
+    re.IGNORECASE | re.ASCII,
+)
+# Top-level domains that are reserved or customary for private networks.
+_PRIVATE = frozenset(
+    {"corp", "example", "home", "internal", "intranet", "lan", "local", "localdomain", "localhost"}
+    | {"private", "test"}
+)
+
+
+def find_urls(text: str) -> list[Span]:
+    """The links that readers can follow. In a tweet's length, only `find_links` count as links."""
+    links = find_links(text)
+    if "://" not in text or not (private := list(_find_private_urls(text))):
+        return links
+    urls: list[Span] = []
+    for start, end in sorted([*links, *private], key=lambda span: (span[0], -span[1])):
+        if not urls or start >= urls[-1][1]:
+            urls.append((start, end))
+    return urls
+
+
+def _find_private_urls(text: str) -> Iterator[Span]:
+    read = 0
+    while found := _ANY_HOST.search(text, read):
+        read = found.end()
+        if _is_private(found["host"], has_more=text.startswith((":", "/"), read)):
+            rest = _AFTER_DOMAIN.match(text, read)
+            assert rest is not None  # each of its parts is optional
+            read = rest.end()
+            if read - found.start() <= _MAX_URL:
+                yield found.start(), read
+
+
+def _is_private(host: str, *, has_more: bool) -> bool:
+    """Any name outside the public top-level domains counts if a port or a path follows it."""
+    last = host.rpartition(".")[2].lower()
+    if host.startswith("[") or last.isdigit():
+        try:
+            return (ip_address(host.strip("[]")).version == 6) == host.startswith("[")
+        except ValueError:
+            return False
+    is_public = "." in host and _match_top_level(last, 0) == len(last)
+    return last in _PRIVATE or (has_more and not is_public)
 
 
 def find_links(text: str) -> list[Span]:

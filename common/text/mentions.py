@@ -5,7 +5,7 @@ They are twitter-text's, but for names: ours have up to 30 characters, with "." 
 
 import re
 
-from common.text.links import ACCENTED, find_links
+from common.text.links import ACCENTED, find_urls
 from common.text.spans import Span, drop_starting_in
 
 _SIGN = "[@＠]"  # noqa: RUF001 a sign of East Asian keyboards
@@ -22,7 +22,7 @@ def find_mentions(text: str) -> list[Span]:
     mentions = [
         match.span() for match in _MENTION.finditer(text) if _may_start(text, match.start())
     ]
-    return list(drop_starting_in(mentions, find_links(text))) if mentions else []
+    return list(drop_starting_in(mentions, find_urls(text))) if mentions else []
 
 
 def _may_start(text: str, sign: int) -> bool:

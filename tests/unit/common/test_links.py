@@ -3,7 +3,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from common.text.links import find_links
+from common.text.length import measure
+from common.text.links import find_links, find_urls
+from common.text.mentions import find_mentions
 from tests.support.linear import assert_linear
 from tests.support.public_data import read_conformance
 
@@ -64,6 +66,50 @@ def test_links_are_found_where_twitter_text_finds_them(section: str) -> None:
 )
 def test_links_begin_and_end_where_a_reader_expects(text: str, expected: list[str]) -> None:
     assert links(text) == expected
+
+
+@pytest.mark.parametrize(
+    "url",
+    [
+        "http://192.168.1.7",
+        "http://192.168.1.7:8000/@ben/924469964716852614",
+        "https://[2001:db8::1]:8443/@ben/1?a=b",
+        "https://social.internal",
+        "HTTPS://blog.dev.INTERNAL/@ben/1",
+        "http://localhost:8000/a/example.com",
+        "http://office/@ben",
+    ],
+)
+def test_a_url_of_a_private_network_is_a_link_without_mentions(url: str) -> None:
+    text = f"(see {url})."
+
+    assert [text[start:end] for start, end in find_urls(text)] == [url]
+    assert find_mentions(text) == []
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "192.168.1.7 social.internal/a",
+        "http://999.1.1.1/a http://[1.2.3.4]/ http://no-tld",
+        "http://example.com.Then",
+        "x.com/http://10.0.0.1/a",
+        "http://t.co/abcé",
+    ],
+)
+def test_other_texts_have_only_the_links_of_twitter_text(text: str) -> None:
+    assert find_urls(text) == find_links(text)
+
+
+def test_a_url_of_a_private_network_counts_by_its_characters() -> None:
+    url = "http://192.168.1.7:8000/@ben/924469964716852614"
+
+    assert measure(url) == len(url)
+
+
+@pytest.mark.parametrize("unit", ["http://a", "http://a/", "http://a.", "a.", "a-", "/!"])
+def test_private_urls_are_found_in_linear_time(unit: str) -> None:
+    assert_linear(find_urls, lambda length: ("http://a" + unit * length)[:length])
 
 
 def test_a_domain_has_at_most_253_characters_and_63_in_a_label() -> None:
