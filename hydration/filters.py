@@ -42,10 +42,17 @@ class Filters:
             return tweet
         return tweet._replace(json=b'%b,"filtered":%b}' % (tweet.json[:-1], orjson.dumps(phrases)))
 
+    def mutes_hashtag(self, name: str, context: Context) -> bool:
+        """Whether its filter hides or warns: a hashtag alone can't be folded."""
+        return any(self._find_in(normalise(f"#{name}"), [context]))
+
     def _find(self, tweet: HydratedTweet, contexts: Collection[Context]) -> Iterator[MutedWord]:
         if not tweet.may_be_filtered:
             return
         text = "\n".join(text for id, text in _read_texts(tweet.json) if id != self._viewer_id)
+        yield from self._find_in(text, contexts)
+
+    def _find_in(self, text: str, contexts: Collection[Context]) -> Iterator[MutedWord]:
         for word in self._words:
             is_found = contains(text, word.normalised, whole_word=word.whole_word)
             if is_found and any(context in word.contexts for context in contexts):
@@ -71,6 +78,14 @@ def apply_filters(
         if folded is tweet or not (may_hide and filters.hides(tweet, context)):
             kept.append(folded)
     return kept
+
+
+def drop_muted_hashtags(names: Collection[str], *, viewer_id: int | None) -> list[str]:
+    """The names that the viewer does not mute in public places."""
+    if viewer_id is None or not names:
+        return list(names)
+    filters = Filters(viewer_id, _load_words(viewer_id))
+    return [name for name in names if not filters.mutes_hashtag(name, "public")]
 
 
 def find_filters(tweets: Mapping[tuple[int, int], HydratedTweet]) -> dict[int, Filters]:

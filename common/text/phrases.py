@@ -1,10 +1,14 @@
 """Finds a word or phrase in a text, however either is spelled. A phrase is never a pattern."""
 
+import re
 import unicodedata
 from functools import lru_cache
 
+from common.text.contractions import OTHER_WORDS
 from common.text.emoji import SEQUENCE
 from common.text.folding import fold
+from common.text.hashtags import find_addresses
+from common.text.links import find_urls
 
 _JOINER = "\u200d"  # within an emoji
 # Scripts without spaces between all words, by the beginning of their characters' names.
@@ -12,6 +16,14 @@ _UNSPACED = (
     "CJK", "IDEOGRAPHIC", "HIRAGANA", "KATAKANA", "HANGUL",
     "THAI", "LAO", "KHMER", "MYANMAR", "TIBETAN",
 )  # fmt: skip
+
+_SEPARATORS = str.maketrans("", "", " -\u2010_#'")
+_HYPHEN = r"(?<=\w)[-\u2010](?=\w)"
+_BETWEEN_WORDS = re.compile(rf"{_HYPHEN}|(?<=\w) #(?=\w)")
+# The score 2-1 is not the number 21.
+_JOINING_HYPHEN = re.compile(rf"(?!(?<=\d).\d){_HYPHEN}")
+_APOSTROPHE = re.compile(r"(?<=\w)'(?=\w)")
+_UNDERSCORE = re.compile(r"(?<=\w)_(?=\w)")
 
 
 def normalise(text: str) -> str:
@@ -25,19 +37,60 @@ def normalise(text: str) -> str:
 
 
 def contains(text: str, phrase: str, *, whole_word: bool) -> bool:
-    """Both are normalised. A phrase is also found as a hashtag: "world cup" in "#WorldCup"."""
-    if _occurs(text, phrase, whole_word):
+    """Both are normalised. The phrase may have hyphens, or none, or be a hashtag in the text.
+
+    Other punctuation is never skipped, so "andor" is not in "and/or".
+    """
+    if _squeeze(phrase) not in _squeeze(text):  # nearly always
+        return False
+    if _occurs(text, phrase, whole_word) or _occurs_joined(text, phrase):
         return True
-    return " " in phrase and _occurs(text, "#" + phrase.replace(" ", ""), whole_word)
+    if _occurs_as_words(text, phrase, whole_word):
+        return True
+    return _occurs_as_words(_APOSTROPHE.sub("", text), _APOSTROPHE.sub("", phrase), whole_word)
+
+
+@lru_cache(4096)
+def _squeeze(text: str) -> str:
+    """All spellings of a text give the same. Memoized, because a page repeats texts and phrases."""
+    return text.translate(_SEPARATORS)
+
+
+def _occurs_joined(text: str, phrase: str) -> bool:
+    """Finds "e-mail" by "email" and the reverse. Only whole words count: "home-mail" is none."""
+    text, phrase = _JOINING_HYPHEN.sub("", text), _JOINING_HYPHEN.sub("", phrase)
+    plain = _APOSTROPHE.sub("", phrase)
+    forms = {phrase} if plain in OTHER_WORDS else {phrase, plain}
+    return any(_occurs(text, form, whole_word=True) for form in forms)
+
+
+def _occurs_as_words(text: str, phrase: str, whole_word: bool) -> bool:
+    """Finds "world cup" in "world-cup", "World #Cup", "#world_cup" and "#WorldCup"."""
+    words = _BETWEEN_WORDS.sub(" ", phrase)
+    if " " not in words:
+        return False
+    spaced = _UNDERSCORE.sub(" ", _BETWEEN_WORDS.sub(" ", text))
+    hashtag = "#" + words.removeprefix("#").replace(" ", "")
+    return _occurs(spaced, words, whole_word) or _occurs(text, hashtag, whole_word)
 
 
 def _occurs(text: str, phrase: str, whole_word: bool) -> bool:
+    """The anchor of a link is no hashtag."""
     start = text.find(phrase)
+    anchors = _find_anchors(text) if start >= 0 and phrase.startswith("#") else ()
     while start >= 0:
-        if not whole_word or (_is_edge(text, start) and _is_edge(text, start + len(phrase))):
+        is_whole = _is_edge(text, start) and _is_edge(text, start + len(phrase))
+        if (is_whole or not whole_word) and start not in anchors:
             return True
         start = text.find(phrase, start + 1)
     return False
+
+
+@lru_cache(256)
+def _find_anchors(text: str) -> frozenset[int]:
+    """The positions of the # in URLs. That of "example.com#top" follows the link."""
+    spans = [*find_addresses(text), *((end, end + 1) for _, end in find_urls(text))]
+    return frozenset(at for span in spans for at in range(*span) if text.startswith("#", at))
 
 
 def _is_edge(text: str, position: int) -> bool:

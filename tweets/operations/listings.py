@@ -10,6 +10,7 @@ from common.http.pagination import DEFAULT_LIMIT, Page
 from common.text.folding import fold
 from common.text.tags import require_hashtag
 from grpc_services.clients import accounts
+from hydration.filters import drop_muted_hashtags
 from hydration.read import load, load_people
 from hydration.shapes import TWEET_EXAMPLE, Json
 from operations.declaring import OptionalAuth, SignedIn, operation
@@ -200,12 +201,13 @@ def name_tags(caller: SignedIn, q: str) -> Json:
 def list_trends(caller: OptionalAuth) -> Json:
     """The hashtags that most people use now.
 
-    Counts authors, not tweets. Leaves out sensitive tweets.
+    Counts authors, not tweets. Leaves out sensitive tweets, and the hashtags that I mute.
     """
+    found = trends.read()
     return {
         "trends": [
-            {"tag": one.tag, "name": name, "num_authors": one.num_authors}
-            for name, one in trends.read().items()
+            {"tag": found[name].tag, "name": name, "num_authors": found[name].num_authors}
+            for name in drop_muted_hashtags(found, viewer_id=caller.viewer_id)
         ]
     }
 

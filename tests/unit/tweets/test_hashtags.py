@@ -15,6 +15,7 @@ from accounts.models import User
 from common.ids import first_id_at
 from tests.support.factories import UserFactory
 from tests.support.responses import assert_refused
+from tests.support.timelines import Person
 from tests.support.tweets import write
 from tweets import services, trends
 from tweets.models import TweetTag
@@ -105,6 +106,20 @@ def test_a_trend_counts_authors_and_not_tweets(api: APIClient, people: list[User
             {"tag": "ice", "name": "ice", "num_authors": 3},
         ]
     }
+
+
+def test_trends_leave_out_the_hashtags_that_the_viewer_mutes(
+    api: APIClient, people: list[User]
+) -> None:
+    for tag in ("Snow", "WorldCup", "ice", "rain"):
+        use(tag, *people)
+    reader = Person(people[0])
+    reader.mute_word("#snow")
+    reader.mute_word("world cup", action="warn")
+    reader.mute_word("ice", contexts=["home"])
+
+    assert {one["tag"] for one in reader.client.get("/trends").json()["trends"]} == {"ice", "rain"}
+    assert len(api.get("/trends").json()["trends"]) == 4
 
 
 def test_two_people_make_no_trend_and_hide_none(people: list[User]) -> None:
