@@ -5,12 +5,13 @@ page shows some tweets before their own entries come. The cursor names them, and
 them.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
+from functools import partial
 from typing import NamedTuple
 
 from feed.reading_order import Conversation, arrange
-from feed.timeline import MOST_ENTRIES, ROUNDS, hydrate, skeleton_below
+from feed.timeline import MOST_ENTRIES, ROUNDS, Part, read_below
 from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
 from hydration.messages import is_message
@@ -47,15 +48,27 @@ class ConversationsPage:
 
 
 def read_conversations(viewer_id: int, *, cursor: Cursor, limit: int) -> ConversationsPage:
-    """The newest `limit` conversations below the cursor."""
-    page = _Page(viewer_id, cursor.shown_ids, limit)
+    """The newest `limit` conversations of the viewer's feed below the cursor."""
+    return fill_conversations(partial(read_below, viewer_id), viewer_id, cursor=cursor, limit=limit)
+
+
+def fill_conversations(
+    read: Callable[[int, int], Part],
+    viewer_id: int,
+    *,
+    cursor: Cursor,
+    limit: int,
+    member_ids: Collection[int] = (),
+) -> ConversationsPage:
+    """`read` is that of `fill_page`. Replies to the members of a list are no side talk."""
+    page = _Page(viewer_id, cursor.shown_ids, limit, member_ids)
     before_id: int | None = cursor.before_id
     count = 0
     asked = limit + limit // 2  # usually enough for one round
     for _ in range(ROUNDS):
         assert before_id is not None
-        skeleton = skeleton_below(viewer_id, before_id, asked)
-        if refused_id := page.fill(hydrate(skeleton, viewer_id)):
+        skeleton, found = read(before_id, asked)
+        if refused_id := page.fill(found):
             count += skeleton.entries.index(refused_id)
             before_id = refused_id + 1
             break
@@ -75,8 +88,11 @@ def _is_shown(tweet: HydratedTweet) -> bool:
 class _Page:
     """Collects the tweets of a page."""
 
-    def __init__(self, viewer_id: int, shown_ids: Collection[int], limit: int) -> None:
+    def __init__(
+        self, viewer_id: int, shown_ids: Collection[int], limit: int, member_ids: Collection[int]
+    ) -> None:
         self._viewer_id = viewer_id
+        self._member_ids = set(member_ids)
         self._shown_ids = set(shown_ids)
         self._limit = limit
         self._known: dict[int, HydratedTweet | None] = {}  # by entry; None is hidden or deleted
@@ -95,11 +111,7 @@ class _Page:
         entries = [one for one in found if _is_shown(one) and one.tweet_id not in self._shown_ids]
         self._known.update({one.entry_id: one for one in entries})
         self._read_parents(entries)
-        entries = [
-            one
-            for one in entries
-            if not is_side_talk(one, self._find_parent(one), viewer_id=self._viewer_id)
-        ]
+        entries = [one for one in entries if not self._is_side_talk(one)]
         self._read_threads(entries)
         for entry in entries:
             if not self._add(self._with_context(entry)):
@@ -110,6 +122,12 @@ class _Page:
         """Newer tweets can't come again: their replies and reposts are newer still."""
         older = [id for id in (*self._shown_ids, *self.tweets) if id < before_id]
         return Cursor(before_id, sorted(older, reverse=True)[:MOST_REMEMBERED])
+
+    def _is_side_talk(self, tweet: HydratedTweet) -> bool:
+        reply, parent = find_reply(tweet), self._find_parent(tweet)
+        if reply and parent and reply.parent_user_id in self._member_ids:
+            return False
+        return is_side_talk(tweet, parent, viewer_id=self._viewer_id)
 
     def _add(self, chain: Sequence[HydratedTweet]) -> bool:
         """Adds tweets of which each answers the next, if there is room."""

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from functools import partial
 
+from feed.conversations import ConversationsPage, Cursor, fill_conversations
 from feed.pages import Skeleton
 from feed.timeline import FeedPage, Part, fill_page, hydrate
 from grpc_services.clients import lists, tweets
@@ -14,6 +15,15 @@ def read_list(list_id: int, *, viewer_id: int, before_id: int, limit: int) -> Fe
     """Raises `NotFound` unless the list is the viewer's."""
     member_ids = lists.get_member_ids(list_id=list_id, user_id=viewer_id)
     return fill_page(partial(_read_part, viewer_id, member_ids), before_id=before_id, limit=limit)
+
+
+def read_list_conversations(
+    list_id: int, *, viewer_id: int, cursor: Cursor, limit: int
+) -> ConversationsPage:
+    """Raises `NotFound` unless the list is the viewer's."""
+    member_ids = lists.get_member_ids(list_id=list_id, user_id=viewer_id)
+    read = partial(_read_part, viewer_id, member_ids)
+    return fill_conversations(read, viewer_id, cursor=cursor, limit=limit, member_ids=member_ids)
 
 
 def _read_part(viewer_id: int, member_ids: Sequence[int], before_id: int, limit: int) -> Part:

@@ -6,6 +6,7 @@ If the timeline is in order and its tweets are cached, the first two take one ro
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
+from functools import partial
 from typing import TypeAlias
 
 from common.ids import MAX_ID
@@ -49,12 +50,12 @@ def read_by_offset(viewer_id: int, *, offset: int, limit: int) -> FeedPage:
 
 def read_by_cursor(viewer_id: int, *, before_id: int, limit: int) -> FeedPage:
     """The newest tweets below `before_id`. The last page ends with the oldest tweet."""
+    return fill_page(partial(read_below, viewer_id), before_id=before_id, limit=limit)
 
-    def read(below: int, asked: int) -> Part:
-        skeleton = skeleton_below(viewer_id, below, asked)
-        return skeleton, hydrate(skeleton, viewer_id)
 
-    return fill_page(read, before_id=before_id, limit=limit)
+def read_below(viewer_id: int, before_id: int, limit: int) -> Part:
+    skeleton = skeleton_below(viewer_id, before_id, limit)
+    return skeleton, hydrate(skeleton, viewer_id)
 
 
 def fill_page(read: Callable[[int, int], Part], *, before_id: int, limit: int) -> FeedPage:

@@ -9,8 +9,8 @@ from feed import operations as feed
 from grpc_services.words import MAX_LISTS
 from hydration.shapes import Json
 from web.pages import back, is_part, show, show_list, signed_in, submit
+from web.stories import show_stories
 from web.unsent import form_page
-from web.views.timelines import show_tweets
 from web.visitors import Request
 
 _LONGEST_NAME = 50
@@ -28,9 +28,14 @@ def overview(request: Request) -> HttpResponse:
 
 @signed_in
 def read(request: Request, list_id: int) -> HttpResponse:
-    found = feed.read_list_feed(str(list_id), cursor=request.GET.get("cursor"))
+    found = feed.read_list_feed(
+        str(list_id), view="conversations", cursor=request.GET.get("cursor")
+    )
     about = {} if is_part(request) else accounts.get_list(str(list_id))
-    return show_tweets(request, "list_tweets.html", found, **about)
+    cards = show_stories(found, viewer_id=request.viewer_id)
+    return show_list(
+        request, "list_tweets.html", "cards.html", cursor=found["next"], cards=cards, **about
+    )
 
 
 @signed_in

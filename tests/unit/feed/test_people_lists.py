@@ -3,7 +3,7 @@
 from typing import Any
 
 from accounts.models import User
-from tests.support.factories import FollowFactory
+from tests.support.factories import FollowFactory, UserFactory
 from tests.support.timelines import Person
 from tests.support.tweets import write
 
@@ -37,3 +37,23 @@ def test_reposts_of_a_locked_member_are_for_followers(alice: User, bob: User, ca
 
     assert read(follower, follower.make_list(alice)) == ([tweet_id], None)
     assert read(stranger, stranger.make_list(alice)) == ([], None)
+
+
+def test_conversations_keep_replies_to_members_and_join_threads(
+    alice: User, bob: User, carol: User
+) -> None:
+    writer, stranger = Person(alice), Person(UserFactory.create())
+    question = Person(carol).post()
+    reply = writer.reply(question)
+    side_talk = writer.reply(stranger.post())
+    first = writer.post("1/2")
+    second = writer.reply(first, "2/2")
+    reader = Person(bob)
+    list_id = reader.make_list(alice, carol)
+
+    newer, cursor = read(reader, list_id, view="conversations", limit=1)
+
+    assert newer == [first, second]
+    assert read(reader, list_id, view="conversations", cursor=cursor) == ([question, reply], None)
+    assert read(reader, list_id) == ([second, first, side_talk, reply, question], None)
+    assert stranger.client.get(f"/lists/{list_id}/feed?view=conversations").status_code == 404
