@@ -9,7 +9,11 @@ from datetime import datetime
 from typing import Protocol
 
 from common.ids import created_at
-from grpc_services.clients.tweets import Mention
+from grpc_services.clients import media, polls
+from grpc_services.clients.media import Attachment
+from grpc_services.clients.polls import Poll
+from grpc_services.clients.tweets import PUBLIC, Mention
+from grpc_services.other_texts import list_other_texts
 from messaging.events import TweetCreated, TweetReposted
 from tweets.entities import has_link
 
@@ -38,9 +42,11 @@ class Written(Protocol):
     @property
     def language(self) -> str: ...
     @property
-    def media(self) -> object: ...
+    def content_warning(self) -> str: ...
     @property
-    def poll(self) -> object: ...
+    def media(self) -> str | tuple[Attachment, ...]: ...
+    @property
+    def poll(self) -> str | Poll | None: ...
     @property
     def addressed_ids(self) -> tuple[int, ...] | None: ...
 
@@ -60,7 +66,15 @@ def tweet_created(tweet: Written, mentions: Iterable[Mention]) -> TweetCreated:
         mentioned_ids=tweet.addressed_ids or tuple(sorted({one.user_id for one in mentions})),
         language=tweet.language,
         has=tuple(name for name, part in parts.items() if part),
+        other_texts=_other_texts(tweet) if tweet.visibility == PUBLIC else (),
     )
+
+
+def _other_texts(tweet: Written) -> tuple[str, ...]:
+    """A row has its media and its poll as JSON."""
+    attachments = media.load(tweet.media) if isinstance(tweet.media, str) else tweet.media
+    poll = polls.load(tweet.poll) if isinstance(tweet.poll, str) else tweet.poll
+    return list_other_texts(tweet.content_warning, attachments, poll)
 
 
 def tweet_reposted(*, id: int, user_id: int, tweet_id: int, author_id: int) -> TweetReposted:

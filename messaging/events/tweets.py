@@ -21,6 +21,7 @@ class TweetCreated(Event):
     mentioned_ids: tuple[int, ...] = ()  # or the stored recipients of a message
     language: str = ""
     has: tuple[str, ...] = ()  # link, media, poll
+    other_texts: tuple[str, ...] = ()  # of a public tweet: its warning, alt texts and poll options
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -47,7 +48,7 @@ class TweetEdited(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class TweetsAmended(Event):
-    """These tweets changed without an edit: they lost their pictures, or were completed."""
+    """These tweets changed without an edit: they lost a picture, or were completed."""
 
     routing_key = "tweet.amended"
     ids: tuple[int, ...]

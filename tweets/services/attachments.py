@@ -36,13 +36,18 @@ def _refresh(tweet_ids: Collection[int], media_ids: Collection[int]) -> None:
     current = media.get_attachments(media_ids)
     with atomic("tweets"):
         tweets = Tweet.objects.lock(tweet_ids).values()
+        reduced = []
         for tweet in tweets:
             if edited := find_new_descriptions(tweet, current):
                 write_edit(tweet, edited)
-            tweet.media = media.dump(media.refreshed(media.load(tweet.media), current))
+            copies = media.load(tweet.media)
+            kept = media.refreshed(copies, current)
+            tweet.media = media.dump(kept)
+            if len(kept) < len(copies):
+                reduced.append(tweet.id)
         execute_with_values("tweets", _UPDATE, [(tweet.id, tweet.media) for tweet in tweets])
-        if emptied := tuple(tweet.id for tweet in tweets if not tweet.media):
-            publish(TweetsAmended(ids=emptied, at=timezone.now()), service="tweets")
+        if reduced:
+            publish(TweetsAmended(ids=tuple(reduced), at=timezone.now()), service="tweets")
     drop(Change(entries=tweet_ids))
     # Last, because a retry after an outage of the cache finds the tweets by these rows.
     TweetMedia.objects.filter(media_id__in=[id for id in current if not current[id]]).delete()
