@@ -31,6 +31,7 @@ export function showTimes(root) {
 }
 
 export function startTimes() {
+  document.cookie = `browser_zone=${exact.resolvedOptions().timeZone}; path=/explore; max-age=${30 * DAY}; samesite=lax`;
   showTimes(document);
   document.addEventListener("htmx:load", (event) => showTimes(event.target));
   setInterval(() => document.hidden || showTimes(document), MINUTE * 1000);
