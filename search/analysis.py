@@ -8,12 +8,18 @@ Elasticsearch, have no such tokens; Elasticsearch analyses them itself.
 import re
 import threading
 import unicodedata
+from collections.abc import Sequence
 from functools import cache, lru_cache
 from itertools import pairwise
 from typing import Any, NamedTuple
 
 from common.text import folding
-from search import segmentation
+from search import segmentation, spellings
+
+# Increase it when a tweet gets other tokens. `search.outdated` then writes all documents again.
+VERSION = 2
+# No query has this token, so no phrase is found across it.
+_GAP = " | "
 
 _stemmer_lock = threading.Lock()  # the stemmer keeps the current word in its state
 
@@ -37,6 +43,13 @@ def tokens(text: str) -> list[str]:
         words = segmentation.split_short_ascii(text)
         return [token for word in words for token in _read_word(word)]
     return [token for piece in segmentation.split(text) for token in _read(piece)]
+
+
+def indexed_tokens(content: str, other_texts: Sequence[str]) -> str:
+    """The tokens of a tweet's texts and of their second spellings, separated by spaces."""
+    texts = [content, *map(normalise, other_texts)]
+    texts += [spelling for text in texts for spelling in spellings.find_in(text)]
+    return _GAP.join(" ".join(tokens(text)) for text in texts)
 
 
 def find_words(text: str) -> list[Word]:

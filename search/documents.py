@@ -46,8 +46,10 @@ class TweetDocument(DslDocument):  # type: ignore[misc]  # the package has no ty
     id = fields.KeywordField(ignore_above=_MAX_KEYWORD)
     user_id = fields.KeywordField(ignore_above=_MAX_KEYWORD)
     content = fields.TextField(analyzer=folded)
-    # the tokens of the content, made by search/analysis.py
+    # the tokens of all texts, made by search/analysis.py
     words = fields.TextField(analyzer="whitespace")
+    # the version of search/analysis.py; missing if the document lacks its `other_texts`
+    analysis = fields.IntegerField()
     created_at = fields.DateField()
     hashtags = fields.KeywordField(ignore_above=_MAX_HASHTAG)
     # made by search/traits.py; nothing sorts by them
@@ -81,16 +83,21 @@ class TweetDocument(DslDocument):  # type: ignore[misc]  # the package has no ty
             deleted_at = format_time(instance.deleted_at)
             return {"id": str(instance.id), "hidden": True, "deleted_at": deleted_at}
         content = analysis.normalise(instance.content)
-        return {
+        source: dict[str, Any] = {
             "id": str(instance.id),
             "user_id": str(instance.user_id),
             "content": content,
-            "words": " ".join(analysis.tokens(content)),
+            "words": analysis.indexed_tokens(content, instance.other_texts or ()),
             "created_at": format_time(instance.created_at),
             "hashtags": hashtags(content),
             "traits": list(instance.traits),
             "hidden": instance.hidden,
         }
+        if instance.other_texts is not None:
+            source["analysis"] = analysis.VERSION
+        if instance.other_texts:
+            source["other_texts"] = list(instance.other_texts)  # stored, and not indexed
+        return source
 
 
 def template() -> dict[str, Any]:
@@ -114,13 +121,15 @@ def read(source: dict[str, Any]) -> Entry | None:
         return None
     if id is None or user_id is None:
         return None
-    traits = source.get("traits")
+    traits, texts = source.get("traits"), source.get("other_texts", [])
+    has_texts = "analysis" in source and isinstance(texts, list)
     return Document(
         id=id,
         user_id=user_id,
         content=str(source.get("content")),
         created_at=created_at,
         traits=tuple(map(str, traits)) if isinstance(traits, list) else (),
+        other_texts=tuple(map(str, texts)) if has_texts else None,
         hidden=source.get("hidden") is True,
     )
 

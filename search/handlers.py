@@ -53,6 +53,7 @@ def add(events: Sequence[TweetCreated]) -> None:
             content=event.content,
             created_at=event.created_at,
             traits=traits.of_event(event),
+            other_texts=event.other_texts,
         )
         for event in events
         if event.visibility == PUBLIC

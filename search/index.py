@@ -52,6 +52,8 @@ class Document:
     content: str
     created_at: datetime
     traits: tuple[str, ...] = ()  # sorted; see `search.traits`
+    # The content warning, alt texts and poll options. None if an earlier version indexed the tweet.
+    other_texts: tuple[str, ...] | None = ()
     version: int = CREATED
     hidden: bool = False  # its author is suspended or deleted
 

@@ -1,5 +1,8 @@
 """What people can search for: see `operations.declaring`."""
 
+from datetime import UTC
+from zoneinfo import ZoneInfo
+
 import orjson
 
 from common.errors import Invalid
@@ -8,6 +11,7 @@ from hydration.shapes import TWEET_EXAMPLE
 from operations.declaring import SignedIn, operation
 from search import selectors
 from search.index import WINDOW
+from search.resolving import find_unknown_operators
 from search.serializers import SearchQuery, SearchSerializer
 
 
@@ -27,6 +31,8 @@ from search.serializers import SearchQuery, SearchSerializer
             "limit": 20,
             "offset": 0,
             "next": None,
+            "partial": False,
+            "unknown_operators": [],
         }
     },
 )
@@ -37,19 +43,28 @@ def search(
     offset: int = 0,
     cursor: str | None = None,
     sort: str = "top",
+    partial: str = "false",
+    time_zone: str | None = None,
 ) -> bytes:
     """Tweets that contain all the words, best first.
 
     Ordered by relevance and freshness; by time with `sort=newest`, or without words. Pages by
     `cursor` repeat no tweet while new ones arrive; by relevance, a cursor expires two minutes after
     its page. While tweets is down, counters are null; while accounts is down, authors are null.
+    A query beyond the limits on terms and brackets gets a 422.
     """
     if offset + limit > WINDOW:
         message = f"offset + limit must be {WINDOW} at most; use cursor instead"
         raise Invalid.of_field("offset", message)
-    viewer_id = caller.viewer_id
     page = selectors.search(
-        q, limit=limit, offset=offset, cursor=cursor, viewer_id=viewer_id, newest=sort == "newest"
+        q,
+        limit=limit,
+        offset=offset,
+        cursor=cursor,
+        viewer_id=caller.viewer_id,
+        newest=sort == "newest",
+        partial=partial == "true",
+        zone=ZoneInfo(time_zone) if time_zone else UTC,
     )
     rest = {
         "count": len(page.results),
@@ -57,6 +72,8 @@ def search(
         "limit": limit,
         "offset": offset,
         "next": page.next,
+        "partial": page.is_partial,
+        "unknown_operators": find_unknown_operators(q),
     }
     return b'{"query":%b,"results":[%b],%b' % (
         orjson.dumps(q),

@@ -2,26 +2,31 @@
 
 import re
 from collections.abc import Iterator
-from datetime import UTC, datetime
+from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
 from common.text.emoji import PICTOGRAPH
+from common.text.tweet_urls import parse_tweet_url
 from search.query import QUOTED, QUOTES
 
 _USERNAME = r"[a-z0-9_](?:[a-z0-9_.-]{0,28}[a-z0-9_])?"
 _DAY = r"[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}"
-# Each group has the name of its operator.
+# Each group has the name of its operator. The other names are those of X and Mastodon.
 _OPERATOR = re.compile(
     rf"from:@?(?P<from>{_USERNAME})"
     rf"|to:@?(?P<to>{_USERNAME})"
     rf"|[@\uff20](?P<mentions>{_USERNAME})"
     rf"|since:(?P<since>{_DAY})"
-    rf"|until:(?P<until>{_DAY})"
-    r"|has:(?P<has>media|link|poll)"
-    r"|lang:(?P<lang>[a-z]{2,3})"
+    rf"|after:(?P<after>{_DAY})"
+    rf"|(?:until|before):(?P<until>{_DAY})"
+    r"|(?:has|filter):(?P<has>media|link|poll)s?"
+    r"|lang(?:uage)?:(?P<lang>[a-z]{2,3})"
     r"|in:(?P<in>bookmarks|home)",
     re.IGNORECASE | re.ASCII,
 )
+_QUOTED_VALUE = re.compile(r'(\w+:)"([^"]*)"')
+# A name, a colon and a value. URLs, times and smileys look different.
+_LIKE_OPERATOR = re.compile(r'[A-Za-z_]{2,}:["@#]?\w')
 # Spaces separate terms, except in quotes.
 _TERM = re.compile(rf"(?:{QUOTED.pattern}|\S)+")
 # `--help` and `->` exclude nothing.
@@ -31,31 +36,43 @@ _MINUS = re.compile(rf'-(?=[\w"#@\uff03\uff20\U0001f1e6-\U0001f1ff]|{PICTOGRAPH}
 class Term(NamedTuple):
     text: str  # as typed, without a minus
     is_negated: bool
-    operator: str = ""  # empty for words, phrases and hashtags
-    value: str = ""  # in lower case
+    operator: str = ""  # empty for words, phrases and hashtags; `url` for a tweet's URL
+    value: str = ""  # in lower case; a day in ISO format
+
+    @property
+    def is_unknown_operator(self) -> bool:
+        """Whether it is searched for as words, although it looks like an operator."""
+        return not self.operator and _LIKE_OPERATOR.match(self.text.translate(QUOTES)) is not None
 
 
-def find_terms(text: str) -> Iterator[Term]:
+def split_terms(text: str) -> Iterator[str]:
+    return (text[found.start() : found.end()] for found in _TERM.finditer(text.translate(QUOTES)))
+
+
+def read_term(text: str) -> Term:
     plain = text.translate(QUOTES)
-    for found in _TERM.finditer(plain):
-        is_negated = _MINUS.match(found[0]) is not None
-        typed = text[found.start() + is_negated : found.end()]
-        yield Term(typed, is_negated, *_read_operator(typed))
-
-
-def start_of(day: str) -> datetime:
-    """Raises `ValueError` for a day that no calendar has."""
-    return datetime.strptime(day, "%Y-%m-%d").replace(tzinfo=UTC)
+    is_negated = _MINUS.match(plain) is not None
+    return Term(text[is_negated:], is_negated, *_read_operator(plain[is_negated:]))
 
 
 def _read_operator(text: str) -> tuple[str, str]:
+    if url := parse_tweet_url(text):
+        return "url", str(url.tweet_id)
+    if quoted := _QUOTED_VALUE.fullmatch(text):
+        text = quoted[1] + quoted[2]
     match = _OPERATOR.fullmatch(text)
     if match is None:
         return "", ""
     operator = str(match.lastgroup)
-    if operator in ("since", "until"):
-        try:
-            start_of(match[operator])
-        except ValueError:
-            return "", ""
+    try:
+        if operator == "after":
+            return "since", str(_read_day(match[operator]) + timedelta(days=1))
+        if operator in ("since", "until"):
+            return operator, str(_read_day(match[operator]))
+    except (ValueError, OverflowError):  # no calendar has this day
+        return "", ""
     return operator, match[operator].lower()
+
+
+def _read_day(text: str) -> date:
+    return datetime.strptime(text, "%Y-%m-%d").date()  # noqa: DTZ007 only the day counts

@@ -1,8 +1,8 @@
 """Writes the documents of earlier versions again.
 
-Those have no traits, so most operators miss them. The oldest have no `words` either. The events of
-earlier versions lack some traits, and nothing in them tells so. Therefore new tweets are compared
-with the index for a day after an upgrade.
+Those lack tokens or traits, so some searches miss them. The events of earlier versions lack some
+texts and traits, and nothing in them tells so. Therefore new tweets are compared with the index for
+a day after an upgrade.
 """
 
 import logging
@@ -18,19 +18,20 @@ from common.observability.metrics import SITE_MISMATCHES
 from grpc_services.clients import tweets
 from grpc_services.clients.calls import MAX_IDS
 from messaging.pairing.rules import Mismatch
-from search import pairing
+from search import analysis, pairing
 from search.audit import rewrite
 from search.index import index
 from search.rebuild import documents_of
 
 log = logging.getLogger(__name__)
 
-_KEY = "search:outdated:traits"
+# Both keys name the version, so that workers of an earlier one neither hold nor follow them.
+_KEY = f"search:outdated:{analysis.VERSION}"
 # One process looks so often. Workers of an earlier version may still write beside it.
 _SECONDS = 600
 
 # During an upgrade: its end, and the time up to which tweets are compared.
-_UPGRADE_KEY = "search:upgrade"
+_UPGRADE_KEY = f"search:upgrade:{analysis.VERSION}"
 _UPGRADE = timedelta(days=1)
 # Tweets are committed and indexed out of order by less than this.
 _OVERLAP = timedelta(minutes=5)

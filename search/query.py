@@ -1,8 +1,8 @@
 """Queries for both back ends, and the parser of their words.
 
 A tweet must contain every word, "words in quotes" next to each other, and #a_tag as
-a hashtag. AND is a word, and brackets, stars and open quotes are ignored. `search.resolving` adds
-the operators.
+a hashtag. AND is a word, and stars and open quotes are ignored. `search.resolving` adds the
+operators, `OR` and brackets.
 
 The functions that split tweets split queries, too. A tweet is therefore found by its own text.
 """
@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from itertools import groupby
 
 from common.text.tags import Hashtag, find_hashtags
-from search import analysis, word_forms
+from search import analysis, spellings, word_forms
 
 # A quote inside a word marks a Hebrew abbreviation.
 QUOTED = re.compile(r'(?<!\w)"([^"]*)"(?!\w)')
@@ -31,6 +31,8 @@ class Phrase:
     tokens: tuple[str, ...]
     text: str  # as typed, without a URL's scheme
     forms: tuple[str, ...] = ()  # tokens that may replace a single word outside quotes
+    respelled: tuple[str, ...] = ()  # the tokens of its second spelling: see `search.spellings`
+    is_quoted: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -46,29 +48,47 @@ class Filter:
 
 
 @dataclass(frozen=True, slots=True)
+class Condition:
+    """A tweet passes if it matches any of these queries; if negated, none. It adds no relevance."""
+
+    alternatives: tuple["Query", ...]
+    is_negated: bool = False
+
+
+@dataclass(frozen=True, slots=True)
 class Query:
     # Quoted text, or the words between two spaces: "state-of-the-art" is one phrase of four words.
     phrases: tuple[Phrase, ...]
     hashtags: tuple[str, ...]  # folded, without #
+    # The queries in `either` and `without` have no operators.
+    either: tuple[tuple["Query", ...], ...] = ()  # a tweet must match one query of each group
     without: tuple["Query", ...] = ()  # a tweet that has the words of one of them is no hit
     filters: tuple[Filter, ...] = ()
+    conditions: tuple[Condition, ...] = ()
     since_ms: int | None = None  # included
     until_ms: int | None = None  # excluded
     newest: bool = False  # ordered by time alone; a query without words must be
 
     @property
-    def in_a_row(self) -> str:
-        """The tokens of all phrases, in their order. Empty unless there are several phrases."""
+    def in_a_row(self) -> list[str]:
+        """The tokens of all phrases in their order, in each spelling. Empty for a single phrase."""
         if len(self.phrases) < 2:
-            return ""
-        return " ".join(token for phrase in self.phrases for token in phrase.tokens)
+            return []
+        typed = " ".join(token for phrase in self.phrases for token in phrase.tokens)
+        other = " ".join(token for one in self.phrases for token in one.respelled or one.tokens)
+        return [typed] if other == typed else [typed, other]
+
+    @property
+    def has_words(self) -> bool:
+        return bool(self.phrases or self.hashtags or self.either)
 
     @property
     def has_operators(self) -> bool:
-        return bool(self.without or self.filters) or (self.since_ms, self.until_ms) != (None, None)
+        has_bounds = (self.since_ms, self.until_ms) != (None, None)
+        return bool(self.without or self.filters or self.conditions) or has_bounds
 
     def __bool__(self) -> bool:
-        return bool(self.phrases or self.hashtags or self.has_operators)
+        return self.has_words or self.has_operators
 
 
 def parse(text: str) -> Query:
@@ -97,8 +117,11 @@ def _find_phrases(
             words = _without_scheme(list(group), text)
             tokens = tuple(token for word in _without_www(words, text) for token in word.tokens)
             typed = text[words[0].start : words[-1].end]
-            is_bare_word = len(tokens) == 1 and isinstance(key, int)
-            yield Phrase(tokens, typed, word_forms.other_tokens(typed) if is_bare_word else ())
+            if isinstance(key, int):
+                forms = word_forms.other_tokens(typed) if len(tokens) == 1 else ()
+                yield Phrase(tokens, typed, forms, tuple(analysis.tokens(spellings.find_of(typed))))
+            else:
+                yield Phrase(tokens, typed, is_quoted=True)
 
 
 def _without_scheme(words: list[analysis.Word], text: str) -> list[analysis.Word]:

@@ -8,6 +8,7 @@ from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import Hidden
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.tweets import PUBLIC, Tweet
+from grpc_services.other_texts import list_other_texts
 from search import traits
 from search.index import CREATED, Document, Rebuild, index
 
@@ -73,6 +74,7 @@ def _documents(page: Sequence[Tweet], hidden: Hidden, version: int) -> list[Docu
             content=tweet.content,
             created_at=tweet.created_at,
             traits=traits.of_tweet(tweet),
+            other_texts=list_other_texts(tweet.content_warning, tweet.media, tweet.poll),
             version=version,
             hidden=tweet.user_id in hidden.user_ids,
         )

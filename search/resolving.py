@@ -1,15 +1,18 @@
 """Turns a viewer's text into a query. Only operators with names, and `in:`, ask other services."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from datetime import UTC, datetime, tzinfo
+from functools import cached_property
 
 from common.errors import Unavailable
 from common.times import to_ms
 from grpc_services.clients import accounts, tweets
 from hydration.read import load_people
-from search.operators import Term, find_terms, start_of
-from search.query import Filter, Query, parse
+from search.expressions import Choice, Node, iter_terms, parse_expression
+from search.operators import Term
+from search.query import Condition, Filter, Query, parse
 from search.traits import trait
 
 _OF_PEOPLE = ("from", "to", "mentions")
@@ -18,34 +21,29 @@ _OF_DAYS = ("since", "until")
 _ALTERNATIVES = ("from", "to", "lang")
 
 
-def resolve(text: str, *, viewer_id: int, newest: bool = False) -> Query:
-    """Raises `Unavailable` if an operator needs a service that is down."""
-    terms = list(dict.fromkeys(find_terms(text)))
-    if not any(term.operator or term.is_negated for term in terms):
+def resolve(text: str, *, viewer_id: int, newest: bool = False, zone: tzinfo = UTC) -> Query:
+    """Days begin at midnight in `zone`.
+
+    Raises `Invalid` beyond the limits, and `Unavailable` if an operator needs a service that is
+    down.
+    """
+    nodes = parse_expression(text)
+    if all(isinstance(node, Term) and not (node.operator or node.is_negated) for node in nodes):
         plain = parse(text)
         return replace(plain, newest=True) if newest else plain
 
-    user_ids = _find_user_ids(terms, viewer_id)
-    words = [term for term in terms if _is_words(term, user_ids)]
-    operators = [term for term in terms if not _is_words(term, user_ids)]
-    wanted = parse(" ".join(term.text for term in words if not term.is_negated))
-    unwanted = (parse(term.text) for term in words if term.is_negated)
-    return replace(
-        wanted,
-        without=tuple(filter(None, unwanted)),
-        filters=tuple(_filters(operators, user_ids, viewer_id)),
-        since_ms=max(_bounds(operators, "since"), default=None),
-        until_ms=min(_bounds(operators, "until"), default=None),
-        newest=newest or not wanted,  # without words, no tweet is more relevant than another
-    )
+    query = _Resolver(viewer_id, _find_user_ids(iter_terms(nodes), viewer_id), zone).resolve(nodes)
+    # Without words, no tweet is more relevant than another.
+    return replace(query, newest=newest or not query.has_words)
 
 
-def _is_words(term: Term, user_ids: Mapping[str, int]) -> bool:
-    """`@name` of no account is a word, as it is in a tweet."""
-    return not term.operator or (term.operator == "mentions" and term.value not in user_ids)
+def find_unknown_operators(text: str) -> list[str]:
+    """The terms that look like operators, and are searched for as words."""
+    terms = iter_terms(parse_expression(text)) if ":" in text else ()
+    return list(dict.fromkeys(term.text for term in terms if term.is_unknown_operator))
 
 
-def _find_user_ids(terms: Sequence[Term], viewer_id: int) -> dict[str, int]:
+def _find_user_ids(terms: Iterable[Term], viewer_id: int) -> dict[str, int]:
     """By name, without users whom the viewer may not see: a total would count their tweets."""
     own = {"me": viewer_id}
     naming = [term for term in terms if term.operator in _OF_PEOPLE and term.value not in own]
@@ -63,42 +61,108 @@ def _find_user_ids(terms: Sequence[Term], viewer_id: int) -> dict[str, int]:
     }
 
 
-def _bounds(terms: Sequence[Term], operator: str) -> Iterator[int]:
-    """`-since:` means `until:`, and the other way round."""
-    for term in terms:
-        if term.operator in _OF_DAYS and (term.operator == operator) != term.is_negated:
-            yield to_ms(start_of(term.value))
+class _Resolver:
+    """Asks for the viewer's bookmarks and follows once, however many brackets name them."""
+
+    def __init__(self, viewer_id: int, user_ids: dict[str, int], zone: tzinfo) -> None:
+        self._viewer_id, self._user_ids, self._zone = viewer_id, user_ids, zone
+
+    def resolve(self, nodes: Sequence[Node]) -> Query:
+        unique = list(dict.fromkeys(nodes))
+        terms = [node for node in unique if isinstance(node, Term)]
+        words = [term for term in terms if self._is_words(term)]
+        operators = [term for term in terms if not self._is_words(term)]
+        unwanted = (parse(term.text) for term in words if term.is_negated)
+        query = replace(
+            parse(" ".join(term.text for term in words if not term.is_negated)),
+            without=tuple(filter(None, unwanted)),
+            filters=tuple(self._filters(operators)),
+            conditions=tuple(_is_or_links(term) for term in operators if term.operator == "url"),
+            since_ms=max(self._bounds(operators, "since"), default=None),
+            until_ms=min(self._bounds(operators, "until"), default=None),
+        )
+        for node in unique:
+            if isinstance(node, Choice):
+                alternatives = tuple(filter(None, map(self.resolve, node.alternatives)))
+                query = _add_choice(query, alternatives, is_negated=node.is_negated)
+        return query
+
+    def _is_words(self, term: Term) -> bool:
+        """`@name` of no account is a word, as it is in a tweet."""
+        if term.operator == "mentions":
+            return term.value not in self._user_ids
+        return not term.operator
+
+    def _bounds(self, terms: Sequence[Term], operator: str) -> Iterator[int]:
+        """`-since:` means `until:`, and the other way round."""
+        for term in terms:
+            if term.operator in _OF_DAYS and (term.operator == operator) != term.is_negated:
+                yield to_ms(datetime.fromisoformat(term.value).replace(tzinfo=self._zone))
+
+    def _filters(self, terms: Sequence[Term]) -> Iterator[Filter]:
+        groups = defaultdict(list)
+        for term in terms:
+            if term.operator not in (*_OF_DAYS, "url"):
+                apart = "" if term.operator in _ALTERNATIVES else term.value
+                groups[term.operator, term.is_negated, apart].append(term.value)
+        for (operator, is_negated, _), values in groups.items():
+            yield replace(self._filter(operator, values), is_negated=is_negated)
+
+    def _filter(self, operator: str, values: Sequence[str]) -> Filter:
+        user_ids = tuple(self._user_ids[name] for name in values if name in self._user_ids)
+        match operator, values[0]:
+            case "in", "bookmarks":
+                return self._bookmarks
+            case "in", "home":
+                return self._home
+            case "mentions", name:
+                return Filter(traits=(trait(operator, user_ids[0]),), foreign_text=name)
+            case "from", _:
+                return Filter(author_ids=user_ids)
+            case "to", _:
+                return Filter(traits=tuple(trait(operator, id) for id in user_ids))
+            case _:
+                return Filter(traits=tuple(trait(operator, value) for value in values))
+
+    @cached_property
+    def _bookmarks(self) -> Filter:
+        return Filter(tweet_ids=tuple(tweets.get_bookmarked_ids(self._viewer_id)))
+
+    @cached_property
+    def _home(self) -> Filter:
+        return Filter(
+            author_ids=(self._viewer_id, *accounts.iter_following_ids(self._viewer_id)),
+            hashtags=tuple(accounts.get_followed_tags(self._viewer_id)),
+        )
 
 
-def _filters(
-    terms: Sequence[Term], user_ids: Mapping[str, int], viewer_id: int
-) -> Iterator[Filter]:
-    groups = defaultdict(list)
-    for term in terms:
-        if term.operator not in _OF_DAYS:
-            apart = "" if term.operator in _ALTERNATIVES else term.value
-            groups[term.operator, term.is_negated, apart].append(term.value)
-    for (operator, is_negated, _), values in groups.items():
-        yield replace(_filter(operator, values, user_ids, viewer_id), is_negated=is_negated)
+def _is_or_links(url: Term) -> Condition:
+    """A tweet's URL finds that tweet, and the tweets that contain the URL."""
+    itself = Query((), (), filters=(Filter(tweet_ids=(int(url.value),)),))
+    return Condition((itself, parse(url.text)), is_negated=url.is_negated)
 
 
-def _filter(
-    operator: str, values: Sequence[str], user_ids: Mapping[str, int], viewer_id: int
-) -> Filter:
-    match operator, values[0]:
-        case "in", "bookmarks":
-            return Filter(tweet_ids=tuple(tweets.get_bookmarked_ids(viewer_id)))
-        case "in", "home":
-            return Filter(
-                author_ids=(viewer_id, *accounts.iter_following_ids(viewer_id)),
-                hashtags=tuple(accounts.get_followed_tags(viewer_id)),
-            )
-        case "mentions", name:
-            return Filter(traits=(trait(operator, user_ids[name]),), foreign_text=name)
-        case "from", _:
-            return Filter(author_ids=tuple(user_ids[name] for name in values if name in user_ids))
-        case "to", _:
-            ids = (user_ids[name] for name in values if name in user_ids)
-            return Filter(traits=tuple(trait(operator, id) for id in ids))
-        case _:
-            return Filter(traits=tuple(trait(operator, value) for value in values))
+def _add_choice(query: Query, alternatives: tuple[Query, ...], *, is_negated: bool) -> Query:
+    """Adds it in the form that the back ends answer fastest."""
+    if not alternatives:
+        return query
+    if not any(one.has_operators for one in alternatives):
+        if is_negated:
+            return replace(query, without=(*query.without, *alternatives))
+        return replace(query, either=(*query.either, alternatives))
+    if merged := _merge_filters(alternatives):
+        return replace(query, filters=(*query.filters, replace(merged, is_negated=is_negated)))
+    return replace(query, conditions=(*query.conditions, Condition(alternatives, is_negated)))
+
+
+def _merge_filters(alternatives: Sequence[Query]) -> Filter | None:
+    """One filter for a choice between authors, or between traits."""
+    authors = [id for one in alternatives for part in one.filters for id in part.author_ids]
+    traits = [name for one in alternatives for part in one.filters for name in part.traits]
+    for merged, parts in (
+        (Filter(author_ids=tuple(authors)), [Filter(author_ids=(id,)) for id in authors]),
+        (Filter(traits=tuple(traits)), [Filter(traits=(name,)) for name in traits]),
+    ):
+        if list(alternatives) == [Query((), (), filters=(part,)) for part in parts]:
+            return merged
+    return None

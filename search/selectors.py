@@ -5,6 +5,7 @@ If all tweets are cached, the first two take one request to the index and one to
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import UTC, tzinfo
 from typing import Any
 
 import orjson
@@ -19,6 +20,7 @@ from hydration.shapes import FACTS, Json
 from hydration.visibility import People
 from search import cursor as cursors
 from search.index import Found, Hit, Position, index, this_hour
+from search.partial_matches import loosen
 from search.query import Query
 from search.resolving import resolve
 
@@ -35,6 +37,7 @@ class ResultPage:
     results: list[bytes]  # JSON
     total: int
     next: str | None
+    is_partial: bool  # no tweet has all words, and the results have some
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,17 +49,47 @@ class Result:
 
 
 def search(
-    text: str, *, limit: int, offset: int, cursor: str | None, viewer_id: int, newest: bool = False
+    text: str,
+    *,
+    limit: int,
+    offset: int,
+    cursor: str | None,
+    viewer_id: int,
+    newest: bool = False,
+    partial: bool = False,
+    zone: tzinfo = UTC,
 ) -> ResultPage:
-    """Other hits replace those that the viewer may not see, except on later pages by `offset`."""
-    query = resolve(text, viewer_id=viewer_id, newest=newest)
+    """With `partial`, a query without hits is loosened. Its later pages stay loosened."""
+    query = resolve(text, viewer_id=viewer_id, newest=newest, zone=zone)
     if cursor:
         position = cursors.decode(cursor, text, newest=query.newest)
     else:
         position = Position(hour=this_hour(), offset=offset)
+
+    def read(asked: Query) -> ResultPage:
+        rounds = 1 if offset and not cursor else _ROUNDS
+        results, found = _fill_page(asked, position, limit, rounds, viewer_id)
+        is_partial = asked is not query and found.total > 0
+        next = found.next and cursors.encode(
+            found.next, text, newest=query.newest, is_partial=is_partial
+        )
+        return ResultPage(results=results, total=found.total, next=next, is_partial=is_partial)
+
+    if cursor:
+        return read((cursors.continues_partial(cursor) and loosen(query)) or query)
+    page = read(query)
+    if partial and not page.total and (loosened := loosen(query)):
+        return read(loosened)
+    return page
+
+
+def _fill_page(
+    query: Query, position: Position, limit: int, rounds: int, viewer_id: int
+) -> tuple[list[bytes], Found]:
+    """Each further round replaces hits that the viewer may not see. Also returns the last round."""
     results: list[bytes] = []
     asked = limit
-    for _ in range(1 if offset and not cursor else _ROUNDS):
+    for _ in range(rounds):
         found = skeleton(query, position, asked)
         kept, missing = rules(hydrate(found.hits, viewer_id)), limit - len(results)
         if len(kept) > missing:  # only the index knows the position after the page's last hit
@@ -68,11 +101,7 @@ def search(
         # enough if the rules remove as many as in this round
         asked = (limit - len(results)) * asked // len(kept) if kept else _MOST_HITS
         asked = min(asked, _MOST_HITS)
-    return ResultPage(
-        results=results,
-        total=found.total,
-        next=cursors.encode(found.next, text, newest=query.newest) if found.next else None,
-    )
+    return results, found
 
 
 def skeleton(query: Query, position: Position, limit: int) -> Found:

@@ -1,5 +1,7 @@
 from dataclasses import replace
+from functools import cache
 from typing import Any
+from zoneinfo import available_timezones
 
 from rest_framework import serializers
 
@@ -7,9 +9,12 @@ from common.http.pagination import LimitField, NumberField
 from common.http.serializers import TextField
 from hydration.shapes import FACTS, TWEET, TweetSerializer
 from search.cursor import MAX_LENGTH
+from search.expressions import MAX_DEPTH, MAX_TERMS
 from search.index import WINDOW
 
 LONGEST_QUERY = 500
+
+_list_zones = cache(available_timezones)
 
 
 class SearchQuery(serializers.Serializer[Any]):
@@ -18,7 +23,9 @@ class SearchQuery(serializers.Serializer[Any]):
         help_text=(
             'words, "words next to each other", #hashtag, @name, from:name, to:name, '
             "since:2026-01-31, until:2026-03-01, has:media|link|poll, lang:de, in:bookmarks|home; "
-            "all must apply, and a minus before one excludes it"
+            "all must apply, and a minus before one excludes it; `a OR b` needs one of both, and "
+            f"brackets group terms. With OR or -(…), a query may have {MAX_TERMS} terms and "
+            f"brackets {MAX_DEPTH} deep"
         ),
     )
     sort = serializers.ChoiceField(["top", "newest"], default="top")
@@ -34,6 +41,20 @@ class SearchQuery(serializers.Serializer[Any]):
         max_length=MAX_LENGTH,
         help_text="`next` of the previous page, for the same q and sort; empty for the first page",
     )
+    partial = serializers.ChoiceField(
+        ["true", "false"],
+        default="false",
+        help_text="if no tweet has all words, find tweets that have some of them",
+    )
+    time_zone = TextField(
+        required=False,
+        help_text="of the days in q, for example Europe/Berlin; by default UTC",
+    )
+
+    def validate_time_zone(self, name: str) -> str:
+        if name not in _list_zones():
+            raise serializers.ValidationError("is not a time zone; use a name such as Asia/Tokyo")
+        return name
 
 
 class ResultSerializer(TweetSerializer):
@@ -54,3 +75,8 @@ class SearchSerializer(serializers.Serializer[Any]):
     limit = serializers.IntegerField()
     offset = serializers.IntegerField()
     next = serializers.CharField(allow_null=True, help_text="cursor of the next page")
+    partial = serializers.BooleanField(help_text="whether the results have only some of the words")
+    unknown_operators = serializers.ListField(
+        child=serializers.CharField(),
+        help_text="the terms of q that look like operators, and were searched for as words",
+    )

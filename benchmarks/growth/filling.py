@@ -103,6 +103,7 @@ def _fill_index() -> None:
                 traits += [(id, trait, 1) for trait in ("lang:und", *filter(has.get, has))]
             file.executemany(CURRENT.write_entry, entries)
             file.executemany(CURRENT.insert_words, words)
+            file.executemany(CURRENT.write_texts, [(id, 1, "[]") for id, *_ in rows])
             file.executemany(CURRENT.insert_trait, traits)
             after_id = rows[-1][0]
         file.commit()

@@ -3,12 +3,16 @@
 A model wrote the texts and graded them by each query's meaning, before any search ran: 3 answers
 it, 2 helps, 1 touches it. All other texts, and those in other languages, have 0. Some good texts
 lack the query's words, and some useless ones have them all. Never change a grade to suit a ranking.
+
+The queries in `held_out` have an index of their own. They measure a ranking, and never tune it.
 """
 
 import math
 import tomllib
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 from pathlib import Path
 from statistics import mean
 from typing import NamedTuple
@@ -20,6 +24,7 @@ from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.samples import Sample
 from benchmarks.testbed import Testbed
 from search.index import Document, Position, index, this_hour
+from search.partial_matches import loosen
 from search.resolving import resolve
 
 DEPTH = 10
@@ -32,10 +37,10 @@ class Judged(NamedTuple):
     grades: Mapping[int, int]  # by the id of a document
 
 
-def prepare(testbed: Testbed) -> Comparison:
+def prepare(folder: Path, testbed: Testbed) -> Comparison:
     index().clear()
     testbed.defer(index().clear)
-    languages = index_texts()
+    languages = index_texts(folder)
 
     def ours() -> Sample:
         return Sample(mean(ndcg(one) for judged in languages.values() for one in judged))
@@ -46,10 +51,10 @@ def prepare(testbed: Testbed) -> Comparison:
     return Comparison(ours=ours, limit=lambda: Sample(1.0), describe=describe)
 
 
-def index_texts() -> dict[str, list[Judged]]:
+def index_texts(folder: Path) -> dict[str, list[Judged]]:
     """Writes the texts of all languages to one index. Returns the queries by language."""
     languages = {}
-    for path in sorted(_FOLDER.glob("*.toml")):
+    for path in sorted(folder.glob("*.toml")):
         data = tomllib.loads(path.read_text("utf-8"))
         documents = {number: _document(text) for number, text in data["texts"].items()}
         index().write(documents.values())
@@ -62,8 +67,10 @@ def index_texts() -> dict[str, list[Judged]]:
 
 
 def ndcg(judged: Judged) -> float:
+    """Searches as the page does: partial matches follow if no text has all words."""
     query = resolve(judged.query, viewer_id=1)
-    hits = index().search(query, position=Position(hour=this_hour()), limit=DEPTH).hits
+    search = partial(index().search, position=Position(hour=this_hour()), limit=DEPTH)
+    hits = search(query).hits or search(loosen(query) or query).hits
     best = sorted(judged.grades.values(), reverse=True)[:DEPTH]
     return _dcg(judged.grades.get(int(hit.key), 0) for hit in hits) / _dcg(best)
 
@@ -79,7 +86,7 @@ def _document(text: str) -> Document:
     return Document(id=id, user_id=1, content=text, created_at=timezone.now() - age)
 
 
-ROW = Row(
+_TUNED = Row(
     name="ndcg",
     quantity="ranking of model-labelled queries in six languages",
     limit="the best order",
@@ -87,7 +94,17 @@ ROW = Row(
     sense=Sense.SHARE,
     gate=0.80,
     goal=0.92,
-    prepare=prepare,
+    prepare=partial(prepare, _FOLDER),
     rounds=1,
     warm_up=False,
 )
+ROWS = [
+    _TUNED,
+    replace(
+        _TUNED,
+        name="ndcg_held_out",
+        quantity="ranking of 30 model-labelled queries that it was not tuned on",
+        goal=0.90,
+        prepare=partial(prepare, _FOLDER / "held_out"),
+    ),
+]

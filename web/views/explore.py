@@ -6,16 +6,20 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
+from common.errors import Invalid
+from common.text.tweet_urls import parse_tweet_url
 from hydration.shapes import Json
 from search import operations as search
 from tweets import operations as tweets
-from web import recent_searches
-from web.pages import is_part, page, show
+from web import recent_searches, zones
+from web.pages import is_part, page, problems, show
 from web.views.timelines import show_tweets
 from web.visitors import Request
 
 _TABS = ("top", "newest", "people")
 _LONGEST_NAME = 50
+# `times.js` stores the time zone in which it shows the dates of tweets.
+_ZONE_COOKIE = "browser_zone"
 # Numbers of people.
 _SUGGESTED = 5
 _ABOVE_TWEETS = 3
@@ -30,6 +34,8 @@ def explore(request: Request) -> HttpResponse:
     words = " ".join(request.GET.get("q", "").split())
     if not words:
         return _show_news(request)
+    if (url := parse_tweet_url(words)) and url.host == request.get_host().lower():
+        return redirect(f"/t/{url.tweet_id}")  # also a tweet that no search finds
     if request.visitor is None:
         return show(request, "search.html", words=words)
     response = _show_results(request, words)
@@ -59,15 +65,30 @@ def _show_results(request: Request, words: str) -> HttpResponse:
         "words": words,
         "tab": tab,
         "tabs": _TABS,
+        "zone": _find_zone(request),
         "recent": recent_searches.read(request),
     }
     if tab == "people":
         return show(request, "search.html", people=_find_people(words, _IN_THEIR_TAB), **context)
-    results = search.search(words, cursor=cursor, sort=tab)
+    try:
+        results = search.search(
+            words, cursor=cursor, sort=tab, partial="true", time_zone=context["zone"]
+        )
+    except Invalid as error:
+        if is_part(request):
+            raise
+        return show(request, "search.html", status=422, errors=problems(error, "q"), **context)
+    # During an upgrade, an older server of search sends neither field.
+    context |= {name: results.get(name) for name in ("partial", "unknown_operators")}
     if tab == "top" and not cursor:
         context["people"] = _find_people(words, _ABOVE_TWEETS)
     found = {"tweets": results["results"], "next": results["next"]}
     return show_tweets(request, "search.html", found, total=results["total"], **context)
+
+
+def _find_zone(request: Request) -> str:
+    name = request.COOKIES.get(_ZONE_COOKIE, "")
+    return name if name in zones.list_names() else "UTC"
 
 
 def _find_people(words: str, limit: int) -> list[Json]:

@@ -13,7 +13,7 @@ from common.batches import batched
 from common.errors import Unavailable
 from common.http.pagination import Page
 from common.ids import parse_id
-from search import documents
+from search import analysis, documents
 from search.backends.elasticsearch import bulk, sources
 from search.backends.elasticsearch.client import BREAKER, BUILDING, NAME, read_meta, translated
 from search.backends.elasticsearch.hits import find_hits, retry_until_started
@@ -98,7 +98,7 @@ class ElasticsearchIndex:
         return {id for id, source in found.items() if documents.is_indexed(source)}
 
     def iter_ids(self) -> Iterator[int]:
-        return self._iter_ids(without=["deleted_at"])
+        return self._iter_ids()
 
     def iter_outdated_ids(self) -> Iterator[int]:
         with translated():
@@ -106,14 +106,18 @@ class ElasticsearchIndex:
             if not indices.exists(index=NAME):
                 return iter(())
             fields = documents.template()["template"]["mappings"]["properties"]
-            added = {name: fields[name] for name in ("words", "traits")}
+            added = {name: fields[name] for name in ("words", "traits", "analysis")}
             indices.put_mapping(index=NAME, properties=added)
-        return self._iter_ids(without=["deleted_at", "traits"])
+        current = [
+            {"exists": {"field": "traits"}},
+            {"range": {"analysis": {"gte": analysis.VERSION}}},
+        ]
+        return self._iter_ids({"bool": {"filter": current}})
 
-    def _iter_ids(self, *, without: Sequence[str]) -> Iterator[int]:
-        """The ids of our documents without these fields."""
-        fields = [{"exists": {"field": name}} for name in without]
-        matching = {"bool": {"filter": {"exists": {"field": "hidden"}}, "must_not": fields}}
+    def _iter_ids(self, *excluded: dict[str, Any]) -> Iterator[int]:
+        """The ids of our documents that match none of these queries, without tombstones."""
+        others = [{"exists": {"field": "deleted_at"}}, *excluded]
+        matching = {"bool": {"filter": {"exists": {"field": "hidden"}}, "must_not": others}}
         for source in sources.scan(self.background_client, NAME, matching):
             id = parse_id(str(source.get("id")))
             if id is not None:

@@ -1,9 +1,10 @@
 """A query in Elasticsearch's query language."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from search.index import FRESHNESS_DECAY, FRESHNESS_SCALE, IN_A_ROW, OLD, Position, end_of_hour_ms
-from search.query import Filter, Phrase, Query
+from search.query import Condition, Filter, Phrase, Query
 
 
 def render(query: Query, position: Position) -> dict[str, Any]:
@@ -30,22 +31,32 @@ def render(query: Query, position: Position) -> dict[str, Any]:
 
 
 def _matches(query: Query, position: Position) -> dict[str, Any]:
-    excluded: list[dict[str, Any]] = [{"term": {"hidden": True}}]
+    clauses = _clauses(query)
+    clauses["must_not"].append({"term": {"hidden": True}})
     if position.seen:
-        excluded.append({"ids": {"values": list(position.seen)}})
-    clauses = {"must": _has_words(query), "must_not": excluded}
-    if words := query.in_a_row:
-        clauses["should"] = [{"match_phrase": {"words": {"query": words, "boost": IN_A_ROW}}}]
-    if query.has_operators:
-        excluded += ({"bool": {"must": _has_words(one)}} for one in query.without)
-        excluded += (_has_any(one) for one in query.filters if one.is_negated)
-        required = [_has_any(one) for one in query.filters if not one.is_negated]
-        clauses["filter"] = [*required, *_is_in_time(query)]
+        clauses["must_not"].append({"ids": {"values": list(position.seen)}})
+    if rows := query.in_a_row:
+        clauses["should"] = [
+            {"match_phrase": {"words": {"query": words, "boost": IN_A_ROW}}} for words in rows
+        ]
     return {"bool": clauses}
 
 
-def _has_words(query: Query) -> list[dict[str, Any]]:
-    return [*map(_has_phrase, query.phrases), *map(_has_hashtag, query.hashtags)]
+def _clauses(query: Query) -> dict[str, list[dict[str, Any]]]:
+    words = [*map(_has_phrase, query.phrases), *map(_has_hashtag, query.hashtags)]
+    clauses = {"must": [*words, *map(_matches_any, query.either)], "must_not": []}
+    if query.has_operators:
+        clauses["must_not"] += ({"bool": _clauses(one)} for one in query.without)
+        clauses["filter"] = _is_in_time(query)
+        tests: list[Filter | Condition] = [*query.filters, *query.conditions]
+        for one in tests:
+            passes = _has_any(one) if isinstance(one, Filter) else _matches_any(one.alternatives)
+            clauses["must_not" if one.is_negated else "filter"].append(passes)
+    return clauses
+
+
+def _matches_any(alternatives: Sequence[Query]) -> dict[str, Any]:
+    return {"bool": {"should": [{"bool": _clauses(one)} for one in alternatives]}}
 
 
 def _has_any(one: Filter) -> dict[str, Any]:
@@ -78,7 +89,9 @@ def _has_phrase(phrase: Phrase) -> dict[str, Any]:
             "must_not": {"exists": {"field": "words"}},
         }
     }
-    forms = [{"terms": {"words": phrase.forms}}] if phrase.forms else []
+    forms: list[dict[str, Any]] = [{"terms": {"words": phrase.forms}}] if phrase.forms else []
+    if phrase.respelled:
+        forms.append({"match_phrase": {"words": " ".join(phrase.respelled)}})
     return {"bool": {"should": [ours, others, *forms]}}
 
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from common.ids import parse_id
 from common.times import format_time, from_ms
-from search.backends.sqlite.query import Sql, render_words
+from search.backends.sqlite.query import Sql
 from search.backends.sqlite.streams import select_hits
 from search.index import IN_A_ROW, WINDOW, Found, Hit, Position, end_of_hour_ms, freshness
 from search.query import Query
@@ -15,7 +15,7 @@ from search.query import Query
 Ranked = Sequence[tuple[float, int, int]]
 
 _BM25 = "-bm25(words, 1.0, 0.0)"
-_RAISED = f"{_BM25} * (1 + {IN_A_ROW} * (instr(' ' || words.content || ' ', ?) > 0))"
+_HAS_ROW = "instr(' ' || words.content || ' ', ?)"
 
 
 def rank(connection: sqlite3.Connection, query: Query, position: Position) -> Ranked:
@@ -25,7 +25,9 @@ def rank(connection: sqlite3.Connection, query: Query, position: Position) -> Ra
     """
     now_ms = end_of_hour_ms(position.hour)
     seen = {parse_id(key) for key in position.seen}
-    relevance, row = (_RAISED, [f" {query.in_a_row} "]) if query.in_a_row else (_BM25, [])
+    relevance = _BM25
+    if row := [f" {words} " for words in query.in_a_row]:
+        relevance += f" * (1 + {IN_A_ROW} * ({' OR '.join([_HAS_ROW] * len(row))} > 0))"
     hits, values = select_hits(connection, query)
     rows = connection.execute(
         f"SELECT {relevance}, words.created_ms, words.rowid {hits} LIMIT ?", (*row, *values, WINDOW)
@@ -71,7 +73,7 @@ def _read_newest(
 ) -> Ranked:
     hits, values = select_hits(connection, query, *conditions)
     columns = (
-        "words.created_ms, words.rowid" if render_words(query) else "entries.created_ms, entries.id"
+        "words.created_ms, words.rowid" if query.has_words else "entries.created_ms, entries.id"
     )
     return connection.execute(f"SELECT 0.0, {columns} {hits} LIMIT ?", (*values, limit)).fetchall()
 

@@ -7,6 +7,7 @@ from common import embedded_parts
 from common.batches import batched
 from common.http.pagination import Page, cut
 from common.times import from_ms
+from search import analysis
 from search.backends.sqlite.database import Database
 from search.backends.sqlite.hits import find_newest, rank, read_hits
 from search.backends.sqlite.rebuild import SqliteRebuild
@@ -21,10 +22,18 @@ from search.backends.sqlite.tables import (
     is_indexed,
     make_row,
     put,
+    read_other_texts,
     read_traits,
 )
 from search.index import WINDOW, Document, Entry, Found, Position
 from search.query import Query
+
+_IS_OUTDATED = f"""
+deleted_ms IS NULL AND NOT EXISTS (
+    SELECT 1 FROM texts JOIN traits USING (id, version)
+    WHERE id = entries.id AND version = entries.version AND analysis >= {analysis.VERSION}
+)
+"""  # noqa: S608 a constant
 
 
 class SqliteIndex:
@@ -79,6 +88,7 @@ class SqliteIndex:
                     content=content,
                     created_at=from_ms(created_ms),
                     traits=read_traits(connection, id),
+                    other_texts=read_other_texts(connection, id),
                 )
                 for id, content, created_ms in rows
             ]
@@ -91,9 +101,9 @@ class SqliteIndex:
         found: dict[int, str] = {}
         for rows in batched(map(make_row, expected), BULK):
             with self._database.read() as connection:
-                for row, words, traits in rows:
-                    if problem := compare(connection, row, words, traits):
-                        found[row.id] = problem
+                for one in rows:
+                    if problem := compare(connection, one):
+                        found[one[0].id] = problem
         return found
 
     def find_indexed(self, ids: Collection[int]) -> set[int]:
@@ -104,17 +114,14 @@ class SqliteIndex:
         return self._iter_ids("deleted_ms IS NULL")
 
     def iter_outdated_ids(self) -> Iterator[int]:
-        """Those without traits. `reanalyse` writes outdated words when the file is opened.
+        """Those without traits, or without the tokens of the present analysis.
 
         A pass that finds none is the last, because only one process at a time serves the file.
         """
         if not self._may_be_outdated:
             return
         is_current = True
-        for id in self._iter_ids(
-            "deleted_ms IS NULL AND NOT EXISTS"
-            " (SELECT 1 FROM traits WHERE id = entries.id AND version = entries.version)"
-        ):
+        for id in self._iter_ids(_IS_OUTDATED):
             is_current = False
             yield id
         self._may_be_outdated = not is_current

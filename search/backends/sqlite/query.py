@@ -1,6 +1,6 @@
 """A query in FTS5's language and in SQL. Its tokens are analysed already."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 import orjson
@@ -19,27 +19,47 @@ class Sql(NamedTuple):
 
 def render_words(query: Query) -> str:
     """The words and hashtags, for MATCH. Empty if the query has none."""
-    words = map(_any_form, query.phrases)
-    return " AND ".join([*words, *(_column("hashtags", name) for name in query.hashtags)])
+    tags = (_column("hashtags", name) for name in query.hashtags)
+    choices = (f"({render_any(group)})" for group in query.either)
+    return " AND ".join([*map(_any_form, query.phrases), *tags, *choices])
+
+
+def render_any(alternatives: Sequence[Query]) -> str:
+    """The words of any of the queries, for MATCH. AND binds more tightly than OR."""
+    return " OR ".join(map(render_words, alternatives))
 
 
 def render_operators(query: Query) -> Sql:
     """A condition on one row of `entries`. It has no words if the query wants some."""
-    return join(" AND ", [Sql("NOT entries.hidden"), *_conditions(query)])
+    unwanted = [] if query.has_words else _lacks_unwanted(query)
+    return join(" AND ", [Sql("NOT entries.hidden"), *unwanted, *_conditions(query)])
 
 
 def _any_form(phrase: Phrase) -> str:
-    forms = (_column("content", form) for form in (" ".join(phrase.tokens), *phrase.forms))
-    return f"({' OR '.join(forms)})"
+    forms = (" ".join(phrase.tokens), " ".join(phrase.respelled), *phrase.forms)
+    return f"({' OR '.join(_column('content', form) for form in forms if form)})"
+
+
+def _lacks_unwanted(query: Query) -> list[Sql]:
+    return [Sql(f"NOT {_MATCHES}", [render_any(query.without)])] if query.without else []
+
+
+def _matches(query: Query) -> Sql:
+    """The whole query as a condition on one row of `entries`."""
+    words = [Sql(f"+{_MATCHES}", [render_words(query)])] if query.has_words else []
+    return join(" AND ", [*words, *_lacks_unwanted(query), *_conditions(query)])
+
+
+def _any(alternatives: Iterable[Sql], *, is_negated: bool) -> Sql:
+    sql, values = join(" OR ", list(alternatives) or [Sql("FALSE")])
+    return Sql(f"NOT ({sql})" if is_negated else f"({sql})", values)
 
 
 def _conditions(query: Query) -> Iterator[Sql]:
-    if query.without and not render_words(query):
-        unwanted = " OR ".join(map(render_words, query.without))
-        yield Sql(f"NOT {_MATCHES}", [unwanted])
     for one in query.filters:
-        sql, values = join(" OR ", list(_alternatives(one)) or [Sql("FALSE")])
-        yield Sql(f"NOT ({sql})" if one.is_negated else f"({sql})", values)
+        yield _any(_alternatives(one), is_negated=one.is_negated)
+    for condition in query.conditions:
+        yield _any(map(_matches, condition.alternatives), is_negated=condition.is_negated)
     if query.since_ms is not None:
         yield Sql("entries.created_ms >= ?", [query.since_ms])
     if query.until_ms is not None:

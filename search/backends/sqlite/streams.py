@@ -9,9 +9,16 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from common.ids import EPOCH_MS, MAX_ID, RANDOM_BITS
-from search.backends.sqlite.query import Sql, among, join, render_operators, render_words
+from search.backends.sqlite.query import (
+    Sql,
+    among,
+    join,
+    render_any,
+    render_operators,
+    render_words,
+)
 from search.index import WINDOW
-from search.query import Query
+from search.query import Filter, Query
 
 # The time in an id differs from its tweet's by less than this. Tweets from before the epoch of the
 # ids have those of its first day.
@@ -61,14 +68,14 @@ def select_hits(connection: sqlite3.Connection, query: Query, *conditions: Sql) 
         where = [Sql(f"found.{narrowest.column} = ?", narrowest.values), operators]
     else:
         id, source, where = "entries.id", "entries NOT INDEXED", [operators]
-        if few:
+        if few := few or _select_candidates(query):
             where.append(Sql(f"entries.id IN ({few.sql})", few.values))
     sql, values = join(" AND ", [*where, *_bounds(id, query)])
     return Sql(f"FROM {source} WHERE {sql} ORDER BY {id} DESC", values)
 
 
 def _match(query: Query, words: str, table: str) -> Iterator[Sql]:
-    unwanted = " OR ".join(map(render_words, query.without))
+    unwanted = render_any(query.without)
     if not unwanted:
         yield Sql("words MATCH ?", [words])
     elif query.newest:
@@ -83,17 +90,37 @@ def _match(query: Query, words: str, table: str) -> Iterator[Sql]:
 
 def _measure_filters(connection: sqlite3.Connection, query: Query) -> Iterator[tuple[int, _Range]]:
     """The filters that one index serves, each with its number of tweets, up to `WINDOW`."""
-    for one in query.filters:
-        ranges = [
-            _Range("entries", "user_id", one.author_ids),
-            _Range("entries", "id", one.tweet_ids),
-            _Range("traits", "trait", one.traits),
-        ]
-        used = [found for found in ranges if found.values] or ranges[:1]
-        if len(used) == 1 and not (one.is_negated or one.hashtags):
-            sql, values = used[0].select_ids()
-            counting = f"SELECT count(*) FROM ({sql} LIMIT ?)"  # noqa: S608
-            yield connection.execute(counting, (*values, WINDOW)).fetchone()[0], used[0]
+    for found in filter(None, map(_find_range, query.filters)):
+        sql, values = found.select_ids()
+        counting = f"SELECT count(*) FROM ({sql} LIMIT ?)"  # noqa: S608
+        yield connection.execute(counting, (*values, WINDOW)).fetchone()[0], found
+
+
+def _find_range(one: Filter) -> _Range | None:
+    """None unless one index serves the filter."""
+    ranges = [
+        _Range("entries", "user_id", one.author_ids),
+        _Range("entries", "id", one.tweet_ids),
+        _Range("traits", "trait", one.traits),
+    ]
+    used = [found for found in ranges if found.values] or ranges[:1]
+    return used[0] if len(used) == 1 and not (one.is_negated or one.hashtags) else None
+
+
+def _select_candidates(query: Query) -> Sql | None:
+    """Ids that include all hits of a query such as `tea OR from:bob`. None if no index has them."""
+    for condition in query.conditions:
+        parts = list(filter(None, map(_select_superset, condition.alternatives)))
+        if len(parts) == len(condition.alternatives) and not condition.is_negated:
+            return join(" UNION ALL ", parts)
+    return None
+
+
+def _select_superset(query: Query) -> Sql | None:
+    if query.has_words:
+        return Sql("SELECT rowid FROM main.words WHERE words MATCH ?", [render_words(query)])
+    found = next(filter(None, map(_find_range, query.filters)), None)
+    return found.select_ids() if found else _select_candidates(query)
 
 
 def _bounds(id: str, query: Query) -> Iterator[Sql]:

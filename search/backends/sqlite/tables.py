@@ -5,6 +5,8 @@ import string
 from collections.abc import Iterable
 from typing import NamedTuple
 
+import orjson
+
 from common.text.tags import hashtags
 from common.times import to_ms
 from search import analysis
@@ -22,7 +24,7 @@ from search.index import (
 # Entries in one transaction.
 BULK = 500
 
-# Increase it when search/analysis.py makes other tokens. Each file is then analysed again, once.
+# The file's `user_version`. The words of an older file are of no use, so opening it replaces them.
 _ANALYSIS = 1
 
 # Only spaces separate tokens. Quotes are doubled, for SQL and for the tokenizer.
@@ -46,10 +48,12 @@ class Tables:
 
     `entries` has a row for each entry, `words` a row for each tweet that is not hidden. `traits`
     repeats the entry's version, which reveals that an earlier version has written the entry since.
+    So does `texts`, which has the other texts of each tweet as JSON, and `analysis.VERSION`.
     """
 
     def __init__(self, prefix: str) -> None:
         entries, words, traits = f"{prefix}entries", f"{prefix}words", f"{prefix}traits"
+        texts = f"{prefix}texts"
         self.create = [
             f"""
             CREATE TABLE IF NOT EXISTS {entries} (
@@ -73,16 +77,28 @@ class Tables:
                 UNIQUE (trait, id)
             ) WITHOUT ROWID
             """,
+            f"""
+            CREATE TABLE IF NOT EXISTS {texts} (
+                id INTEGER PRIMARY KEY,
+                version INTEGER NOT NULL,
+                analysis INTEGER NOT NULL,
+                other_texts TEXT NOT NULL
+            )
+            """,
             _CREATE_BY_TIME,
         ]
-        self.drop = [f"DROP TABLE IF EXISTS main.{table}" for table in (entries, words, traits)]
+        self.drop = [
+            f"DROP TABLE IF EXISTS main.{table}" for table in (entries, words, traits, texts)
+        ]
         self.replace_current = [
             "DROP TABLE entries",
             "DROP TABLE words",
             "DROP TABLE traits",
+            "DROP TABLE texts",
             f"ALTER TABLE {entries} RENAME TO entries",
             f"ALTER TABLE {words} RENAME TO words",
             f"ALTER TABLE {traits} RENAME TO traits",
+            f"ALTER TABLE {texts} RENAME TO texts",
             _CREATE_BY_TIME,
         ]
         self.exists = f"SELECT 1 FROM sqlite_master WHERE name = '{entries}'"  # noqa: S608
@@ -91,6 +107,8 @@ class Tables:
         self.write_entry = f"REPLACE INTO {entries} VALUES (?, ?, ?, ?, ?, ?, ?)"  # noqa: S608
         self.delete_traits = f"DELETE FROM {traits} WHERE id = ?"  # noqa: S608
         self.insert_trait = f"INSERT INTO {traits} VALUES (?, ?, ?)"  # noqa: S608
+        self.delete_texts = f"DELETE FROM {texts} WHERE id = ?"  # noqa: S608
+        self.write_texts = f"REPLACE INTO {texts} VALUES (?, ?, {analysis.VERSION}, ?)"  # noqa: S608
         self.delete_words = f"DELETE FROM {words} WHERE rowid = ?"  # noqa: S608
         self.insert_words = (
             f"INSERT INTO {words} (rowid, content, hashtags, created_ms) VALUES (?, ?, ?, ?)"  # noqa: S608
@@ -111,10 +129,11 @@ class Row(NamedTuple):
     deleted_ms: int | None = None
 
 
-# The tokens of a tweet's content and its hashtags, each joined by spaces.
+# The tokens of a tweet's texts and its hashtags, each joined by spaces.
 Words = tuple[str, str]
 Traits = tuple[str, ...]
-Rows = tuple[Row, Words | None, Traits]
+OtherTexts = tuple[str, ...] | None
+Rows = tuple[Row, Words | None, Traits, OtherTexts]
 
 
 def exists(connection: sqlite3.Connection, tables: Tables) -> bool:
@@ -135,10 +154,17 @@ def read_traits(connection: sqlite3.Connection, id: int) -> Traits:
     return tuple(trait for (trait,) in rows)
 
 
-def compare(
-    connection: sqlite3.Connection, row: Row, words: Words | None, traits: Traits
-) -> str | None:
+def read_other_texts(connection: sqlite3.Connection, id: int) -> OtherTexts:
+    """None if an earlier version wrote the entry."""
+    found = connection.execute(
+        "SELECT other_texts FROM texts JOIN entries USING (id, version) WHERE id = ?", (id,)
+    ).fetchone()
+    return tuple(orjson.loads(found[0])) if found else None
+
+
+def compare(connection: sqlite3.Connection, rows: Rows) -> str | None:
     """The problem of the index, compared with the rows that should be there."""
+    row, words, traits, other_texts = rows
     found = connection.execute("SELECT * FROM entries WHERE id = ?", (row.id,)).fetchone()
     if found is None:
         return MISSING
@@ -147,7 +173,10 @@ def compare(
         return TOMBSTONED
     if bool(known.hidden) != row.hidden:
         return HIDDEN if known.hidden else UNHIDDEN
-    if read_traits(connection, row.id) != traits:
+    if (
+        read_traits(connection, row.id) != traits
+        or read_other_texts(connection, row.id) != other_texts
+    ):
         return STALE
     indexed_words = connection.execute(
         "SELECT content, hashtags FROM words WHERE rowid = ?", (row.id,)
@@ -158,13 +187,18 @@ def compare(
 
 def put(connection: sqlite3.Connection, tables: Tables, rows: Iterable[Rows]) -> None:
     """Writes each row unless the table has the same version or a higher one."""
-    for row, words, traits in rows:
+    for row, words, traits, other_texts in rows:
         known = connection.execute(tables.version, (row.id,)).fetchone()
         if known is not None and known[0] >= row.version:
             continue
         connection.execute(tables.write_entry, row)
         connection.execute(tables.delete_traits, (row.id,))
         connection.executemany(tables.insert_trait, ((row.id, one, row.version) for one in traits))
+        if other_texts is None:
+            connection.execute(tables.delete_texts, (row.id,))
+        else:
+            json = orjson.dumps(other_texts).decode()
+            connection.execute(tables.write_texts, (row.id, row.version, json))
         connection.execute(tables.delete_words, (row.id,))
         if words is not None:
             connection.execute(tables.insert_words, (row.id, *words, row.created_ms))
@@ -172,18 +206,17 @@ def put(connection: sqlite3.Connection, tables: Tables, rows: Iterable[Rows]) ->
 
 def make_row(entry: Entry) -> Rows:
     if isinstance(entry, Tombstone):
-        return Row(entry.id, DELETED, True, deleted_ms=to_ms(entry.deleted_at)), None, ()
+        return Row(entry.id, DELETED, True, deleted_ms=to_ms(entry.deleted_at)), None, (), None
     content = analysis.normalise(entry.content)
     row = Row(
         entry.id, entry.version, entry.hidden, entry.user_id, content, to_ms(entry.created_at)
     )
-    if entry.hidden:
-        return row, None, entry.traits
-    return row, _words(content), entry.traits
+    words = None if entry.hidden else _words(content, entry.other_texts)
+    return row, words, entry.traits, entry.other_texts
 
 
-def _words(content: str) -> Words:
-    return " ".join(analysis.tokens(content)), " ".join(hashtags(content))
+def _words(content: str, other_texts: OtherTexts) -> Words:
+    return analysis.indexed_tokens(content, other_texts or ()), " ".join(hashtags(content))
 
 
 def reanalyse(connection: sqlite3.Connection) -> None:
@@ -195,7 +228,7 @@ def reanalyse(connection: sqlite3.Connection) -> None:
         entries = connection.execute("SELECT * FROM entries WHERE NOT hidden")
         for row in map(Row._make, entries):
             connection.execute(CURRENT.delete_words, (row.id,))
-            words = _words(row.content or "")
+            words = _words(row.content or "", read_other_texts(connection, row.id))
             connection.execute(CURRENT.insert_words, (row.id, *words, row.created_ms))
         connection.execute(f"PRAGMA user_version = {_ANALYSIS}")
     connection.execute("COMMIT")

@@ -69,6 +69,23 @@ QUERIES = {
     "“rye bread” lang:en": "2", "„rye bread“": "2", "« rye bread » -snow": "2",
     '"rye bread from:bob': "3",
 
+    "bread OR rain": "235", "snow or rain": "5", "schnee OR 雪 OR wings": "478", "OR": "5",
+    "snow OR": "5", "OR rain": "5", "rain OR !!!": "5", '"snow OR bread"': "",
+    '"rye bread" OR #alps': "24", "from:alice bread OR snow": "12", "first OR rain snow": "15",
+    "(first snow) OR (rye thanks)": "13", "(bread OR snow) (rye OR rain)": "235",
+    "((first OR rain) snow) OR wings": "158", "snow -(rain OR first)": "6",
+    "snow -(rain alice)": "16", "-(snow OR bread)": "478", "(from:me) bread": "3",
+    "from:alice OR from:bob": "1237", "has:poll OR has:link": "456", "@alice OR @dr.no": "57",
+    "-(from:alice OR from:bob)": "4568", "wings OR from:alice": "128", "from:ghost OR rain": "5",
+    "(from:alice snow) OR (from:bob bread)": "13", "snow (has:poll OR first)": "15",
+    "snow -(from:carol rain)": "16", "bread OR -snow": "23478", "(snow -rain) OR wings": "168",
+    "until:2013-01-01 OR since:2026-03-01": "18", "in:home OR in:bookmarks": "123467",
+    "(bread": "23", "bread :) (rye OR x)": "23", "((((((((bread))))))))": "23",
+
+    'from:"alice"': "12", "from:“@alice”": "12", "from:me before:2026-02-11": "3",
+    "after:2026-02-10": "78", "from:alice filter:media": "2", "filter:links": "46",
+    "language:de": "4", "after:9999-12-31": "",
+
     # words, not operators
     "has:wings": "8", "since:yesterday": "8", "from: bob": "8", '"from:bob"': "8", "in:the": "6",
     "since:2026-02-30": "", "lang:english": "", "snow - rain": "5", "snow --rain": "5",

@@ -60,6 +60,7 @@ def test_an_index_that_another_program_creates_has_our_mappings(
         "user_id": "keyword",
         "content": "text",
         "words": "text",
+        "analysis": "integer",
         "created_at": "date",
         "hashtags": "keyword",
         "traits": "keyword",

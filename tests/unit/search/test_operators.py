@@ -18,7 +18,7 @@ from common.errors import Unavailable
 from common.times import parse_time
 from search import selectors
 from search.backends.sqlite import streams
-from search.operators import find_terms
+from search.operators import read_term, split_terms
 from search.rebuild import read_documents
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
 from tests.support.responses import assert_refused
@@ -149,6 +149,8 @@ def test_foreign_documents_without_a_time_are_paged(alice: User, bob: User) -> N
 
 @given(st.text(alphabet='a -"“:@#\n', max_size=30))
 def test_terms_lose_nothing_but_spaces(text: str) -> None:
-    joined = "".join("-" * term.is_negated + term.text for term in find_terms(text))
+    joined = "".join(
+        "-" * term.is_negated + term.text for term in map(read_term, split_terms(text))
+    )
 
     assert "".join(joined.split()) == "".join(text.split())

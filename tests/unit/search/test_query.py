@@ -2,7 +2,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search.query import Phrase, parse
+from search.query import parse
 
 
 @pytest.mark.parametrize(
@@ -49,7 +49,7 @@ def test_a_query_has_phrases_and_hashtags(
 def test_a_link_is_looked_for_without_scheme_and_www(
     text: str, tokens: tuple[str, ...], typed: str
 ) -> None:
-    assert parse(text).phrases == (Phrase(tokens, typed),)
+    assert [(phrase.tokens, phrase.text) for phrase in parse(text).phrases] == [(tokens, typed)]
 
 
 @given(st.text(max_size=500))

@@ -59,6 +59,48 @@ def test_traits_follow_every_change(count: Count, as_alice: APIClient, alice: Us
     assert count("lang:fr") == 1
 
 
+def test_other_texts_follow_every_change(count: Count, as_alice: APIClient, alice: User) -> None:
+    poll = {"options": ["green tea", "coffee"], "expires_in": 3600}
+    body = {"content": "Which one", "content_warning": "breakfast", "poll": poll}
+    asked = as_alice.post("/tweet", body).json()["tweet"]["id"]
+    otter, heron = (make_picture(alice.id, alt=alt).id for alt in ("An otter", "A heron"))
+    body = {"content": "", "media_ids": [str(otter), str(heron)]}
+    shown = as_alice.post("/tweet", body).json()["tweet"]["id"]
+    assert count('which breakfast "green tea"') == count("otter heron") == 1
+    assert count('"tea coffee"') == 0
+    assert audit.recheck([int(asked), int(shown)]) == {}
+
+    as_alice.patch(f"/tweet/{asked}", {"content_warning": "drinks"})
+    as_alice.patch(f"/media/{otter}", {"alt": "A beaver"})
+    assert (count("breakfast OR otter"), count("drinks OR beaver")) == (0, 2)
+
+    changes.remove(Media.objects.filter(id=heron))
+    assert (count("heron"), count("beaver")) == (0, 1)
+
+    accounts.suspend(user_id=alice.id)
+    assert count("beaver") == 0
+    accounts.restore(user_id=alice.id)
+    assert count("beaver") == 1
+
+
+def test_documents_and_events_of_earlier_versions_get_other_texts(
+    count: Count, alice: User
+) -> None:
+    tweet = TweetFactory.create(user_id=alice.id, content_warning="spoiler")
+    earlier = document(1, tweet.content, user_id=alice.id, traits=("lang:und",), other_texts=None)
+    index().write([replace(earlier, id=tweet.id)])
+    queued = TweetFactory.create(user_id=alice.id, content_warning="spoiler")
+    handlers.add([replace(tweet_created(queued, ()), other_texts=())])
+    accounts.suspend(user_id=alice.id)  # copies the documents, which stay outdated
+    accounts.restore(user_id=alice.id)
+    assert count("spoiler") == 0
+
+    rewrite_outdated()
+
+    assert count("spoiler") == 2
+    assert list(index().iter_outdated_ids()) == []
+
+
 def test_documents_and_events_of_earlier_versions_get_traits(count: Count, alice: User) -> None:
     tweet = TweetFactory.create(user_id=alice.id, content="Hallo @bob", language="de")
     index().write([replace(document(1, tweet.content, user_id=alice.id), id=tweet.id)])
@@ -81,7 +123,12 @@ def test_rewriting_is_retried_at_once_after_an_outage() -> None:
 
 
 @pytest.mark.parametrize(
-    "statement", ["DROP TABLE traits", "REPLACE INTO entries VALUES ({}, 2, 0, 1, 'new', 0, NULL)"]
+    "statement",
+    [
+        "DROP TABLE traits",
+        "DROP TABLE texts",
+        "REPLACE INTO entries VALUES ({}, 2, 0, 1, 'new', 0, NULL)",
+    ],
 )
 def test_sqlite_finds_the_writes_of_earlier_versions(tmp_path: Path, statement: str) -> None:
     path, tweet = str(tmp_path / "search.sqlite3"), document(1, traits=("lang:de",))

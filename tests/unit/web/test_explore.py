@@ -46,6 +46,32 @@ def test_each_tab_has_its_results(alice: User, bob: User, visit: Visit) -> None:
     assert shown("people") == ["Follow @bob"]
 
 
+@pytest.mark.usefixtures("_empty_index")
+def test_the_page_says_how_it_read_a_search(alice: User, visit: Visit) -> None:
+    tweet = TweetFactory.create(content="Fine weather", created_at="2026-12-25T12:39:00Z")
+    index().write(read_documents([tweet.id]))
+    index().refresh()
+    client = visit(alice)
+
+    def ask(q: str) -> str:
+        return client.get("/explore", {"q": q}).text
+
+    partial = ask("what is the weather like")
+    assert "Fine weather" in partial
+    assert "No tweet has all of your words" in partial
+    assert "No tweet has all of your words" not in ask("weather")
+    assert "<bdi>is:a&lt;b&gt;</bdi>" in ask("is:a<b>")
+    assert "A search may have 50 terms at most" in ask("a OR " * 51 + "b")
+
+    client.cookies["browser_zone"] = "Nowhere/Else"
+    assert "Nothing found" in ask("since:2026-12-26")
+    client.cookies["browser_zone"] = "Pacific/Kiritimati"
+    assert "Fine weather" in ask("since:2026-12-26")
+
+    opened = client.get("/explore", {"q": f"http://testserver/@bob/{tweet.id}"})
+    assert opened["Location"] == f"/t/{tweet.id}"
+
+
 def test_recent_searches_can_be_removed(alice: User, visit: Visit) -> None:
     client = visit(alice)
     search(client, "snow", "<b>", "rain", "Snow")

@@ -1,0 +1,24 @@
+"""Reads the URL of a tweet's page, such as https://example.com/@alice/924469964716852614."""
+
+import re
+from typing import NamedTuple
+
+from common.ids import parse_id
+
+_URL = re.compile(
+    r"(?:https?://)?(?P<host>[^/\s\"]+)/(?:@[\w.-]+|t)/(?P<id>[0-9]{10,19})/?(?:[?#]\S*)?",
+    re.IGNORECASE | re.ASCII,
+)
+
+
+class TweetUrl(NamedTuple):
+    host: str  # in lower case, with the port
+    tweet_id: int
+
+
+def parse_tweet_url(text: str) -> TweetUrl | None:
+    """Accepts every host, because a site may have several names."""
+    match = _URL.fullmatch(text)
+    if match is None or (tweet_id := parse_id(match["id"])) is None:
+        return None
+    return TweetUrl(match["host"].lower(), tweet_id)

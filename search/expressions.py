@@ -1,0 +1,96 @@
+"""Parses the structure of a query: its terms, `OR` and brackets.
+
+`OR` joins its two neighbours, so `from:bob tea OR coffee` finds only Bob's tweets. An `OR` without
+a neighbour is a word. A bracket without a partner, such as that of a smiley, is ignored.
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import TypeAlias
+
+from common.errors import Invalid
+from search.operators import Term, read_term, split_terms
+
+# Both limits apply only to a query with `OR` or a negated bracket. Other queries are flat lists.
+MAX_TERMS = 50
+MAX_DEPTH = 5
+
+_OPENING = re.compile(r"-?\(")
+
+
+@dataclass(frozen=True, slots=True)
+class Choice:
+    """A tweet must match all nodes of one alternative; if the choice is negated, of none."""
+
+    alternatives: tuple[tuple["Node", ...], ...]
+    is_negated: bool = False
+
+
+Node: TypeAlias = Term | Choice
+# A term, or the content of a pair of brackets.
+_Item: TypeAlias = tuple[Node, ...]
+_OR: _Item = (Term("OR", is_negated=False),)
+
+
+def parse_expression(text: str) -> tuple[Node, ...]:
+    """The nodes that a tweet must all match. Raises `Invalid` beyond the limits."""
+    levels: list[list[_Item]] = [[]]
+    openings: list[str] = []
+    num_terms = depth = 0
+    for token in _split(text):
+        if _OPENING.fullmatch(token):
+            openings.append(token)
+            levels.append([])
+        elif token != ")":  # noqa: S105 no password
+            levels[-1].append((read_term(token),))
+            num_terms += token != "OR"  # noqa: S105
+        elif openings:
+            depth = max(depth, len(openings))
+            nodes = _join(levels.pop())
+            levels[-1].append((Choice((nodes,), True),) if openings.pop() == "-(" else nodes)
+    nodes = _join([item for level in levels for item in level])
+    if any(isinstance(node, Choice) for node in nodes):
+        _check_limits(num_terms, depth)
+    return nodes
+
+
+def iter_terms(nodes: Sequence[Node]) -> Iterator[Term]:
+    for node in nodes:
+        if isinstance(node, Term):
+            yield node
+        else:
+            for alternative in node.alternatives:
+                yield from iter_terms(alternative)
+
+
+def _split(text: str) -> Iterator[str]:
+    """Terms, and the brackets around them. The brackets of `f(x)` stay in their term."""
+    for term in split_terms(text):
+        while opening := _OPENING.match(term):
+            yield opening[0]
+            term = term[opening.end() :]
+        core = term.rstrip(")")
+        own = 0 if core.endswith('"') else max(core.count("(") - core.count(")"), 0)
+        if core:
+            yield term[: len(core) + own]
+        yield from term[len(core) + own :]
+
+
+def _join(items: Sequence[_Item]) -> _Item:
+    runs: list[list[_Item]] = []
+    following = iter(items)
+    for item in following:
+        if item == _OR and runs and (other := next(following, None)) is not None:
+            runs[-1].append(other)
+        else:
+            runs.append([item])
+    return tuple(node for run in runs for node in (run[0] if len(run) == 1 else [Choice((*run,))]))
+
+
+def _check_limits(num_terms: int, depth: int) -> None:
+    if num_terms > MAX_TERMS:
+        problem = f"may have {MAX_TERMS} terms at most with OR or -(…); remove some"
+        raise Invalid.of_field("q", problem)
+    if depth > MAX_DEPTH:
+        raise Invalid.of_field("q", f"may nest brackets {MAX_DEPTH} deep at most; remove some")
