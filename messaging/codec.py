@@ -19,6 +19,8 @@ from messaging.events import EVENTS, Event
 # Characters of a bad value that an error quotes.
 _QUOTED = 100
 
+_Reader = tuple[Callable[[Any], Any], str]
+
 
 class Poison(Exception):
     """A message that can never be read. Its text is the reason, in one line."""
@@ -48,22 +50,28 @@ def decode(routing_key: str, body: bytes) -> Event:
         raise Poison(f"not JSON: {error}") from None
     if not isinstance(data, dict):
         raise Poison(f"not a JSON object: {_quote(data)}")
-    values = {}
-    for name, read, wanted, is_required in _readers(event):  # type: ignore[arg-type]
-        if name in data:
+    readers, defaults = _read_fields(event)  # type: ignore[arg-type]
+    values = defaults.copy()
+    for name, value in data.items():
+        if name in readers:
+            read, wanted = readers[name]
             try:
-                values[name] = read(data[name])
+                values[name] = read(value)
             except (ValueError, TypeError, OverflowError):
-                raise Poison(f"{name} is not {wanted}: {_quote(data[name])}") from None
-        elif is_required:
-            raise Poison(f"{name} is missing")
-    return event(**values)
+                raise Poison(f"{name} is not {wanted}: {_quote(value)}") from None
+    if len(values) < len(readers):
+        raise Poison(f"{next(name for name in readers if name not in values)} is missing")
+    # A frozen dataclass's constructor would take as long as all the rest. Events have no logic.
+    decoded = object.__new__(event)
+    vars(decoded).update(values)
+    return decoded
 
 
 @cache
-def _readers(event: type[Event]) -> list[tuple[str, Callable[[Any], Any], str, bool]]:
-    """For each field of a type its name, an item of `_READ`, and whether it has no default."""
-    return [(field.name, *_READ[field.type], field.default is MISSING) for field in fields(event)]
+def _read_fields(event: type[Event]) -> tuple[dict[str, _Reader], dict[str, Any]]:
+    """By the names of a type's fields: their items of `_READ`, and the defaults that exist."""
+    readers = {field.name: _READ[field.type] for field in fields(event)}
+    return readers, {one.name: one.default for one in fields(event) if one.default is not MISSING}
 
 
 def _quote(value: Any) -> str:
@@ -106,7 +114,7 @@ def _read_texts(value: Any) -> tuple[str, ...]:
 
 
 # By the annotation of a field: the function that reads its value, and a description of the value.
-_READ: dict[Any, tuple[Callable[[Any], Any], str]] = {
+_READ: dict[Any, _Reader] = {
     int: (_read_id, "an id"),
     int | None: (lambda value: None if value is None else _read_id(value), "an id or null"),
     tuple[int, ...]: (_read_ids, "a list of ids"),

@@ -49,7 +49,7 @@ class PartlyUnavailable(Unavailable):
 MAX_BODY_BYTES = 64 * 1024
 
 
-@dataclass(frozen=True, kw_only=True)
+@dataclass(slots=True)  # not frozen, because that takes four times as long to create
 class Delivery:
     """A message that a broker delivers.
 

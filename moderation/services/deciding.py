@@ -39,11 +39,11 @@ def act(
     A suspension or a limit ends after `duration`, and other actions ignore it.
     """
     username = _check(moderator, kind, user_id)
-    _check_no_later(user_id, seen)
     subjects = choose(kind, user_id=user_id, chosen=tweet_ids, seen=seen)
     with atomic("moderation"):
         case = open_case(user_id, username)
-        _check_no_later(user_id, seen)
+        if later := case.actions.filter(id__gt=seen).first():
+            raise Conflict(f"{later.moderator} has just decided on this account; read that first")
         now = timezone.now()
         action = case.actions.create(
             id=new_id(),
@@ -143,11 +143,6 @@ def answer(*, user_id: int, action_id: int, text: str) -> Action:
         summarize(action.case)
         request_moderators(user_id)
     return action
-
-
-def _check_no_later(user_id: int, seen: int) -> None:
-    if later := Action.objects.filter(case=user_id, id__gt=seen).first():
-        raise Conflict(f"{later.moderator} has just decided on this account; read that first")
 
 
 def _notify_reporters(action: Action) -> None:

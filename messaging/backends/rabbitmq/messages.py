@@ -41,9 +41,11 @@ def count_returns(method: Any, properties: BasicProperties, body: bytes) -> int:
 
 def _routing_key(method: Any, properties: BasicProperties) -> str:
     """The event's type. The routing key of a dead letter is the name of its queue instead."""
+    if properties.type:
+        return _text(properties.type)
     deaths: Any = (properties.headers or {}).get("x-death")
     with suppress(TypeError, LookupError):  # a foreign client may have written anything
-        return _text(properties.type or deaths[-1]["routing-keys"][0])
+        return _text(deaths[-1]["routing-keys"][0])
     return _text(method.routing_key)
 
 

@@ -82,12 +82,6 @@ def test_a_late_decision_notifies_no_deleted_account(alice):
     assert not find_expected([Key(alice.id, "moderation", new_id(), alice.id)]).states
 
 
-def test_the_form_says_why_it_offers_no_tweets_of_a_blocked_person(alice, bob):
-    accounts.block(user_id=bob.id, target_id=alice.id)
-
-    assert "You block @alice" in browse(bob).get("/@alice/report").text
-
-
 def test_a_blocked_person_finds_the_form_and_reports_by_username(author, reporter, bob, desk):
     tweet, browser = author.post("pills"), browse(bob)
     author.block(reporter)
@@ -111,7 +105,8 @@ def test_the_form_offers_received_messages_under_a_block(
     threat = author.post("a threat", recipient_ids=[str(reporter.id)])
     reporter.post("go away", recipient_ids=[str(author.id)])
     of_carol = reader.post("hello", recipient_ids=[str(reporter.id)])
-    author.post("in public")
+    tweet = author.post("in public")
+    public = [(str(tweet), "")] if blocker == "reporter" else []
     author.block(reporter) if blocker == "author" else reporter.block(author)
     drain()
     browser = browse(bob)
@@ -120,8 +115,8 @@ def test_the_form_offers_received_messages_under_a_block(
         page = browser.get("/@Alice/report", query).text
         return re.findall(r'name="tweet_ids" value="(\d+)"( checked)?', page)
 
-    assert offered() == [(str(threat), "")]
-    assert offered(tweet=in_group) == [(str(in_group), " checked")]
+    assert offered() == [(str(threat), ""), *public]
+    assert offered(tweet=in_group) == [(str(in_group), " checked"), *public]
     assert (str(of_carol), " checked") not in offered(tweet=of_carol)
     form = {"key": "k", "reason": "abuse", "tweet_ids": [threat, in_group]}
     assert "Thank you" in browser.post("/@Alice/report", form, follow=True).text

@@ -60,11 +60,11 @@ def test_a_bulk_action_asks_first_and_skips_staff(author, reporter, reader, desk
     assert (desk.queue(), Tweet.objects.count()) == ([("max", 1, 0)], 1)
 
 
-def test_only_reported_tweets_are_removed_and_for_good(author, reporter, reader, desk):
+def test_only_the_accounts_tweets_are_removed_and_for_good(author, reporter, reader, desk):
     reported, other = author.post(), reader.post()
     report(reporter, author, reported)
 
-    assert "reported tweets" in desk.send("remove", other).text
+    assert "tick them first" in desk.send("remove", other).text
     action = desk.act("remove", reported, other)
 
     assert Tweet.objects.get().id == other
@@ -99,5 +99,5 @@ def test_a_group_keeps_the_permissions_that_it_is_given(desk):
     granted.remove(Permission.objects.get(codename="change_case"))
     roles.create_group(alias("accounts"))
 
-    assert "As reported" in desk.read()
+    assert "0 open reports" in desk.read()
     assert desk.send("warn").status_code == desk.press(note="1", text="hi").status_code == 403

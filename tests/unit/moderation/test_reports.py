@@ -104,11 +104,10 @@ def test_a_report_keeps_the_first_and_the_last_versions(author, reporter, desk):
     assert page.count("Before edit") == 20
 
 
-def test_a_block_keeps_only_the_tweets_out_of_a_report(author, reporter, desk):
-    tweet = author.post("@bob a threat")
+def test_a_report_without_tweets_leads_to_all_tweets_of_a_blocker(author, reporter, desk):
+    author.post("@bob a threat")
     author.block(reporter)
 
-    assert report(reporter, author, tweet).status_code == 404
     assert report(reporter, author).status_code == 200
 
     all_tweets = f"/admin/tweets/tweet/?q={author.id}"

@@ -32,7 +32,7 @@ def test_a_newcomer_chooses_a_name_and_an_avatar_and_finds_tweets(alice):
     [
         ("dora m", "A username has no spaces. Try dora_m."),
         ("dörte", "Use only the letters a to z, digits, dots, hyphens and underscores."),
-        ("dora.", "A username can't begin or end with a dot or a hyphen."),
+        ("dora.", "A username cannot begin or end with a dot or a hyphen."),
     ],
 )
 def test_a_refused_username_gets_one_short_sentence(db, username, problem):
