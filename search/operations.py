@@ -7,7 +7,7 @@ import orjson
 
 from common.errors import Invalid
 from common.http.pagination import DEFAULT_LIMIT
-from hydration.shapes import TWEET_EXAMPLE
+from hydration.shapes import TWEET_EXAMPLE, Json
 from operations.declaring import SignedIn, operation
 from search import selectors
 from search.index import WINDOW
@@ -31,8 +31,6 @@ from search.serializers import SearchQuery, SearchSerializer
             "limit": 20,
             "offset": 0,
             "next": None,
-            "partial": False,
-            "unknown_operators": [],
         }
     },
 )
@@ -66,15 +64,17 @@ def search(
         partial=partial == "true",
         zone=ZoneInfo(time_zone) if time_zone else UTC,
     )
-    rest = {
+    rest: Json = {
         "count": len(page.results),
         "total": page.total,
         "limit": limit,
         "offset": offset,
         "next": page.next,
-        "partial": page.is_partial,
-        "unknown_operators": find_unknown_operators(q),
     }
+    if partial == "true":
+        rest["partial"] = page.is_partial
+    if unknown := find_unknown_operators(q):
+        rest["unknown_operators"] = unknown
     return b'{"query":%b,"results":[%b],%b' % (
         orjson.dumps(q),
         b",".join(page.results),

@@ -70,9 +70,9 @@ def search(
         rounds = 1 if offset and not cursor else _ROUNDS
         results, found = _fill_page(asked, position, limit, rounds, viewer_id)
         is_partial = asked is not query and found.total > 0
-        next = found.next and cursors.encode(
-            found.next, text, newest=query.newest, is_partial=is_partial
-        )
+        next = None
+        if found.next:
+            next = cursors.encode(found.next, text, newest=query.newest, is_partial=is_partial)
         return ResultPage(results=results, total=found.total, next=next, is_partial=is_partial)
 
     if cursor:

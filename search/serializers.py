@@ -41,7 +41,7 @@ class SearchQuery(serializers.Serializer[Any]):
         max_length=MAX_LENGTH,
         help_text="`next` of the previous page, for the same q and sort; empty for the first page",
     )
-    partial = serializers.ChoiceField(
+    partial = serializers.ChoiceField(  # type: ignore[assignment]  # DRF keeps fields apart
         ["true", "false"],
         default="false",
         help_text="if no tweet has all words, find tweets that have some of them",
@@ -75,8 +75,12 @@ class SearchSerializer(serializers.Serializer[Any]):
     limit = serializers.IntegerField()
     offset = serializers.IntegerField()
     next = serializers.CharField(allow_null=True, help_text="cursor of the next page")
-    partial = serializers.BooleanField(help_text="whether the results have only some of the words")
+    partial = serializers.BooleanField(  # type: ignore[assignment]  # DRF keeps fields apart
+        required=False,
+        help_text="only with `partial=true`: whether the results have only some of the words",
+    )
     unknown_operators = serializers.ListField(
         child=serializers.CharField(),
-        help_text="the terms of q that look like operators, and were searched for as words",
+        required=False,
+        help_text="the terms of q that look like operators, and were searched for as words, if any",
     )

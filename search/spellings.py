@@ -1,7 +1,7 @@
 """Second spellings of words: "e-mail" is also "email", and "cant" is also "can't".
 
-The index has the second spelling of a tweet's word, and a query asks for that of its own word, so
-both spellings find each other. A query can't do this alone: "therapist" would find "the rapist".
+A query also asks for the second spelling of each word. It can't know where a joined word might have
+a hyphen: "therapist" would find "the rapist". So the index has the joined forms of a tweet's words.
 """
 
 import re
@@ -23,28 +23,30 @@ _MAX_LENGTH = 60
 _INNER_APOSTROPHE = re.compile(
     r"(?<!\b[cdjlmnst])(?<!qu)'(?!(?:s|t|m|d|re|ve|ll)\b)",
 )
+# Its stem is that of "your". So a query for "you're" can't ask for it, and the index respells it.
+_YOURE = "youre"
+_OTHER_WAY = CONTRACTIONS | {full: bare for bare, full in CONTRACTIONS.items() if bare != _YOURE}
 
 
 def find_in(text: str) -> list[str]:
-    """The second spellings of a text's words. Most texts have none."""
+    """The second spellings that the index needs for a text. Most texts have none."""
     return [
         spelling
         for word in _WORD.findall(fold(text))
-        if word in CONTRACTIONS or not word.isalnum()
-        for spelling in _respell(word)
+        if word == _YOURE or not word.isalnum()
+        for spelling in ([CONTRACTIONS[word]] if word == _YOURE else _join(word))
     ]
 
 
 def find_of(word: str) -> str:
     """The second spelling of the whole word, or an empty text."""
     word = fold(word)
-    return next(_respell(word), "") if _WORD.fullmatch(word) else ""
+    if word in _OTHER_WAY:
+        return _OTHER_WAY[word]
+    return next(_join(word), "") if _WORD.fullmatch(word) else ""
 
 
-def _respell(word: str) -> Iterator[str]:
-    if word in CONTRACTIONS:
-        yield CONTRACTIONS[word]
-        return
+def _join(word: str) -> Iterator[str]:
     parts = _HYPHEN.split(_INNER_APOSTROPHE.sub("", word))
     joined = "".join(parts)
     is_short = len(parts) <= _MAX_PARTS and len(word) <= _MAX_LENGTH

@@ -78,7 +78,6 @@ def _show_results(request: Request, words: str) -> HttpResponse:
         if is_part(request):
             raise
         return show(request, "search.html", status=422, errors=problems(error, "q"), **context)
-    # During an upgrade, an older server of search sends neither field.
     context |= {name: results.get(name) for name in ("partial", "unknown_operators")}
     if tab == "top" and not cursor:
         context["people"] = _find_people(words, _ABOVE_TWEETS)
