@@ -3,11 +3,13 @@ from collections.abc import Callable
 from typing import cast
 
 from django.http import HttpRequest, HttpResponseBase
+from modern_csrf.middleware import ModernCsrfViewMiddleware
 
 from common.errors import OUTAGES, Forbidden, ServiceError
 from common.http import multipart
 from common.http.throttling import client_address
 from grpc_services.people import acting
+from web import unsent
 from web.pages import IS_DOWN, show_error
 from web.visitors import Request, acting_after_upload, find_token, read_visitor
 
@@ -48,7 +50,10 @@ class Sessions:
             with multipart.receiving(request, request.viewer_id), acting_after_upload(request):
                 return self._answer(request)
         except ServiceError as error:
-            return show_error(request, error)
+            # The check of the form's origin has not run yet. Another site's text must not be kept.
+            origin_check = ModernCsrfViewMiddleware(self._get_response)
+            rejection: HttpResponseBase | None = origin_check.process_view(request, None, (), {})
+            return rejection or unsent.refuse_upload(request, error)
 
     def _answer(self, request: Request) -> HttpResponseBase:
         if request.method == "POST" and _is_others(request):

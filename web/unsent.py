@@ -1,26 +1,38 @@
 """Forms whose text outlives an ended session and an outage: the browser keeps it for later.
 
-It is in a cookie, because an address would be in the history of the browser and in logs.
+It is in a cookie, because an address would be in the history of the browser and in logs. A text
+that is too long for the cookie stays in the open page, which can send it again.
 """
 
 from collections.abc import Callable
 from functools import wraps
 from typing import Any
 
+from django.contrib import messages
 from django.core import signing
 from django.http import HttpResponse, QueryDict
+from django.urls import is_valid_path
 
-from web.pages import TEMPORARY, is_part, signed_in
+from common.errors import ServiceError, TooMany, Unauthenticated
+from common.http import multipart
+from web.pages import TEMPORARY, is_part, show, show_error, signed_in
 from web.visitors import Request
 
 _COOKIE = "unsent"
 _KEPT_SECONDS = 3600
-_MAX_COOKIE = 3800  # bytes; browsers drop larger ones
+_MAX_COOKIE = 2800  # bytes; by default nginx allows 4 kB for all headers of a response
+_LOST_FILES = "lost_files"  # a field of a kept form
+_LOG_IN_BESIDE = "Your session has ended. Log in in another tab, then send this again."
 
 
 def form_page(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
     """A page with a form, for people who are signed in. Sets `request.unsent` for it."""
-    show_page = signed_in(view)
+
+    @signed_in
+    def show_page(request: Request, **kwargs: Any) -> HttpResponse:
+        if _LOST_FILES in request.unsent and request.method != "POST":
+            messages.info(request, "Your text is kept, but your files are not. Add them again.")
+        return view(request, **kwargs)
 
     @wraps(view)
     def answer(request: Request, **kwargs: Any) -> HttpResponse:
@@ -29,12 +41,36 @@ def form_page(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
         response = show_page(request, **kwargs)
         if _must_wait(request, response):
             if request.method == "POST":
-                _keep(request, response)
+                return _keep(request, request.POST, response)
         elif request.unsent:
             response.delete_cookie(_COOKIE)
         return response
 
+    vars(answer)["keeps_text"] = True
     return answer
+
+
+def refuse_upload(request: Request, error: ServiceError) -> HttpResponse:
+    """The response to a form whose files were refused before its view ran.
+
+    Only the fields that precede the files are kept, so templates put the file fields last.
+    """
+    route = is_valid_path(request.path_info)
+    keeps_text = route and hasattr(route.func, "keeps_text") and not is_part(request)
+    if not (keeps_text and isinstance(error, Unauthenticated | TooMany)):
+        return show_error(request, error)
+    form = (request.POST or multipart.read_leading_fields(request)).copy()
+    if not form:
+        return show_error(request, error)
+    form[_LOST_FILES] = "yes"
+    if isinstance(error, Unauthenticated) and not request.awaits_token:
+        request.form_path = request.path
+        return _keep(request, form, show_error(request, error))
+    value = _dump(request, form)
+    reason = error.message if isinstance(error, TooMany) else "a part of the site is down"
+    status = 429 if isinstance(error, TooMany) else 503
+    response = _show_unsent(request, form, status=status, reason=reason, is_kept=bool(value))
+    return _set_cookie(response, value)
 
 
 def _must_wait(request: Request, response: HttpResponse) -> bool:
@@ -44,10 +80,34 @@ def _must_wait(request: Request, response: HttpResponse) -> bool:
     return response.status_code == 401 or response.get("Location", "").startswith("/login?")
 
 
-def _keep(request: Request, response: HttpResponse) -> None:
-    value = signing.dumps([request.path, request.POST.urlencode()], compress=True)
-    if len(value) < _MAX_COOKIE:
+def _keep(request: Request, form: QueryDict, response: HttpResponse) -> HttpResponse:
+    value = _dump(request, form)
+    if value or response.status_code in TEMPORARY:  # the page of an outage has the form
+        return _set_cookie(response, value)
+    if is_part(request):  # after a 401, the script would leave the page
+        response.status_code, response["X-Reason"] = 403, _LOG_IN_BESIDE
+        return response
+    page = _show_unsent(
+        request, form, status=403, reason="your session has ended", must_log_in=True
+    )
+    page.cookies = response.cookies
+    return page
+
+
+def _show_unsent(request: Request, form: QueryDict, **context: Any) -> HttpResponse:
+    return show(request, "unsent.html", form=form, has_lost_files=_LOST_FILES in form, **context)
+
+
+def _dump(request: Request, form: QueryDict) -> str:
+    """The cookie's value. Empty if the form is too long."""
+    value = signing.dumps([request.path, form.urlencode()], compress=True)
+    return value if len(value) < _MAX_COOKIE else ""
+
+
+def _set_cookie(response: HttpResponse, value: str) -> HttpResponse:
+    if value:
         response.set_cookie(_COOKIE, value, max_age=_KEPT_SECONDS, httponly=True, samesite="Lax")
+    return response
 
 
 def _read(request: Request) -> QueryDict:

@@ -5,16 +5,17 @@ The body is read once its sender is known, and goes to temporary files.
 
 import time
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager, nullcontext, suppress
+from io import BytesIO
 from threading import Lock
 from typing import Any, TypeVar
 
 from django.conf import settings
-from django.core.exceptions import TooManyFilesSent
+from django.core.exceptions import SuspiciousOperation, TooManyFilesSent
 from django.core.files.uploadedfile import UploadedFile
 from django.core.files.uploadhandler import FileUploadHandler
 from django.http import HttpRequest, QueryDict, UnreadablePostError
-from django.http.multipartparser import MultiPartParser
+from django.http.multipartparser import MultiPartParser, MultiPartParserError
 from django.urls import is_valid_path
 from django.utils.datastructures import MultiValueDict
 from drf_spectacular.types import OpenApiTypes
@@ -22,7 +23,7 @@ from drf_spectacular.utils import extend_schema_field
 
 from common import media_limits as limits
 from common import uploads
-from common.errors import Invalid, Malformed, TooMany, Unauthenticated
+from common.errors import Invalid, Malformed, ServiceError, TooMany, Unauthenticated
 from common.http import transfers
 from common.http.serializers import TextField
 from common.observability.metrics import UPLOADED_BYTES, UPLOADS_REFUSED
@@ -101,6 +102,25 @@ def receiving(request: HttpRequest, sender_id: int | None) -> Iterator[None]:
     with _admitted(sender_id) as sender, _room_for(size, sender):
         _parse(request)
         yield
+
+
+def read_leading_fields(request: HttpRequest) -> QueryDict:
+    """The text fields that begin an upload which `receiving` has refused. Empty if unreadable.
+
+    The sender may be anybody, so it reads as much as a form without files may have, and a process
+    does so for one request at a time.
+    """
+    head, body = b"", _CheckedBody(request)
+    with transfers.reading_refused() as may_wait, suppress(ServiceError):
+        while may_wait and (room := settings.MAX_BODY_BYTES - len(head)):
+            if not (part := body.read(room)):
+                break
+            head += part
+    delimiter = f"\r\n--{(request.content_params or {}).get('boundary')}".encode()
+    whole_fields = head.rpartition(delimiter)[0] + delimiter + b"--"
+    with suppress(MultiPartParserError, SuspiciousOperation):
+        return MultiPartParser(request.META, BytesIO(whole_fields), [], "utf-8").parse()[0]
+    return QueryDict()
 
 
 @contextmanager

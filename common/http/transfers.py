@@ -1,11 +1,14 @@
 """Counts the threads that wait for a client to send or to read a file."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from threading import Semaphore
 
 from common.media_limits import MAX_ARRIVING
 
 _transfers = Semaphore(MAX_ARRIVING)
 _waiters: Semaphore | None = None
+_refused = Semaphore(1)  # uploads that are refused, and whose first bytes are read all the same
 
 
 def share_threads(count: int, waiters: Semaphore) -> None:
@@ -20,15 +23,34 @@ def shares_threads() -> bool:
 
 def begin() -> bool:
     """False if no thread is free. Otherwise `end` must follow."""
-    if not _transfers.acquire(blocking=False):
+    return _acquire(_transfers)
+
+
+def end() -> None:
+    _release(_transfers)
+
+
+@contextmanager
+def reading_refused() -> Iterator[bool]:
+    """Yields whether this thread may wait for the beginning of a refused upload."""
+    may_wait = _acquire(_refused)
+    try:
+        yield may_wait
+    finally:
+        if may_wait:
+            _release(_refused)
+
+
+def _acquire(places: Semaphore) -> bool:
+    if not places.acquire(blocking=False):
         return False
     if _waiters and not _waiters.acquire(blocking=False):
-        _transfers.release()
+        places.release()
         return False
     return True
 
 
-def end() -> None:
+def _release(places: Semaphore) -> None:
     if _waiters:
         _waiters.release()
-    _transfers.release()
+    places.release()
