@@ -8,9 +8,12 @@ from typing import Any
 from django.http import HttpResponse
 from django.shortcuts import redirect
 
+from common.errors import NotFound
+from hydration.messages import is_in_chat
 from hydration.shapes import Json
 from tweets import operations as tweets
 from web.cards import show_card
+from web.chats import present_chat
 from web.composer import composer
 from web.pages import is_part, page, show_list
 from web.templating import address
@@ -49,6 +52,7 @@ def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
     tweet, viewer_id = found["tweet"], request.viewer_id
     if tweet["author"] and address(tweet) != request.path and not is_part(request):
         return redirect(address(tweet))
+    tweet = mark_read_only(tweet)
     parts, replies = ([], found["replies"]) if is_rest else _split(found["replies"], tweet)
     above = found["ancestors"]
     highest = next(filter(None, above), None)
@@ -60,7 +64,7 @@ def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
         tweet=tweet,
         above=list(_mark_gaps(above, tweet)),
         earlier=address(highest) if found["ancestors_more"] and highest else "",
-        card=partial(show_card, viewer_id=viewer_id, among="thread"),
+        card=partial(_show_beside, tweet, viewer_id=viewer_id),
         parts=parts,
         replies=replies,
         more=found.get("more", 0),
@@ -68,6 +72,25 @@ def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
         sorts=_SORTS.items() if len(replies) > 1 and not is_rest else (),
         **composer(request, reply_to=tweet),
     )
+
+
+def mark_read_only(tweet: Json) -> Json:
+    """Adds `is_read_only` to a message that the visitor can neither reply to nor like."""
+    if not is_in_chat(tweet):
+        return tweet
+    try:
+        chat = tweets.get_conversation(tweet["conversation_id"], limit=1)["conversation"]
+    except NotFound:
+        return tweet
+    is_cut_off = tweet["user_id"] in chat["unreachable_ids"] or not present_chat(chat)["reachable"]
+    return tweet | {"is_read_only": True} if is_cut_off else tweet
+
+
+def _show_beside(focus: Json, tweet: Json, *, viewer_id: int | None, among: str = "thread") -> str:
+    """The other messages of a read-only message's chat are read-only, too."""
+    if focus.get("is_read_only") and tweet.get("conversation_id") == focus["conversation_id"]:
+        tweet = tweet | {"is_read_only": True}
+    return show_card(tweet, viewer_id=viewer_id, among=among)
 
 
 def _split(replies: Iterable[Json], tweet: Json) -> tuple[list[Json], list[Json]]:
