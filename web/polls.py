@@ -37,3 +37,12 @@ def editable_poll(tweet: Json) -> Json | None:
         return None
     options = [option["text"] for option in poll["options"]]
     return {"options": options} | {name: poll[name] for name in _FLAGS}
+
+
+def count_lost_voters(tweet: Json, asked: Json | None, *, is_new_question: bool) -> int:
+    """The number of people whose votes an edit would reset. `asked` is the edit's poll."""
+    current = editable_poll(tweet)
+    if not current or not asked:
+        return 0
+    is_changed = is_new_question or any(asked.get(name) != current[name] for name in current)
+    return int(tweet["poll"]["num_voters"]) if is_changed else 0

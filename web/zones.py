@@ -10,12 +10,26 @@ from common.errors import Invalid
 from web.visitors import COOKIE_LIFETIME
 
 _COOKIE = "zone"
+_REGIONS = ("Africa", "America", "Asia", "Atlantic", "Australia", "Europe", "Indian", "Pacific")
 
 
 @cache
 def list_names() -> tuple[str, ...]:
     """With former names, because browsers still report some, such as Asia/Calcutta."""
     return ("UTC", *sorted(name for name in available_timezones() if "/" in name))
+
+
+@cache
+def group_by_region() -> dict[str, list[tuple[str, str]]]:
+    """Each zone's name and label. A label begins with the city, so typing it selects the zone."""
+    groups: dict[str, list[tuple[str, str]]] = {region: [] for region in (*_REGIONS, "Other")}
+    for name in list_names():
+        region, *places = name.replace("_", " ").split("/")
+        if region in _REGIONS:
+            groups[region].append((name, ", ".join([*reversed(places), region])))
+        else:
+            groups["Other"].append((name, name.replace("_", " ")))
+    return {region: sorted(zones, key=lambda zone: zone[1]) for region, zones in groups.items()}
 
 
 def choose(request: HttpRequest) -> ZoneInfo:

@@ -58,7 +58,7 @@ def test_keys_typed_while_a_part_is_added_are_kept(open_browser: Open, place: st
         press(form, "Add to thread")
         page.keyboard.type(text)
         expect(form.get_by_label("Continue your thread")).to_have_value(text)
-    assert form.locator(".tools").evaluate("tools => tools.offsetHeight") < 4 * 36  # three rows
+    assert form.locator(".tools").evaluate("tools => tools.offsetHeight") < 2 * 36  # one row
     press(form, "Post all")
 
     parts = page.locator(":is(#focus, .conversation) .content")

@@ -73,8 +73,8 @@ def test_everything_is_in_reach_on_a_phone(open_browser: Open) -> None:
 
     visitor.log_in("alice").page.goto("/tags/bread")
     page.evaluate("scrollTo(0, document.body.scrollHeight)")
-    [post] = edges(page.locator(".side .compose"), "top")
-    assert max(edges(page.locator(".actions"), "bottom")) <= post
+    [bar], [post] = (edges(page.locator(name), "top") for name in (".side", ".side .compose"))
+    assert max(edges(page.locator(".actions"), "bottom")) <= bar <= post
 
     page.context.new_cdp_session(page).send("Page.setFontSizes", {"fontSizes": {"standard": 24}})
     for address in ("/home", "/explore", "/@bob"):
@@ -107,10 +107,11 @@ def test_each_paragraph_has_its_own_direction(open_browser: Open) -> None:
 def test_a_phone_has_the_further_pages_under_more(open_browser: Open) -> None:
     page = open_browser(viewport={"width": 360, "height": 740}).log_in("alice").page
     bar = page.get_by_role("navigation", name="Main")
-    expect(bar.get_by_role("link", name="Messages")).to_be_in_viewport()
+    for name in ("Messages", "Profile", "Post"):
+        expect(bar.get_by_role("link", name=name)).to_be_in_viewport(ratio=1)
     expect(bar.get_by_role("link", name="Lists")).to_have_count(0)
 
     bar.locator("summary").click()
 
-    for name in ("Lists", "Bookmarks", "Drafts", "Profile", "Settings", "About"):
+    for name in ("Lists", "Bookmarks", "Drafts", "Settings", "About"):
         expect(bar.get_by_role("link", name=name)).to_be_in_viewport(ratio=1)

@@ -22,7 +22,7 @@ def test_a_vote_shows_results_and_reaches_the_author(
     alice.page.goto("/home")
     form = alice.page.locator("form.composer")
     form.locator("[name=content]").fill("What do you drink?")
-    form.get_by_text("Poll", exact=True).click()
+    form.get_by_title("Poll").click()
     form.get_by_label("Option 1").fill("Tea")
     form.get_by_label("Option 2").fill("Coffee")
     form.get_by_label("Allow several choices").set_checked(is_multiple)

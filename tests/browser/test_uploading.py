@@ -72,7 +72,7 @@ def test_pictures_are_added_described_ordered_kept_and_posted(alice: Visitor) ->
     press(form, "Remove picture 2")
     for place, colour in enumerate(("red", "lime", "blue"), 1):
         form.get_by_label(f"Description of picture {place}").fill(colour)
-    form.get_by_label("Move picture 3 up").press("Enter")
+    form.get_by_label("Move picture 3 earlier").press("Enter")
     page.keyboard.press("Enter")
     form.get_by_label("Sensitive").check()
     wait_until_ready(form, 3)

@@ -71,7 +71,7 @@ def schedule(request: Request, draft_id: str) -> HttpResponse:
         suggested=None if said else format_time(suggested),
         time=said.get("time", f"{suggested:%Y-%m-%dT%H:%M}"),
         zone=said.get("zone", zone.key),
-        zones=zones.list_names(),
+        zones=zones.group_by_region(),
     )
 
 

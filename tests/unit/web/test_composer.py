@@ -18,7 +18,7 @@ FOLLOWERS = ("followers", "My followers and the mentioned")
 def chosen(client: Client, address: str = "/home", **headers: str) -> list[tuple[str, str]]:
     """The value and the name of the audience, then of the language."""
     html = client.get(address, headers=headers).text
-    return re.findall(r'<option value="(\w*)" selected>([^<]+)', html)
+    return re.findall(r'<option value="([a-z]*)" selected>([^<]+)', html)
 
 
 def test_the_audience_follows_the_lock(alice: User, visit: Visit) -> None:
@@ -45,6 +45,18 @@ def test_a_reply_marks_wider_audiences(alice: User, bob: User, visit: Visit) -> 
     client, address = visit(bob), f"/compose?reply={tweet.id}"
     assert chosen(client, address)[0] == ("mentioned", "Direct message")
     assert client.get(address).text.count("data-wider") == 3
+
+
+def test_a_reply_takes_over_the_warning(alice: User, bob: User, visit: Visit) -> None:
+    client = visit(bob)
+    page = visit(alice).post("/compose", {"content": "He dies", "content_warning": "Spoiler"})
+    reply = {"reply": Tweet.objects.get().id, "content": "No!"}
+
+    assert 'value="Spoiler"' in client.get(page["Location"]).text
+
+    draft = client.post("/compose", reply | {"do": "schedule"})["Location"]
+
+    assert 'value="Spoiler"' not in client.get(draft.removesuffix("/schedule")).text
 
 
 def test_the_language_is_remembered_and_survives_an_edit(alice: User, visit: Visit) -> None:

@@ -3,13 +3,13 @@ import { readOwnAutosave, writeAutosave } from "./autosave.js";
 import { toast } from "./toast.js";
 import { decode, showProgress, tooLarge, Upload } from "./uploads.js";
 
-const PREVIEW_WIDTH = 320;
+const PREVIEW_WIDTH = 480;
 const button = (action, icon) => `<button type="button" class="plain" data-do="${action}"><i class="i ${icon}" aria-hidden="true"></i></button>`;
 const ROW = `<div class="thumb"><canvas aria-hidden="true"></canvas><img alt="" hidden><progress></progress></div>
   <input type="hidden" name="media_id">
   <textarea name="media_alt" rows="2" dir="auto" placeholder="Describe it for people who can't see it"></textarea>
-  <div class="handles"><p role="status"></p><button type="button" class="button quiet" data-do="retry">Try again</button>
-  ${button("up", "back")}${button("down", "back")}${button("remove", "close")}</div>`;
+  <p role="status"></p><button type="button" class="button quiet" data-do="retry">Try again</button>
+  <div class="handles">${button("up", "back")}${button("down", "back")}${button("remove", "close")}</div>`;
 
 // By a key that autosaves keep: an upload goes on when the dialog closes, and shows when it opens again.
 const uploads = new Map();
@@ -115,8 +115,8 @@ function nameRows(form) {
     const [up, down, remove] = row.querySelectorAll(".plain");
     row.querySelector("textarea").ariaLabel = `Description of ${name}`;
     row.querySelector("progress").ariaLabel = `Upload of ${name}`;
-    up.title = up.ariaLabel = `Move ${name} up`;
-    down.title = down.ariaLabel = `Move ${name} down`;
+    up.title = up.ariaLabel = `Move ${name} earlier`;
+    down.title = down.ariaLabel = `Move ${name} later`;
     remove.title = remove.ariaLabel = `Remove ${name}`;
     // `disabled` would lose the focus.
     up.ariaDisabled = place === 0;

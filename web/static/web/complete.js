@@ -7,7 +7,8 @@ const PAUSE = 150;
 
 let lists = 0;
 
-export function startCompleting(text) {
+// `typing` is the last input event, if there was one before this module loaded.
+export function startCompleting(text, typing) {
   const list = Object.assign(document.createElement("ul"), { id: `options-${++lists}`, className: "options" });
   const status = Object.assign(document.createElement("p"), { className: "hidden" });
   list.role = "listbox";
@@ -19,7 +20,7 @@ export function startCompleting(text) {
   text.setAttribute("aria-haspopup", "listbox");
   let waiting;
   let offered;
-  let isComposing = false;
+  let isComposing = typing?.isComposing;
   let asking = new AbortController();
 
   function typed() {
@@ -73,28 +74,35 @@ export function startCompleting(text) {
     if (signal.aborted || typed() !== word) return;
     offered = word;
     list.innerHTML = html;
-    const options = [...list.children];
+    // A mark after a name usually ends the sentence. Only names that have it there are offered.
+    const endsInMark = /[._-]$/.test(plain);
+    const hasStart = ({ dataset }) => dataset.text.toLowerCase().startsWith(plain.toLowerCase());
+    const options = [...list.children].filter((option) => !endsInMark || plain[0] === "#" || hasStart(option));
+    list.replaceChildren(...options);
     if (!options.length) return close();
     options.forEach((option, number) => (option.id = `${list.id}-${number}`));
     Object.assign(list.style, { top: `${text.offsetTop + text.offsetHeight}px`, left: `${text.offsetLeft}px` });
     list.hidden = false;
     text.setAttribute("aria-controls", list.id);
     // Enter must not replace a word that may be finished.
-    const isFinished = plain[0] === "#" || options.some(({ dataset }) => dataset.text.toLowerCase() === plain.toLowerCase());
+    const isFinished = plain[0] === "#" || endsInMark || options.some(({ dataset }) => dataset.text.toLowerCase() === plain.toLowerCase());
     if (!isFinished) choose(options[0]);
     status.textContent = `${options.length} suggestions; choose with the arrow keys and Enter`;
   }
 
-  text.addEventListener("compositionstart", () => (isComposing = true));
-  text.addEventListener("compositionend", () => (isComposing = false));
-  text.addEventListener("input", (event) => {
+  function follow(event) {
     const word = typed();
     if (!list.hidden && word === offered) return; // a composition has ended, perhaps by a tap on the list
     close();
     if (word && event.inputType !== "historyUndo") {
       waiting = setTimeout(() => offer(word).catch(() => {}), PAUSE); // offline: no suggestions
     }
-  });
+  }
+
+  if (typing && document.activeElement === text) follow(typing);
+  text.addEventListener("compositionstart", () => (isComposing = true));
+  text.addEventListener("compositionend", () => (isComposing = false));
+  text.addEventListener("input", follow);
   text.addEventListener("keydown", (event) => {
     if (list.hidden || event.isComposing || event.keyCode === COMPOSING || event.ctrlKey || event.metaKey || event.altKey) return;
     const step = { ArrowDown: "nextElementSibling", ArrowUp: "previousElementSibling" }[event.key];

@@ -1,6 +1,5 @@
 // The composer: counts as the server does, and keeps what was typed.
 import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf } from "./attachments.js";
-import { startCompleting } from "./complete.js";
 import { closeDialog } from "./dialog.js";
 import { dropAutosave, readAutosave, writeAutosave } from "./autosave.js";
 import { askLengths, measure } from "./length.js";
@@ -33,7 +32,6 @@ function restore(form, key) {
     if (name in autosave && isOffered) field.value = autosave[name];
   }
   if ("to" in autosave) fillNames(form, autosave.to);
-  if (autosave.content_warning) form.querySelector("details.warning").open = true;
   form.elements.sensitive.checked = Boolean(autosave.sensitive);
   fillPoll(form, autosave.poll);
   restorePictures(form, autosave.pictures);
@@ -73,9 +71,16 @@ function offerNextPart(form) {
   if (!form.querySelector(".early")) {
     const early = Object.assign(document.createElement("textarea"), { className: "early", ariaLabel: "Next part", dir: "auto" });
     early.oninput = early.onkeydown = (event) => event.stopPropagation();
-    form.querySelector(".tools").after(early);
+    form.querySelector(".tools").before(early);
   }
   form.querySelector(".early").focus();
+}
+
+// The names that a reply begins with are no text.
+function isEmpty(form) {
+  const text = form.elements.content;
+  const needsText = form.matches(".composer") ? !form.querySelector(".attachments li, .parts") : text.required;
+  return needsText && ["", text.dataset.opening.trim()].includes(text.value.trim());
 }
 
 // The characters that are left, beside a button that works only for a text that can be posted.
@@ -85,9 +90,7 @@ function showLeft(form) {
   const left = isMessage(form) ? text.dataset.messageLength - [...text.value.trim()].length : MOST - measure(text.value);
   counter.textContent = String(left);
   counter.classList.toggle("over", left < 0);
-  const needsText = form.matches(".composer") ? !form.querySelector(".attachments li, .parts") : text.required;
-  const isEmpty = needsText && ["", text.dataset.opening.trim()].includes(text.value.trim());
-  form.querySelector("button:not([type])").disabled = left < 0 || isEmpty || text.readOnly;
+  form.querySelector("button:not([type])").disabled = left < 0 || isEmpty(form) || text.readOnly;
 }
 
 // "auto" gives each paragraph the direction of its first letter, but takes that of a mention, too.
@@ -132,6 +135,7 @@ function waitForUploads(form) {
     showLabel(form, pressed?.name ? "Saves when ready…" : "Posts when ready…");
     form.closest("dialog")?.addEventListener("close", () => stop("Not posted. Your text is kept."), { once: true });
   });
+  window.addEventListener("beforeunload", (event) => awaited.length && event.preventDefault());
   form.addEventListener("input", () => stop(CHANGED));
   form.addEventListener("uploads", () => {
     showLeft(form);
@@ -154,13 +158,17 @@ function assist(form) {
     // Without an answer the estimate stays.
     waiting = setTimeout(() => askLengths(text.value).then(() => showLeft(form), () => {}), PAUSE);
   }
-  startCompleting(text);
+  let typing, completing;
+  text.addEventListener("input", (event) => {
+    typing = event;
+    if (/[@#＠＃]/.test(text.value)) completing ||= import("./complete.js").then(({ startCompleting }) => startCompleting(text, typing), () => {});
+  });
   form.addEventListener("input", update);
   update();
 }
 
-// The dialog and the page may show the same autosave.
-function clear(form, language) {
+function clear(form) {
+  const language = form.elements.language.value;
   form.reset();
   fillPoll(form);
   form.elements.language.value = language;
@@ -174,6 +182,21 @@ function clear(form, language) {
   showWriting(form);
 }
 
+// The dialog may have been opened again meanwhile, with the same autosave.
+function clearPosted(form) {
+  const { content: { value: posted }, reply } = form.elements;
+  const names = reply && isMessage(form) ? readNames(form) : undefined;
+  for (const other of document.querySelectorAll("form.composer")) {
+    if (names !== undefined && other.elements.reply?.value === reply.value) {
+      other.dataset.names = names; // a removed name stays out
+      if (isEmpty(other)) fillNames(other, names);
+    }
+    if (other.dataset.autosave !== form.dataset.autosave) continue;
+    if ((posted.startsWith(other.elements.content.value) || isEmpty(other)) && !uploadsOf(other).length) clear(other);
+    else keep(other, other.dataset.autosave);
+  }
+}
+
 // If its module does not load, the To line works as it does without scripts.
 function followAudience(form) {
   let loading;
@@ -185,9 +208,25 @@ function followAudience(form) {
   update();
 }
 
+// The tools for the poll and the warning lead to their fields. They hide no field that has a text.
+function startTools(form) {
+  for (const tool of form.querySelectorAll("[data-shows]")) {
+    tool.addEventListener("click", (event) => {
+      const field = form.elements[tool.dataset.shows];
+      event.preventDefault();
+      tool.open = !tool.open || Boolean(field.value);
+      (tool.open ? field : form.elements.content).focus();
+    });
+  }
+}
+
 function prepare(form) {
   const text = form.elements.content;
+  // The dialog has its own autosave, because the page below may have the same composer.
+  if (form.closest("dialog") && !form.elements.opened) form.dataset.autosave += "-dialog";
   const key = form.dataset.autosave;
+  if (form.elements.opened?.value === "new") import("./next_part.js").then(({ saveOnLeaving }) => saveOnLeaving(form));
+  startTools(form);
   startAttaching(form);
   form.dataset.names = readNames(form);
   restore(form, key);
@@ -195,10 +234,16 @@ function prepare(form) {
   if (text.autofocus) text.selectionStart = text.value.length;
   assist(form);
   waitForUploads(form);
+  // Another page may have written the autosave while the browser kept this one for Back.
+  window.addEventListener("pageshow", ({ persisted }) => {
+    if (!persisted || !form.isConnected || !isEmpty(form)) return;
+    restore(form, key);
+    showLeft(form);
+  });
   form.addEventListener("input", () => keep(form, key));
   form.addEventListener("keydown", (event) => {
     const isTyping = event.target.matches("textarea, input");
-    if (isTyping && event.key === "Enter" && (event.ctrlKey || event.metaKey)) form.requestSubmit();
+    if (isTyping && event.key === "Enter" && (event.ctrlKey || event.metaKey) && !isEmpty(form)) form.requestSubmit();
   });
   // htmx names the button that has the focus, which may have moved while uploads finished.
   form.addEventListener("htmx:configRequest", ({ detail }) => {
@@ -220,8 +265,8 @@ function prepare(form) {
       text.focus();
     }
     if (!detail.successful) return;
-    const posted = text.value; // another text may stand in the dialog, or in the page below it
-    dropAutosave(key, posted);
+    dropAutosave(key, text.value); // a later dialog may have another text
+    if (text.value) dropAutosave(`${key}-dialog`, text.value); // a log-in may have led from the dialog to this page
     const next = detail.xhr.getResponseHeader("X-Location");
     const isContinued = next?.endsWith("opened=new");
     if (form.elements.opened && !isContinued) {
@@ -229,18 +274,12 @@ function prepare(form) {
       if (form.closest("dialog")) await closeDialog();
       return goOn(next);
     }
-    if (!isContinued) for (const upload of uploadsOf(form)) upload.remove();
-    for (const other of document.querySelectorAll(`form.composer[data-autosave="${form.dataset.autosave}"]`)) {
-      if (isContinued && other === form) continue;
-      const { value, dataset } = other.elements.content;
-      if (other.elements.reply && isMessage(form)) other.dataset.names = readNames(form); // a removed name stays out
-      if ((posted.startsWith(value) || value === dataset.opening) && !uploadsOf(other).length) clear(other, form.elements.language.value);
-      else keep(other, key);
-    }
     if (isContinued) {
       for (const child of form.children) child.inert = child !== early; // it must not be sent again
       return import("./next_part.js").then(({ openNextPart }) => openNextPart(form, next)).catch(() => goOn(next));
     }
+    for (const upload of uploadsOf(form)) upload.remove();
+    clearPosted(form);
     if (form.closest("dialog")) await closeDialog();
     if (next) goOn(next);
     else show(form, detail.xhr);

@@ -8,9 +8,15 @@ const LOADING = `<div class="bar"><h2 id="dialog-title">Loading…</h2>
 const dialog = document.getElementById("dialog");
 let loading = new AbortController();
 let leaving = Promise.resolve();
+let isGuarded = false;
+
+// From now on, closing the dialog would lose a text.
+export const guardDialog = () => (isGuarded = true);
+const mayClose = () => !isGuarded || confirm("Discard what you typed?");
 
 // Resolves when the history is back at the page's entry. That step would cancel an earlier navigation.
 export function closeDialog() {
+  isGuarded = false;
   loading.abort();
   dialog.close();
   dialog.removeAttribute("aria-busy");
@@ -39,9 +45,10 @@ async function openDialog(address) {
   dialog.focus(); // on the close button, a space that is typed early would press it
 
   const composer = import("./composer.js").catch(() => {}); // pages without a composer don't load it
+  const forms = import("./dialog_forms.js").catch(() => {});
   const answer = await fetch(address, { headers: { "HX-Request": "true" }, signal }).catch(() => {});
   const html = await answer?.text().catch(() => {});
-  const isReady = !html?.includes('class="counter"') || (await composer);
+  const isReady = (await forms) && (!html?.includes('class="counter"') || (await composer));
   if (signal.aborted) return;
   if (html && isReady && answer.ok && !answer.redirected) return fill(html);
   await closeDialog();
@@ -68,7 +75,16 @@ function addressOf(opener) {
 export function startDialog() {
   if (history.state?.dialog) history.replaceState(null, ""); // the page was reloaded
   dialog.tabIndex = -1;
-  window.addEventListener("popstate", () => dialog.close());
+  window.addEventListener("popstate", () => (mayClose() ? dialog.close() : history.pushState({ dialog: true }, "")));
+  window.addEventListener("beforeunload", (event) => isGuarded && event.preventDefault());
+  // Browsers don't let a page refuse a second "cancel" in a row, but they let it refuse the key.
+  for (const name of ["keydown", "cancel"]) {
+    dialog.addEventListener(name, (event) => {
+      if (!isGuarded || event.defaultPrevented || event.isComposing || (name === "keydown" && event.key !== "Escape")) return;
+      event.preventDefault();
+      if (mayClose()) closeDialog();
+    });
+  }
   dialog.addEventListener("close", () => dialog.open || closeDialog());
   let pressed; // a selection of text may end outside the dialog
   document.addEventListener("pointerdown", ({ target }) => (pressed = target));
@@ -78,7 +94,7 @@ export function startDialog() {
     const isBeside = event.target === dialog && pressed === dialog && event.detail < 2;
     if (isBeside || event.target.closest("[data-close], dialog [data-cancel]")) {
       event.preventDefault();
-      closeDialog();
+      if (event.target.closest("[data-cancel]") || mayClose()) closeDialog();
     }
     const opener = event.target.closest("[data-dialog], [data-compose], [data-compose-quote]");
     if (!opener || !document.body.dataset.visitor || !window.htmx || location.pathname === "/compose") return;

@@ -9,7 +9,9 @@ const REASONS = { 0: "You seem to be offline", 401: "Your session has ended. Log
 // `textOf` gives the text for the id of each line.
 function showErrors(textOf) {
   for (const line of form.querySelectorAll(".error")) line.textContent = textOf(line.id) || "";
-  form.querySelector(".error:not(:empty)")?.parentElement.querySelector("select, #file").focus();
+  const field = form.querySelector(".error:not(:empty)")?.parentElement.querySelector("select, #file");
+  field?.closest("details")?.setAttribute("open", "");
+  field?.focus();
 }
 
 function setBusy(isBusy) {
@@ -30,6 +32,12 @@ function finish({ target: xhr }) {
   const reason = REASONS[xhr.status] || decodeURIComponent(xhr.getResponseHeader("X-Reason") || "The upload failed");
   showErrors((id) => id === "import-error" && `${reason}.`);
 }
+
+const name = document.getElementById("file-name");
+const invitation = name.textContent;
+const showName = () => (name.textContent = file.files[0]?.name ?? invitation);
+file.addEventListener("change", showName);
+showName();
 
 form.addEventListener("submit", (event) => {
   event.preventDefault();

@@ -13,13 +13,13 @@ export function fillPoll(part, values) {
   fieldsOf(part).forEach((field, place) => {
     if (values || !field.options) field[propertyOf(field)] = values ? values[place] : "";
   });
-  part.querySelector(".poll-fields").open = Boolean(values);
+  part.querySelector(".polling").open = Boolean(values);
 }
 
 document.addEventListener("click", ({ target }) => {
   if (!target.matches("[data-remove-poll]")) return;
-  const fields = target.closest("details");
-  fillPoll(fields.parentElement);
-  fields.firstElementChild.focus();
-  fields.dispatchEvent(new Event("input", { bubbles: true }));
+  const { form } = target;
+  fillPoll(form);
+  form.querySelector(".polling > summary").focus();
+  form.dispatchEvent(new Event("input", { bubbles: true }));
 });

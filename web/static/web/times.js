@@ -22,7 +22,7 @@ function left(when) {
 }
 
 export function showTimes(root) {
-  for (const time of root.querySelectorAll("time[datetime]")) {
+  for (const time of root.querySelectorAll("time[datetime]:not(.zoned > *)")) {
     const when = new Date(time.dateTime);
     const format = time.closest(".exact") ? exact : time.closest(".day") && earlier;
     time.textContent = format ? format.format(when) : time.closest(".until") ? left(when) : age(when);

@@ -1,0 +1,49 @@
+"""The form that edits a tweet."""
+
+import re
+
+from django.core.files.uploadedfile import SimpleUploadedFile
+
+from accounts.models import User
+from tests.support.form_files import stripes
+from tests.support.polls import read_poll, vote
+from tests.support.timelines import Person
+from tests.unit.web.conftest import Visit
+from tweets.models import Tweet, TweetVersion
+
+CAKE = {"content": "Cake?", "poll_1": "Yes", "poll_2": "No"}
+
+
+def test_a_new_question_resets_the_votes_after_a_warning(
+    alice: User, bob: User, visit: Visit
+) -> None:
+    client = visit(alice)
+    page = client.post("/compose", CAKE | {"poll_expires_in": "300"})["Location"]
+    id = Tweet.objects.get().id
+    vote(Person(bob), id, 0)
+
+    client.post(f"{page}/edit", CAKE | {"content": "Cake?\r\n", "poll_expires_in": "3600"})
+    warned = client.post(f"{page}/edit", CAKE | {"content": "Ban cats?"})
+
+    assert "This change resets the poll. 1 person has voted" in warned.text
+    assert ">Ban cats?</textarea>" in warned.text
+    assert (Tweet.objects.get().content, read_poll(Person(bob), id)["num_voters"]) == ("Cake?", 1)
+
+    client.post(f"{page}/edit", CAKE | {"content": "Ban cats?", "reset_votes": "yes"})
+
+    assert Tweet.objects.get().content == "Ban cats?"
+    assert read_poll(Person(bob), id)["num_voters"] == 0
+
+
+def test_a_description_is_written_in_the_same_version_as_the_text(
+    alice: User, visit: Visit
+) -> None:
+    client, file = visit(alice), SimpleUploadedFile("photo.png", stripes("red"))
+    page = client.post("/compose", {"content": "Lok", "file_1": file})["Location"]
+    [media_id] = re.findall(r'name="media_id" value="(\d+)"', client.get(f"{page}/edit").text)
+
+    client.post(f"{page}/edit", {"content": "Look", "media_id": media_id, "media_alt": "<Red>"})
+
+    assert 'alt="&lt;Red&gt;"' in client.get(page).text
+    assert ">&lt;Red&gt;</textarea>" in client.get(f"{page}/edit").text
+    assert TweetVersion.objects.count() == 1

@@ -1,0 +1,46 @@
+// A form in the dialog changes the page below it, and asks before a typed text is discarded.
+import { closeDialog, guardDialog } from "./dialog.js";
+import { toast } from "./toast.js";
+import { handlers } from "./updates.js";
+
+const dialog = document.getElementById("dialog");
+
+const nounOf = (id) => (document.querySelector(`[data-id="${id}"]:is(.bubble, [data-message])`) ? "message" : "tweet");
+
+// By the last part of the form's address. `id` is of the tweet or the person; `sent` has the fields.
+const DONE = {
+  edit(id) {
+    toast(`Your ${nounOf(id)} is saved`);
+    handlers.tweet_edited({ id });
+  },
+  delete(id) {
+    toast(`Your ${nounOf(id)} is deleted`);
+    handlers.tweet_deleted({ id });
+  },
+  folder(_, sent) {
+    const folder = sent.has("none") ? "" : sent.get("folder").trim();
+    if (!folder) return toast("The bookmark is in no folder");
+    toast(`Moved to ${folder}`, { link: `/bookmarks?${new URLSearchParams({ folder })}`, label: "View" });
+  },
+  mute(id) {
+    handlers.muted({ user_id: id });
+    toast("Muted", { link: "/mutes", label: "Muted accounts" });
+  },
+  block(id) {
+    handlers.hidden({ user_id: id });
+    toast("Blocked", { link: "/blocks", label: "Blocked accounts" });
+  },
+};
+
+export async function finishInDialog(form, sent) {
+  await closeDialog();
+  const [, subject, action] = form.getAttribute("action").match(/(.*)\/(\w+)$/);
+  const isTheirProfile = subject === location.pathname && document.querySelector(".profile");
+  if (isTheirProfile) location.reload(); // its buttons change, too
+  else DONE[action](form.dataset.about, sent);
+}
+
+// The composer needs no question, because it has an autosave.
+dialog.addEventListener("input", ({ target }) => {
+  if (target.matches(".form :is(textarea, input:not([type=radio], [type=checkbox]))")) guardDialog();
+});
