@@ -23,7 +23,7 @@ class Visitor:
             "password": PASSWORD,
         }
         response = self.page.request.post("/signup", form=form, max_redirects=0)
-        assert response.headers.get("location") == "/explore?welcome=1", response.text()
+        assert response.headers.get("location") == "/welcome", response.text()
         return self
 
     def sign_up(self) -> "Visitor":
@@ -34,7 +34,8 @@ class Visitor:
         self.page.get_by_label("E-mail").fill(f"{self.username}@example.com")
         self.page.get_by_label("Password").fill(PASSWORD)
         self.page.get_by_role("main").get_by_role("button", name="Create account").click()
-        self.page.wait_for_url("/explore?welcome=1")  # keys work when the scripts have started
+        self.page.wait_for_url("/welcome")
+        self.page.goto("/explore?welcome=1")  # keys work when the scripts have started
         return self
 
     def log_in(self, username: str, password: str = "password") -> "Visitor":
