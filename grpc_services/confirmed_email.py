@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.core.cache import caches
 
-from common.errors import Forbidden
+from grpc_services import permissions
 from grpc_services.clients import enforcement
 
 _REMEMBERED_SECONDS = 24 * 3600
@@ -15,6 +15,5 @@ def check_may_post(user_id: int) -> None:
     if not settings.REQUIRE_CONFIRMED_EMAIL or caches["process"].get(key):
         return
     standing = enforcement.get_standings([user_id]).get(user_id)
-    if standing is None or standing.is_unconfirmed:
-        raise Forbidden("confirm your e-mail address before you post; the settings send a new link")
+    permissions.post.check(is_confirmed=standing is not None and not standing.is_unconfirmed)
     caches["process"].set(key, True, _REMEMBERED_SECONDS)

@@ -20,5 +20,5 @@ def count_waiting(moderator: User) -> Waiting:
     cases = 0, 0
     if moderator.has_perm(READS_CASES):
         cases = moderation.count_waiting(except_id=None if moderator.is_superuser else moderator.id)
-    applications = Application.objects.values("id")[:_MAX_COUNTED]
-    return Waiting(*cases, applications.count() if moderator.has_perm(APPROVES) else 0)
+    applications = Application.objects.values_list("id")[:_MAX_COUNTED]
+    return Waiting(*cases, len(applications) if moderator.has_perm(APPROVES) else 0)

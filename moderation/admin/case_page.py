@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.contrib import messages
-from django.db.models import F
+from django.db.models import BooleanField, ExpressionWrapper, F, Q
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.text import capfirst
@@ -98,8 +98,8 @@ def _decide_appeal(request: HttpRequest, case: Case, action_id: int) -> None:
 
 def _read(request: HttpRequest, case: Case, chosen: list[int]) -> dict[str, Any]:
     knows_reporters = permissions.know_reporters.allows(moderator_of(request), user_id=case.id)
-    answered = case.actions.filter(upheld_at=None, undone_at=None).exclude(answered_at=None)
-    actions = [*answered.order_by("id")[:_SHOWN], *case.actions.order_by("-id")[:_SHOWN]]
+    is_open = Q(answered_at__isnull=False, upheld_at=None, undone_at=None)
+    appeals_first = ExpressionWrapper(is_open, BooleanField()).desc()
     shown = {
         "title": str(case),
         "case": case,
@@ -109,7 +109,7 @@ def _read(request: HttpRequest, case: Case, chosen: list[int]) -> dict[str, Any]
             with_messages=knows_reporters,  # only its readers can report a message
             with_recent=request.user.has_perm("tweets.view_tweet"),
         ),
-        "actions": list(dict.fromkeys(actions)),
+        "actions": list(case.actions.order_by(appeals_first, "-id")[:_SHOWN]),
         "final": FINAL,
     }
     if not knows_reporters:

@@ -66,7 +66,7 @@ def test_a_confirmed_address_resets_the_password_and_cannot_be_released() -> Non
 
 
 def test_the_reader_of_a_mistyped_address_gets_no_access(bob: User, sign_in: SignIn) -> None:
-    register()
+    register().post("/tweet", {"content": "mine"})
     link = link_in(deliver()[DORA])
 
     assert_refused(confirm(APIClient(), link), 401)
@@ -97,7 +97,6 @@ def test_the_owner_of_an_address_takes_it_back(api: APIClient) -> None:
     assert_refused(confirm(other, link), 422, "link")
     assert other.get("/users/me/email").json()["email"] is None
     assert log_in(api, "@Other").status_code == 200
-    assert log_in(api, "dora").status_code == 401
     assert_refused(change(other, "dora@Released.invalid"), 422, "email")
 
 

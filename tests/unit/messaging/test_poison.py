@@ -175,6 +175,7 @@ def readable(draw: Callable[..., Any]) -> Event:
         int: number,
         int | None: st.none() | number,
         tuple[int, ...]: st.lists(number, max_size=4).map(tuple),
+        tuple[int, ...] | None: st.none() | st.lists(number, max_size=4).map(tuple),
         tuple[str, ...]: st.lists(st.text(max_size=300), max_size=4).map(tuple),
         str: st.text(max_size=300),
         datetime: st.datetimes(timezones=st.just(UTC)),

@@ -74,7 +74,7 @@ def test_no_mail_tells_of_finished_work_or_of_ones_own_case(author, reporter, mo
 def test_an_alert_that_fails_is_sent_after_the_pause(author, reporter, drain, subjects, settings):
     report(reporter, author)
     drain()
-    with outage_of("notifications", settings), pytest.raises(Unavailable):
+    with outage_of("moderation", settings), pytest.raises(Unavailable):
         services.send_alerts()
 
     let_the_pause_pass()

@@ -166,7 +166,8 @@ GET     /live                                               401     400    400  
 GET     /live/events                                        401     503    503    401        503
 """
 
-# The same calls while the owner is suspended; the owner has a token from before.
+# The same calls while the owner is suspended; the owner has a token from before. Others can still
+# defend themselves against the account.
 OF_THE_SUSPENDED = """
                                                             nobody  owner  other  suspended  staff
 GET     /users/<name>                                       404     401    404    401        404
@@ -174,15 +175,15 @@ GET     /users/<name>/tweets                                404     401    404  
 GET     /users/<name>/followers                             404     401    404    401        404
 GET     /users/<name>/following                             404     401    404    401        404
 POST    /users/me/follow-requests/<name>                    401     401    404    401        404
-DELETE  /users/me/follow-requests/<name>                    401     401    404    401        404
-DELETE  /users/me/followers/<name>                          401     401    404    401        404
+DELETE  /users/me/follow-requests/<name>                    401     401    200    401        200
+DELETE  /users/me/followers/<name>                          401     401    200    401        200
 POST    /users/<name>/follow                                401     401    404    401        404
-DELETE  /users/<name>/follow                                401     401    404    401        404
-POST    /users/<name>/block                                 401     401    404    401        404
-DELETE  /users/<name>/block                                 401     401    404    401        404
-POST    /users/<name>/mute                                  401     401    404    401        404
-DELETE  /users/<name>/mute                                  401     401    404    401        404
-POST    /users/<name>/note                                  401     401    404    401        404
+DELETE  /users/<name>/follow                                401     401    200    401        200
+POST    /users/<name>/block                                 401     401    200    401        200
+DELETE  /users/<name>/block                                 401     401    200    401        200
+POST    /users/<name>/mute                                  401     401    200    401        200
+DELETE  /users/<name>/mute                                  401     401    200    401        200
+POST    /users/<name>/note                                  401     401    200    401        200
 POST    /follow                                             401     401    404    401        404
 GET     /tweet/<tweet_id>                                   404     401    404    401        404
 DELETE  /tweet/<tweet_id>                                   401     401    404    401        404
@@ -385,6 +386,8 @@ moderation.decide            moderator=root kind=suspend user_id=1 of_staff=yes 
 media.use_upload             user_id=1 owner_id=1 state=ready         allowed
 media.use_upload             user_id=2 owner_id=1 state=ready         not_found
 media.use_upload             user_id=1 owner_id=1 state=removed       not_found
+grpc_services.post           is_confirmed=yes                         allowed
+grpc_services.post           is_confirmed=no                          forbidden
 media.upload_file            is_banned=no                             allowed
 media.upload_file            is_banned=yes                            invalid
 media.describe_in_message    is_under_block=no                        allowed

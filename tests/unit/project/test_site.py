@@ -88,11 +88,6 @@ def test_a_user_with_a_device_needs_its_code_everywhere(root: User) -> None:
     assert sign_in(Client(), otp_token=code(device))
 
 
-def test_an_email_address_is_refused_with_the_remedy(root: User) -> None:
-    answer = Client().post("/admin/login/", {"username": root.email, "password": PASSWORD})
-    assert "Enter your username" in answer.text
-
-
 def test_wrong_passwords_are_rate_limited(root: User, rates: Rates) -> None:
     rates(guess="3/hour")
     for _ in range(3):

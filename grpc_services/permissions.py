@@ -1,0 +1,11 @@
+"""The rules that several services check."""
+
+from common.errors import Forbidden
+from common.permissions import Decision, Rule
+
+
+@Rule
+def post(*, is_confirmed: bool) -> Decision:
+    """Post, repost or import on a site with `REQUIRE_CONFIRMED_EMAIL`."""
+    problem = "confirm your e-mail address before you post; the settings send a new link"
+    return is_confirmed or Forbidden(problem)
