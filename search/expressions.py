@@ -90,7 +90,7 @@ def _join(items: Sequence[_Item]) -> _Item:
 
 def _check_limits(num_terms: int, depth: int) -> None:
     if num_terms > MAX_TERMS:
-        problem = f"may have {MAX_TERMS} terms at most with OR or -(…); remove some"
+        problem = f"may have {MAX_TERMS} terms at most if it has OR or -(…); remove some"
         raise Invalid.of_field("q", problem)
     if depth > MAX_DEPTH:
         raise Invalid.of_field("q", f"may nest brackets {MAX_DEPTH} deep at most; remove some")
