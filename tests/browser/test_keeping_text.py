@@ -70,7 +70,7 @@ def test_leaving_a_thread_saves_its_last_part(alice: Visitor, way: str) -> None:
 
     with page.expect_event("load"):
         if way == "link":
-            page.get_by_role("link", name="Explore").click()
+            page.locator(".side").get_by_role("link", name="Explore").click()
         else:
             page.go_back()
 
@@ -132,7 +132,7 @@ def test_leaving_warns_while_a_tweet_waits_for_its_upload(alice: Visitor) -> Non
     page.on("dialog", lambda question: question.dismiss())
 
     with page.expect_event("dialog") as warning:
-        page.get_by_role("link", name="Explore").click(no_wait_after=True)
+        page.locator(".side").get_by_role("link", name="Explore").click(no_wait_after=True)
     page.unroute("**/compose/media/*")
 
     assert warning.value.type == "beforeunload"

@@ -104,7 +104,7 @@ def test_a_part_of_typed_names_is_kept(composer: Any) -> None:
 def test_a_tweet_is_scheduled_in_a_zone_edited_and_posted_early(composer: Any) -> None:
     form = press(composer, "schedule", content="soon")
     assert "The time must be in the future" in press(form, time="2020-01-01T09:00", zone="UTC").text
-    assert f"1 July {YEAR}, 09:00 CEST" in press(form, **TIME).text
+    assert f"1 July {YEAR}, 09:00 (Europe/Berlin)" in press(form, **TIME).text
     address = f"/drafts/{Draft.objects.get().id}"
 
     press(form.client.get(address), content="edited")
