@@ -1,7 +1,7 @@
 // The composer: counts as the server does, and keeps what was typed.
 import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf } from "./attachments.js";
 import { closeDialog } from "./dialog.js";
-import { dropAutosave, readAutosave, writeAutosave } from "./autosave.js";
+import { dropAutosave, hasAutosave, readAutosave, readOwnAutosave, writeAutosave } from "./autosave.js";
 import { askLengths, measure } from "./length.js";
 import { fillPoll, readPoll } from "./poll_fields.js";
 import { showOwnReply } from "./threads.js";
@@ -10,6 +10,7 @@ import { toast } from "./toast.js";
 const MOST = 280;
 const PAUSE = 120;
 const KEPT = ["content", "visibility", "content_warning", "language", "key", "to_names"];
+const IN_DIALOG = "-dialog";
 const CHANGED = "Not posted yet, because you changed it";
 const WITHOUT_DIRECTION = /[@＠][\w.-]+|https?:\/\/\S+/g;
 const RIGHT_TO_LEFT = /^\P{L}*(?=\p{L})[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/u;
@@ -182,17 +183,24 @@ function clear(form) {
   showWriting(form);
 }
 
-// The dialog may have been opened again meanwhile, with the same autosave.
+// The posted text may have begun in the page and gone on in the dialog, or the other way round.
+function dropPosted(form) {
+  const posted = form.elements.content.value;
+  const keys = listPictures(form).map(({ key }) => key);
+  dropAutosave(form.dataset.autosave, posted); // a later dialog may have another text
+  for (const name of [form.dataset.topic, form.dataset.topic + IN_DIALOG]) {
+    const { content = "", pictures = [] } = readOwnAutosave(name) ?? {};
+    if ((content || pictures.length) && posted.startsWith(content) && pictures.every(({ key }) => keys.includes(key))) dropAutosave(name);
+  }
+}
+
 function clearPosted(form) {
-  const { content: { value: posted }, reply } = form.elements;
-  const names = reply && isMessage(form) ? readNames(form) : undefined;
-  for (const other of document.querySelectorAll("form.composer")) {
-    if (names !== undefined && other.elements.reply?.value === reply.value) {
-      other.dataset.names = names; // a removed name stays out
-      if (isEmpty(other)) fillNames(other, names);
-    }
-    if (other.dataset.autosave !== form.dataset.autosave) continue;
-    if ((posted.startsWith(other.elements.content.value) || isEmpty(other)) && !uploadsOf(other).length) clear(other);
+  const posted = form.elements.content.value;
+  const names = form.elements.reply && isMessage(form) && readNames(form);
+  for (const other of document.querySelectorAll(`.composer[data-topic="${form.dataset.topic}"]`)) {
+    if (names) other.dataset.names = names; // a removed name stays out
+    const isPosted = posted.startsWith(other.elements.content.value) || isEmpty(other);
+    if (other === form || (isPosted && !readOwnAutosave(other.dataset.autosave))) clear(other);
     else keep(other, other.dataset.autosave);
   }
 }
@@ -222,14 +230,15 @@ function startTools(form) {
 
 function prepare(form) {
   const text = form.elements.content;
-  // The dialog has its own autosave, because the page below may have the same composer.
-  if (form.closest("dialog") && !form.elements.opened) form.dataset.autosave += "-dialog";
+  // The dialog may begin with the page's text, but has its own autosave: the page below may have the same composer.
+  const topic = (form.dataset.topic = form.dataset.autosave);
+  if (form.closest("dialog") && !form.elements.opened) form.dataset.autosave += IN_DIALOG;
   const key = form.dataset.autosave;
   if (form.elements.opened?.value === "new") import("./next_part.js").then(({ saveOnLeaving }) => saveOnLeaving(form));
   startTools(form);
   startAttaching(form);
   form.dataset.names = readNames(form);
-  restore(form, key);
+  restore(form, hasAutosave(key) ? key : topic);
   followAudience(form);
   if (text.autofocus) text.selectionStart = text.value.length;
   assist(form);
@@ -265,8 +274,7 @@ function prepare(form) {
       text.focus();
     }
     if (!detail.successful) return;
-    dropAutosave(key, text.value); // a later dialog may have another text
-    if (text.value) dropAutosave(`${key}-dialog`, text.value); // a log-in may have led from the dialog to this page
+    dropPosted(form);
     const next = detail.xhr.getResponseHeader("X-Location");
     const isContinued = next?.endsWith("opened=new");
     if (form.elements.opened && !isContinued) {
