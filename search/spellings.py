@@ -23,6 +23,9 @@ _MAX_LENGTH = 60
 _INNER_APOSTROPHE = re.compile(
     r"(?<!\b[cdjlmnst])(?<!qu)'(?!(?:s|t|m|d|re|ve|ll)\b)",
 )
+# "iPhone4" is also an iPhone. The numbers in usernames and URLs are no models.
+_MODEL = re.compile(r"(?<![\w@/])([a-z]{4,40})[0-9]{1,2}[a-z]?\b")
+_LETTER_AND_DIGIT = re.compile("[a-z][0-9]")  # rare, and quicker to look for
 # Its stem is that of "your". So a query for "you're" can't ask for it, and the index respells it.
 _YOURE = "youre"
 _OTHER_WAY = CONTRACTIONS | {full: bare for bare, full in CONTRACTIONS.items() if bare != _YOURE}
@@ -30,12 +33,15 @@ _OTHER_WAY = CONTRACTIONS | {full: bare for bare, full in CONTRACTIONS.items() i
 
 def find_in(text: str) -> list[str]:
     """The second spellings that the index needs for a text. Most texts have none."""
-    return [
-        spelling
-        for word in _WORD.findall(fold(text))
-        if word == _YOURE or not word.isalnum()
-        for spelling in ([CONTRACTIONS[word]] if word == _YOURE else _join(word))
-    ]
+    text = fold(text)
+    found = _MODEL.findall(text) if _LETTER_AND_DIGIT.search(text) else []
+    if "-" in text or "'" in text or _YOURE in text or not text.isascii():
+        for word in _WORD.findall(text):
+            if word == _YOURE:
+                found.append(CONTRACTIONS[word])
+            elif not word.isalnum():
+                found += _join(word)
+    return found
 
 
 def find_of(word: str) -> str:

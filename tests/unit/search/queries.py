@@ -69,6 +69,7 @@ CORPUS = {
     65: "cant wait, im tired: emails, wifi, youre right, oclock",
     66: "They were well, your therapist won 4-2",
     67: "E-Mail-Adresse, COVID-19, we'll see the rapist jailed",
+    68: "iPhone4s, #ipad2, @anna92",
 }
 
 QUERIES = {
@@ -259,6 +260,9 @@ QUERIES = {
     "wifi": {64, 65},
     "wi-fi": {64, 65},
     "covid19": {67},
+    "iphone ipad": {68},
+    "iphone5": set(),
+    "anna": set(),
     "therapist": {66},
     "42": set(),
     '"wifi oclock"': set(),
