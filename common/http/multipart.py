@@ -110,6 +110,8 @@ def read_leading_fields(request: HttpRequest) -> QueryDict:
     The sender may be anybody, so it reads as much as a form without files may have, and a process
     does so for one request at a time.
     """
+    if "HTTP_EXPECT" in request.META:  # no browser; it sends nothing unless it is asked to
+        return QueryDict()
     head, body = b"", _CheckedBody(request)
     with transfers.reading_refused() as may_wait, suppress(ServiceError):
         while may_wait and (room := settings.MAX_BODY_BYTES - len(head)):
