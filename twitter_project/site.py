@@ -44,6 +44,7 @@ class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]
             max_length=254,
             widget=TextInput({"autofocus": True}),
         )
+        self.fields["otp_token"].label = "One-time code"
         if not settings.ADMIN_TWO_FACTOR:
             self.fields["otp_token"].widget.attrs["placeholder"] = "only if you have set up codes"
 
@@ -124,7 +125,7 @@ class Site(AdminSite):
     index_title = "Administration"
     enable_nav_sidebar = False  # lists need the width
     login_form = SignInForm
-    login_template = "otp/admin111/login.html"
+    login_template = "twitter_project/admin_login.html"
 
     def each_context(self, request: HttpRequest) -> dict[str, Any]:
         """`waiting` is read when the page is rendered, after the view's transaction has ended."""

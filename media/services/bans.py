@@ -17,7 +17,7 @@ from messaging.staff import Removed, publish_removals
 
 
 def remove_and_ban(media_ids: Collection[int]) -> None:
-    """Also removes the owners' other uploads of these files for the same purpose. Idempotent."""
+    """Also removes the owners' other uploads of these files. Idempotent."""
     for ids in batched(media_ids, BATCH):
         uploads = list(Media.objects.filter(id__in=ids))
         Ban.objects.bulk_create(
@@ -31,7 +31,7 @@ def remove_and_ban(media_ids: Collection[int]) -> None:
         same = Q(id__in=ids)
         for one in uploads:
             if one.upload_digest and one.id not in lifted:
-                same |= Q(user_id=one.user_id, purpose=one.purpose, upload_digest=one.upload_digest)
+                same |= Q(user_id=one.user_id, upload_digest=one.upload_digest)
         remove(Media.objects.filter(same))
 
 
@@ -62,4 +62,5 @@ def add_file_digests(media_ids: Collection[int]) -> None:
     for media in Media.objects.filter(id__in=lacking.values("id")).exclude(file_key=""):
         with suppress(FileNotFoundError), files.work_folder() as folder:
             digest = files.digest_of(files.fetch(media.file_key, folder))
+            remove(Media.objects.filter(user_id=media.user_id, upload_digest=digest))  # came since
             lacking.filter(id=media.id).update(file_digest=digest)

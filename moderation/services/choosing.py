@@ -11,7 +11,7 @@ from grpc_services.clients import tweets
 from grpc_services.clients.tweets import MENTIONED
 from moderation.models import MAX_TEXT, ON_TWEETS, Kind, Snapshot
 from moderation.selectors import MAX_TWEETS
-from moderation.services.copying import is_by, text_of
+from moderation.services.copying import describe, is_by, with_attachments
 
 # The tweets of one removal whose text their author can read.
 MAX_TEXTS = 100
@@ -51,15 +51,15 @@ def choose(kind: str, *, user_id: int, chosen: Collection[int] | None, seen: int
 
 
 def _copy_removed(user_id: int, tweet_ids: list[int]) -> Subjects:
-    """The reports' copies stand in for deleted tweets, whose uploads may be in use again."""
+    """Prefers the reports' copies, because a tweet may have been edited or deleted since."""
     copies = Snapshot.objects.filter(report__case=user_id, tweet_id__in=tweet_ids)
     texts, media_ids = {}, set()
     for id, text, pictures in copies.values_list("tweet_id", "text", "pictures").distinct():
-        texts[id] = text
+        texts[id] = with_attachments(text, pictures)
         media_ids |= {picture["id"] for picture in pictures}
     with suppress(Unavailable):  # the event `tweet.deleted` names their uploads, too
         for tweet in tweets.get_tweets(tweet_ids):
-            texts[tweet.id] = text_of(tweet)
+            texts.setdefault(tweet.id, describe(tweet))
             media_ids |= {attachment.id for attachment in tweet.media}
     first = [id for id in tweet_ids if id in texts][:MAX_TEXTS]
     shortened = {str(id): Truncator(texts[id]).chars(MAX_TEXT) for id in first}

@@ -45,7 +45,7 @@ def copy_tweets(
         Snapshot(
             tweet_id=tweet.id,
             text=_join(
-                [text_of(tweet), *_describe_versions(tweet, (versions or {}).get(tweet.id, ()))]
+                [_text_of(tweet), *_describe_versions(tweet, (versions or {}).get(tweet.id, ()))]
             ),
             is_message=tweet.visibility == MENTIONED,
             pictures=_list_pictures(tweet.media),
@@ -56,7 +56,16 @@ def copy_tweets(
     ]
 
 
-def text_of(tweet: Tweet) -> str:
+def describe(tweet: Tweet) -> str:
+    return with_attachments(_text_of(tweet), _list_pictures(tweet.media))
+
+
+def with_attachments(text: str, pictures: Iterable[Mapping[str, Any]]) -> str:
+    """Adds a line with the kind and the description of each."""
+    return _join([text, *(f"({one['kind']}) {one['alt']}".strip() for one in pictures)])
+
+
+def _text_of(tweet: Tweet) -> str:
     options = tweet.poll.options if tweet.poll else ()
     return _join(_lines(tweet.content_warning, tweet.content, options))
 
@@ -87,19 +96,19 @@ def _copy_contexts(
     shown = {tweet.id: tweet for tweet in found if tweet.visibility != MENTIONED}
     authors = accounts.get_users({tweet.user_id for tweet in shown.values()})
 
-    def describe(relation: str, id: int) -> dict[str, Any]:
+    def copy(relation: str, id: int) -> dict[str, Any]:
         if (other := shown.get(id)) is None:
             return {"relation": relation}
         return {
             "relation": relation,
             "username": authors[other.user_id].username if other.user_id in authors else "",
-            "text": _join([text_of(other), *(f"({one.kind}) {one.alt}" for one in other.media)]),
+            "text": describe(other),
             "posted_at": format_time(other.created_at),
         }
 
     return {
         tweet.id: [
-            describe(relation, id)
+            copy(relation, id)
             for relation, id in (("reply", tweet.parent_id), ("quote", tweet.quote_of))
             if id
         ]

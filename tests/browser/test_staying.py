@@ -40,7 +40,7 @@ def test_forms_about_a_tweet_leave_the_page_and_its_history(open_browser: OpenBr
 
     expect(page.get_by_text("This tweet was deleted.")).to_be_visible()
     page.go_back()
-    expect(page).to_have_url("/explore?welcome=1")
+    expect(page).to_have_url("/explore")
 
 
 def test_the_dialog_opens_before_its_form_and_back_closes_it(open_browser: OpenBrowser) -> None:
@@ -56,7 +56,7 @@ def test_the_dialog_opens_before_its_form_and_back_closes_it(open_browser: OpenB
     page.go_back()
 
     expect(dialog).not_to_be_visible()
-    expect(page).to_have_url("/explore?welcome=1")
+    expect(page).to_have_url("/explore")
 
 
 def test_an_edit_outlives_a_log_out_elsewhere_and_a_wrong_password(

@@ -35,7 +35,7 @@ class Visitor:
         self.page.get_by_label("Password").fill(PASSWORD)
         self.page.get_by_role("main").get_by_role("button", name="Create account").click()
         self.page.wait_for_url("/welcome")
-        self.page.goto("/explore?welcome=1")  # keys work when the scripts have started
+        self.page.goto("/explore")  # keys work when the scripts have started
         return self
 
     def log_in(self, username: str, password: str = "password") -> "Visitor":

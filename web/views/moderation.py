@@ -9,6 +9,7 @@ from functools import partial
 from django.http import HttpResponse, QueryDict
 from django.shortcuts import redirect
 from django.urls import reverse
+from django.utils import timezone
 
 from accounts import operations as accounts
 from common import suspension
@@ -241,6 +242,7 @@ def _show_decisions(
         cursor=found["next"],
         kinds=_KINDS,
         posted_at=_find_time,
+        now=format_time(timezone.now()),
         reasons=moderation.REASONS,
         action_id=action_id,
         text=text,

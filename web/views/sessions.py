@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable
 from urllib.parse import urlencode
 
+from django.conf import settings
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
@@ -109,9 +110,16 @@ def _enter(
         return redirect("/signup?sent=1")
     if "follow" in purpose:
         _follow(request, purpose["follow"], token=session["token"])
-    response = back(request, start)
+    response = back(request, "/welcome" if _is_new_applicant(session["user"]) else start)
     sign_in(request, response, session)
     return response
+
+
+def _is_new_applicant(user: Json) -> bool:
+    """An approved applicant begins with a log-in, and has done nothing yet."""
+    has_begun = user["num_tweets"] or user["num_following"] or user["avatar_url"]
+    has_name = user["display_name"] != user["username"]
+    return settings.REGISTRATION == "approval" and not (has_begun or has_name)
 
 
 def _read_purpose(request: Request) -> dict[str, str]:

@@ -16,6 +16,7 @@ USES = {
         "/users/me/drafts", {"parts": [{"content": "a"}]}
     ),
     "a note": lambda dora, bob: dora.client.post("/users/bob/note", {"note": "private"}),
+    "a muted word": lambda dora, bob: dora.mute_word("illness"),
     "a sent message": lambda dora, bob: dora.post("@bob hi", visibility="mentioned"),
     "a received message": lambda dora, bob: bob.post("@dora hi", visibility="mentioned"),
     "a mention for followers": lambda dora, bob: bob.post("@dora hi", visibility="followers"),

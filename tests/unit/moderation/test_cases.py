@@ -9,7 +9,7 @@ from django.test import Client
 from django.utils import timezone
 
 from accounts.models import User
-from moderation.models import Action, Snapshot
+from moderation.models import Action, Report, Snapshot
 from moderation.services.enforcing import enforce, enforce_due_actions
 from tests.support.factories import PASSWORD
 from tests.support.moderation import QUEUE, report, told
@@ -110,6 +110,30 @@ def test_an_unreported_tweet_is_removed_from_its_menu_and_its_author_reads_it(
     browser = Client()
     browser.post("/login", {"email": "alice", "password": PASSWORD})
     assert "cheap pills" in browser.get("/settings/moderation").text
+
+
+def test_a_removal_quotes_the_reported_text_and_moderators_read_it_only_for_an_appeal(
+    author, reporter, desk
+):
+    message = author.post("@bob an insult", visibility="mentioned")
+    report(reporter, author, message)
+    author.edit(message, "@bob nice day")
+    action = desk.act("remove", message)
+    Report.objects.all().delete()  # as after 30 days
+
+    assert told(author)[0]["removed_tweets"][0]["text"] == "@bob an insult"
+    assert "an insult" not in desk.read()
+    appeal(author, action)
+    assert "an insult" in desk.read()
+
+
+def test_reported_tweets_stay_ticked_beside_one_from_a_menu(author, reporter, desk):
+    threat, pills = author.post("a threat"), author.post("pills")
+    report(reporter, author, threat)
+
+    page = " ".join(desk.client.get(desk.address, {"tweet": pills}).text.split())
+
+    assert f'value="{threat}" checked' in page
 
 
 def test_the_author_also_reads_a_tweet_that_was_deleted_from_the_list(author, desk, drain):

@@ -4,8 +4,8 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from accounts import mails
-from accounts.models import User
+from accounts import mails, services
+from accounts.models import Application, User
 from tests.support.factories import PASSWORD, UserFactory
 from tests.support.timelines import Person
 from tests.support.uploads import tiny_image
@@ -61,3 +61,11 @@ def test_a_second_device_learns_of_the_confirmation(db, visit):
 
     assert "not confirmed yet" not in laptop.get("/home").text
     assert "already confirmed" in laptop.post("/settings/email/confirm", link, follow=True).text
+
+
+def test_an_approved_applicant_is_welcomed_at_the_first_log_in(db, settings):
+    settings.REGISTRATION = "approval"
+    Client().post("/signup", FORM | {"reason": "To read along."})
+    services.approve_application(Application.objects.get())
+
+    assert Client().post("/login", {"email": "dora", "password": PASSWORD}).url == "/welcome"

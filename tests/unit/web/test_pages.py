@@ -34,9 +34,9 @@ def test_sign_up_leads_to_people_to_follow(db: None) -> None:
 
     answer = client.post("/signup", form)
 
-    assert answer["Location"] == "/explore?welcome=1"
-    assert "Welcome, @newcomer!" in read(client.get("/explore?welcome=1"))
-    assert "confirms your address" in read(client.get("/explore?welcome=1"))
+    assert answer["Location"] == "/welcome"
+    assert "Welcome, @newcomer!" in read(client.get("/welcome"))
+    assert "confirms your address" in read(client.get("/welcome"))
 
 
 def test_a_warning_hides_the_content_everywhere(alice: User, bob: User, visit: Visit) -> None:
