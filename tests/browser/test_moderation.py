@@ -1,5 +1,6 @@
 """The ways of a newcomer, a spammer's victim and a moderator."""
 
+import json
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -39,7 +40,7 @@ def look(shots: Path) -> Iterator[Look]:
         visitor.problems.clear()  # the examination adds styles, which the page forbids
 
     yield look
-    assert found == {}
+    assert not found, json.dumps(found, indent=2)
 
 
 def enter_admin(visitor: Visitor) -> None:
