@@ -7,7 +7,7 @@ from typing import Any
 from django import forms
 from django.conf import settings
 from django.contrib import admin, messages
-from django.db.models import Model, QuerySet
+from django.db.models import DateTimeField, Model, QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
 
@@ -86,6 +86,12 @@ class InvitationAdmin(AdmissionAdmin):
     list_display = ("link", "note", "num_uses", "max_uses", "expires_at", "created_by")
     list_display_links = None
     fields = ("note", "max_uses", "expires_at")
+    formfield_overrides = {  # noqa: RUF012 Django declares it as an instance variable
+        DateTimeField: {
+            "form_class": forms.DateTimeField,
+            "widget": forms.DateTimeInput({"type": "datetime-local"}, "%Y-%m-%dT%H:%M"),
+        }
+    }
 
     @admin.display
     def link(self, invitation: Invitation) -> str:

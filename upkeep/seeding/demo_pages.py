@@ -20,7 +20,7 @@ This is a demo, and its passwords are public. Write nothing private here.
 
 # What we keep
 - Your e-mail address, a hash of your password, and what you write, upload, like and follow.
-- Cookies in your browser, for your session, your settings and your recent searches.
+- Cookies in your browser, for your session, your settings, your time zone and your recent searches.
 
 In the settings you can download your data, or delete your account.
 """,

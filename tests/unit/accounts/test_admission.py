@@ -48,7 +48,7 @@ def test_a_refused_registration_uses_no_invitation(api, alice, settings):
 
 def test_a_moderators_link_opens_the_form_once(moderator, settings):
     settings.REGISTRATION, settings.SITE_URL = "closed", ""
-    fields = {"max_uses": 1, "expires_at_0": "2100-01-01", "expires_at_1": "00:00"}
+    fields = {"max_uses": 1, "expires_at": "2100-01-01T00:00"}
     moderator.post("/admin/accounts/invitation/add/", fields)
     invitation = Invitation.objects.get(created_by="mona")
     link = f"/signup?invitation={invitation.code}"

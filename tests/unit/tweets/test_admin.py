@@ -62,7 +62,7 @@ def test_the_list_shows_the_author_and_the_content_first(staff: Client, alice: U
     html = staff.get(TWEETS).content.decode()
 
     columns = re.findall(r'class="(?:field-)(\w+)', html)
-    assert columns == ["author", "content", "likes", "replies", "reposts", "created_at"]
+    assert columns == ["author", "content", "likes", "replies", "reposts", "posted"]
     assert "twitter_project/admin" in html  # its style sheet breaks long words
     assert 'id="nav-sidebar"' not in html
 
@@ -81,7 +81,7 @@ def test_the_list_names_the_authors_with_one_call_to_accounts(
     for _ in range(2):
         for _ in range(10):
             TweetFactory.create(user_id=UserFactory.create().id)
-        with django_assert_num_queries(5):  # session, staff, count, tweets, authors
+        with django_assert_num_queries(7):  # session, staff, count, tweets, authors, waiting work
             page = staff.get(TWEETS)
         names = User.objects.filter(username__startswith="user-").values_list("username", flat=True)
         assert all(name in page.content.decode() for name in names)

@@ -106,7 +106,8 @@ def test_cached_copies_follow_changes(as_alice: APIClient, alice: User, drain: D
 
     [shown] = listed(as_alice)
     assert [one["alt"] for one in shown["media"]] == ["A lake"]
-    assert shown["author"]["avatar_url"] is shown["edited_at"] is None
+    assert shown["author"]["avatar_url"] is None
+    assert shown["edited_at"]
 
 
 @pytest.mark.parametrize("purpose", ["avatar", "header"])
