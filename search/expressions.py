@@ -12,11 +12,14 @@ from typing import TypeAlias
 from common.errors import Invalid
 from search.operators import Term, read_term, split_terms
 
-# Both limits apply only to a query with `OR` or a negated bracket. Other queries are flat lists.
+# The limits apply only to a query with `OR` or a negated bracket. Other queries are flat lists.
 MAX_TERMS = 50
 MAX_DEPTH = 5
+MAX_SETS = 4  # `in:` terms, each of which may stand for thousands of ids
 
 _OPENING = re.compile(r"-?\(")
+_AFTER_BRACKET = re.compile(r"\)[.,;:!?]{1,9}$")
+_TIGHT_OR = re.compile(r"\)OR(?=-?\()")
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +54,7 @@ def parse_expression(text: str) -> tuple[Node, ...]:
             levels[-1].append((Choice((nodes,), True),) if openings.pop() == "-(" else nodes)
     nodes = _join([item for level in levels for item in level])
     if any(isinstance(node, Choice) for node in nodes):
-        _check_limits(num_terms, depth)
+        _check_limits(nodes, num_terms, depth)
     return nodes
 
 
@@ -66,7 +69,7 @@ def iter_terms(nodes: Sequence[Node]) -> Iterator[Term]:
 
 def _split(text: str) -> Iterator[str]:
     """Terms, and the brackets around them. The brackets of `f(x)` stay in their term."""
-    for term in split_terms(text):
+    for term in (part for whole in split_terms(text) for part in _separate(whole)):
         while opening := _OPENING.match(term):
             yield opening[0]
             term = term[opening.end() :]
@@ -75,6 +78,13 @@ def _split(text: str) -> Iterator[str]:
         if core:
             yield term[: len(core) + own]
         yield from term[len(core) + own :]
+
+
+def _separate(term: str) -> list[str]:
+    """Drops the punctuation after a closing bracket, and splits `(a)OR(b)`."""
+    term = _AFTER_BRACKET.sub(")", term)
+    has_spaces = len(term.split()) > 1  # only between quotes
+    return [term] if has_spaces else _TIGHT_OR.sub(") OR ", term).split()
 
 
 def _join(items: Sequence[_Item]) -> _Item:
@@ -88,7 +98,9 @@ def _join(items: Sequence[_Item]) -> _Item:
     return tuple(node for run in runs for node in (run[0] if len(run) == 1 else [Choice((*run,))]))
 
 
-def _check_limits(num_terms: int, depth: int) -> None:
+def _check_limits(nodes: Sequence[Node], num_terms: int, depth: int) -> None:
+    if sum(term.operator == "in" for term in iter_terms(nodes)) > MAX_SETS:
+        raise Invalid.of_field("q", f"may have `in:` {MAX_SETS} times at most; remove some")
     if num_terms > MAX_TERMS:
         problem = f"may have {MAX_TERMS} terms at most if it has OR or -(…); remove some"
         raise Invalid.of_field("q", problem)

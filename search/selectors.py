@@ -78,7 +78,8 @@ def search(
     if cursor:
         return read((cursors.continues_partial(cursor) and loosen(query)) or query)
     page = read(query)
-    if partial and not page.total and (loosened := loosen(query)):
+    shows_nothing = not page.total or not (offset or page.results or page.next)
+    if partial and shows_nothing and (loosened := loosen(query)):
         return read(loosened)
     return page
 

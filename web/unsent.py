@@ -21,7 +21,9 @@ from web.visitors import Request
 _COOKIE = "unsent"
 _KEPT_SECONDS = 3600
 _MAX_COOKIE = 2800  # bytes; by default nginx allows 4 kB for all headers of a response
-_LOST_FILES = "lost_files"  # a field of a kept form
+# A field of a kept form. The pressed button is lost, too, so a composer only shows such a form.
+LOST_FILES = "lost_files"
+_ADD_FILES_AGAIN = "Your text is kept. Add your files and their descriptions again."
 _LOG_IN_BESIDE = "Your session has ended. Log in in another tab, then send this again."
 
 
@@ -30,8 +32,8 @@ def form_page(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
 
     @signed_in
     def show_page(request: Request, **kwargs: Any) -> HttpResponse:
-        if _LOST_FILES in request.unsent and request.method != "POST":
-            messages.info(request, "Your text is kept, but your files are not. Add them again.")
+        if LOST_FILES in request.unsent and request.method != "POST":
+            messages.info(request, _ADD_FILES_AGAIN)
         return view(request, **kwargs)
 
     @wraps(view)
@@ -62,7 +64,7 @@ def refuse_upload(request: Request, error: ServiceError) -> HttpResponse:
     form = (request.POST or multipart.read_leading_fields(request)).copy()
     if not form:
         return show_error(request, error)
-    form[_LOST_FILES] = "yes"
+    form[LOST_FILES] = "yes"
     if isinstance(error, Unauthenticated) and not request.awaits_token:
         request.form_path = request.path
         return _keep(request, form, show_error(request, error))
@@ -95,7 +97,7 @@ def _keep(request: Request, form: QueryDict, response: HttpResponse) -> HttpResp
 
 
 def _show_unsent(request: Request, form: QueryDict, **context: Any) -> HttpResponse:
-    return show(request, "unsent.html", form=form, has_lost_files=_LOST_FILES in form, **context)
+    return show(request, "unsent.html", form=form, has_lost_files=LOST_FILES in form, **context)
 
 
 def _dump(request: Request, form: QueryDict) -> str:

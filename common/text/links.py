@@ -68,6 +68,7 @@ _ANY_HOST = re.compile(
     rf"(?P<host>\[[0-9a-f:.]{{2,45}}\]|{_LABEL}(?:\.{_LABEL}){{0,9}})(?!\.?[-_@a-z0-9])",
     re.IGNORECASE | re.ASCII,
 )
+_PORT_OR_PATH = re.compile(r"/|:[0-9]{1,5}(?![\w@])")  # not the password of `user:pw@host`
 # Top-level domains that are reserved or customary for private networks.
 _PRIVATE = frozenset(
     {"corp", "example", "home", "internal", "intranet", "lan", "local", "localdomain", "localhost"}
@@ -91,7 +92,7 @@ def _find_private_urls(text: str) -> Iterator[Span]:
     read = 0
     while found := _ANY_HOST.search(text, read):
         read = found.end()
-        if _is_private(found["host"], has_more=text.startswith((":", "/"), read)):
+        if _is_private(found["host"], has_more=bool(_PORT_OR_PATH.match(text, read))):
             rest = _AFTER_DOMAIN.match(text, read)
             assert rest is not None  # each of its parts is optional
             read = rest.end()

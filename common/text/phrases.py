@@ -23,6 +23,8 @@ _BETWEEN_WORDS = re.compile(rf"{_HYPHEN}|(?<=\w) #(?=\w)")
 # The score 2-1 is not the number 21.
 _JOINING_HYPHEN = re.compile(rf"(?!(?<=\d).\d){_HYPHEN}")
 _APOSTROPHE = re.compile(r"(?<=\w)'(?=\w)")
+# Such a mark ends a URL, but its ASCII form would make the hashtag an anchor.
+_BEFORE_HASHTAG = re.compile(r"(?<=[^\w\x00-\x7f])(?=[#\uff03])")
 _UNDERSCORE = re.compile(r"(?<=\w)_(?=\w)")
 
 
@@ -32,7 +34,8 @@ def normalise(text: str) -> str:
     Each emoji becomes a word, because the halves of two flags could be a third flag.
     """
     if not text.isascii():
-        text = unicodedata.normalize("NFKC", SEQUENCE.sub(r" \g<0> ", text))
+        text = _BEFORE_HASHTAG.sub(" ", SEQUENCE.sub(r" \g<0> ", text))
+        text = unicodedata.normalize("NFKC", text)
     return " ".join(fold(text).split())
 
 

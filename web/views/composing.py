@@ -28,7 +28,7 @@ from web.composer_form import (
 )
 from web.pages import is_part, problems, show, signed_in
 from web.templating import place_of
-from web.unsent import form_page
+from web.unsent import LOST_FILES, form_page
 from web.views import drafting
 from web.visitors import Request, remember_locked
 
@@ -94,6 +94,8 @@ def _post(request: Request) -> HttpResponse:
     """Answers with the new card, or goes to the next page. A refused text is shown again."""
     said = request.POST
     attached = uploading.list_attached(said)
+    if LOST_FILES in said:
+        return show(request, "compose.html", **fill_again(request, said, attached))
     try:
         part = read_part(request, attached)
         address = read_address(request)

@@ -32,7 +32,7 @@ from web.composer_form import (
 from web.drafts import explaining, list_of, page_of, present
 from web.lookups import find_users
 from web.pages import is_part, problems, show
-from web.unsent import form_page
+from web.unsent import LOST_FILES, form_page
 from web.views.drafts import post
 from web.visitors import Request
 
@@ -52,7 +52,7 @@ def edit(request: Request, draft_id: str) -> HttpResponse:
     if not said:
         return _open(request, tweets.get_draft(draft_id)["draft"])
     draft, attached = _find(draft_id), uploading.list_attached(said)
-    if request.method != "POST":
+    if request.method != "POST" or LOST_FILES in said:
         return _show(request, draft, said, fill_again(request, said, attached, draft=draft))
     try:
         is_removed = said.get("do") == "remove"

@@ -76,3 +76,8 @@ def test_a_phrase_is_found_as_a_word_or_as_a_part(
     text, phrase = normalise(text), normalise(phrase)
 
     assert tuple(contains(text, phrase, whole_word=one) for one in (True, False)) == expected
+
+
+@pytest.mark.parametrize("mark", ["\uff08", "\uff01", "…"])
+def test_a_hashtag_after_a_link_and_a_wide_mark_is_no_anchor(mark):
+    assert contains(normalise(f"https://a.com/x{mark}#spoiler"), "#spoiler", whole_word=True)

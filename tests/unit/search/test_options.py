@@ -11,7 +11,7 @@ from rest_framework.test import APIClient
 
 from accounts.models import User
 from common.errors import Invalid
-from search.expressions import MAX_DEPTH, MAX_TERMS
+from search.expressions import MAX_DEPTH, MAX_SETS, MAX_TERMS
 from search.index import Position, index, this_hour
 from search.rebuild import read_documents
 from search.resolving import resolve
@@ -125,3 +125,28 @@ PARTS = ["a", "#b", " ", " OR ", "(", ")", "-", '"', "!", "has:link", "since:202
 def test_any_expression_is_answered_or_refused(text: str, empty_index: None) -> None:
     with suppress(Invalid):
         index().search(resolve(text, viewer_id=1), position=Position(hour=this_hour()), limit=1)
+
+
+@pytest.mark.parametrize(
+    "q", ["(rye bread) OR (tea)?", "(rye bread), OR (tea)", "(rye bread)OR(tea)"]
+)
+def test_punctuation_beside_a_bracket_keeps_the_choice(post, bob, sign_in, q):
+    post("rye bread")
+    post("tea")
+
+    assert sorted(search(sign_in(bob), q)) == ["rye bread", "tea"]
+
+
+def test_a_choice_names_the_viewers_sets_only_a_few_times(bob, sign_in):
+    q = " OR ".join(f"(word{number} in:home)" for number in range(MAX_SETS + 1))
+
+    assert_refused(sign_in(bob).get("/search", {"q": q}), 422, "q")
+
+
+def test_hidden_hits_do_not_switch_partial_matches_off(post, bob, sign_in):
+    post("good book")
+    post("a long book")
+    client = sign_in(bob)
+    client.post("/users/me/filters", {"phrase": "good", "action": "hide"})
+
+    assert search(client, "good book", partial="true") == ["a long book"]

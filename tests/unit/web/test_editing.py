@@ -5,6 +5,7 @@ import re
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from accounts.models import User
+from media.models import Media
 from tests.support.form_files import stripes
 from tests.support.polls import read_poll, vote
 from tests.support.timelines import Person
@@ -35,15 +36,17 @@ def test_a_new_question_resets_the_votes_after_a_warning(
     assert read_poll(Person(bob), id)["num_voters"] == 0
 
 
-def test_a_description_is_written_in_the_same_version_as_the_text(
-    alice: User, visit: Visit
-) -> None:
+def test_a_description_is_saved_with_the_text_or_not_at_all(alice: User, visit: Visit) -> None:
     client, file = visit(alice), SimpleUploadedFile("photo.png", stripes("red"))
     page = client.post("/compose", {"content": "Lok", "file_1": file})["Location"]
     [media_id] = re.findall(r'name="media_id" value="(\d+)"', client.get(f"{page}/edit").text)
 
-    client.post(f"{page}/edit", {"content": "Look", "media_id": media_id, "media_alt": "<Red>"})
+    form = {"content": "Look", "media_id": media_id, "media_alt": "<Red>"}
+    assert client.post(f"{page}/edit", form | {"content": "a" * 300}).status_code == 422
+    assert Media.objects.get().alt == ""
+
+    client.post(f"{page}/edit", form)
 
     assert 'alt="&lt;Red&gt;"' in client.get(page).text
     assert ">&lt;Red&gt;</textarea>" in client.get(f"{page}/edit").text
-    assert TweetVersion.objects.count() == 1
+    assert TweetVersion.objects.count() == 2

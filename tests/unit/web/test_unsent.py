@@ -11,6 +11,7 @@ from common import media_limits
 from common.http import transfers
 from tests.support.factories import PASSWORD
 from tests.unit.web.conftest import Visit
+from tweets.models import Tweet
 
 LONG = "".join(map(chr, random.Random(1).choices(range(0x4E00, 0x9FFF), k=2000)))
 
@@ -37,7 +38,7 @@ def test_a_text_beside_a_file_returns_after_the_log_in(
 
     assert sent["Location"] == f"/login?next={path}"
     assert ">Half a thought</textarea>" in page
-    assert "Add them again" in page
+    assert "Add your files and their descriptions again" in page
 
 
 def test_a_text_outlives_too_many_uploads(
@@ -76,3 +77,14 @@ def test_a_text_that_no_cookie_holds_stays_in_the_page(db: None, client: Client)
     assert f'name="content" value="{LONG}"' in page.text
     assert "Log in in a new tab" in page.text
     assert (part.status_code, "another tab" in part["X-Reason"]) == (403, True)
+
+
+def test_a_form_that_lost_its_button_with_its_files_is_not_posted(
+    alice: User, visit: Visit
+) -> None:
+    client = visit(alice)
+
+    page = client.post("/compose", {"content": "For tomorrow", "lost_files": "yes"})
+
+    assert ">For tomorrow</textarea>" in page.text
+    assert not Tweet.objects.exists()

@@ -194,10 +194,11 @@ function dropPosted(form) {
   }
 }
 
-function clearPosted(form) {
+function clearPosted(form, spared) {
   const posted = form.elements.content.value;
   const names = form.elements.reply && isMessage(form) && readNames(form);
   for (const other of document.querySelectorAll(`.composer[data-topic="${form.dataset.topic}"]`)) {
+    if (other === spared) continue;
     if (names) other.dataset.names = names; // a removed name stays out
     const isPosted = posted.startsWith(other.elements.content.value) || isEmpty(other);
     if (other === form || (isPosted && !readOwnAutosave(other.dataset.autosave))) clear(other);
@@ -283,6 +284,7 @@ function prepare(form) {
       return goOn(next);
     }
     if (isContinued) {
+      clearPosted(form, form);
       for (const child of form.children) child.inert = child !== early; // it must not be sent again
       return import("./next_part.js").then(({ openNextPart }) => openNextPart(form, next)).catch(() => goOn(next));
     }
