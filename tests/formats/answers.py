@@ -10,6 +10,8 @@ from tests.formats.reading import Read, read
 
 # The direct messages that each user has sent, by format. Their `num_tweets` counted these.
 _MESSAGES = {2: {"alice": 1}, 3: {"alice": 3, "bob": 1}}
+# In format 3, this word is also an option of a poll. Search did not look there.
+_FINDS_A_POLL = "/search?q=kaffee"
 
 
 def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]:
@@ -20,8 +22,19 @@ def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]
     return [
         f"{old.name} {old.path} {loss}"
         for old in before
-        for loss in _compare(old._asdict(), read(site, old.name, old.path)._asdict())
+        for loss in _compare(old._asdict(), _read_again(site, old, format)._asdict())
     ]
+
+
+def _read_again(site: Site, old: Read, format: int) -> Read:
+    """Waits until the index has the options of polls, and leaves out the one further hit."""
+    if (format, old.path, old.status) != (3, _FINDS_A_POLL, 200):
+        return read(site, old.name, old.path)
+    wait_until(lambda: read(site, old.name, old.path).body["total"] == old.body["total"] + 1)
+    new = read(site, old.name, old.path)
+    others = [tweet for tweet in new.body["results"] if not tweet["poll"]]
+    counts = {name: new.body[name] - 1 for name in new.body.keys() & {"total", "count"}}
+    return new._replace(body=new.body | counts | {"results": others})
 
 
 def _without_messages(site: Site, old: Read, sent: Mapping[str, int]) -> Read:
