@@ -78,6 +78,7 @@ VALUES: dict[Any, st.SearchStrategy[Any]] = {
     int: ids,
     int | None: ids,
     tuple[int, ...]: st.lists(ids, max_size=4) | json_values,
+    tuple[int, ...] | None: st.lists(ids, max_size=4) | json_values,
     tuple[str, ...]: st.lists(st.text(), max_size=4) | json_values,
     str: st.text() | json_values,
     datetime: times,
