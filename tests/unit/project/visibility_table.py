@@ -64,8 +64,8 @@ pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----   
 ---- ----     ----      ----     ---m      ---m  ---m   ---m    ---m     ----      401
     GET    /users/me/conversations/<conversation_id>
 
-# Nobody reports themselves.
-422  puf-     pu--      pu--     pufm      pufm  pufm   ---m    ---m     ----      401
+# Nobody reports themselves. A block protects no tweet that is public or addresses the reporter.
+422  puf-     pu--      pu--     pufm      pufm  pufm   pufm    pufm     ----      401
     POST   /reports
 
 # People find and take back all their own marks.

@@ -122,7 +122,7 @@ PARTS = ["a", "#b", " ", " OR ", "(", ")", "-", '"', "!", "has:link", "since:202
 
 
 @given(text=st.lists(st.sampled_from(PARTS), max_size=30).map("".join))
-def test_any_expression_is_answered_or_refused(text: str, empty_index: None) -> None:
+def test_any_expression_is_answered_or_refused(text: str, empty_index: None, db: None) -> None:
     with suppress(Invalid):
         index().search(resolve(text, viewer_id=1), position=Position(hour=this_hour()), limit=1)
 
