@@ -51,7 +51,7 @@ class Case(models.Model):
     # These summarize the open reports and answers: see `services.cases.summarize`.
     waiting_since = models.DateTimeField(null=True, db_index=True)
     num_reports = models.IntegerField("reports", default=0)
-    num_answers = models.IntegerField("appeals", default=0)
+    num_answers = models.IntegerField("answers", default=0)
     reasons = models.TextField(default="")
 
     class Meta:

@@ -46,9 +46,4 @@ class Migration(migrations.Migration):
             name="posted_at",
             field=models.DateTimeField(null=True),
         ),
-        migrations.AlterField(
-            model_name="case",
-            name="num_answers",
-            field=models.IntegerField(default=0, verbose_name="appeals"),
-        ),
     ]

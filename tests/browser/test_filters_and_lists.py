@@ -72,7 +72,7 @@ def test_a_list_is_filled_by_search_and_from_a_profile(
 
     page.goto("/lists")
     page.get_by_role("link", name="Birds 2 people").click()
-    expect(page.locator("article.tweet")).to_have_count(20)
+    expect(page.locator("#feed > :is(article.tweet, .story)")).to_have_count(20)  # conversations
     expect_accessible(visitor)
     for name in ("Edit", "Delete list"):
         page.get_by_role("link", name=name, exact=True).click()

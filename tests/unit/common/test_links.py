@@ -95,7 +95,7 @@ def test_a_url_of_a_private_network_is_a_link_without_mentions(url: str) -> None
         "http://example.com.Then",
         "x.com/http://10.0.0.1/a",
         "http://t.co/abcé",
-        "https://user:pw@example.com/x",
+        "https://user:pw@example.com/x",  # pragma: allowlist secret
     ],
 )
 def test_other_texts_have_only_the_links_of_twitter_text(text: str) -> None:
