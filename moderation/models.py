@@ -37,6 +37,8 @@ class Kind(models.TextChoices):
 ON_TWEETS = (Kind.SENSITIVE, Kind.REMOVE)
 FINAL = (Kind.REMOVE, Kind.REMOVE_MEDIA)
 ON_ACCOUNT = (Kind.LIMIT, Kind.SUSPEND)  # these may have an end
+# The actions whose appeal waits for a moderator.
+OPEN_APPEAL = Q(answered_at__isnull=False, upheld_at=None, undone_at=None)
 
 
 class Case(models.Model):
@@ -59,6 +61,11 @@ class Case(models.Model):
 
     def __str__(self) -> str:
         return f"@{self.username}"
+
+    @property
+    def main_reason(self) -> str:
+        """The reason of most open reports. Empty if there is none."""
+        return self.reasons.partition(",")[0]
 
 
 class Dated(models.Model):

@@ -1,6 +1,7 @@
 """Accounts."""
 
 import re
+from collections.abc import Collection
 from typing import Any, ClassVar
 
 from django.contrib.auth.hashers import check_password, make_password
@@ -59,6 +60,9 @@ class UserQuerySet(models.QuerySet["User"]):
     def named(self, username: str) -> "UserQuerySet":
         """Ignores the case of the username."""
         return self.alias(lower_username=Lower("username")).filter(lower_username=username.lower())
+
+    def named_any(self, lower_names: Collection[str]) -> "UserQuerySet":
+        return self.alias(lower_username=Lower("username")).filter(lower_username__in=lower_names)
 
     def with_email(self, email: str) -> "UserQuerySet":
         """Ignores the case of the e-mail address."""

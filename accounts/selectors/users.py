@@ -4,8 +4,6 @@ from collections.abc import Collection, Iterable
 from dataclasses import fields
 from typing import Any
 
-from django.db.models.functions import Lower
-
 from accounts import models, permissions
 from accounts.models import FormerUsername
 from accounts.profiles import load_fields
@@ -105,8 +103,7 @@ def _read_named(names: Collection[str]) -> tuple[list[User], set[str]]:
     """The active users, and the names of the suspended ones."""
     if not names:
         return [], set()
-    named = models.User.objects.alias(lower_username=Lower("username"))
-    rows = named.filter(lower_username__in=names).values_list("suspended_at", *_PUBLIC)
+    rows = models.User.objects.named_any(names).values_list("suspended_at", *_PUBLIC)
     found = [(suspended_at, _shown(row)) for suspended_at, *row in rows]
     active = [user for suspended_at, user in found if suspended_at is None]
     return active, {user.username.lower() for suspended_at, user in found if suspended_at}
@@ -125,8 +122,7 @@ def get_accounts(user_ids: Collection[int]) -> list[models.User]:
 
 def get_accounts_named(usernames: Collection[str]) -> list[models.User]:
     """The rows, also of suspended users, by username in any case."""
-    named = models.User.objects.alias(lower_username=Lower("username"))
-    return list(named.filter(lower_username__in=_valid_names(usernames)))
+    return list(models.User.objects.named_any(_valid_names(usernames)))
 
 
 def find_suspended(name: str) -> models.User | None:

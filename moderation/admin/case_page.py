@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.contrib import messages
-from django.db.models import BooleanField, ExpressionWrapper, F, Q
+from django.db.models import BooleanField, ExpressionWrapper, F
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.text import capfirst
@@ -14,7 +14,7 @@ from grpc_services.clients import enforcement
 from moderation import permissions
 from moderation.admin.evidence import read_evidence
 from moderation.admin.forms import AppealForm, DecisionForm, NoteForm, moderator_of
-from moderation.models import FINAL, MAX_TEXT, Action, Case, Kind
+from moderation.models import FINAL, MAX_TEXT, OPEN_APPEAL, Action, Case, Kind
 from moderation.services import deciding
 
 # The reports, actions and notes that the page shows, of each.
@@ -52,7 +52,7 @@ def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> Ht
 def _suggest_reason(case: Case) -> str:
     """That of most open reports, or else that of the last action. It may be empty."""
     actions = case.actions.exclude(kind=Kind.DISMISS).order_by("-id")
-    return case.reasons.partition(",")[0] or actions.values_list("reason", flat=True).first() or ""
+    return case.main_reason or actions.values_list("reason", flat=True).first() or ""
 
 
 def confirm(request: HttpRequest, case: Case, action: Action) -> None:
@@ -98,8 +98,7 @@ def _decide_appeal(request: HttpRequest, case: Case, action_id: int) -> None:
 
 def _read(request: HttpRequest, case: Case, chosen: list[int]) -> dict[str, Any]:
     knows_reporters = permissions.know_reporters.allows(moderator_of(request), user_id=case.id)
-    is_open = Q(answered_at__isnull=False, upheld_at=None, undone_at=None)
-    appeals_first = ExpressionWrapper(is_open, BooleanField()).desc()
+    appeals_first = ExpressionWrapper(OPEN_APPEAL, BooleanField()).desc()
     shown = {
         "title": str(case),
         "case": case,

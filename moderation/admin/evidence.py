@@ -8,10 +8,10 @@ from common.errors import Unavailable
 from common.ids import created_at
 from common.times import parse_time
 from grpc_services.clients import tweets
-from grpc_services.clients.tweets import MENTIONED, Tweet
+from grpc_services.clients.tweets import Tweet
 from moderation import selectors
 from moderation.selectors import COPIED, Evidence
-from moderation.services.copying import copy_tweets, is_by
+from moderation.services.copying import copy_tweets, is_open_to_moderators
 
 # Each has a checkbox, and Django reads 1,000 fields of a form at most.
 _REPORTED = 500
@@ -48,7 +48,7 @@ def _copy_unreported(
     shown = [
         tweet
         for tweet in tweets.get_tweets(ids[: len(named_ids) + _RECENT])
-        if is_by(tweet, user_id) and tweet.visibility != MENTIONED
+        if is_open_to_moderators(tweet, user_id)
     ]
     return [Evidence(**{name: getattr(one, name) for name in COPIED}) for one in copy_tweets(shown)]
 

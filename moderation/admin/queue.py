@@ -20,7 +20,7 @@ from common.ids import find_named_id, new_id
 from moderation import permissions
 from moderation.admin import case_page, messages_page
 from moderation.admin.forms import DecisionForm, moderator_of
-from moderation.models import Action, Case, Reason, Snapshot
+from moderation.models import OPEN_APPEAL, Action, Case, Reason, Snapshot
 from moderation.services import deciding
 
 _EXCERPT = 140
@@ -62,12 +62,12 @@ class Queue(ChangeList):
         copies = Snapshot.objects.filter(
             report__case=OuterRef("pk"), report__closed_at=None, is_message=False
         ).order_by(F("tweet_id").desc(nulls_last=True))
-        appeals = Action.objects.filter(case=OuterRef("pk"), upheld_at=None, undone_at=None)
+        appeals = Action.objects.filter(OPEN_APPEAL, case=OuterRef("pk"))
         cases = list(self.result_list)
         rows = Case.objects.filter(id__in=[case.id for case in cases]).values_list(
             "id",
             Subquery(copies.values("text")[:1]),
-            Subquery(appeals.exclude(answered_at=None).values("answer")[:1]),
+            Subquery(appeals.values("answer")[:1]),
         )
         texts = {id: pair for id, *pair in rows}
         for case in cases:
@@ -191,5 +191,5 @@ class QueueAdmin(LargeTableAdmin):
 
 def _common_reason(cases: Sequence[Case]) -> str:
     """Empty unless most reports of each case give the same reason."""
-    reasons = {case.reasons.partition(",")[0] for case in cases}
+    reasons = {case.main_reason for case in cases}
     return reasons.pop() if len(reasons) == 1 else ""

@@ -7,7 +7,7 @@ from common.db import lock
 from common.ids import created_at, new_id
 from messaging.events import ModerationDecided, ModerationRequested
 from messaging.outbox import publish
-from moderation.models import Case, LogEntry
+from moderation.models import OPEN_APPEAL, Case, LogEntry
 
 
 def lock_case(user_id: int) -> None:
@@ -29,7 +29,7 @@ def summarize(case: Case) -> None:
         .annotate(number=Count("id"), first_id=Min("id"))
         .order_by("-number", "reason")
     )
-    answers = case.actions.filter(upheld_at=None, undone_at=None).aggregate(
+    answers = case.actions.filter(OPEN_APPEAL).aggregate(
         number=Count("answered_at"), first=Min("answered_at")
     )
     times = [answers["first"], *(created_at(row["first_id"]) for row in reports)]

@@ -8,10 +8,9 @@ from django.utils.text import Truncator
 
 from common.errors import Invalid, Unavailable
 from grpc_services.clients import tweets
-from grpc_services.clients.tweets import MENTIONED
 from moderation.models import MAX_TEXT, ON_TWEETS, Kind, Snapshot
 from moderation.selectors import MAX_TWEETS
-from moderation.services.copying import describe, is_by, with_attachments
+from moderation.services.copying import describe, is_open_to_moderators, with_attachments
 
 # The tweets of one removal whose text their author can read.
 MAX_TEXTS = 100
@@ -42,7 +41,7 @@ def choose(kind: str, *, user_id: int, chosen: Collection[int] | None, seen: int
     ids |= {
         tweet.id
         for tweet in tweets.get_tweets(set(chosen or ()) - ids)
-        if is_by(tweet, user_id) and tweet.visibility != MENTIONED
+        if is_open_to_moderators(tweet, user_id)
     }
     if kind in ON_TWEETS and not 0 < len(ids) <= MAX_TWEETS:
         raise Invalid(f"this action needs 1 to {MAX_TWEETS:,} tweets; tick them first")

@@ -74,6 +74,11 @@ def is_by(tweet: Tweet, author_id: int) -> bool:
     return tweet.user_id == author_id and tweet.reposted_by_id is None
 
 
+def is_open_to_moderators(tweet: Tweet, author_id: int) -> bool:
+    """Without a report, they read and act on all that the author wrote but direct messages."""
+    return is_by(tweet, author_id) and tweet.visibility != MENTIONED
+
+
 def _find_blocked(ids: Collection[int], reporter_id: int) -> list[Tweet]:
     found = tweets.get_tweets(ids)
     return [tweet for tweet in found if may_report_under_block(audience_of(tweet), reporter_id)]

@@ -14,7 +14,7 @@ from grpc_services.clients.calls import MAX_IDS
 from messaging.events import ReportsClosed
 from messaging.outbox import publish
 from moderation import permissions, selectors
-from moderation.models import FINAL, ON_ACCOUNT, ON_TWEETS, Action, Case, Kind, Reason
+from moderation.models import FINAL, ON_ACCOUNT, ON_TWEETS, OPEN_APPEAL, Action, Case, Kind, Reason
 from moderation.permissions import Moderator
 from moderation.services.cases import lock_case, log, open_case, request_moderators, summarize
 from moderation.services.choosing import choose
@@ -107,8 +107,7 @@ def _close_appeal(
     """The same decision again changes nothing. The opposite one raises `Conflict`."""
     with atomic("moderation"):
         lock_case(action.case_id)
-        undecided = Action.objects.filter(id=action.id, upheld_at=None, undone_at=None)
-        if undecided.exclude(answered_at=None).update(response=response, **values):
+        if Action.objects.filter(OPEN_APPEAL, id=action.id).update(response=response, **values):
             summarize(action.case)
             _log(moderator, step, action, "; ".join(filter(None, [action.kind, response])))
         action.refresh_from_db()
