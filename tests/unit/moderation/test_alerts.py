@@ -4,9 +4,10 @@ import pytest
 from django.core import mail
 from django.db.models import F
 from django.test import Client
+from django.utils import timezone
 
 from accounts import services
-from accounts.models import Alert
+from accounts.models import Alert, User
 from accounts.services.alerts import PAUSE
 from common.errors import Unavailable
 from tests.support.channels import outage_of
@@ -69,6 +70,28 @@ def test_no_mail_tells_of_finished_work_or_of_ones_own_case(author, reporter, mo
     report(reporter, mona)
     subjects()
     assert [message.to for message in mail.outbox] == [[other.email]]
+
+
+def test_a_moderator_who_is_suspended_meanwhile_gets_no_mail(
+    author, reporter, mona, drain, subjects
+):
+    report(reporter, author)
+    drain()
+    assert Alert.objects.filter(user_id=mona.id, due_at__isnull=False).exists()
+
+    User.objects.filter(id=mona.id).update(suspended_at=timezone.now())
+
+    assert subjects() == []
+
+
+def test_an_alert_is_deleted_with_the_moderators_account(author, reporter, mona, drain):
+    report(reporter, author)
+    drain()
+    assert Alert.objects.filter(user_id=mona.id).exists()
+
+    services.delete_user(user_id=mona.id)
+
+    assert not Alert.objects.exists()
 
 
 def test_an_alert_that_fails_is_sent_after_the_pause(author, reporter, drain, subjects, settings):

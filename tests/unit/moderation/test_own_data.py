@@ -2,12 +2,15 @@
 
 from zipfile import ZipFile
 
+import orjson
 import pytest
 from django.core.management import CommandError, call_command
 
 from accounts.models import User
+from common.times import format_time
 from grpc_services.clients.imports import ImportedTweet
-from tests.support.jobs import run_jobs, start_export, start_import
+from moderation.models import Action
+from tests.support.jobs import export, run_jobs, start_export, start_import
 from tests.support.uploads import make_picture, post_picture
 from tweets.models import Tweet
 from tweets.services.importing import OLDEST, import_tweets
@@ -27,6 +30,21 @@ def test_an_import_does_not_restore_removed_tweets(author, desk):
     run_jobs()
 
     assert [tweet.content for tweet in Tweet.objects.all()] == ["fine"]
+
+
+def test_the_export_has_the_removed_texts_the_response_and_the_end(author, desk):
+    tweet = author.post("pills")
+    removal = desk.act("remove", tweet)
+    author.client.post(f"/users/me/moderation/{removal}/answer", {"text": "No"})
+    desk.press(uphold=removal, response="It is spam.")
+    limit = desk.act("limit", duration="7")
+
+    lines = export(author.client).read("moderation.jsonl").splitlines()
+
+    actions = {int(row["id"]): row for row in map(orjson.loads, lines)}
+    assert actions[removal]["removed_tweets"] == [{"id": str(tweet), "text": "pills"}]
+    assert actions[removal]["response"] == "It is spam."
+    assert actions[limit]["ends_at"] == format_time(Action.objects.get(id=limit).ends_at)
 
 
 def test_the_administrator_exports_a_suspended_account(author, desk, drain, tmp_path):

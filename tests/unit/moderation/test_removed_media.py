@@ -1,14 +1,16 @@
 """Removed media are out of reach wherever they are attached, and do not come back."""
 
+import orjson
 import pytest
 
 from media import files
 from media.models import Ban, Media
 from media.services import pruning
 from tests.support.factories import PASSWORD
+from tests.support.jobs import export
 from tests.support.moderation import report
 from tests.support.uploads import loads, make_picture, post_picture, send_file
-from tweets.models import Origin
+from tweets.models import Origin, TweetVersion
 
 
 def attachments(person, tweet):
@@ -100,3 +102,38 @@ def test_a_changed_description_leaves_a_version_that_reports_copy(author, report
     ]
     report(reporter, author, tweet["id"])
     assert "Description: an insult" in desk.read()
+
+
+@pytest.fixture
+def described_again(author, drain):
+    """The id of a tweet whose picture was described as an insult, and then as a cat."""
+    picture = make_picture(author.id, alt="an insult")
+    tweet = post_picture(author.client, picture)
+    author.client.patch(f"/media/{picture.id}", {"alt": "a cat"})
+    drain()
+    return tweet["id"]
+
+
+def test_the_export_has_earlier_descriptions(author, described_again):
+    tweet = orjson.loads(export(author.client).read("tweets.jsonl"))
+
+    assert [version["descriptions"] for version in tweet["versions"]] == [["an insult"]]
+
+
+@pytest.mark.parametrize("cause", ["block", "suspension", "deletion"])
+def test_earlier_descriptions_are_hidden_with_their_tweet(
+    author, reporter, desk, drain, described_again, cause
+):
+    history = f"/tweet/{described_again}/history"
+    assert "an insult" in reporter.client.get(history).text
+
+    if cause == "block":
+        author.block(reporter)
+    elif cause == "suspension":
+        desk.act("suspend")
+    else:
+        author.client.delete("/users/me", {"password": PASSWORD})
+    drain()
+
+    assert reporter.client.get(history).status_code == 404
+    assert TweetVersion.objects.exists() == (cause != "deletion")
