@@ -3,7 +3,7 @@
 from django.db.models import F, QuerySet
 from django.utils import timezone
 
-from accounts.models import Invitation, RefusedDomain
+from accounts.models import Invitation, RefusedDomain, User
 from common.errors import Invalid
 
 
@@ -21,6 +21,11 @@ def use_invitation(code: str) -> None:
     """Counts one use, in the transaction that creates the account."""
     if not _usable(code).update(num_uses=F("num_uses") + 1):
         raise _no_invitation()
+
+
+def withdraw_invitations(user: User) -> None:
+    """The links of a suspended or deleted moderator must not go on admitting people."""
+    Invitation.objects.filter(created_by=user.username).delete()
 
 
 def check_domain(email: str) -> None:

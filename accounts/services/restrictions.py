@@ -5,6 +5,7 @@ from django.utils import timezone
 
 from accounts import permissions
 from accounts.models import LIMIT, SUSPEND, Restriction, User
+from accounts.services.admission import withdraw_invitations
 from accounts.services.revocations import end_all
 from common.db import atomic
 from common.errors import NotFound
@@ -65,6 +66,7 @@ def _set_suspended(user: User, is_suspended: bool) -> None:
     if is_suspended and user.is_active:
         user.suspended_at = timezone.now()
         end_all(user, "suspended_at")
+        withdraw_invitations(user)
         outbox.publish(UserSuspended(id=user.id, at=user.suspended_at), service="accounts")
     elif not is_suspended and not user.is_active:
         user.suspended_at = None

@@ -8,6 +8,7 @@ from django.utils import timezone
 from accounts import permissions
 from accounts.models import Alert, FormerUsername, QueuedMail, User
 from accounts.profiles import Profile, check_profile, dump_fields, is_kept
+from accounts.services.admission import withdraw_invitations
 from accounts.services.pictures import PICTURES, claim_picture
 from accounts.services.revocations import revoke
 from accounts.services.sessions import check_own_password
@@ -83,6 +84,7 @@ def delete_user(*, user_id: int) -> None:
         User.objects.filter(id=user_id).delete()
         QueuedMail.objects.filter(user_id=user_id).delete()
         Alert.objects.filter(user_id=user_id).delete()
+        withdraw_invitations(user)
         outbox.publish(UserDeleted(id=user_id, at=timezone.now()), service="accounts")
         revoke(of_user(user_id))
         drop_after_commit("accounts", Change(users=[user_id]))

@@ -6,6 +6,7 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
+from accounts import services
 from accounts.models import Application, Invitation, RefusedDomain, User
 from tests.support.factories import PASSWORD, UserFactory
 from tests.support.jobs import start_import
@@ -60,6 +61,20 @@ def test_a_moderators_link_opens_the_form_once(moderator, settings):
         Client().post("/signup", form | {"invitation": invitation.code})["Location"] == "/welcome"
     )
     assert "has expired or is used up" in Client().get(link).text
+
+
+@pytest.mark.parametrize("end", [services.suspend, services.delete_user])
+def test_invitations_end_with_their_moderators_account(api, moderator, settings, end):
+    settings.REGISTRATION = "closed"
+    fields = {"max_uses": 5, "expires_at": "2100-01-01T00:00"}
+    moderator.post("/admin/accounts/invitation/add/", fields)
+    code = Invitation.objects.get().code
+    anothers = Invitation.objects.create(created_by="milo")
+
+    end(user_id=User.objects.get(username="mona").id)
+
+    assert register(api, invitation=code).status_code == 422
+    assert Invitation.objects.get() == anothers
 
 
 def test_a_refused_domain_cannot_register_or_become_an_address(api, alice, moderator):
