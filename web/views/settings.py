@@ -3,7 +3,7 @@
 from itertools import zip_longest
 
 from django.contrib import messages
-from django.http import HttpResponse, QueryDict
+from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
@@ -11,13 +11,12 @@ from common.errors import Invalid
 from common.http.multipart import takes_files
 from hydration.shapes import Json
 from web.pages import back, page, show, signed_in, submit
+from web.profile_pictures import read_pictures, upload_pictures
 from web.unsent import form_page
-from web.uploading import find_preview, upload_file
 from web.visitors import Request, remember_locked, renew_avatar, sign_out
 
 _THEMES = {"": "Those of the device", "light": "Light", "dark": "Dark"}
 _TEXTS = ("display_name", "bio", "website", "location")
-_PICTURES = ("avatar", "header")
 _MAX_FIELDS = 4
 
 
@@ -111,31 +110,6 @@ def theme(request: Request) -> HttpResponse:
     else:
         response.delete_cookie("theme")
     return response
-
-
-def read_pictures(typed: QueryDict, user: Json) -> dict[str, str]:
-    """The ids of the form's uploads by purpose; "" removes one. `user` gets their previews."""
-    chosen = {}
-    for purpose in _PICTURES:
-        if f"{purpose}_removed" in typed:
-            chosen[purpose] = ""
-        elif media_id := typed.get(f"{purpose}_id"):
-            chosen[purpose], user[f"{purpose}_url"] = media_id, find_preview(media_id)
-    return chosen
-
-
-def upload_pictures(request: Request, chosen: dict[str, str], user: Json) -> None:
-    """Adds the files that a browser without scripts sends. Their crop is centred."""
-    refused = {}
-    for purpose in request.FILES.keys() & _PICTURES:
-        try:
-            uploaded = upload_file(request.FILES[purpose], purpose=purpose)
-        except Invalid as error:
-            refused[f"{purpose}_id"] = [error.message]
-        else:
-            chosen[purpose], user[f"{purpose}_url"] = uploaded["id"], uploaded["preview_url"]
-    if refused:
-        raise Invalid("", fields=refused)
 
 
 def _leave(request: Request, target: str) -> HttpResponse:

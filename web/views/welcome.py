@@ -9,8 +9,8 @@ from common.http.pagination import MAX_LIMIT
 from hydration.shapes import Json
 from tweets import operations as tweets
 from web.pages import show, signed_in, submit
+from web.profile_pictures import read_pictures, upload_pictures
 from web.unsent import form_page
-from web.views.settings import read_pictures, upload_pictures
 from web.visitors import Request, renew_avatar
 
 _OFFERED = 8
