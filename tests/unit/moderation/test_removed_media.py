@@ -3,12 +3,14 @@
 import orjson
 import pytest
 
+from accounts.models import Block
 from media import files
 from media.models import Ban, Media
 from media.services import pruning
 from tests.support.factories import PASSWORD
 from tests.support.jobs import export
 from tests.support.moderation import report
+from tests.support.tweets import tick
 from tests.support.uploads import loads, make_picture, post_picture, send_file
 from tweets.models import Origin, TweetVersion
 
@@ -137,3 +139,23 @@ def test_earlier_descriptions_are_hidden_with_their_tweet(
 
     assert reporter.client.get(history).status_code == 404
     assert TweetVersion.objects.exists() == (cause != "deletion")
+
+
+def test_a_description_changed_under_a_block_does_not_reach_that_recipient(author, reporter, drain):
+    picture = make_picture(author.id, alt="a cat")
+    address, content = f"/media/{picture.id}", f"@{reporter.username} look"
+    message = post_picture(author.client, picture, content=content, visibility="mentioned")
+    drain()
+    reporter.block(author)
+    block = Block.objects.get()
+    assert author.client.patch(address, {"alt": "an insult"}).status_code == 403
+
+    Block.objects.all().delete()  # processes of format 3 allow the change
+    tick()
+    author.client.patch(address, {"alt": "an insult"})
+    block.save(force_insert=True)
+    drain()
+
+    assert [shown["alt"] for shown in attachments(author, message)] == ["an insult"]
+    assert [shown["alt"] for shown in attachments(reporter, message)] == ["a cat"]
+    assert "an insult" not in reporter.client.get(f"/tweet/{message['id']}/history").text
