@@ -201,8 +201,13 @@ def test_an_unexpected_error_with_one_database_ends_the_relay(
 
     publish_by(publish, monkeypatch)
     publish_all(1)
+    others = set(threading.enumerate())
     with pytest.raises(ZeroDivisionError):
         relay.run(threading.Event())
+
+    # The relay does not wait for its other loops, whose rows would reach a later test.
+    started = set(threading.enumerate()) - others
+    wait_until(lambda: not any(thread.is_alive() for thread in started))
 
 
 @pytest.mark.real
