@@ -121,21 +121,21 @@ class DatabaseWrapper(base.DatabaseWrapper):
         if self.connection is None or not self.health_check_enabled or self.health_check_done:
             return
         now = time.monotonic()
-        if self._may_be_deposed(idle_seconds=now - self.checked_at):
+        idle_seconds = now - self.checked_at
+        has_several_hosts = self._configured != self._server
+        if _primaries[self._configured] != self._server:
             self.close()
-            self.health_check_done = True
-        elif now - self.checked_at < IDLE_SECONDS and self.is_silent():
-            self.health_check_done = True
-        else:
+        elif has_several_hosts and idle_seconds >= SEVERAL_HOSTS_IDLE_SECONDS:
+            if self._may_be_deposed():
+                self.close()
+        elif idle_seconds >= IDLE_SECONDS or not self.is_silent():
             with deadlines.while_connecting():
                 super().close_if_health_check_failed()
+        self.health_check_done = True
         self.checked_at = now
 
-    def _may_be_deposed(self, *, idle_seconds: float) -> bool:
-        if _primaries[self._configured] != self._server:
-            return True
-        if self._configured == self._server or idle_seconds < SEVERAL_HOSTS_IDLE_SECONDS:
-            return False
+    def _may_be_deposed(self) -> bool:
+        """Its query also shows that the connection is alive."""
         try:
             return _lacks_standby(self.connection)
         except psycopg2.Error:
