@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 import argparse
-import os
 import sys
 from pathlib import Path
 
-from deploy.hosts import lifecycle, topology
+from deploy.hosts import lifecycle, machines
 from deploy.hosts.network import FOLDER, HOSTS
 from deploy.local.errors import DeployError
 from deploy.local.failures import FAILURES, report_failure
 from deploy.local.interrupts import raise_on_interrupts
-from deploy.local.processes import ROOT
 
 DESCRIPTION = f"""\
 Runs the site of docs/operations/several-hosts.md on this machine, as root on Linux. Its three
@@ -59,9 +57,7 @@ def _become_manage(number: int, words: list[str]) -> None:
     lifecycle.require_root()
     if not lifecycle.is_running():
         raise DeployError("the hosts are not running: start them with `make hosts`")
-    host = HOSTS[number - 1]
-    command = host.enter(sys.executable, ROOT / "manage.py", *words)
-    os.execve(command[0], command, topology.make_environment(host))
+    machines.become_manage(HOSTS[number - 1], *words)
 
 
 if __name__ == "__main__":

@@ -5,10 +5,8 @@
 
 from __future__ import annotations
 
-import subprocess
 import sys
 from contextlib import suppress
-from pathlib import Path
 
 import boto3  # type: ignore[import-untyped]
 from botocore.exceptions import BotoCoreError, ClientError  # type: ignore[import-untyped]
@@ -17,10 +15,10 @@ from deploy.hosts import health, machines
 from deploy.hosts.configuration import BUCKET, S3_URL, read_secrets
 from deploy.hosts.filling import REDIS_PORTS
 from deploy.hosts.network import HOSTS, Host
+from deploy.local import commands, redis_cluster
 from deploy.local.conditions import wait_until
 from deploy.local.errors import DeployError
 from deploy.services import programs
-from deploy.services.launching import BASE_ENVIRONMENT
 from deploy.stack.lifecycle import print_line
 
 START_SECONDS = 300
@@ -38,9 +36,7 @@ def form() -> None:
     wait_until(_create_bucket, START_SECONDS)
 
     print_line("preparing the database ...")
-    database = describe_database("postgres", read_secrets()["POSTGRES_PASSWORD"])
-    script = HOSTS[0].folder / "etc/database.sql"
-    _run(programs.get("psql"), "-v", "ON_ERROR_STOP=1", "-f", script, database)
+    _create_database()
     _manage(HOSTS[0], "migrate_databases")
     for host in HOSTS:
         _manage(host, "collectstatic", "--no-input")
@@ -53,19 +49,24 @@ def form() -> None:
     health.wait_for(health.WHOLE, START_SECONDS)
 
 
-def describe_database(name: str, password: str) -> str:
-    """The URL of a database on the primary, as the user of the same name."""
+def describe_database(name: str) -> str:
+    """The URL of a database on the primary, as the user of the same name, without a password."""
     hosts = ",".join(host.address for host in HOSTS)
-    options = "target_session_attrs=read-write&connect_timeout=5"
-    return f"postgres://{name}:{password}@{hosts}/{name}?{options}"
+    return f"postgres://{name}@{hosts}/{name}?target_session_attrs=read-write&connect_timeout=5"
+
+
+def _create_database() -> None:
+    options = ("-v", "ON_ERROR_STOP=1", "-f", HOSTS[0].folder / "etc/database.sql")
+    password = read_secrets()["POSTGRES_PASSWORD"]
+    commands.run(programs.get("psql"), *options, describe_database("postgres"), PGPASSWORD=password)
 
 
 def _create_redis_cluster() -> None:
     """The first node of each address becomes a master, with a replica on another address."""
     nodes = [f"{host.address}:{port}" for port in REDIS_PORTS for host in HOSTS]
     options = ("--cluster-replicas", "1", "--cluster-yes")
-    password = read_secrets()["REDIS_PASSWORD"]
-    _run(programs.get("redis-cli"), "--cluster", "create", *nodes, *options, REDISCLI_AUTH=password)
+    security = redis_cluster.Security(read_secrets()["REDIS_PASSWORD"])
+    redis_cluster.manage("create", *nodes, *options, security=security)
 
 
 def _create_bucket() -> bool:
@@ -86,19 +87,6 @@ def _manage(host: Host, *arguments: str) -> None:
     done = machines.manage(host, *arguments)
     if done.returncode != 0:
         raise DeployError(f"`manage.py {arguments[0]}` failed:\n{done.stderr[-2000:]}")
-
-
-def _run(program: Path, *arguments: str | Path, **variables: str) -> None:
-    done = subprocess.run(
-        [program, *arguments],
-        env=BASE_ENVIRONMENT | variables,
-        stdin=subprocess.DEVNULL,
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    if done.returncode != 0:
-        raise DeployError(f"{program.name} failed:\n{(done.stdout + done.stderr)[-2000:]}")
 
 
 if __name__ == "__main__":

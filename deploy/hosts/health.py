@@ -12,6 +12,7 @@ import redis
 from deploy.hosts.configuration import read_secrets
 from deploy.hosts.filling import REDIS_PORTS
 from deploy.hosts.network import FOLDER, HOSTS, Host
+from deploy.local import rabbitmq_management
 from deploy.local.errors import DeployError
 
 _TIMEOUT_SECONDS = 5
@@ -97,8 +98,8 @@ def read_members(host: Host) -> list[dict[str, Any]]:
 
 
 def ask_rabbitmq(host: Host, path: str) -> Any:
-    login = ("microblog", read_secrets()["RABBITMQ_PASSWORD"])
-    return _get(f"http://{host.address}:15672/api/{path}", auth=login)
+    url = f"amqp://microblog:{read_secrets()['RABBITMQ_PASSWORD']}@{host.address}"
+    return rabbitmq_management.manage(url, "GET", path, timeout=_TIMEOUT_SECONDS)
 
 
 def _find_problem(check: Check) -> str:
@@ -112,8 +113,8 @@ def _find_problem(check: Check) -> str:
     return ""
 
 
-def _get(url: str, **options: Any) -> Any:
-    return _client.get(url, **options).raise_for_status().json()
+def _get(url: str) -> Any:
+    return _client.get(url).raise_for_status().json()
 
 
 def _ask_redis(host: Host, port: int, *command: str) -> Any:

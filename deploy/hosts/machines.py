@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import os
 import subprocess
 import sys
 from collections.abc import Sequence
+from typing import NoReturn
 
 from deploy.hosts import topology
 from deploy.hosts.network import OUTSIDE, Host, Namespace
@@ -45,9 +47,15 @@ def list_site_pids(host: Host) -> dict[str, int]:
     return Supervisor(host.folder / "site").pids()
 
 
+def become_manage(host: Host, *arguments: str) -> NoReturn:
+    """Replaces this process with manage.py on the host."""
+    command = _make_manage_command(host, *arguments)
+    os.execve(command[0], command, topology.make_environment(host))
+
+
 def manage(host: Host, *arguments: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(
-        host.enter(sys.executable, "manage.py", *arguments),
+        _make_manage_command(host, *arguments),
         cwd=ROOT,
         env=topology.make_environment(host),
         stdin=subprocess.DEVNULL,
@@ -55,6 +63,10 @@ def manage(host: Host, *arguments: str) -> subprocess.CompletedProcess[str]:
         text=True,
         check=False,
     )
+
+
+def _make_manage_command(host: Host, *arguments: str) -> list[str]:
+    return host.enter(sys.executable, ROOT / "manage.py", *arguments)
 
 
 def _supervise(namespace: Namespace, name: str, programs: Sequence[Program]) -> None:

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 import os
 import signal
-import subprocess
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
+from deploy.local import commands
 from deploy.local.conditions import wait_until
 from deploy.local.errors import DeployError
 from deploy.services import programs
@@ -77,10 +77,10 @@ class Host(Namespace):
                 chain output {{ type filter hook output priority 0; ip daddr {{ {peers} }} drop; }}
             }}
         """
-        _run(*self.enter(programs.get("nft"), "-f", "-"), stdin=rules)
+        commands.run(*self.enter(programs.get("nft"), "-f", "-"), stdin=rules)
 
     def reconnect(self) -> None:
-        _run(*self.enter(programs.get("nft"), "flush", "ruleset"))
+        commands.run(*self.enter(programs.get("nft"), "flush", "ruleset"))
 
 
 OUTSIDE = Namespace("microblog-net", "10.42.0.1")
@@ -111,11 +111,4 @@ def remove() -> None:
 
 
 def _ip(*words: str) -> str:
-    return _run(str(programs.get("ip")), *words)
-
-
-def _run(*command: str, stdin: str = "") -> str:
-    done = subprocess.run(command, input=stdin, capture_output=True, text=True, check=False)
-    if done.returncode != 0:
-        raise DeployError(f"`{' '.join(command)}` failed: {done.stderr.strip()}")
-    return done.stdout
+    return commands.run(programs.get("ip"), *words)

@@ -9,7 +9,9 @@ import pika
 _PORT_OFFSET = 10_000  # the management port minus the AMQP port
 
 
-def manage(amqp_url: str, method: str, path: str, body: object = None) -> Any:
+def manage(
+    amqp_url: str, method: str, path: str, body: object = None, *, timeout: float = 60
+) -> Any:
     """Returns the response's JSON, or None if it has no body. Raises `httpx.HTTPError`.
 
     Deleting something that is missing is no error.
@@ -20,7 +22,7 @@ def manage(amqp_url: str, method: str, path: str, body: object = None) -> Any:
         f"http://{server.host}:{server.port + _PORT_OFFSET}/api/{path}",
         json=body,
         auth=(unquote(login.username or "guest"), unquote(login.password or "guest")),
-        timeout=60,
+        timeout=timeout,
         trust_env=False,
     )
     if (method, response.status_code) == ("DELETE", httpx.codes.NOT_FOUND):

@@ -19,7 +19,7 @@ from urllib.parse import quote
 
 import redis
 
-from deploy.local import ports
+from deploy.local import commands, ports
 from deploy.local.conditions import wait_until
 from deploy.local.errors import DeployError
 from deploy.services import programs
@@ -334,22 +334,14 @@ class RedisClusterServers:
         return known
 
     def _manage(self, *arguments: str) -> None:
-        environment = BASE_ENVIRONMENT | {"HOME": os.devnull}
-        if self._security.password:
-            environment["REDISCLI_AUTH"] = self._security.password
-        answer = subprocess.run(
-            [programs.get("redis-cli"), *self._security.cli_options(), "--cluster", *arguments],
-            env=environment,
-            stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            text=True,
-            timeout=_START_SECONDS,
-            check=False,
-        )
-        if answer.returncode != 0:
-            command = " ".join(arguments)
-            raise DeployError(f"`redis-cli --cluster {command}` failed:\n{answer.stdout[-2000:]}")
+        manage(*arguments, security=self._security)
+
+
+def manage(*arguments: str, security: Security) -> None:
+    """Runs `redis-cli --cluster`."""
+    login = {"REDISCLI_AUTH": security.password} if security.password else {}
+    options = (*security.cli_options(), "--cluster", *arguments)
+    commands.run(programs.get("redis-cli"), *options, HOME=os.devnull, **login)
 
 
 def _is_serving(node: Node) -> bool:

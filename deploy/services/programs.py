@@ -50,6 +50,7 @@ DOWNLOADS = {
 FROM_CONDA = ("seaweedfs", "rabbitmq4")
 DOWNLOAD_OF = {name: download for download, names in DOWNLOADS.items() for name in names}
 
+_ONLY_FOR_HOSTS = ("ip", "nft", "etcd")
 _SYSTEM_FOLDERS = ("/usr/local/sbin", "/usr/sbin")  # not on an ordinary user's PATH in Debian
 
 
@@ -81,6 +82,10 @@ def describe_missing(name: str) -> str:
         return f"weed is missing: put SeaweedFS on PATH, or install micromamba and run {command}"
     if DOWNLOAD_OF.get(name) == "rabbitmq4":
         return "RabbitMQ 4 is missing: install micromamba, with which `make hosts` downloads it"
+    if name == "patroni":
+        return "patroni is missing: `make hosts` downloads it"
+    if name in _ONLY_FOR_HOSTS:
+        command = "`make hosts`"
     download = f", or on Debian and Ubuntu run {command}" if name in DOWNLOAD_OF else ""
     if name == "fonts":
         return f"the fonts DejaVu and Noto Color Emoji are missing: install them{download}"

@@ -38,7 +38,7 @@ class ThreeHosts(Site):
 
     @property
     def postgres_url(self) -> str:
-        return describe_database("microblog", read_secrets()["DATABASE_PASSWORD"])
+        return f"{describe_database('microblog')}&password={read_secrets()['DATABASE_PASSWORD']}"
 
     def manage(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         return machines.manage(HOSTS[0], *arguments)

@@ -49,6 +49,11 @@ def test_a_test_without_its_program_is_skipped_with_the_remedy(tools: Path) -> N
         need("curl")
 
 
+@pytest.mark.parametrize("name", ["ip", "nft", "etcd", "patroni", "rabbitmq4"])
+def test_a_missing_program_of_the_hosts_names_the_command_that_downloads_it(name: str) -> None:
+    assert "`make hosts`" in programs.describe_missing(name)
+
+
 def test_a_test_without_its_program_fails_in_ci(
     tools: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

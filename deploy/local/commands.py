@@ -1,0 +1,32 @@
+"""Runs another program to its end."""
+
+from __future__ import annotations
+
+import subprocess
+from pathlib import Path
+
+from deploy.local.errors import DeployError
+from deploy.services.launching import BASE_ENVIRONMENT
+
+_TIMEOUT_SECONDS = 120
+
+
+def run(*command: str | Path, stdin: str = "", **variables: str) -> str:
+    """Returns its output, or raises DeployError. Errors quote the command: keep secrets out."""
+    described = " ".join([Path(command[0]).name, *map(str, command[1:])])
+    try:
+        done = subprocess.run(
+            command,
+            env=BASE_ENVIRONMENT | variables,
+            input=stdin,
+            capture_output=True,
+            text=True,
+            timeout=_TIMEOUT_SECONDS,
+            check=False,
+        )
+    except subprocess.TimeoutExpired:
+        raise DeployError(f"`{described}` did not end within {_TIMEOUT_SECONDS} s") from None
+    if done.returncode != 0:
+        output = (done.stdout + done.stderr).strip()
+        raise DeployError(f"`{described}` failed:\n{output[-2000:]}")
+    return done.stdout
