@@ -21,6 +21,9 @@ logger = logging.getLogger(__name__)
 
 # A child needs these variables to start. The others may hold secrets.
 _INHERITED = ("PATH", "PYTHON", "LD_", "DYLD_", "LANG", "LC_", "HOME", "SYSTEMROOT", "COVERAGE_")
+# A photo fills 100 MB of new memory. In small pages, the kernel's work for it takes up to a third
+# of the time. This setting makes glibc ask for transparent huge pages; other systems ignore it.
+_HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1"}
 # A job that ran out of time is the file's fault if it had a core for this share of the time.
 OWN_SHARE = 0.8
 # A child that the kernel killed is the file's fault if it had grown to this many kilobytes.
@@ -62,10 +65,11 @@ def stop_idle_decoders() -> None:
 class _Decoder:
     def __init__(self) -> None:
         variables = os.environ.items()  # noqa: TID251 - passed on, not read
+        inherited = {name: value for name, value in variables if name.startswith(_INHERITED)}
         self.child = subprocess.Popen(
             [sys.executable, "-m", "media.processing.child"],
             cwd=Path(__file__).parents[2],
-            env={name: value for name, value in variables if name.startswith(_INHERITED)},
+            env=inherited | _HUGE_PAGES,
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
         )
