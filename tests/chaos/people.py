@@ -27,14 +27,15 @@ def seed_people(site: Site, draw: random.Random, nodes: int | None) -> list[str]
         degrees = Counter(name for edge in edges for name in edge)
         names = sorted(names, key=lambda name: (-degrees[name], name))[:nodes]
     known = set(names)
-    kept = [f"{a} {b}" for a, b in edges if a in known and b in known]
+    kept = [(a, b) for a, b in edges if a != b and a in known and b in known]
     file = site.folder / "graph"
-    file.write_text("\n".join(kept))
+    file.write_text("\n".join(map(" ".join, kept)))
     seeded = site.manage("seed_demo", "--graph", str(file))
     assert seeded.returncode == 0, seeded.stderr
     # the whole graph is some 40,000 events
     wait_until(lambda: not in_flight(site), START_SECONDS if nodes else 4 * START_SECONDS)
-    return [f"node-{name}" for name in names]
+    with_account = {name for edge in kept for name in edge}
+    return [f"node-{name}" for name in names if name in with_account]
 
 
 def in_flight(site: Site) -> dict[str, int]:
