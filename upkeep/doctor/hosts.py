@@ -4,6 +4,7 @@ These are warnings, because an operator may accept the risk.
 """
 
 import json
+import re
 import ssl
 from base64 import b64encode
 from collections import Counter
@@ -26,12 +27,14 @@ from upkeep.program import PROGRAM
 
 _MAX_KEEPALIVE_SECONDS = 60
 _QUORUM_NODES = 3  # the fewest that have a majority after a loss
+_HEALING_RABBITMQ = (4, 2)  # the first that keeps its metadata with Raft by default
 _FAILOVER = """
 SELECT (SELECT count(*) FROM pg_stat_replication),
     current_setting('synchronous_standby_names') <> ''
         AND current_setting('synchronous_commit') NOT IN ('off', 'local'),
     current_setting('idle_in_transaction_session_timeout') <> '0',
-    current_setting('tcp_keepalives_idle')::integer
+    current_setting('tcp_keepalives_idle')::integer,
+    pg_has_role('pg_read_all_stats', 'USAGE')
 """
 
 
@@ -59,7 +62,7 @@ def check_processes() -> Iterator[Finding]:
 def check_postgresql(part: str, using: str) -> Iterator[Finding]:
     with connections[using].cursor() as cursor:
         cursor.execute(_FAILOVER)
-        standbys, is_synchronous, has_timeout, keepalive_seconds = cursor.fetchone()
+        standbys, is_synchronous, has_timeout, keepalive_seconds, sees_standbys = cursor.fetchone()
     if not (standbys or has_several_hosts()):
         return
     if standbys and is_synchronous:
@@ -73,6 +76,9 @@ def check_postgresql(part: str, using: str) -> Iterator[Finding]:
     if keepalive_seconds > _MAX_KEEPALIVE_SECONDS:
         text = f"a connection of a vanished host stays open for over {keepalive_seconds} s"
         yield _warn(part, text, "set tcp_keepalives_idle = 30")
+    if "," in str(connections[using].settings_dict["HOST"]) and not sees_standbys:
+        text = "a primary that was frozen and replaced could fill the cache with old rows"
+        yield _warn(part, text, "grant pg_read_all_stats to the site's role")
 
 
 def check_index(client: Elasticsearch, name: str) -> Iterator[Finding]:
@@ -122,6 +128,13 @@ def check_queue_members() -> Iterator[Finding]:
     path = f"queues/{quote(parameters.virtual_host, safe='')}?columns=name,members"
     members = {queue["name"]: queue.get("members") for queue in _ask_management(parameters, path)}
     yield from compare_members(members, nodes=nodes)
+    yield from check_cluster_version(_ask_management(parameters, "overview")["rabbitmq_version"])
+
+
+def check_cluster_version(version: str) -> Iterator[Finding]:
+    if tuple(map(int, re.findall(r"\d+", version))) < _HEALING_RABBITMQ:
+        text = f"a node of version {version} may not rejoin after a network partition"
+        yield _warn("rabbitmq", text, "upgrade to RabbitMQ 4.2 or newer")
 
 
 def compare_members(members: dict[str, list[str] | None], *, nodes: int) -> Iterator[Finding]:

@@ -80,6 +80,19 @@ def test_postgresql_without_a_standby_and_without_timeouts(db, several):
 
 
 @pytest.mark.real
+def test_a_role_that_cannot_see_when_a_standby_last_reported(db, monkeypatch):
+    remedy = "grant pg_read_all_stats to the site's role"
+    with connection.cursor() as cursor:
+        monkeypatch.setitem(connection.settings_dict, "HOST", "a,b,c")
+        cursor.execute("SET LOCAL ROLE pg_read_all_settings")
+        assert remedy in remedies(hosts.check_postgresql("database", "default"))
+
+        cursor.execute("SET LOCAL ROLE pg_read_all_stats")
+        assert remedy not in remedies(hosts.check_postgresql("database", "default"))
+        cursor.execute("RESET ROLE")
+
+
+@pytest.mark.real
 def test_an_index_without_a_replica_or_with_other_shards(settings):
     name = f"{settings.ELASTICSEARCH_INDEX}_of_doctor"
     with Elasticsearch(settings.ELASTICSEARCH_URL) as client:
@@ -111,6 +124,13 @@ def test_a_queue_that_has_not_grown_with_the_cluster():
 
     assert finding.text == "queues with fewer than 3 members: 1, such as general_tweets"
     assert "rabbitmq-queues grow" in finding.remedy
+
+
+@pytest.mark.parametrize(
+    ("version", "is_old"), [("3.10.8", True), ("4.1.9", True), ("4.2.0", False), ("4.10.1", False)]
+)
+def test_a_cluster_of_a_version_that_may_not_heal(version, is_old):
+    assert bool(remedies(hosts.check_cluster_version(version))) is is_old
 
 
 def place(masters, replicas):
