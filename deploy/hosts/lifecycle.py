@@ -31,6 +31,7 @@ def start(files: Path | None) -> None:
     """Leaves nothing behind if it fails, except a copy of the logs."""
     require_root()
     if FOLDER.exists():
+        _require_ours()
         raise DeployError(f"{FOLDER} exists: remove the hosts with `make hosts-stop`")
     if taken := _list_existing():
         raise DeployError(_describe_foreign(taken))

@@ -61,7 +61,7 @@ def describe_roles(host: Host) -> str:
     roles = {"leader": ["primary"], "sync_standby": ["synchronous standby"]}.get(role, [])
     queues = health.ask_rabbitmq(host, "queues?columns=leader")
     if led := sum(queue.get("leader") == f"rabbit@{host.address}" for queue in queues):
-        roles.append(f"leader of {led} queues")
+        roles.append(f"leader of {led} {'queue' if led == 1 else 'queues'}")
     if httpx.get(f"{web_of(host)}:9200/_cat/master?h=ip").text.strip() == host.address:
         roles.append("master of Elasticsearch")
     return ", ".join(roles) or "no leader"
