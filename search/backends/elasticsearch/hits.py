@@ -1,7 +1,5 @@
 """One page of hits."""
 
-import time
-from collections.abc import Callable
 from dataclasses import replace
 from http.client import TOO_MANY_REQUESTS
 from typing import Any
@@ -22,10 +20,6 @@ _BY_TIME: list[dict[str, Any]] = [
     {"id": {"order": "desc", "unmapped_type": "keyword"}},
 ]
 _BY_SCORE = [{"_score": "desc"}, *_BY_TIME]
-
-# A new index has no shard for some 100 ms.
-_PAUSES_SECONDS = (0.05, 0.1, 0.2, 0.4)
-_NO_SHARD = "search_phase_execution_exception"
 
 
 def find_hits(client: Elasticsearch, query: Query, position: Position, limit: int) -> Found:
@@ -53,18 +47,6 @@ def find_hits(client: Elasticsearch, query: Query, position: Position, limit: in
             raise
         raise expired() from None
     return _read_page(answer.body, query, position, limit)
-
-
-def retry_until_started(search: Callable[[], Found]) -> Found:
-    """Retries while the index has no started shard, because it has just been created or deleted."""
-    for pause in _PAUSES_SECONDS:
-        try:
-            return search()
-        except ApiError as error:
-            if error.error != _NO_SHARD or error.status_code == TOO_MANY_REQUESTS:
-                raise
-        time.sleep(pause)
-    return search()
 
 
 def _open_snapshot(client: Elasticsearch, query: Query) -> str:

@@ -16,8 +16,9 @@ from common.ids import parse_id
 from search import analysis, documents
 from search.backends.elasticsearch import bulk, sources
 from search.backends.elasticsearch.client import BREAKER, BUILDING, NAME, read_meta, translated
-from search.backends.elasticsearch.hits import find_hits, retry_until_started
+from search.backends.elasticsearch.hits import find_hits
 from search.backends.elasticsearch.rebuild import ElasticsearchRebuild
+from search.backends.elasticsearch.starting import retry_until_started
 from search.index import Document, Entry, Found, Position
 from search.query import Query
 

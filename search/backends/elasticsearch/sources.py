@@ -1,12 +1,14 @@
 """Reads documents by id, and all documents that match a filter."""
 
 from collections.abc import Collection, Iterator
+from itertools import chain, islice
 from typing import Any
 
 from elasticsearch import Elasticsearch
 from elasticsearch.helpers import scan as scan_hits
 
 from search.backends.elasticsearch.client import translated, whole
+from search.backends.elasticsearch.starting import retry_until_started
 
 
 def refresh(client: Elasticsearch, *names: str) -> None:
@@ -26,13 +28,19 @@ def fetch(client: Elasticsearch, name: str, ids: Collection[int]) -> dict[int, d
 
 def scan(client: Elasticsearch, name: str, matching: dict[str, Any]) -> Iterator[dict[str, Any]]:
     """The sources of all documents that match."""
-    with translated():
-        refresh(client, name)
-        for hit in scan_hits(
+
+    def begin() -> Iterator[dict[str, Any]]:
+        hits = scan_hits(
             client,
             query={"query": {"bool": {"filter": matching}}},
             index=name,
             ignore_unavailable=True,
             allow_partial_search_results=False,
-        ):
+        )
+        rest = iter(hits)
+        return chain(list(islice(rest, 1)), rest)  # the first hit sends the request
+
+    with translated():
+        refresh(client, name)
+        for hit in retry_until_started(begin):
             yield hit["_source"]

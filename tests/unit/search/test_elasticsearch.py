@@ -13,8 +13,9 @@ from common.times import format_time
 from search import documents
 from search.backends.elasticsearch import ElasticsearchIndex
 from search.backends.elasticsearch.client import BUILDING
-from search.backends.elasticsearch.hits import SHOWN, find_hits, retry_until_started
+from search.backends.elasticsearch.hits import SHOWN, find_hits
 from search.backends.elasticsearch.rebuild import ElasticsearchRebuild
+from search.backends.elasticsearch.starting import retry_until_started
 from search.index import Found, Position, index, this_hour
 from search.outdated import rewrite_outdated
 from search.query import parse

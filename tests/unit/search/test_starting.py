@@ -1,0 +1,42 @@
+"""An index whose shard starts only after Elasticsearch has refused a request."""
+
+import logging
+from collections.abc import Iterator
+
+import pytest
+from elasticsearch import Elasticsearch
+
+from search.rebuild import rebuild
+from tests.support.search import INDEX
+
+pytestmark = [pytest.mark.real, pytest.mark.usefixtures("empty_index")]
+
+NODE = "index.routing.allocation.require._name"
+
+
+@pytest.fixture
+def refusals(settings, caplog: pytest.LogCaptureFixture) -> Iterator[list[str]]:
+    """The client logs each response, so its log tells when to create and to start the index."""
+    seen: list[str] = []
+    log = logging.getLogger("elastic_transport.transport")
+    caplog.set_level(logging.INFO, log.name)
+
+    def interfere(record: logging.LogRecord) -> bool:
+        if f"/{INDEX}/_refresh" in record.getMessage():  # it would wait for the shard
+            client.indices.create(index=INDEX, settings={NODE: "none"}, wait_for_active_shards=0)
+        elif "status:503" in record.getMessage():
+            seen.append(record.getMessage())
+            client.indices.put_settings(index=INDEX, settings={NODE: None})
+            client.cluster.health(index=INDEX, wait_for_active_shards=1)
+        return True
+
+    with Elasticsearch(settings.ELASTICSEARCH_URL) as client:
+        log.addFilter(interfere)
+        yield seen
+        log.removeFilter(interfere)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_rebuild_waits_for_an_index_that_a_writer_has_just_created(refusals: list[str]) -> None:
+    assert rebuild() == 0
+    assert len(refusals) == 1
