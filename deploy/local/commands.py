@@ -8,7 +8,7 @@ from pathlib import Path
 from deploy.local.errors import DeployError
 from deploy.services.launching import BASE_ENVIRONMENT
 
-_TIMEOUT_SECONDS = 120
+_TIMEOUT_SECONDS = 60
 
 
 def run(*command: str | Path, stdin: str = "", **variables: str) -> str:
