@@ -39,6 +39,11 @@ def compare_clock(part: str, read: Callable[[], float]) -> Finding:
     )
 
 
+def parse_version(version: str) -> tuple[int, int]:
+    major, minor = version.split(".")[:2]
+    return int(major), int(minor)
+
+
 def check_version(
     part: str,
     name: str,
@@ -47,8 +52,8 @@ def check_version(
     *,
     below: tuple[int, int] | None = None,
 ) -> Finding:
-    major, minor = (int(number) for number in version.split(".")[:2])
-    is_supported = lowest <= (major, minor) and (below is None or (major, minor) < below)
+    found = parse_version(version)
+    is_supported = lowest <= found and (below is None or found < below)
     wanted = f"{lowest[0]}.{lowest[1]} or newer" + (f", below {below[0]}" if below else "")
     return Finding(part, f"{name} {version}", "" if is_supported else f"install {wanted}")
 

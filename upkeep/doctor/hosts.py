@@ -4,7 +4,6 @@ These are warnings, because an operator may accept the risk.
 """
 
 import json
-import re
 import ssl
 from base64 import b64encode
 from collections import Counter
@@ -22,7 +21,7 @@ from elasticsearch import Elasticsearch
 from common.redis.cluster_state import ClusterState, Node
 from messaging.broker import aside_queue, dead_queue
 from messaging.worker import workers
-from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding
+from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding, parse_version
 from upkeep.program import PROGRAM
 
 _MAX_KEEPALIVE_SECONDS = 60
@@ -128,11 +127,10 @@ def check_queue_members() -> Iterator[Finding]:
     path = f"queues/{quote(parameters.virtual_host, safe='')}?columns=name,members"
     members = {queue["name"]: queue.get("members") for queue in _ask_management(parameters, path)}
     yield from compare_members(members, nodes=nodes)
-    yield from check_cluster_version(_ask_management(parameters, "overview")["rabbitmq_version"])
 
 
 def check_cluster_version(version: str) -> Iterator[Finding]:
-    if tuple(map(int, re.findall(r"\d+", version))) < _HEALING_RABBITMQ:
+    if has_several_hosts() and parse_version(version) < _HEALING_RABBITMQ:
         text = f"a node of version {version} may not rejoin after a network partition"
         yield _warn("rabbitmq", text, "upgrade to RabbitMQ 4.2 or newer")
 

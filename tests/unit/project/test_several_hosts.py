@@ -129,8 +129,12 @@ def test_a_queue_that_has_not_grown_with_the_cluster():
 @pytest.mark.parametrize(
     ("version", "is_old"), [("3.10.8", True), ("4.1.9", True), ("4.2.0", False), ("4.10.1", False)]
 )
-def test_a_cluster_of_a_version_that_may_not_heal(version, is_old):
+def test_a_cluster_of_a_version_that_may_not_heal(several, version, is_old):
     assert bool(remedies(hosts.check_cluster_version(version))) is is_old
+
+
+def test_one_host_has_no_partition_to_heal():
+    assert list(hosts.check_cluster_version("3.10.8")) == []
 
 
 def place(masters, replicas):
