@@ -6,6 +6,7 @@ from typing import Any
 
 from django.conf import settings
 from django.utils import timezone
+from elasticsearch import Elasticsearch
 
 from common.ids import first_id_at
 from search.index import Document, Found, Position, index, this_hour
@@ -13,6 +14,7 @@ from search.query import parse
 
 INDEX: str = settings.ELASTICSEARCH_INDEX
 INDICES = f"{INDEX},{INDEX}-*"  # also those of rebuilds
+_NODE = "index.routing.allocation.require._name"  # the node on which a shard must start
 
 # Writes entries so that searches find them.
 Write = Callable[..., None]
@@ -45,3 +47,11 @@ def find(text: str, *, limit: int = 10, **position: Any) -> Found:
 
 def found_ids(text: str, *, limit: int = 100, **position: Any) -> list[int]:
     return [int(hit.key) for hit in find(text, limit=limit, **position).hits]
+
+
+def create_without_shards(client: Elasticsearch, name: str = INDEX) -> None:
+    client.indices.create(index=name, settings={_NODE: "no such node"}, wait_for_active_shards=0)
+
+
+def allow_shards(client: Elasticsearch) -> None:
+    client.indices.put_settings(index=INDEX, settings={_NODE: None})

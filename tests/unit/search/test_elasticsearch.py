@@ -21,15 +21,19 @@ from search.outdated import rewrite_outdated
 from search.query import parse
 from tests.support.channels import CLOSED_PORT
 from tests.support.factories import TweetFactory
-from tests.support.search import INDEX, Write, document, find, found_ids
+from tests.support.search import (
+    INDEX,
+    Write,
+    allow_shards,
+    create_without_shards,
+    document,
+    find,
+    found_ids,
+)
 from tweets.models import Tweet
 from upkeep import probes
 
 pytestmark = pytest.mark.real
-
-
-# The node on which a shard must start.
-NODE = "index.routing.allocation.require._name"
 
 
 @pytest.fixture
@@ -93,7 +97,7 @@ def test_a_search_waits_until_a_new_index_has_a_started_shard(
         nonlocal searches
         searches += 1
         if searches == 2:
-            elasticsearch.indices.put_settings(index=INDEX, settings={NODE: None})
+            allow_shards(elasticsearch)
             elasticsearch.cluster.health(index=INDEX, wait_for_status="yellow")
         return find_hits(elasticsearch, parse("hello"), Position(hour=this_hour()), 1)
 
@@ -139,7 +143,7 @@ def test_an_answer_that_lacks_a_shard_is_an_outage(ask: Callable[[], object]) ->
 def test_only_our_own_red_index_fails_the_probe(elasticsearch: Elasticsearch) -> None:
     other = f"{INDEX}_of_another_program"
     probe = probes.others()["search"]
-    elasticsearch.indices.create(index=other, settings={NODE: "none"}, wait_for_active_shards=0)
+    create_without_shards(elasticsearch, other)
     try:
         assert elasticsearch.cluster.health()["status"] == "red"
         probe()
@@ -150,12 +154,6 @@ def test_only_our_own_red_index_fails_the_probe(elasticsearch: Elasticsearch) ->
 
     with pytest.raises(RuntimeError, match="the index is red"):
         probe()
-
-
-def create_without_shards(elasticsearch: Elasticsearch) -> None:
-    elasticsearch.indices.create(
-        index=INDEX, settings={NODE: "no such node"}, wait_for_active_shards=0
-    )
 
 
 def test_an_index_with_other_mappings_is_searched(

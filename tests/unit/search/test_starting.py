@@ -7,11 +7,9 @@ import pytest
 from elasticsearch import Elasticsearch
 
 from search.rebuild import rebuild
-from tests.support.search import INDEX
+from tests.support.search import INDEX, allow_shards, create_without_shards
 
 pytestmark = [pytest.mark.real, pytest.mark.usefixtures("empty_index")]
-
-NODE = "index.routing.allocation.require._name"
 
 
 @pytest.fixture
@@ -23,10 +21,10 @@ def refusals(settings, caplog: pytest.LogCaptureFixture) -> Iterator[list[str]]:
 
     def interfere(record: logging.LogRecord) -> bool:
         if f"/{INDEX}/_refresh" in record.getMessage():  # it would wait for the shard
-            client.indices.create(index=INDEX, settings={NODE: "none"}, wait_for_active_shards=0)
+            create_without_shards(client)
         elif "status:503" in record.getMessage():
             seen.append(record.getMessage())
-            client.indices.put_settings(index=INDEX, settings={NODE: None})
+            allow_shards(client)
             client.cluster.health(index=INDEX, wait_for_active_shards=1)
         return True
 
