@@ -27,6 +27,15 @@ class APIView(views.APIView):
     http_method_names = ["get", "head", "post", "put", "patch", "delete"]  # noqa: RUF012 as DRF's
     verdict: Verdict | None = None  # set by the throttle that counted the request
 
+    def __init_subclass__(cls) -> None:
+        """Django would bind `head` to each view, which would then refer to itself.
+
+        The view, its request and its response would stay in memory until the next collection.
+        """
+        super().__init_subclass__()
+        if "get" in vars(cls):
+            cls.head = vars(cls)["get"]  # type: ignore[attr-defined]
+
     def finalize_response(
         self, request: Request, response: Response, *args: Any, **kwargs: Any
     ) -> Response:

@@ -4,6 +4,8 @@ Each view is served twice: as it is, and with DRF's own steps in place of those 
 replaces. Status, headers in their order, and body must be equal.
 """
 
+import gc
+import weakref
 from collections.abc import Callable, Iterator
 from datetime import timedelta
 from typing import Any
@@ -13,7 +15,8 @@ from django.core.exceptions import PermissionDenied, SuspiciousOperation
 from django.core.signals import request_finished, request_started
 from django.db import OperationalError, close_old_connections
 from django.http import Http404, HttpRequest, HttpResponse
-from django.urls import path
+from django.test import RequestFactory
+from django.urls import path, resolve
 from django.utils import timezone
 from pytest_django import Settings
 from rest_framework import exceptions, serializers
@@ -202,3 +205,21 @@ def test_rate_limits(served: Served, rates: Rates, token: str | None) -> None:
         assert "RateLimit-Limit" in dict(answers[-1].headers)
     rates(address="1/hour")
     served.check_equal(*[Call("feed", token=token)] * 3)
+
+
+@pytest.mark.parametrize("method", ["GET", "HEAD"])
+def test_a_request_is_freed_without_the_garbage_collector(
+    rf: RequestFactory, bob: User, method: str
+) -> None:
+    view = resolve("/feed", "twitter_project.urls").func
+    headers = {"Authorization": f"Bearer {tokens.issue(bob).token}"}
+    view(rf.get("/feed", headers=headers))  # builds the timeline
+    request = rf.generic(method, "/feed", headers=headers)
+    gc.disable()
+    try:
+        assert view(request).status_code == 200
+        reference = weakref.ref(request)
+        del request
+        assert reference() is None
+    finally:
+        gc.enable()
