@@ -7,10 +7,9 @@ server.
 import os
 import threading
 import time
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Self
 from urllib.parse import urlsplit
 
 import hiredis
@@ -35,16 +34,12 @@ class Node:
     options: Mapping[str, Any] = field(compare=False, repr=False)
     has_replica: bool = field(default=False, compare=False)
 
-    @contextmanager
-    def connection(self) -> Iterator["NodeConnection"]:
-        """A connection of this thread, not used by a caller further up."""
+    def connection(self) -> "NodeConnection":
+        """A connection of this thread for a `with` block, not used by a caller further up."""
         kept = _connections.idle.setdefault(self, [])
-        connection = kept.pop() if kept else NodeConnection(self)
+        connection = kept.pop() if kept else NodeConnection(self, kept)
         connection.node = self  # what is known of its replicas
-        try:
-            yield connection
-        finally:
-            kept.append(connection)
+        return connection
 
 
 def pack(*command: Value) -> bytes:
@@ -74,8 +69,9 @@ def thread_connections() -> list["NodeConnection"]:
 class NodeConnection:
     """A connection to a node. It opens at the next command after a failure."""
 
-    def __init__(self, node: Node) -> None:
+    def __init__(self, node: Node, idle: list["NodeConnection"]) -> None:
         self.node = node
+        self._idle = idle
         self.was_in_use = False  # it has answered since it was opened
         # since `common.redis.replication` last waited
         self.has_written = self.has_closed_after_writing = False
@@ -83,6 +79,12 @@ class NodeConnection:
             raise redis.ConnectionError("no node of the Redis Cluster has the slot")
         # RESP 2, because RESP 3 mixes other messages with the replies
         self._connection = node.connection_class(**{**node.options, "protocol": 2})
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._idle.append(self)
 
     def run(self, payload: bytes) -> Any:
         """The reply to one command. Sends it again if Redis had closed the idle connection."""
