@@ -11,7 +11,7 @@ from typing import Any
 
 import httpx
 
-from tests.chaos.site import Site
+from tests.chaos.site import WebServers
 from tests.support.uploading import noise
 from upkeep.seeding.rows import PASSWORD
 
@@ -50,7 +50,7 @@ class Person(threading.Thread):
         self,
         number: int,
         name: str,
-        site: Site,
+        site: WebServers,
         stop: threading.Event,
         *,
         word: str,

@@ -12,13 +12,20 @@ import psycopg2
 START_SECONDS = 180.0
 
 
-class Site(ABC):
-    webs: list[str]  # the addresses to which clients send requests
-    folder: Path
+class WebServers:
+    """The part of a site that its clients see."""
+
     # The statuses that say "try again".
     unavailable: ClassVar[tuple[int, ...]] = (503,)
     # The load's pauses are this many times as long.
     slowness: ClassVar[float] = 1.0
+
+    def __init__(self, webs: list[str]) -> None:
+        self.webs = webs  # the addresses to which clients send requests
+
+
+class Site(WebServers, ABC):
+    folder: Path
 
     @property
     @abstractmethod

@@ -33,8 +33,8 @@ class ThreeHosts(Site):
     slowness = 10.0
 
     def __init__(self, folder: Path) -> None:
+        super().__init__(list(map(web_of, HOSTS)))
         self.folder = folder
-        self.webs = list(map(web_of, HOSTS))
 
     @property
     def postgres_url(self) -> str:

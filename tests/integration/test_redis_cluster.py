@@ -18,6 +18,7 @@ from deploy.local.readiness import grpc_address, wait_for_relay, wait_for_worker
 from deploy.local.redis_cluster import RedisClusterServers
 from feed import keys
 from tests.chaos.load import Person
+from tests.chaos.site import WebServers
 from tests.support.clients import Query
 from tests.support.factories import RegistrationFactory
 from tests.support.redis_cluster import make_cluster, owner
@@ -162,7 +163,7 @@ def test_a_cluster_fails_over_grows_and_shrinks_under_load(
 
     stop = threading.Event()
     people = [
-        Person(number, client.identity["username"], [web], stop, word="Cluster", seed=1)
+        Person(number, client.identity["username"], WebServers([web]), stop, word="Cluster", seed=1)
         for number, client in enumerate(posters)
     ]
     for person in people:
