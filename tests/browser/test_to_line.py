@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Page, expect
 
 from tests.support.browsing import PASSWORD, Visitor
 from tests.support.drafts import DRAFTS, body_of
@@ -12,6 +12,12 @@ from tests.support.drafts import DRAFTS, body_of
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 OpenBrowser = Callable[..., Visitor]
+
+
+def open_message(page: Page, path: str) -> None:
+    """Waits until the To line's module runs. Before that, the form works as without scripts."""
+    page.goto(path)
+    expect(page.get_by_label("Add recipients")).to_have_attribute("aria-autocomplete", "list")
 
 
 def test_leading_names_become_the_to_line_and_stay_for_each_reply(
@@ -57,8 +63,7 @@ def test_a_draft_whose_parts_name_different_people_is_not_sent_by_one_press(
     body = body_of(f"@{bob.username} a", f"@{carol.username} b", visibility="mentioned")
     saved = alice.page.request.post(DRAFTS, data=body, headers={"Authorization": f"Bearer {token}"})
     page = alice.page
-    with page.expect_response(lambda response: "to_line" in response.url):
-        page.goto(f"/drafts/{saved.json()['draft']['id']}")
+    open_message(page, f"/drafts/{saved.json()['draft']['id']}")
     expect(page.get_by_text("The parts of this draft name different people")).to_be_visible()
 
     page.get_by_role("button", name="Send all").click()
@@ -72,8 +77,7 @@ def test_the_to_line_takes_typed_names_and_outlives_a_reload(open_browser: OpenB
     page = alice.page
     page.goto("/home")
     page.locator("[name=content]").fill("public")
-    with page.expect_response(lambda response: "to_line" in response.url):
-        page.goto("/compose?visibility=mentioned")
+    open_message(page, "/compose?visibility=mentioned")
     text, names = page.locator("[name=content]"), page.locator(".recipient")
 
     text.fill(f"@{bob.username} secret")
