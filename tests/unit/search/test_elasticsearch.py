@@ -1,6 +1,7 @@
 """Foreign documents, foreign indexes, and failures of Elasticsearch."""
 
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -34,6 +35,9 @@ from tweets.models import Tweet
 from upkeep import probes
 
 pytestmark = pytest.mark.real
+
+# A document's id chooses its shard. Ids that are made from the time may all fall on one.
+ON_BOTH_SHARDS = range(1, 11)
 
 
 @pytest.fixture
@@ -129,8 +133,8 @@ def half_an_index(elasticsearch: Elasticsearch) -> None:
     [
         lambda: found_ids("hello"),
         lambda: index().find_by_author(1, limit=10),
-        lambda: index().find_indexed(range(10)),
-        lambda: index().differences([document(number) for number in range(10)]),
+        lambda: index().find_indexed(ON_BOTH_SHARDS),
+        lambda: index().differences([replace(document(1), id=id) for id in ON_BOTH_SHARDS]),
     ],
     ids=["search", "find_by_author", "find_indexed", "differences"],
 )
