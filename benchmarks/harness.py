@@ -144,11 +144,15 @@ class Result:
     @property
     def interval(self) -> tuple[float, float]:
         """A 90 % confidence interval of the compared figure. Few rounds give their range."""
-        found = sorted(self._cpu_ratios if self.is_by_cpu else self.figures)
-        share = 0.25 if self._is_latency else 0.5
-        return found[_count_beyond(len(found), share)], found[
-            -1 - _count_beyond(len(found), 1 - share)
-        ]
+        if not self._is_latency:
+            return _find_interval(self._cpu_ratios if self.is_by_cpu else self.figures, 0.5)
+        low, high = _find_interval((one.ours.figure for one in self.rounds), 0.25)
+        limits = [one.limit.figure for one in self.rounds if one.limit]
+        if self.row.sense is Sense.WITHIN or not limits:
+            return low, high
+        # The figure is a difference of two quartiles, and either of them may be off.
+        limit_low, limit_high = _find_interval(limits, 0.25)
+        return low - limit_high, high - limit_low
 
     @property
     def is_in_doubt(self) -> bool:
@@ -197,6 +201,13 @@ def _figure(sense: Sense, one: Round) -> float:
     assert one.limit is not None
     ours, limit = one.ours.figure, one.limit.figure
     return ours - limit if sense is Sense.ADDED else ours / limit
+
+
+def _find_interval(figures: Iterable[float], share: float) -> tuple[float, float]:
+    """Of the quantile below which this share of the figures lies."""
+    found = sorted(figures)
+    count = len(found)
+    return found[_count_beyond(count, share)], found[-1 - _count_beyond(count, 1 - share)]
 
 
 def _count_beyond(rounds: int, share: float) -> int:

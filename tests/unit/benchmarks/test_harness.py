@@ -110,6 +110,13 @@ def test_the_interval_of_a_median_narrows_with_the_rounds(count, interval):
     assert result(Sense.SIZE, *rounds).interval == interval
 
 
+def test_the_interval_of_an_added_time_contains_its_figure():
+    """The limit was quick in other rounds than ours, so no round has the figure's difference."""
+    measured = result(Sense.ADDED, (10, 6), (10, 6), (11, 7), (11, 7), (12, 8), (12, 5), (12, 5))
+
+    assert (measured.figure, measured.interval) == (5, (3, 7))
+
+
 @pytest.mark.parametrize(
     ("figures", "taken"),
     [([0.6, 0.7] * 20, 5), ([0.4, *[0.6] * 39], 8), ([0.4, 0.6] * 20, 20)],
