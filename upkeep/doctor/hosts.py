@@ -124,13 +124,16 @@ def check_queue_members() -> Iterator[Finding]:
             text = f"a cluster of {nodes} has no majority after a loss"
             yield _warn("rabbitmq", text, f"run {_QUORUM_NODES} nodes")
         return
+    if not has_several_hosts():  # otherwise `check_rabbitmq` reports it
+        overview = _ask_management(parameters, "overview?columns=rabbitmq_version")
+        yield from check_cluster_version(overview["rabbitmq_version"])
     path = f"queues/{quote(parameters.virtual_host, safe='')}?columns=name,members"
     members = {queue["name"]: queue.get("members") for queue in _ask_management(parameters, path)}
     yield from compare_members(members, nodes=nodes)
 
 
 def check_cluster_version(version: str) -> Iterator[Finding]:
-    if has_several_hosts() and parse_version(version) < _HEALING_RABBITMQ:
+    if parse_version(version) < _HEALING_RABBITMQ:
         text = f"a node of version {version} may not rejoin after a network partition"
         yield _warn("rabbitmq", text, "upgrade to RabbitMQ 4.2 or newer")
 

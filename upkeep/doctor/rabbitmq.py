@@ -19,7 +19,7 @@ from upkeep.doctor.findings import (
     check_dead_letters,
     check_version,
 )
-from upkeep.doctor.hosts import check_cluster_version
+from upkeep.doctor.hosts import check_cluster_version, has_several_hosts
 
 MAX_QUEUED = 10_000
 MIN_RABBITMQ_VERSION = (3, 10)  # the first whose quorum queues dead-letter at least once
@@ -50,7 +50,8 @@ def _check_publishing(parameters: pika.URLParameters) -> Iterator[Finding]:
     try:
         version = publisher.server_version
         yield check_version("rabbitmq", "RabbitMQ", version, MIN_RABBITMQ_VERSION)
-        yield from check_cluster_version(version)
+        if has_several_hosts():
+            yield from check_cluster_version(version)
         publisher.wait()
     except Unavailable as error:
         remedy = "free memory or disk: rabbitmqctl status names the alarm"

@@ -1,15 +1,19 @@
 """The variables of a site on several hosts, and what `doctor` says would not survive."""
 
+from contextlib import closing
 from urllib.parse import urlsplit
 
+import pika
 import pytest
 from django.core.exceptions import ImproperlyConfigured
 from django.db import connection
 from elasticsearch import Elasticsearch
 
 from common.redis.cluster_state import ClusterState, Node
+from messaging.backends.rabbitmq.publisher import Publisher
 from twitter_project.settings.addresses import check_one_host
 from upkeep.doctor import hosts
+from upkeep.doctor.rabbitmq import check_rabbitmq
 
 THREE = "ipv4:10.0.0.1:50051,10.0.0.2:50051,10.0.0.3:50051"
 
@@ -129,12 +133,19 @@ def test_a_queue_that_has_not_grown_with_the_cluster():
 @pytest.mark.parametrize(
     ("version", "is_old"), [("3.10.8", True), ("4.1.9", True), ("4.2.0", False), ("4.10.1", False)]
 )
-def test_a_cluster_of_a_version_that_may_not_heal(several, version, is_old):
+def test_a_cluster_of_a_version_that_may_not_heal(version, is_old):
     assert bool(remedies(hosts.check_cluster_version(version))) is is_old
 
 
-def test_one_host_has_no_partition_to_heal():
-    assert list(hosts.check_cluster_version("3.10.8")) == []
+@pytest.mark.real
+def test_the_version_of_rabbitmq_matters_only_with_several_hosts(settings, db):
+    with closing(Publisher(pika.URLParameters(settings.RABBITMQ_URL))) as publisher:
+        of_its_version = remedies(hosts.check_cluster_version(publisher.server_version))
+    assert remedies(check_rabbitmq()) == []
+
+    settings.GRPC_TARGETS = {"accounts": THREE}
+
+    assert remedies(check_rabbitmq()) == of_its_version
 
 
 def place(masters, replicas):
