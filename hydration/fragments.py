@@ -9,9 +9,10 @@ import re
 from collections.abc import Collection, Iterable, Sequence
 from typing import Any
 
+from django.conf import settings
+
 from common.redis.commands import run_all, value
 from common.redis.lanes import Command
-from common.redis.nodes import nodes
 from common.redis.scripts import Script, read_script
 from hydration.codec import (
     ANONYMOUS,
@@ -39,7 +40,7 @@ def fetch(entry_ids: Sequence[int], *, viewer_id: int | None) -> CachedValues:
     In a cluster, values on nodes that are down count as not cached. Raises an outage if no node
     answers.
     """
-    if nodes().is_cluster:
+    if settings.REDIS_IS_CLUSTER:
         return _Levels(viewer_id).fetch(entry_ids) if entry_ids else []
     found: CachedValues = _LOAD(
         keys=[marks_key(viewer_id or 0)], args=[viewer_id or "", *entry_ids]

@@ -1,7 +1,7 @@
 """The nodes that hold the keys: one server, or the masters of a Redis Cluster.
 
-`nodes()` hides the difference. `is_cluster` is for callers that can do less if all keys are on one
-server.
+`nodes()` hides the difference. Callers that can do less if all keys are on one server ask
+`settings.REDIS_IS_CLUSTER`.
 """
 
 import os
@@ -124,8 +124,6 @@ class NodeConnection:
 class OneServer:
     """All keys are on one server."""
 
-    is_cluster = False
-
     def __init__(self, client: redis.Redis) -> None:
         pool = client.connection_pool
         options = pool.connection_kwargs
@@ -156,8 +154,6 @@ class OneServer:
 
 class Cluster:
     """Each key is on the master that has the slot of its name."""
-
-    is_cluster = True
 
     def __init__(self, client: RedisCluster) -> None:
         self._client = client
