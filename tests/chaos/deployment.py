@@ -25,7 +25,6 @@ from tests.support.system import ENVIRONMENT
 class Deployment(Site):
     targets: Targets
     parts: list[Part]
-    webs: list[str]
     environment: dict[str, str]
     management: str  # RabbitMQ's
     folder: Path

@@ -4,6 +4,7 @@ import subprocess
 from abc import ABC, abstractmethod
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, ClassVar
 
@@ -12,6 +13,7 @@ import psycopg2
 START_SECONDS = 180.0
 
 
+@dataclass(frozen=True)
 class WebServers:
     """The part of a site that its clients see."""
 
@@ -20,8 +22,7 @@ class WebServers:
     # The load's pauses are this many times as long.
     slowness: ClassVar[float] = 1.0
 
-    def __init__(self, webs: list[str]) -> None:
-        self.webs = webs  # the addresses to which clients send requests
+    webs: list[str]  # the addresses to which clients send requests
 
 
 class Site(WebServers, ABC):
