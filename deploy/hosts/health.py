@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterable
+from functools import partial
 from typing import Any
 
 import httpx
@@ -14,6 +15,7 @@ from deploy.hosts.filling import REDIS_PORTS
 from deploy.hosts.network import FOLDER, HOSTS, Host
 from deploy.local import rabbitmq_management
 from deploy.local.errors import DeployError
+from messaging.backends.rabbitmq.members import find_lagging_queues
 
 _TIMEOUT_SECONDS = 5
 _client = httpx.Client(timeout=_TIMEOUT_SECONDS, trust_env=False)
@@ -50,9 +52,13 @@ def check_rabbitmq(host: Host) -> str:
     if sum(node["running"] and not node.get("partitions") for node in nodes) != len(HOSTS):
         return f"the nodes are {nodes}"
     queues = ask_rabbitmq(host, "queues?columns=name,type,online")
-    quorum = (queue for queue in queues if queue["type"] == "quorum")
+    quorum = [queue for queue in queues if queue["type"] == "quorum"]
     few = [queue["name"] for queue in quorum if len(queue.get("online", ())) < len(HOSTS)]
-    return f"{', '.join(few)} lack a member" if few else ""
+    if few:
+        return f"{', '.join(few)} lack a member"
+    names = (queue["name"] for queue in quorum)
+    lagging = find_lagging_queues(partial(ask_rabbitmq, host), "/", names)
+    return f"a member of {', '.join(lagging)} is behind" if lagging else ""
 
 
 def check_elasticsearch(host: Host) -> str:

@@ -1,5 +1,6 @@
 """Requests to the management API of a RabbitMQ server."""
 
+import ssl
 from typing import Any
 from urllib.parse import unquote, urlsplit
 
@@ -7,6 +8,8 @@ import httpx
 import pika
 
 _PORT_OFFSET = 10_000  # the management port minus the AMQP port
+# The requests use no TLS. Without this, each would first load all authorities' certificates.
+_NO_AUTHORITIES = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
 
 
 def manage(
@@ -24,6 +27,7 @@ def manage(
         auth=(unquote(login.username or "guest"), unquote(login.password or "guest")),
         timeout=timeout,
         trust_env=False,
+        verify=_NO_AUTHORITIES,
     )
     if (method, response.status_code) == ("DELETE", httpx.codes.NOT_FOUND):
         return None

@@ -9,6 +9,7 @@ from base64 import b64encode
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import closing
+from functools import partial
 from typing import Any
 from urllib.parse import quote
 from urllib.request import Request, urlopen
@@ -19,6 +20,7 @@ from django.db import connections
 from elasticsearch import Elasticsearch
 
 from common.redis.cluster_state import ClusterState, Node
+from messaging.backends.rabbitmq.members import find_lagging_queues
 from messaging.broker import aside_queue, dead_queue
 from messaging.worker import workers
 from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding, parse_version
@@ -124,12 +126,24 @@ def check_queue_members() -> Iterator[Finding]:
             text = f"a cluster of {nodes} has no majority after a loss"
             yield _warn("rabbitmq", text, f"run {_QUORUM_NODES} nodes")
         return
+    version = _ask_management(parameters, "overview?columns=rabbitmq_version")["rabbitmq_version"]
     if not has_several_hosts():  # otherwise `check_rabbitmq` reports it
-        overview = _ask_management(parameters, "overview?columns=rabbitmq_version")
-        yield from check_cluster_version(overview["rabbitmq_version"])
-    path = f"queues/{quote(parameters.virtual_host, safe='')}?columns=name,members"
-    members = {queue["name"]: queue.get("members") for queue in _ask_management(parameters, path)}
+        yield from check_cluster_version(version)
+    path = f"queues/{quote(parameters.virtual_host, safe='')}?columns=name,members,online"
+    queues = {queue["name"]: queue for queue in _ask_management(parameters, path)}
+    members = {name: queue.get("members") for name, queue in queues.items()}
     yield from compare_members(members, nodes=nodes)
+    ours = [name for name in _list_queues() if members.get(name)]
+    behind = [
+        name for name in ours if len(queues[name].get("online", ())) < len(queues[name]["members"])
+    ]
+    # RabbitMQ needs ten seconds for the status of a queue with a member that is offline.
+    if not behind and parse_version(version) >= _HEALING_RABBITMQ:
+        ask = partial(_ask_management, parameters)
+        behind = find_lagging_queues(ask, parameters.virtual_host, ours)
+    if behind:
+        text = f"queues with a member that is offline or behind: {len(behind)}, such as {behind[0]}"
+        yield _warn("rabbitmq", text, "start all nodes, and wait before you take one down")
 
 
 def check_cluster_version(version: str) -> Iterator[Finding]:
@@ -139,14 +153,17 @@ def check_cluster_version(version: str) -> Iterator[Finding]:
 
 
 def compare_members(members: dict[str, list[str] | None], *, nodes: int) -> Iterator[Finding]:
-    queues = [worker.queue for worker in workers().values()]
-    ours = [*queues, *map(dead_queue, queues), *map(aside_queue, queues)]
-    few = [name for name in ours if 0 < len(members.get(name) or ()) < _QUORUM_NODES]
+    few = [name for name in _list_queues() if 0 < len(members.get(name) or ()) < _QUORUM_NODES]
     if few:
         text = f"queues with fewer than {_QUORUM_NODES} members: {len(few)}, such as {few[0]}"
         yield _warn("rabbitmq", text, "run rabbitmq-queues grow NODE all for each new node")
     else:
         yield Finding("rabbitmq", f"a cluster of {nodes} nodes")
+
+
+def _list_queues() -> list[str]:
+    queues = [worker.queue for worker in workers().values()]
+    return [*queues, *map(dead_queue, queues), *map(aside_queue, queues)]
 
 
 def _ask_management(parameters: Any, path: str) -> Any:

@@ -10,6 +10,7 @@ from django.db import connection
 from elasticsearch import Elasticsearch
 
 from common.redis.cluster_state import ClusterState, Node
+from messaging.backends.rabbitmq.members import find_lagging_queues
 from messaging.backends.rabbitmq.publisher import Publisher
 from twitter_project.settings.addresses import check_one_host
 from upkeep.doctor import hosts
@@ -128,6 +129,36 @@ def test_a_queue_that_has_not_grown_with_the_cluster():
 
     assert finding.text == "queues with fewer than 3 members: 1, such as general_tweets"
     assert "rabbitmq-queues grow" in finding.remedy
+
+
+def status(third=("follower", 10, 3), *, committed=10):
+    """RabbitMQ 4.2's status of a queue, with the third member's state, index and term."""
+    members = [("leader", committed, 3), ("follower", committed, 3), third]
+    return [
+        {"Raft State": state, "Last Written": index, "Commit Index": index, "Term": term}
+        for state, index, term in members
+    ]
+
+
+@pytest.mark.parametrize(
+    ("looks", "is_lagging"),
+    [
+        ([status()], False),
+        ([status(("follower", 9, 3)), status(("follower", 10, 3), committed=12)], False),
+        ([status(("follower", 4, 3))] * 2, True),
+        ([status(("await_condition", 10, 3))] * 2, True),
+        ([status(("leader", 10, 2))] * 2, True),
+        ([status(("follower", 10, 2))] * 2, True),
+        ([status(("noproc", "", ""))] * 2, True),
+    ],
+    ids=["level", "under load", "stuck", "waiting", "two leaders", "an old term", "no answer"],
+)
+def test_a_member_of_a_queue_that_is_online_and_behind(looks, is_lagging):
+    answers = {"queues/quorum/%2F/general_tweets/status": iter(looks)}
+
+    found = find_lagging_queues(lambda path: next(answers[path]), "/", ["general_tweets"])
+
+    assert found == (["general_tweets"] if is_lagging else [])
 
 
 @pytest.mark.parametrize(
