@@ -9,7 +9,7 @@ from typing import Protocol, cast
 from django.conf import settings
 from django.utils.module_loading import import_string
 
-from messaging.worker import Worker
+from messaging.worker import Worker, workers
 
 EXCHANGE = "events"
 
@@ -21,6 +21,12 @@ def dead_queue(queue: str) -> str:
 def aside_queue(queue: str) -> str:
     """Messages that concern a part of the system that is down. They return to the queue."""
     return f"{queue}.aside"
+
+
+def list_queues() -> list[str]:
+    """All queues of the workers, in the order in which a message can move through them."""
+    queues = [worker.queue for worker in workers().values()]
+    return [*map(aside_queue, queues), *queues, *map(dead_queue, queues)]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -15,7 +15,7 @@ from deploy.hosts.filling import REDIS_PORTS
 from deploy.hosts.network import FOLDER, HOSTS, Host
 from deploy.local import rabbitmq_management
 from deploy.local.errors import DeployError
-from messaging.backends.rabbitmq.members import find_lagging_queues
+from messaging.backends.rabbitmq.members import find_lagging_queues, list_quorum_queues
 
 _TIMEOUT_SECONDS = 5
 _client = httpx.Client(timeout=_TIMEOUT_SECONDS, trust_env=False)
@@ -48,17 +48,15 @@ _RUNNING = ("running", "streaming")
 
 
 def check_rabbitmq(host: Host) -> str:
-    nodes = ask_rabbitmq(host, "nodes?columns=name,running,partitions")
+    ask = partial(ask_rabbitmq, host)
+    nodes = ask("nodes?columns=name,running,partitions")
     if sum(node["running"] and not node.get("partitions") for node in nodes) != len(HOSTS):
         return f"the nodes are {nodes}"
-    queues = ask_rabbitmq(host, "queues?columns=name,type,online")
-    quorum = [queue for queue in queues if queue["type"] == "quorum"]
-    few = [queue["name"] for queue in quorum if len(queue.get("online", ())) < len(HOSTS)]
-    if few:
+    queues = list_quorum_queues(ask, "/")
+    if few := [queue.name for queue in queues if queue.members < len(HOSTS)]:
         return f"{', '.join(few)} lack a member"
-    names = (queue["name"] for queue in quorum)
-    lagging = find_lagging_queues(partial(ask_rabbitmq, host), "/", names)
-    return f"a member of {', '.join(lagging)} is behind" if lagging else ""
+    lagging = find_lagging_queues(ask, queues)
+    return f"a member of {', '.join(lagging)} is offline or behind" if lagging else ""
 
 
 def check_elasticsearch(host: Host) -> str:

@@ -25,8 +25,7 @@ from psycopg2.extensions import parse_dsn
 from deploy.local.errors import DeployError
 from deploy.local.rabbitmq_management import manage
 from deploy.services.lifecycle import is_started_here
-from messaging.broker import aside_queue, dead_queue
-from messaging.worker import workers
+from messaging.broker import list_queues
 
 MARK = "microblog_tests"
 
@@ -196,7 +195,7 @@ class Queues:
         """The queues of a healthy site are empty, too, but they have consumers."""
         try:
             with self._connect() as connection:
-                found = {name: _find_queue(connection, name) for name in (MARK, *_list_queues())}
+                found = {name: _find_queue(connection, name) for name in (MARK, *list_queues())}
         except ProbableAccessDeniedError:  # the virtual host is missing
             if self.is_temporary:
                 return True
@@ -230,13 +229,8 @@ class Queues:
         manage(self.url, method, f"vhosts/{self._quoted_name()}")
 
 
-def _list_queues() -> list[str]:
-    queues = [worker.queue for worker in workers().values()]
-    return [*map(aside_queue, queues), *queues, *map(dead_queue, queues)]
-
-
 def _purge_queues(connection: pika.BlockingConnection) -> None:
-    for name in _list_queues():
+    for name in list_queues():
         with _unless_missing(connection) as channel:
             channel.queue_purge(name)
 

@@ -11,7 +11,6 @@ from collections.abc import Iterator
 from contextlib import closing
 from functools import partial
 from typing import Any
-from urllib.parse import quote
 from urllib.request import Request, urlopen
 
 import pika
@@ -20,9 +19,8 @@ from django.db import connections
 from elasticsearch import Elasticsearch
 
 from common.redis.cluster_state import ClusterState, Node
-from messaging.backends.rabbitmq.members import find_lagging_queues
-from messaging.broker import aside_queue, dead_queue
-from messaging.worker import workers
+from messaging.backends.rabbitmq.members import Ask, find_lagging_queues, list_quorum_queues
+from messaging.broker import list_queues
 from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding, parse_version
 from upkeep.program import PROGRAM
 
@@ -120,28 +118,30 @@ def check_queue_members() -> Iterator[Finding]:
             yield _warn("rabbitmq", text, "set RABBITMQ_MANAGEMENT_URL")
         return
     parameters = pika.URLParameters(settings.RABBITMQ_URL)
-    nodes = len(_ask_management(parameters, "nodes?columns=name"))
-    if nodes < _QUORUM_NODES:
-        if nodes > 1 or has_several_hosts():
-            text = f"a cluster of {nodes} has no majority after a loss"
-            yield _warn("rabbitmq", text, f"run {_QUORUM_NODES} nodes")
-        return
-    version = _ask_management(parameters, "overview?columns=rabbitmq_version")["rabbitmq_version"]
+    ask = partial(_ask_management, parameters)
+    nodes = len(ask("nodes?columns=name"))
+    if nodes >= _QUORUM_NODES:
+        yield from check_cluster(ask, parameters.virtual_host, nodes=nodes)
+    elif nodes > 1 or has_several_hosts():
+        text = f"a cluster of {nodes} has no majority after a loss"
+        yield _warn("rabbitmq", text, f"run {_QUORUM_NODES} nodes")
+
+
+def check_cluster(ask: Ask, virtual_host: str, *, nodes: int) -> Iterator[Finding]:
+    version = ask("overview?columns=rabbitmq_version")["rabbitmq_version"]
     if not has_several_hosts():  # otherwise `check_rabbitmq` reports it
         yield from check_cluster_version(version)
-    path = f"queues/{quote(parameters.virtual_host, safe='')}?columns=name,members,online"
-    queues = {queue["name"]: queue for queue in _ask_management(parameters, path)}
-    members = {name: queue.get("members") for name, queue in queues.items()}
-    yield from compare_members(members, nodes=nodes)
-    ours = [name for name in _list_queues() if members.get(name)]
-    behind = [
-        name for name in ours if len(queues[name].get("online", ())) < len(queues[name]["members"])
+    names = list_queues()
+    ours = [
+        one for one in list_quorum_queues(ask, virtual_host) if one.name in names and one.members
     ]
-    # RabbitMQ needs ten seconds for the status of a queue with a member that is offline.
-    if not behind and parse_version(version) >= _HEALING_RABBITMQ:
-        ask = partial(_ask_management, parameters)
-        behind = find_lagging_queues(ask, parameters.virtual_host, ours)
-    if behind:
+    if few := [queue.name for queue in ours if queue.members < _QUORUM_NODES]:
+        text = f"queues with fewer than {_QUORUM_NODES} members: {len(few)}, such as {few[0]}"
+        yield _warn("rabbitmq", text, "run rabbitmq-queues grow NODE all for each new node")
+    else:
+        yield Finding("rabbitmq", f"a cluster of {nodes} nodes")
+    has_status = parse_version(version) >= _HEALING_RABBITMQ
+    if behind := find_lagging_queues(ask, ours, has_status=has_status):
         text = f"queues with a member that is offline or behind: {len(behind)}, such as {behind[0]}"
         yield _warn("rabbitmq", text, "start all nodes, and wait before you take one down")
 
@@ -150,20 +150,6 @@ def check_cluster_version(version: str) -> Iterator[Finding]:
     if parse_version(version) < _HEALING_RABBITMQ:
         text = f"a node of version {version} may not rejoin after a network partition"
         yield _warn("rabbitmq", text, "upgrade to RabbitMQ 4.2 or newer")
-
-
-def compare_members(members: dict[str, list[str] | None], *, nodes: int) -> Iterator[Finding]:
-    few = [name for name in _list_queues() if 0 < len(members.get(name) or ()) < _QUORUM_NODES]
-    if few:
-        text = f"queues with fewer than {_QUORUM_NODES} members: {len(few)}, such as {few[0]}"
-        yield _warn("rabbitmq", text, "run rabbitmq-queues grow NODE all for each new node")
-    else:
-        yield Finding("rabbitmq", f"a cluster of {nodes} nodes")
-
-
-def _list_queues() -> list[str]:
-    queues = [worker.queue for worker in workers().values()]
-    return [*queues, *map(dead_queue, queues), *map(aside_queue, queues)]
 
 
 def _ask_management(parameters: Any, path: str) -> Any:

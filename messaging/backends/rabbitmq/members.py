@@ -1,13 +1,16 @@
-"""Finds quorum queues that could not lose a node, although all their members are online.
+"""Finds quorum queues that could not lose a node, because a member is offline or behind.
 
 A member that has returned counts as online before it has caught up with its leader.
 """
 
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 from typing import Any
 from urllib.parse import quote
 
+# Returns the JSON for a path of the management API.
+Ask = Callable[[str], Any]
 # The members of one queue, as the management API lists them.
 Status = list[dict[str, Any]]
 
@@ -15,25 +18,56 @@ Status = list[dict[str, Any]]
 _CATCHING_UP_SECONDS = 1
 
 
-def find_lagging_queues(
-    ask: Callable[[str], Any], virtual_host: str, queues: Iterable[str]
-) -> list[str]:
-    """`ask` returns the JSON for a path of the management API, of RabbitMQ 4.2 or newer."""
+@dataclass(frozen=True, kw_only=True)
+class QuorumQueue:
+    virtual_host: str
+    name: str
+    members: int
+    online: int
 
-    def read(queue: str) -> Status:
-        vhost, name = quote(virtual_host, safe=""), quote(queue, safe="")
-        return list(ask(f"queues/quorum/{vhost}/{name}/status"))
+
+def list_quorum_queues(ask: Ask, virtual_host: str) -> list[QuorumQueue]:
+    path = f"queues/{quote(virtual_host, safe='')}?columns=name,type,members,online"
+    return [
+        QuorumQueue(
+            virtual_host=virtual_host,
+            name=queue["name"],
+            members=len(queue.get("members") or ()),
+            online=len(queue.get("online") or ()),
+        )
+        for queue in ask(path)
+        if queue["type"] == "quorum"
+    ]
+
+
+def find_lagging_queues(
+    ask: Ask, queues: Sequence[QuorumQueue], *, has_status: bool = True
+) -> list[str]:
+    """`has_status` says whether the API has the status of a queue, as that of RabbitMQ 4.2 does."""
+    offline = [queue.name for queue in queues if queue.online < queue.members]
+    # RabbitMQ needs ten seconds for the status of a queue with a member that is offline.
+    if offline or not has_status:
+        return offline
 
     # Under load a follower is always a little behind, so it gets a second look.
     behind = {}
     for queue in queues:
-        status = read(queue)
+        status = _read_status(ask, queue)
         committed = max(_read_number(member, "Commit Index") for member in status)
         if not _has_reached(status, committed):
             behind[queue] = committed
     if behind:
         time.sleep(_CATCHING_UP_SECONDS)
-    return [queue for queue, index in behind.items() if not _has_reached(read(queue), index)]
+    return [
+        queue.name
+        for queue, index in behind.items()
+        if not _has_reached(_read_status(ask, queue), index)
+    ]
+
+
+def _read_status(ask: Ask, queue: QuorumQueue) -> Status:
+    virtual_host, name = quote(queue.virtual_host, safe=""), quote(queue.name, safe="")
+    return list(ask(f"queues/quorum/{virtual_host}/{name}/status"))
 
 
 def _has_reached(status: Status, index: int) -> bool:

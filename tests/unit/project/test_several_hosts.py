@@ -10,7 +10,6 @@ from django.db import connection
 from elasticsearch import Elasticsearch
 
 from common.redis.cluster_state import ClusterState, Node
-from messaging.backends.rabbitmq.members import find_lagging_queues
 from messaging.backends.rabbitmq.publisher import Publisher
 from twitter_project.settings.addresses import check_one_host
 from upkeep.doctor import hosts
@@ -122,13 +121,43 @@ def test_one_node_of_rabbitmq(settings, several):
     assert remedies(hosts.check_queue_members()) == ["run 3 nodes"]
 
 
+def listed(name, members="abc", online=None):
+    """A quorum queue as the management API lists it, with a letter for each node."""
+    return {"name": name, "type": "quorum", "members": [*members], "online": [*(online or members)]}
+
+
+def examine_cluster(queues, looks=(), version="4.2.5"):
+    """The warnings about three nodes. `looks` are the statuses of general_tweets, in turn."""
+    answers = {
+        "overview": iter([{"rabbitmq_version": version}]),
+        "queues/%2F": iter([queues]),
+        "queues/quorum/%2F/general_tweets/status": iter(looks),
+    }
+    findings = hosts.check_cluster(lambda path: next(answers[path.partition("?")[0]]), "/", nodes=3)
+    return [finding.text for finding in findings if finding.is_warning]
+
+
+LAGGING = "queues with a member that is offline or behind: 1, such as general_tweets"
+
+
 def test_a_queue_that_has_not_grown_with_the_cluster():
-    members = {"general_tweets": ["a"], "search_tweets": ["a", "b", "c"], "of_others": ["a"]}
+    queues = [listed("general_tweets", "a"), listed("of_others", "a")]
+    alone = [{"Raft State": "leader", "Last Written": 10, "Commit Index": 10, "Term": 3}]
 
-    [finding] = hosts.compare_members(members, nodes=3)
+    warnings = examine_cluster(queues, [alone])
 
-    assert finding.text == "queues with fewer than 3 members: 1, such as general_tweets"
-    assert "rabbitmq-queues grow" in finding.remedy
+    assert warnings == ["queues with fewer than 3 members: 1, such as general_tweets"]
+
+
+@pytest.mark.parametrize("version", ["3.13.7", "4.2.5"])
+def test_an_offline_member_of_a_queue_is_reported_without_its_slow_status(several, version):
+    queues = [listed("general_tweets", online="ab"), listed("search_tweets")]
+
+    assert examine_cluster(queues, version=version) == [LAGGING]
+
+
+def test_an_old_cluster_is_not_asked_for_the_status_of_a_queue(several):
+    assert examine_cluster([listed("general_tweets")], version="3.13.7") == []
 
 
 def status(third=("follower", 10, 3), *, committed=10):
@@ -154,11 +183,7 @@ def status(third=("follower", 10, 3), *, committed=10):
     ids=["level", "under load", "stuck", "waiting", "two leaders", "an old term", "no answer"],
 )
 def test_a_member_of_a_queue_that_is_online_and_behind(looks, is_lagging):
-    answers = {"queues/quorum/%2F/general_tweets/status": iter(looks)}
-
-    found = find_lagging_queues(lambda path: next(answers[path]), "/", ["general_tweets"])
-
-    assert found == (["general_tweets"] if is_lagging else [])
+    assert examine_cluster([listed("general_tweets")], looks) == ([LAGGING] if is_lagging else [])
 
 
 @pytest.mark.parametrize(
