@@ -126,27 +126,33 @@ def listed(name, members="abc", online=None):
     return {"name": name, "type": "quorum", "members": [*members], "online": [*(online or members)]}
 
 
-def examine_cluster(queues, looks=(), version="4.2.5"):
-    """The warnings about three nodes. `looks` are the statuses of general_tweets, in turn."""
+def check_three_nodes(queues, looks=(), version="4.2.5"):
+    """`looks` are the statuses of general_tweets, in turn."""
     answers = {
         "overview": iter([{"rabbitmq_version": version}]),
         "queues/%2F": iter([queues]),
         "queues/quorum/%2F/general_tweets/status": iter(looks),
+        "queues/quorum/%2F/search_tweets/status": iter([status()] if looks else []),
     }
-    findings = hosts.check_cluster(lambda path: next(answers[path.partition("?")[0]]), "/", nodes=3)
-    return [finding.text for finding in findings if finding.is_warning]
+    return hosts.check_cluster(lambda path: next(answers[path.partition("?")[0]]), "/", nodes=3)
+
+
+def examine_cluster(*arguments, **options):
+    """The texts of its warnings."""
+    return [one.text for one in check_three_nodes(*arguments, **options) if one.is_warning]
 
 
 LAGGING = "queues with a member that is offline or behind: 1, such as general_tweets"
 
 
 def test_a_queue_that_has_not_grown_with_the_cluster():
-    queues = [listed("general_tweets", "a"), listed("of_others", "a")]
+    queues = [listed("general_tweets", "a"), listed("search_tweets"), listed("of_others", "a")]
     alone = [{"Raft State": "leader", "Last Written": 10, "Commit Index": 10, "Term": 3}]
 
-    warnings = examine_cluster(queues, [alone])
+    [finding] = check_three_nodes(queues, [alone])
 
-    assert warnings == ["queues with fewer than 3 members: 1, such as general_tweets"]
+    assert finding.text == "queues with fewer than 3 members: 1, such as general_tweets"
+    assert "rabbitmq-queues grow" in finding.remedy
 
 
 @pytest.mark.parametrize("version", ["3.13.7", "4.2.5"])
