@@ -17,7 +17,7 @@ from prometheus_client.registry import Collector
 
 from common.db import aliases
 from common.errors import OUTAGES, Unavailable
-from messaging.broker import aside_queue, broker, dead_queue
+from messaging.broker import broker, list_queues
 from messaging.models import OutboxEvent, RefusedMessage
 from messaging.worker import workers
 
@@ -98,8 +98,4 @@ def _measure_outbox(using: str) -> list[Sample]:
 
 
 def _measure_queues() -> list[Sample]:
-    return [
-        ("queue_messages", [queue], broker().depth(queue))
-        for worker in workers().values()
-        for queue in (worker.queue, aside_queue(worker.queue), dead_queue(worker.queue))
-    ]
+    return [("queue_messages", [queue], broker().depth(queue)) for queue in list_queues()]

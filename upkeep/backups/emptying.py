@@ -9,7 +9,7 @@ from common.batches import batched
 from common.errors import Unavailable
 from common.redis.client import redis_client
 from common.redis.commands import run_all
-from messaging.broker import aside_queue, broker, dead_queue
+from messaging.broker import broker, list_queues
 from messaging.worker import workers
 
 # Every key that any version writes. Other programs may use the same Redis database.
@@ -63,7 +63,5 @@ def empty_redis() -> None:
 
 def empty_rabbitmq() -> None:
     if settings.RABBITMQ_URL:
-        for worker in workers().values():
-            # in the order in which messages move among them
-            for queue in (aside_queue(worker.queue), worker.queue, dead_queue(worker.queue)):
-                broker().purge(queue)
+        for queue in list_queues():
+            broker().purge(queue)
