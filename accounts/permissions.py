@@ -83,6 +83,23 @@ def confirm(*, password_is_right: bool) -> Decision:
     return password_is_right or Forbidden.of_field("password", "is wrong")
 
 
+# Third-party apps
+
+
+@Rule
+def allow_app(*, token_epoch: int | None, epoch: int) -> Decision:
+    """A revoked access token works for some seconds, and must not get a lasting one meanwhile."""
+    return token_epoch == epoch or Unauthenticated("the session has ended; log in again")
+
+
+@Rule
+def register_by_app(*, registration: str, is_apps_own_token: bool) -> Decision:
+    """Apps cannot wait for an approval, and have no field for an invitation."""
+    if not is_apps_own_token:
+        return Forbidden("this needs a token of the app itself, from client_credentials")
+    return registration == "open" or Forbidden("apps cannot create accounts on this site")
+
+
 # Other users
 
 

@@ -46,7 +46,7 @@ def check_profile(**changes: Unpack[Profile]) -> None:
     errors = {name: error for name, texts in lines.items() if (error := _check_lines(texts))}
     if is_invisible(changes.get("bio", "")):
         errors["bio"] = _NOT_VISIBLE
-    if not _is_website(changes.get("website", "")):
+    if not is_website(changes.get("website", "")):
         errors["website"] = _NO_URL
     if errors:
         name, message = next(iter(errors.items()))
@@ -71,7 +71,7 @@ def _check_lines(texts: Iterable[str]) -> str | None:
     return None
 
 
-def _is_website(text: str) -> bool:
+def is_website(text: str) -> bool:
     """Refuses a user name before the host, which can look like another site."""
     if not text:
         return True

@@ -7,7 +7,7 @@ serialize messages, so code that works in one process works between two.
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from functools import cache
+from functools import cache, partial
 from time import perf_counter
 from typing import Any, NamedTuple, TypeAlias, cast
 
@@ -168,10 +168,14 @@ class _Instrumented:
         send = self._channel.unary_unary(path, *arguments, **options)
         service, method = split_path(path)
 
-        def call(request: Any, timeout: float | None = None, metadata: Any = None) -> Any:
+        def call(
+            request: Any, timeout: float | None = None, metadata: Any = None, by: Any = send
+        ) -> Any:
             with measured(service, method):
-                return send(request, timeout=timeout, metadata=[*(metadata or ()), *_metadata()])
+                return by(request, timeout=timeout, metadata=[*(metadata or ()), *_metadata()])
 
+        if hasattr(send, "with_call"):  # only a channel over the network has trailers
+            vars(call)["with_call"] = partial(call, by=send.with_call)
         return call
 
 

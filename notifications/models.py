@@ -177,3 +177,14 @@ class ReadChat(models.Model):
 
     def __str__(self) -> str:
         return f"{self.user_id} has read {self.chat_id} up to {self.up_to}"
+
+
+class PushKey(models.Model):
+    """The site's one VAPID key. Apps keep its public half, so it never changes."""
+
+    id = models.SmallIntegerField(primary_key=True)
+    # of the curve P-256, as PEM
+    private_key = models.TextField()
+
+    def __str__(self) -> str:
+        return "the key for push notifications"

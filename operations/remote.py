@@ -4,14 +4,20 @@ The paths are `/tweets.Reads/get_thread` and `/tweets.Writes/like`, so gRPC's ow
 repeats reads when a server goes away, and metrics and traces name the operation.
 """
 
+from functools import partial
 from typing import Any
 
 import orjson
 from django.conf import settings
 
+from common.http.throttling import Verdict
+from common.rates import Rate
 from grpc_services.channels import channel
 from grpc_services.clients import calls
-from grpc_services.people import person_metadata
+from grpc_services.people import find_verdicts, person_metadata
+
+# In a call's metadata, it asks for the verdict of the rate limit. A trailer of this name has it.
+VERDICT = "rate-verdict-bin"
 
 
 def is_elsewhere(service: str) -> bool:
@@ -21,8 +27,22 @@ def is_elsewhere(service: str) -> bool:
 def call(
     service: str, kind: str, name: str, arguments: dict[str, Any], extra_seconds: float = 0.0
 ) -> bytes:
-    method = channel(service).unary_unary(f"/{service}.{kind}/{name}", orjson.dumps, None)
-    response: bytes = calls.call(
-        method, arguments, service, person_metadata(), extra_seconds=extra_seconds
-    )
+    method: Any = channel(service).unary_unary(f"/{service}.{kind}/{name}", orjson.dumps, None)
+    metadata = person_metadata()
+    if (verdicts := find_verdicts()) is not None:
+        method, metadata = partial(_call_for_verdict, method, verdicts), (*metadata, (VERDICT, b""))
+    response: bytes = calls.call(method, arguments, service, metadata, extra_seconds=extra_seconds)
+    return response
+
+
+def dump_verdict(verdict: Verdict) -> bytes:
+    return orjson.dumps([verdict.rate.tokens, verdict.rate.seconds, *verdict[1:]])
+
+
+def _call_for_verdict(method: Any, verdicts: list[Verdict], request: Any, **options: Any) -> Any:
+    """A server of an earlier version sends no verdict."""
+    response, finished = method.with_call(request, **options)
+    if dumped := dict(finished.trailing_metadata() or ()).get(VERDICT):
+        tokens, seconds, *rest = orjson.loads(dumped)
+        verdicts.append(Verdict(Rate(tokens, seconds), *rest))
     return response

@@ -7,7 +7,9 @@ import grpc
 import orjson
 from google.protobuf.message import DecodeError
 
+from grpc_services.people import noting_verdicts
 from operations.declaring import Json, Operation, operations_of
+from operations.remote import VERDICT, dump_verdict
 
 
 def add_operations(service: str, server: Any) -> None:
@@ -26,7 +28,11 @@ def add_operations(service: str, server: Any) -> None:
 
 def respond(operation: Operation[Any], arguments: Json, context: Any) -> bytes:
     """The JSON of the response to a gRPC call. It is empty for a 204."""
-    body = operation.respond(dict(context.invocation_metadata()), arguments)
+    metadata = dict(context.invocation_metadata())
+    with noting_verdicts() as verdicts:
+        body = operation.respond(metadata, arguments)
+    if verdicts and VERDICT in metadata:
+        context.set_trailing_metadata([(VERDICT, dump_verdict(verdicts[0]))])
     if body is None:
         return b""
     return body if isinstance(body, bytes) else orjson.dumps(body)

@@ -11,6 +11,7 @@ from django.core.handlers.exception import convert_exception_to_response
 from django.http import FileResponse, HttpRequest, HttpResponse, HttpResponseBase
 from django.middleware.security import SecurityMiddleware
 
+from mastodon_api import wire
 from twitter_project.downloads import spare_threads
 from twitter_project.headers import add_headers
 from twitter_project.request_limits import limit
@@ -41,6 +42,8 @@ class EveryRequest:
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
         response = self._probe(request) or observe(request, self._answer)
         add_headers(request, response)
+        if request.path_info.startswith(wire.PATHS):
+            wire.finish(response)
         return response
 
     def _probe(self, request: HttpRequest) -> HttpResponseBase | None:

@@ -51,7 +51,9 @@ class Refused(Exception):
 
 
 def is_upload(method: str, content_type: str, path: str) -> bool:
-    if method != "POST" or content_type.partition(";")[0].strip().lower() != multipart.MULTIPART:
+    # Mastodon's apps change a profile's pictures by PATCH.
+    may_have_files = method == "POST" or (method in ("PATCH", "PUT") and path.startswith("/api/"))
+    if not may_have_files or content_type.partition(";")[0].strip().lower() != multipart.MULTIPART:
         return False
     return bool(multipart.find_max_bytes(path))
 

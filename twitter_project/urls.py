@@ -1,3 +1,5 @@
+from typing import Any
+
 from django.conf import settings
 from django.contrib import admin
 from django.contrib.auth.middleware import AuthenticationMiddleware
@@ -34,7 +36,13 @@ _BY_TRAFFIC = (
     *("moderation", "archives"),
 )
 
+
+def _of_gateway(name: str) -> list[Any]:
+    return import_string(f"mastodon_api.urls.{name}") if "web" in settings.SERVICES else []
+
+
 urlpatterns = [
+    *_of_gateway("api_patterns"),
     *(
         pattern
         for service in _BY_TRAFFIC
@@ -43,6 +51,7 @@ urlpatterns = [
             web_urls if service == "web" else import_string(f"{service}.urls.urlpatterns")
         )
     ),
+    *_of_gateway("other_patterns"),
     path("docs", views.docs, name="docs"),
     path("schema", views.schema, name="schema"),
     path("health", views.HealthView.as_view()),

@@ -9,6 +9,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from grpc_services.words import USERNAME
 from web.views import (
+    apps,
     chats,
     composing,
     design,
@@ -70,6 +71,7 @@ READ: Mapping[str, Callable[..., HttpResponseBase]] = {
     "messages/unread": chats.unread,
     "notifications/unread": notifications.unread,
     "settings": settings.overview,
+    "settings/apps": apps.overview,
     "settings/data/export": own_data.download,
     "report": moderation.choose,
     "moderate": moderation.queue,
@@ -110,6 +112,8 @@ FORMS = {
     "signup": sessions.sign_up,
     "welcome": welcome.profile,
     "login": sessions.log_in,
+    "oauth/authorize": apps.authorize,
+    "oauth/authorize/": apps.authorize,
     "forgot": sessions.forgot,
     "release": emails.release,
     "settings/email": emails.email,
@@ -155,6 +159,7 @@ ACTIONS = {
     "logout": sessions.log_out,
     "settings/email/pending": emails.pending,
     "settings/sessions": settings.end_sessions,
+    "settings/apps/<int:app_id>/remove": apps.remove,
     "settings/theme": settings.theme,
     "settings/filters/<int:filter_id>/delete": filters.delete,
     "l/<int:list_id>/members/<username:name>": lists.change_member,

@@ -1,5 +1,6 @@
 from accounts.models.admission import Invitation, RefusedDomain
 from accounts.models.applications import MAX_REASON_LENGTH, Application
+from accounts.models.apps import App, AppCode, Grant
 from accounts.models.former_usernames import FormerUsername
 from accounts.models.mails import Alert, QueuedMail
 from accounts.models.owned import Filter, ListMember, PeopleList

@@ -1,5 +1,16 @@
 """What people can do with accounts, and with each other: see `operations.declaring`."""
 
+from accounts.operations.apps import (
+    decide_app_request,
+    issue_app_token,
+    list_apps,
+    open_app_session,
+    read_app_request,
+    register_app,
+    register_by_app,
+    remove_app,
+    revoke_app_token,
+)
 from accounts.operations.discovery import (
     follow_tag,
     list_tags,

@@ -1,5 +1,6 @@
 """Reads of accounts. The number of queries does not grow with a batch or a page."""
 
+from accounts.selectors.apps import get_grant, select_grants
 from accounts.selectors.counters import find_follow_drift, follow_drift, list_num_tweets
 from accounts.selectors.filters import as_filter, find_filters, get_filter, list_filters
 from accounts.selectors.follows import (

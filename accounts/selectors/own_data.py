@@ -14,6 +14,7 @@ from accounts.models import (
     Filter,
     Follow,
     FollowRequest,
+    Grant,
     ListMember,
     Mute,
     Note,
@@ -21,6 +22,7 @@ from accounts.models import (
     TagFollow,
     User,
 )
+from accounts.selectors.apps import select_grants
 from common.ids import created_at
 from grpc_services.clients import media
 from grpc_services.clients.own_data import Row, show_picture
@@ -76,7 +78,18 @@ def _show_filter(muted: Filter) -> Row:
     return shown | {"contexts": muted.contexts.split()}
 
 
+def _show_grant(grant: Grant) -> Row:
+    return {
+        "app": grant.app.name,
+        "website": grant.app.website,
+        "scopes": grant.scope.split(),
+        "created_at": created_at(grant.id),
+        "used_at": grant.used_at,
+    }
+
+
 OWN_DATA = {
+    "apps": Source(select_grants, each(_show_grant)),
     "profile": Source(lambda id: User.objects.filter(id=id), each(_show_profile)),
     "following": _people(Follow, own="follower", other="following"),
     "followers": _people(Follow, own="following", other="follower"),

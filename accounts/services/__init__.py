@@ -2,6 +2,15 @@
 
 from accounts.services.admission import is_invitation
 from accounts.services.alerts import alert_of_cases, send_alerts
+from accounts.services.apps import (
+    create_grant,
+    open_app_session,
+    prune_app_codes,
+    prune_apps,
+    register_app,
+    remove_app,
+    revoke_app_token,
+)
 from accounts.services.counters import (
     increment_tweets,
     prune_tweet_counts,

@@ -9,6 +9,7 @@ from accounts.models import (
     Filter,
     Follow,
     FollowRequest,
+    Grant,
     ListMember,
     Mute,
     Note,
@@ -30,7 +31,7 @@ UNCOUNTED: list[tuple[type[Model], str, str]] = [
     (Restriction, "user_id", "id"),
     *((model, "user_id", "id") for model in (FollowRequest, Block, Mute, Note, TagFollow)),
     *((model, "target_id", "user_id") for model in (FollowRequest, Block, Mute, Note)),
-    *((model, "user_id", "id") for model in (Filter, PeopleList, ListMember)),
+    *((model, "user_id", "id") for model in (Filter, PeopleList, ListMember, Grant)),
     (ListMember, "target_id", "user_id"),
 ]
 

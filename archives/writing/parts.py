@@ -31,6 +31,7 @@ PARTS = (
     Part("accounts", "muted_words", "Muted words"),
     Part("tweets", "muted_threads", "Muted threads"),
     Part("tweets", "muted_chats", "Muted chats"),
+    Part("accounts", "apps", "Apps that may use your account"),
     Part("moderation", "reports", "Reports that you sent"),
     Part("moderation", "moderation", "Moderators' actions and your appeals"),
     Part("media", "media", "Pictures and videos"),

@@ -58,6 +58,7 @@ RATES: dict[str, str | None] = {
         "tweet": "60/min",
         "login": "120/min",
         "register": "60/min",
+        "app": "60/hour",  # registrations of third-party apps, by address
         # Links for forgotten passwords: to one e-mail address, and asked for by one client.
         "forgot": "20/hour",
         "forgot_account": "5/hour",

@@ -48,6 +48,8 @@ PRUNES: dict[str, list[str]] = {
         "accounts.services.prune_admin_sessions",
         "accounts.services.prune_applications",
         "accounts.services.prune_mails",
+        "accounts.services.prune_apps",
+        "accounts.services.prune_app_codes",
     ],
     "tweets": ["tweets.services.prune_idempotency_keys"],
     "notifications": [

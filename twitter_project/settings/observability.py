@@ -89,6 +89,7 @@ LOGGING: dict[str, Any] = {
         "pika": {"level": "CRITICAL"},  # messaging logs each failure in one line
         "elastic_transport": {"level": "ERROR"},
         "django_redis": {"level": "ERROR"},
+        "authlib": {"level": "WARNING"},  # its debug lines have tokens
         # Not the 4xx that clients cause, and a 5xx once: where its exception was raised.
         "django.request": {"level": "ERROR", "filters": ["has_exception"]},
         "django.security.DisallowedHost": {"level": "CRITICAL"},

@@ -12,6 +12,8 @@ PASSWORD_HASHERS = [
 ]
 MAX_FOLLOWING: int = env.int("MAX_FOLLOWING", 7500)  # lowering it removes no follows
 REQUIRE_CONFIRMED_EMAIL: bool = env.bool("REQUIRE_CONFIRMED_EMAIL", False)  # before posting
+# Lets third-party apps ask for a user's password instead of opening the page of consent.
+OAUTH_PASSWORD_GRANT: bool = env.bool("OAUTH_PASSWORD_GRANT", False)
 
 # False refuses blocks, locked accounts and tweets that are not for everyone: see common/privacy.py.
 PRIVACY: bool = env.bool("PRIVACY", True)

@@ -17,12 +17,14 @@ from grpc_services.people import acting
 from grpc_services.words import USERNAME
 from hydration.shapes import Json
 from web.pages import back, page, problems, show
+from web.views.apps import keeps_opener
 from web.views.moderation import enter_suspended
 from web.visitors import Request, sign_in, sign_out
 
 _CODE_LENGTH = 100  # of an invitation, at most
 
 
+@keeps_opener
 @page
 def sign_up(request: Request) -> HttpResponse:
     invitation = (request.POST.get("invitation") or request.GET.get("invitation", ""))[
@@ -41,6 +43,7 @@ def sign_up(request: Request) -> HttpResponse:
     return _enter(request, "signup.html", accounts.register, names, start="/welcome", **facts)
 
 
+@keeps_opener
 @page
 def log_in(request: Request) -> HttpResponse:
     return _enter(request, "login.html", accounts.log_in, ("email", "password"), start="/home")

@@ -25,6 +25,8 @@ POST    /users/logout                                       401     204    204  
 POST    /users/forgot                                       204     204    204    204        204
 POST    /users/reset                                        422     200    200    422        200
 DELETE  /users/me/sessions                                  401     204    204    401        204
+GET     /users/me/apps                                      401     200    200    401        200
+DELETE  /users/me/apps/<app_id>                             401     204    204    401        204
 GET     /hello                                              401     200    200    401        200
 
 GET     /users/me                                           401     200    200    401        200

@@ -72,11 +72,11 @@ ADMIN = rows(admin_table.ADMIN)
 
 
 def routes() -> dict[str, Any]:
-    """The view at each route of the API and the admin. tests/unit/web has those of the pages."""
+    """The view at each route of the API and the admin. The gateways have tables of their own."""
     return {
         f"/{_readable(address)}": pattern.callback
         for address, pattern in _walk(get_resolver(), "")
-        if not pattern.callback.__module__.startswith("web.")
+        if not pattern.callback.__module__.startswith(("web.", "mastodon_api."))
     }
 
 
@@ -229,6 +229,7 @@ class Scenario:
             "<file_name>": name_of(self.picture, self.picture.file_key),
             "<action_id>": str(self.action.id),
             "<tag>": "snow",
+            "<app_id>": "1",
         }
         for name, value in values.items():
             route = route.replace(name, value)

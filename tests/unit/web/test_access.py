@@ -6,6 +6,7 @@ from django.urls import URLPattern, get_resolver
 
 from accounts.models import User
 from tests.support.factories import PASSWORD, TweetFactory
+from tests.support.third_party import authorize_url, register_app
 from tests.unit.web.conftest import Visit
 from web import urls
 
@@ -26,6 +27,7 @@ def fill(route: str, author: User) -> str:
     tweet = TweetFactory.create(user_id=author.id)
     values = {
         "<int:job_id>": "1",
+        "<int:app_id>": "1",
         "<int:user_id>": str(author.id),
         "<username:name>": author.username,
         "<tweet:tweet_id>": str(tweet.id),
@@ -40,7 +42,7 @@ def fill(route: str, author: User) -> str:
     }
     for name, value in values.items():
         route = route.replace(name, value)
-    return f"/{route}"
+    return authorize_url(register_app()) if route.startswith("oauth/") else f"/{route}"
 
 
 @pytest.mark.parametrize("route", ROUTES)

@@ -1,0 +1,227 @@
+"""OAuth 2 by Authlib's core, which knows no framework, on the tables of `accounts.models.apps`.
+
+Only a log-in by an app imports this module, so other processes do not load Authlib.
+"""
+
+import secrets
+import time
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Any, NamedTuple
+from urllib.parse import urlencode
+
+from authlib.oauth2 import OAuth2Error, rfc6749
+from authlib.oauth2.rfc6749.requests import BasicOAuth2Payload
+from authlib.oauth2.rfc6749.responses import AuthorizationResponse, OAuth2Response
+from authlib.oauth2.rfc7636 import CodeChallenge
+from django.conf import settings
+from django.db.models import F
+from django.utils import timezone
+
+from accounts import services
+from accounts.models import App, AppCode, User
+from accounts.selectors.apps import digest_of
+from common import scopes
+from common.errors import Invalid, Unauthenticated
+
+CODE_LIFETIME = timedelta(minutes=10)
+
+_AUTH_METHODS = ["client_secret_post", "client_secret_basic"]
+
+
+class Response(NamedTuple):
+    status: int
+    body: Any  # JSON; of a decision, the parameters for the app
+
+
+class Consent:
+    """An app's request for a user's consent."""
+
+    def __init__(self, query: Mapping[str, str]) -> None:
+        """Raises `Invalid`. No error goes to the redirect URI, since anybody can register any."""
+        self._request = _Request(query)
+        try:
+            self._grant = _server.get_consent_grant(self._request)
+        except OAuth2Error as error:
+            raise Invalid(
+                f"the app's request is faulty: {error.description or error.error}"
+            ) from None
+        self.app: App = self._request.client.app
+        self.scope: str = self._request.scope or ""
+        self.redirect_uri: str = self._grant.redirect_uri or ""
+
+    def decide(self, allowed_by: User | None) -> tuple[str, str | None]:
+        """The URL that tells the app, and the code in it. None refuses."""
+        response = _server.create_authorization_response(self._request, allowed_by, self._grant)
+        # Authlib's own URL would turn `app://` into `app:`.
+        separator = "&" if "?" in self.redirect_uri else "?"
+        return self.redirect_uri + separator + urlencode(response.body), response.body.get("code")
+
+
+def respond_with_token(form: Mapping[str, str], *, authorization: str, address: str) -> Response:
+    """The token endpoint of RFC 6749. `address` is the client's IP address."""
+    return _server.create_token_response(_Request(form, authorization, address))
+
+
+def issue_token(app: App, user: User | None, scope: str) -> dict[str, Any]:
+    token = services.create_grant(app=app, user=user, scope=scope)
+    return {
+        "access_token": token,
+        "token_type": "Bearer",
+        "scope": scope,
+        "created_at": int(time.time()),
+    }
+
+
+@dataclass
+class _Client(rfc6749.ClientMixin):
+    app: App
+
+    def get_client_id(self) -> str:
+        return self.app.client_id
+
+    def get_default_redirect_uri(self) -> None:
+        return None
+
+    def get_allowed_scope(self, scope: str | None) -> str | None:
+        asked, registered = (scope or "").split() or [scopes.DEFAULT], self.app.scope.split()
+        is_allowed = all(
+            scopes.is_scope(word) and scopes.covers(registered, word) for word in asked
+        )
+        return " ".join(dict.fromkeys(asked)) if is_allowed else None
+
+    def check_redirect_uri(self, redirect_uri: str) -> bool:
+        return redirect_uri in self.app.redirect_uris
+
+    def check_client_secret(self, client_secret: str) -> bool:
+        return secrets.compare_digest(digest_of(client_secret), self.app.secret_digest)
+
+    def check_endpoint_auth_method(self, method: str, endpoint: str) -> bool:
+        """Without `none`, for which Authlib would demand PKCE of every app."""
+        return method in _AUTH_METHODS
+
+    def check_response_type(self, response_type: str) -> bool:
+        return response_type == "code"
+
+    def check_grant_type(self, grant_type: str) -> bool:
+        return grant_type != "refresh_token"
+
+
+class _Request(rfc6749.OAuth2Request[_Client, User]):
+    def __init__(
+        self, fields: Mapping[str, str], authorization: str = "", address: str = ""
+    ) -> None:
+        # Authlib reads only the URL's scheme. The middleware enforces HTTPS.
+        super().__init__("POST", "https://site.invalid/", headers={"Authorization": authorization})
+        self.payload, self.address = BasicOAuth2Payload(fields), address
+
+    @property
+    def form(self) -> Mapping[str, str]:
+        return self.payload.data
+
+
+@dataclass
+class _Code(rfc6749.AuthorizationCodeMixin):
+    row: AppCode
+    code_challenge: str
+    code_challenge_method = "S256"
+
+    def get_redirect_uri(self) -> str:
+        return self.row.redirect_uri
+
+    def get_scope(self) -> str:
+        return self.row.scope
+
+
+class _ByCode(rfc6749.AuthorizationCodeGrant[_Client, User, _Code]):
+    TOKEN_ENDPOINT_AUTH_METHODS = _AUTH_METHODS
+
+    def save_authorization_code(
+        self, code: str, request: rfc6749.OAuth2Request[_Client, User]
+    ) -> None:
+        AppCode.objects.create(
+            digest=digest_of(code),
+            app=request.client.app,
+            user=request.user,
+            epoch=request.user.session_epoch,
+            scope=request.scope or "",
+            redirect_uri=request.form["redirect_uri"],
+            code_challenge=request.form.get("code_challenge", ""),
+            expires_at=timezone.now() + CODE_LIFETIME,
+        )
+
+    def query_authorization_code(self, code: str, client: _Client) -> _Code | None:
+        valid = AppCode.objects.filter(
+            app=client.app, epoch=F("user__session_epoch"), expires_at__gt=timezone.now()
+        )
+        row = valid.select_related("user").filter(digest=digest_of(code)).first()
+        return _Code(row, row.code_challenge) if row else None
+
+    def authenticate_user(self, authorization_code: _Code) -> User | None:
+        """Of racing requests, the one that deletes the code gets the token."""
+        row = authorization_code.row
+        deleted, _ = AppCode.objects.filter(digest=row.digest).delete()
+        return row.user if deleted else None
+
+    def delete_authorization_code(self, authorization_code: _Code) -> None:
+        """Authlib calls this after it has issued the token, which is too late."""
+
+
+class _ByPassword(rfc6749.ResourceOwnerPasswordCredentialsGrant[_Client, User]):
+    TOKEN_ENDPOINT_AUTH_METHODS = _AUTH_METHODS
+
+    @classmethod
+    def check_token_endpoint(cls, request: rfc6749.OAuth2Request[Any, Any]) -> bool:
+        return settings.OAUTH_PASSWORD_GRANT and super().check_token_endpoint(request)
+
+    def authenticate_user(self, username: str, password: str) -> User:
+        return services.log_in(email=username, password=password, address=self.request.address).user
+
+
+class _ByApp(rfc6749.ClientCredentialsGrant[_Client, User]):
+    TOKEN_ENDPOINT_AUTH_METHODS = _AUTH_METHODS
+
+
+class _OnlyS256(CodeChallenge):
+    SUPPORTED_CODE_CHALLENGE_METHOD = ["S256"]  # noqa: RUF012 as Authlib's
+
+
+class _Server(rfc6749.AuthorizationServer[_Client, User, Response]):
+    defer_anonymous_errors = False
+
+    def query_client(self, client_id: str) -> _Client | None:
+        app = App.objects.filter(client_id=client_id).first() if client_id.isprintable() else None
+        return _Client(app) if app else None
+
+    def create_oauth2_request(self, request: _Request) -> _Request:
+        return request
+
+    def create_token_response(self, request: Any = None) -> Response:
+        try:
+            return super().create_token_response(request)
+        except Unauthenticated as error:  # a wrong password, or an account that was just suspended
+            return Response(400, {"error": "invalid_grant", "error_description": error.message})
+
+    def encode_authorization_response(self, response: AuthorizationResponse) -> OAuth2Response:
+        return OAuth2Response(302, dict(response.params))
+
+    def handle_response(self, status: int | None, body: Any, headers: Any) -> Response:
+        return Response(status or 200, body)
+
+    def save_token(self, token: dict[str, Any], request: Any) -> None:
+        """`_generate_token` has stored it."""
+
+    def send_signal(self, name: str, *args: Any, **kwargs: Any) -> None:
+        """Nothing listens."""
+
+
+def _generate_token(client: _Client, user: User | None, scope: str, **_: object) -> dict[str, Any]:
+    return issue_token(client.app, user, scope)
+
+
+_server = _Server()
+_server.register_token_generator("default", _generate_token)
+_server.register_grant(_ByCode, [_OnlyS256()])
+_server.register_grant(_ByPassword)
+_server.register_grant(_ByApp)

@@ -1,0 +1,141 @@
+"""Third-party apps: OAuth for gateways, and the list of the apps that a user has allowed."""
+
+from types import SimpleNamespace
+
+from django.conf import settings
+
+from accounts import app_serializers as shapes
+from accounts import permissions, selectors, services
+from accounts.models import App, Grant
+from accounts.selectors.apps import digest_of
+from common.ids import created_at, require_id
+from common.scopes import DEFAULT
+from hydration.shapes import Json, example, show
+from operations.declaring import NoToken, SignedIn, operation
+
+
+@operation(
+    "GET /users/me/apps",
+    tag="sessions",
+    response=shapes.AllowedAppsAnswer,
+    response_example={"apps": [example(shapes.ALLOWED_APP)]},
+)
+def list_apps(caller: SignedIn) -> Json:
+    """List the apps that may use my account.
+
+    The last allowed first. An account has 100 tokens at most, so the list has no pages.
+    """
+    grants: dict[int, list[Grant]] = {}
+    for grant in selectors.select_grants(caller.viewer_id).order_by("-id"):
+        grants.setdefault(grant.app_id, []).append(grant)
+    return {"apps": list(map(_show_allowed, grants.values()))}
+
+
+@operation("DELETE /users/me/apps/{app_id}", tag="sessions")
+def remove_app(caller: SignedIn, app_id: str) -> None:
+    """Take back an app's access.
+
+    Its tokens stop working within five seconds. An app without access is no error.
+    """
+    services.remove_app(user_id=caller.viewer_id, app_id=require_id(app_id, "app"))
+
+
+@operation("POST", internal=True, rate="app", body=shapes.AppBody)
+def register_app(
+    caller: NoToken,
+    client_name: str,
+    redirect_uris: list[str],
+    scopes: str = DEFAULT,
+    website: str = "",
+) -> Json:
+    app, secret = services.register_app(
+        name=client_name, website=website, redirect_uris=redirect_uris, scope=scopes
+    )
+    return {"app": _show_app(app), "client_id": app.client_id, "client_secret": secret}
+
+
+@operation("GET", internal=True, body=shapes.OAuthBody)
+def read_app_request(caller: NoToken, parameters: dict[str, str]) -> Json:
+    """The facts that the page of consent shows."""
+    from accounts.oauth_server import Consent
+
+    consent = Consent(parameters)
+    return {
+        "app": _show_app(consent.app),
+        "scopes": consent.scope.split(),
+        "redirect_uri": consent.redirect_uri,
+    }
+
+
+@operation("POST", internal=True, body=shapes.DecisionBody)
+def decide_app_request(caller: SignedIn, parameters: dict[str, str], allow: bool) -> Json:
+    from accounts.oauth_server import Consent
+
+    user = selectors.get_account(caller.viewer_id)
+    permissions.allow_app.check(token_epoch=caller.epoch, epoch=user.session_epoch)
+    location, code = Consent(parameters).decide(user if allow else None)
+    return {"location": location, "code": code}
+
+
+@operation("POST", internal=True, rate="login", body=shapes.TokenRequestBody)
+def issue_app_token(caller: NoToken, parameters: dict[str, str], authorization: str) -> Json:
+    """The status and the body of the token endpoint's response, also of a refusal."""
+    from accounts.oauth_server import respond_with_token
+
+    response = respond_with_token(parameters, authorization=authorization, address=caller.address)
+    return response._asdict()
+
+
+@operation(
+    "GET",
+    internal=True,
+    body=shapes.AppTokenBody,
+    counts_for=lambda body: digest_of(str(body.get("token"))),
+)
+def open_app_session(caller: NoToken, token: str) -> Json:
+    """Exchanges an app's token for an access token, which the gateway must keep to itself."""
+    grant, access_token = services.open_app_session(token)
+    return {"token": access_token, "scopes": grant.scope.split(), "app": _show_app(grant.app)}
+
+
+@operation("POST", internal=True, body=shapes.AppTokenBody)
+def revoke_app_token(caller: NoToken, token: str) -> None:
+    services.revoke_app_token(token)
+
+
+@operation("POST", internal=True, rate="register", body=shapes.RegisterByAppBody)
+def register_by_app(caller: NoToken, token: str, **fields: str) -> Json:
+    """Registers an account with the app's own token. Responds as the token endpoint does."""
+    from accounts.oauth_server import issue_token
+
+    grant = selectors.get_grant(token)
+    permissions.register_by_app.check(
+        registration=settings.REGISTRATION, is_apps_own_token=grant.user_id is None
+    )
+    session = services.register(address=caller.address, **fields)
+    assert session is not None  # registration is open
+    return issue_token(grant.app, session.user, grant.scope)
+
+
+def _show_app(app: App) -> Json:
+    return {
+        "id": str(app.id),
+        "name": app.name,
+        "website": app.website or None,
+        "scopes": app.scope.split(),
+        "redirect_uris": app.redirect_uris,
+    }
+
+
+def _show_allowed(grants: list[Grant]) -> Json:
+    """For the tokens of one app."""
+    app = grants[0].app
+    allowed = SimpleNamespace(
+        id=app.id,
+        name=app.name,
+        website=app.website or None,
+        scopes=dict.fromkeys(word for grant in grants for word in grant.scope.split()),
+        allowed_at=created_at(min(grant.id for grant in grants)),
+        used_at=max(grant.used_at for grant in grants),
+    )
+    return show(shapes.ALLOWED_APP, allowed)

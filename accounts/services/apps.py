@@ -1,0 +1,133 @@
+"""Registers third-party apps, and issues and revokes their tokens.
+
+`accounts.oauth_server` decides when a request of OAuth has earned a token.
+"""
+
+import re
+import secrets
+from collections.abc import Sequence
+from datetime import timedelta
+
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from accounts import permissions, tokens
+from accounts.models import App, AppCode, Grant, User
+from accounts.selectors.apps import digest_of, get_grant
+from accounts.services.revocations import revoke
+from common import scopes
+from common.db import atomic, prune, with_new_id
+from common.errors import Invalid, Unauthenticated
+from common.http.revocation import of_family
+from common.ids import first_id_at
+
+# The tokens of a user, and those of an app itself. A new one replaces the longest unused.
+MAX_GRANTS = 100
+UNUSED_APP_LIFETIME = timedelta(days=30)
+
+_USE_IS_NOTED_AFTER = timedelta(hours=1)
+# A scheme, and printable ASCII without a fragment.
+_REDIRECT_URI = re.compile(r"(?P<scheme>[A-Za-z][A-Za-z0-9+.-]*):[!-\"$-~]*")
+_REFUSED_SCHEMES = ("javascript", "data", "vbscript", "file", "blob")
+
+
+def register_app(
+    *, name: str, website: str, redirect_uris: Sequence[str], scope: str
+) -> tuple[App, str]:
+    """Returns the app and its secret, which is not stored."""
+    if not all(map(_is_redirect_uri, redirect_uris)):
+        problem = "must be absolute URIs without a fragment, such as myapp://callback"
+        raise Invalid.of_field("redirect_uris", problem)
+    if unknown := [word for word in scope.split() if not scopes.is_scope(word)]:
+        raise Invalid.of_field("scopes", f"{unknown[0]} is not a scope")
+
+    secret = secrets.token_urlsafe(32)
+    app = App(
+        client_id=secrets.token_urlsafe(32),
+        secret_digest=digest_of(secret),
+        name=name,
+        website=website,
+        redirect_uris=list(redirect_uris),
+        scope=" ".join(dict.fromkeys(scope.split())),
+    )
+
+    def write(id: int) -> None:
+        app.id = id
+        with atomic("accounts"):
+            app.save(force_insert=True)
+
+    with_new_id(write, model=App)
+    return app, secret
+
+
+def create_grant(*, app: App, user: User | None, scope: str) -> str:
+    """Returns the token. It has the epoch that `user` had when its credentials were checked."""
+    token = secrets.token_urlsafe(32)
+    epoch = user.session_epoch if user else 0
+    others = Grant.objects.filter(user=user) if user else Grant.objects.filter(user=None, app=app)
+
+    def write(id: int) -> None:
+        with atomic("accounts"):
+            if user:
+                permissions.use_account.check(User.objects.lock(user.id).get(user.id))
+            if not App.objects.filter(id=app.id).update(was_used=True):
+                raise Unauthenticated("the app's registration has expired: register it again")
+            others.filter(epoch__lt=epoch).delete()
+            _end(others.order_by("-used_at")[MAX_GRANTS - 1 :])
+            Grant.objects.create(
+                id=id,
+                digest=digest_of(token),
+                app=app,
+                user=user,
+                epoch=epoch,
+                scope=scope,
+                used_at=timezone.now(),
+            )
+
+    with_new_id(write, model=Grant)
+    return token
+
+
+def open_app_session(token: str) -> tuple[Grant, str | None]:
+    """The grant, and for a user's grant an access token. That must never leave the gateway."""
+    grant = get_grant(token)
+    if grant.used_at < (now := timezone.now()) - _USE_IS_NOTED_AFTER:
+        Grant.objects.filter(id=grant.id).update(used_at=now)
+    return grant, tokens.issue(grant.user, family=grant.family).token if grant.user else None
+
+
+def revoke_app_token(token: str) -> None:
+    """Idempotent. Knowing a token is enough to revoke it."""
+    with atomic("accounts"):
+        _end(Grant.objects.filter(digest=digest_of(token)))
+
+
+def remove_app(*, user_id: int, app_id: int) -> None:
+    """Revokes all of the user's tokens for the app. Idempotent."""
+    with atomic("accounts"):
+        AppCode.objects.filter(user_id=user_id, app_id=app_id).delete()
+        _end(Grant.objects.filter(user_id=user_id, app_id=app_id))
+
+
+def prune_apps() -> int:
+    """Deletes a batch of old registrations that never got a token. Returns their number."""
+    before_id = first_id_at(timezone.now() - UNUSED_APP_LIFETIME)
+    return prune(App.objects.filter(was_used=False, id__lt=before_id), by="id")
+
+
+def prune_app_codes() -> int:
+    """Deletes a batch of expired codes. Returns their number."""
+    return prune(AppCode.objects.filter(expires_at__lt=timezone.now()), by="expires_at")
+
+
+def _end(grants: QuerySet[Grant]) -> None:
+    ended = list(grants)
+    Grant.objects.filter(id__in=[grant.id for grant in ended]).delete()
+    for grant in ended:
+        if grant.user_id:
+            revoke(of_family(grant.family))
+
+
+def _is_redirect_uri(text: str) -> bool:
+    match = _REDIRECT_URI.fullmatch(text)
+    return match is not None and match["scheme"].lower() not in _REFUSED_SCHEMES

@@ -1,0 +1,42 @@
+"""The scopes of third-party apps, by Mastodon's names. `read` includes `read:lists`."""
+
+from collections.abc import Collection
+
+# The parts of `read` and `write`, with the words that the pages use for them.
+SUBJECTS = {
+    "accounts": "profile",
+    "blocks": "blocks",
+    "bookmarks": "bookmarks",
+    "collections": "collections",
+    "conversations": "chats",
+    "favourites": "likes",
+    "filters": "muted words",
+    "follows": "follows",
+    "lists": "lists",
+    "media": "uploads",
+    "mutes": "mutes",
+    "notifications": "notifications",
+    "reports": "reports",
+    "search": "searches",
+    "statuses": "tweets and direct messages",
+}
+DEFAULT = "read"
+
+_OF_FOLLOW = ("follows", "blocks", "mutes")
+
+
+def is_scope(text: str) -> bool:
+    """Some apps ask everybody for `admin:read`. It is accepted, and no endpoint needs it."""
+    kind, colon, subject = text.partition(":")
+    if not colon:
+        return kind in ("read", "write", "follow", "push", "profile")
+    return kind == "admin" or (kind in ("read", "write") and subject in SUBJECTS)
+
+
+def covers(granted: Collection[str], needed: str) -> bool:
+    kind, _, subject = needed.rpartition(":")
+    if needed in granted or kind in granted:
+        return True
+    if needed == "profile":
+        return covers(granted, "read:accounts")
+    return "follow" in granted and kind in ("read", "write") and subject in _OF_FOLLOW

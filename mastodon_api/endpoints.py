@@ -1,0 +1,187 @@
+"""An endpoint is a function that calls operations, and translates their responses.
+
+    @endpoint("POST /api/v1/lists", scope="write:lists")
+    def create(call: Call) -> PeopleList:
+
+The gateway checks the scope of a token. The operations decide everything else, also what a guest
+may do.
+"""
+
+import logging
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple, TypeVar
+
+import orjson
+from django.conf import settings
+from django.http import HttpRequest, HttpResponse
+
+from common import errors
+from common.http import multipart
+from common.http.exceptions import CHALLENGE, RETRY_AFTER_SECONDS, STATUS
+from common.http.json import JSON
+from common.http.throttling import client_address
+from grpc_services.people import acting, noting_verdicts
+from mastodon_api.params import Params, read_params, read_query
+from mastodon_api.sessions import AppSession, open_session
+
+log = logging.getLogger(__name__)
+
+Function = TypeVar("Function", bound=Callable[..., object])
+
+# For an endpoint that every valid token may call.
+ANY_SCOPE = ""
+
+_STATUS = STATUS | {errors.Malformed: 422, errors.Conflict: 422}
+_PREFLIGHT = {
+    "Access-Control-Allow-Methods": "GET, POST, PUT, PATCH, DELETE",
+    "Access-Control-Allow-Headers": "Authorization, *",  # the star does not include it
+    "Access-Control-Max-Age": "7200",
+}
+# The fields in operations' errors that have another name here.
+_FIELDS = {
+    "alt": "description",
+    "bio": "note",
+    "content": "status",
+    "content_warning": "spoiler_text",
+    "contexts": "context",
+    "quote_of": "quoted_status_id",
+    "reply_to": "in_reply_to_id",
+    "tweet_ids": "status_ids",
+}
+
+
+@dataclass(slots=True)
+class Call:
+    request: HttpRequest
+    params: Params
+    token: str | None  # the app's
+    session: AppSession | None
+    status: int = 200
+    headers: dict[str, str] = field(default_factory=dict)
+
+    @property
+    def site(self) -> str:
+        return site_of(self.request)
+
+    @property
+    def viewer_id(self) -> str | None:
+        user_id = self.session.user_id if self.session else None
+        return None if user_id is None else str(user_id)
+
+    @property
+    def idempotency_key(self) -> str | None:
+        return self.request.META.get("HTTP_IDEMPOTENCY_KEY") or None
+
+    def require_user(self) -> str:
+        """For an endpoint whose operations would serve a guest. Returns the viewer's id."""
+        if self.viewer_id is None:
+            raise errors.Unauthenticated("this needs an access token: log in first")
+        return self.viewer_id
+
+
+class Endpoint(NamedTuple):
+    function: Callable[..., object]
+    scope: str | None
+    takes_files: bool
+
+
+# By path and method, in the order of their declaration.
+DECLARED: dict[str, dict[str, Endpoint]] = {}
+
+
+def endpoint(
+    route: str, *, scope: str | None, takes_files: bool = False
+) -> Callable[[Function], Function]:
+    """`route` is a method and a path of Django's. With `scope=None`, tokens are ignored."""
+    method, path = route.split()
+
+    def declare(function: Function) -> Function:
+        DECLARED.setdefault(path, {})[method] = Endpoint(function, scope, takes_files)
+        return function
+
+    return declare
+
+
+def make_view(endpoints: Mapping[str, Endpoint]) -> Callable[..., HttpResponse]:
+    """As Mastodon does, it responds with 404 to an unknown method."""
+
+    def view(request: HttpRequest, **in_path: str) -> HttpResponse:
+        if request.method == "OPTIONS":
+            return _respond({}, headers=_PREFLIGHT)
+        found = endpoints.get("GET" if request.method == "HEAD" else request.method or "")
+        with noting_verdicts() as verdicts:
+            try:
+                if found is None:
+                    raise errors.NotFound("this server has no such endpoint")
+                response = _call(found, request, in_path)
+            except (errors.ServiceError, *errors.OUTAGES) as error:
+                response = show_error(error)
+        if verdicts:
+            for name, value in min(verdicts, key=lambda verdict: verdict.left).headers().items():
+                response[name] = value
+        return response
+
+    has_files = any(found.takes_files for found in endpoints.values())
+    return multipart.takes_files(view) if has_files else view
+
+
+def site_of(request: HttpRequest) -> str:
+    """The beginning of absolute URLs."""
+    return settings.SITE_URL or f"{request.scheme}://{request.get_host()}"
+
+
+def find_token(request: HttpRequest, params: Params) -> str | None:
+    scheme, _, token = request.META.get("HTTP_AUTHORIZATION", "").partition(" ")
+    return (token.strip() if scheme.lower() == "bearer" else "") or params.text("access_token")
+
+
+def describe_error(error: Exception) -> tuple[int, str]:
+    """The status and the message of a service's error or an outage."""
+    if not isinstance(error, errors.ServiceError):
+        log.warning("a dependency is down: %s", error)
+        return 503, "a part of the system is down: try again later"
+    name, colon, problem = error.message.partition(": ")
+    name = name.removeprefix("parts[0].")
+    return _STATUS[type(error)], _FIELDS.get(name, name) + colon + problem
+
+
+def show_error(error: Exception) -> HttpResponse:
+    status, message = describe_error(error)
+    headers = {}
+    if status in (429, 503):
+        headers["Retry-After"] = str(getattr(error, "retry_after", RETRY_AFTER_SECONDS))
+    if status == 401:
+        headers["WWW-Authenticate"] = CHALLENGE
+    return _respond({"error": message}, status, headers)
+
+
+def _call(found: Endpoint, request: HttpRequest, in_path: dict[str, str]) -> HttpResponse:
+    if request.content_type != multipart.MULTIPART:
+        return _run(found, _sign_in(found, request, read_params(request)), in_path)
+    # The sender must be known before a large body is read. Its access token may expire meanwhile.
+    session = _sign_in(found, request, read_query(request)).session
+    with multipart.receiving(request, session.user_id if session else None):
+        return _run(found, _sign_in(found, request, read_params(request)), in_path)
+
+
+def _sign_in(found: Endpoint, request: HttpRequest, params: Params) -> Call:
+    if found.scope is None or (token := find_token(request, params)) is None:
+        return Call(request, params, None, None)
+    session = open_session(token, address=client_address(request))
+    if found.scope != ANY_SCOPE:
+        session.check_scope(found.scope)
+    return Call(request, params, token, session)
+
+
+def _run(found: Endpoint, call: Call, in_path: dict[str, str]) -> HttpResponse:
+    access_token = call.session.access_token if call.session else None
+    with acting(token=access_token, address=client_address(call.request)):
+        shown = found.function(call, **in_path)
+    return _respond({} if shown is None else shown, call.status, call.headers)
+
+
+def _respond(
+    shown: Any, status: int = 200, headers: Mapping[str, str] | None = None
+) -> HttpResponse:
+    return HttpResponse(orjson.dumps(shown), JSON, status, headers=headers)

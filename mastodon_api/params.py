@@ -1,0 +1,216 @@
+"""A request's parameters, from its query and from a body of any kind.
+
+Names in forms nest as in Rails: `poll[options][]`, `fields_attributes[0][name]`.
+"""
+
+import re
+from collections.abc import Iterable
+from typing import Any, TypeVar
+from urllib.parse import parse_qsl
+
+import orjson
+from django.core.handlers.wsgi import get_bytes_from_wsgi
+from django.http import HttpRequest
+
+from common.errors import Malformed
+from common.http.json import JSON
+from common.http.multipart import MULTIPART
+from common.ids import MAX_ID
+
+T = TypeVar("T")
+
+_MAX_DEPTH = 4
+_MAX_PAIRS = 1000
+_NAME = re.compile(r"([^\[\]]+)((?:\[[^\[\]]*\])*)")
+_NUMBER = re.compile(r"([0-9]{1,30})(\.0*)?")
+_FLAGS = dict.fromkeys(("true", "1", "on", "t"), True) | dict.fromkeys(
+    ("false", "0", "off", "f"), False
+)
+
+
+class Params:
+    """Each reader returns None for an absent value, which an operation takes as not given.
+
+    A value of the wrong type raises `Malformed`.
+    """
+
+    def __init__(self, values: object, prefix: str = "") -> None:
+        self._values: dict[str, Any] = values if isinstance(values, dict) else {}
+        self._prefix = prefix
+
+    def __bool__(self) -> bool:
+        return bool(self._values)
+
+    def names(self) -> list[str]:
+        return list(self._values)
+
+    def clearable(self, name: str) -> str | None:
+        """A text that an empty value clears. Of several values, the last one counts."""
+        items = self._items(name)
+        return self._as_text(name, items[-1]) if items else None
+
+    def text(self, name: str) -> str | None:
+        return self.clearable(name) or None
+
+    def required(self, name: str) -> str:
+        return self._need(name, self.text(name))
+
+    def texts(self, name: str) -> list[str]:
+        """Without empty ones."""
+        return [text for item in self._items(name) if (text := self._as_text(name, item))]
+
+    def flag(self, name: str) -> bool | None:
+        if (text := self.text(name)) is None:
+            return None
+        if text.lower() not in _FLAGS:
+            raise self.refuse(name, "must be true or false")
+        return _FLAGS[text.lower()]
+
+    def number(self, name: str) -> int | None:
+        text = self.text(name)
+        return None if text is None else self._as_number(name, text)
+
+    def numbers(self, name: str) -> list[int]:
+        return [self._as_number(name, text) for text in self.texts(name)]
+
+    def id(self, name: str) -> str | None:
+        """Without the zeros that begin the id of a status."""
+        number = self.number(name)
+        return None if number is None else str(number)
+
+    def ids(self, name: str) -> list[str]:
+        """Each once."""
+        return list(dict.fromkeys(map(str, self.numbers(name))))
+
+    def option(self, name: str, meanings: dict[str, T]) -> T | None:
+        if (text := self.text(name)) is None:
+            return None
+        if text not in meanings:
+            raise self.refuse(name, f"must be one of {', '.join(meanings)}")
+        return meanings[text]
+
+    def part(self, name: str) -> "Params":
+        return Params(self._values.get(name), self._name(name))
+
+    def parts(self, name: str) -> list["Params"]:
+        """A list of objects. One web app sends the text `undefined` for none."""
+        return [
+            Params(item, f"{self._name(name)}[]")
+            for item in self._items(name)
+            if isinstance(item, dict)
+        ]
+
+    def refuse(self, name: str, problem: str) -> Malformed:
+        return Malformed.of_field(self._name(name), problem)
+
+    def _name(self, name: str) -> str:
+        return f"{self._prefix}[{name}]" if self._prefix else name
+
+    def _need(self, name: str, value: T | None) -> T:
+        if value is None:
+            raise self.refuse(name, "is required")
+        return value
+
+    def _items(self, name: str) -> list[Any]:
+        """Indexes only order the items, so a large one costs nothing."""
+        value = self._values.get(name)
+        if isinstance(value, dict) and all(map(str.isdecimal, value)):
+            value = [value[index] for index in sorted(value, key=lambda text: (len(text), text))]
+            value = [item[-1] if isinstance(item, list) and item else item for item in value]
+        return [
+            item for item in (value if isinstance(value, list) else [value]) if item is not None
+        ]
+
+    def _as_text(self, name: str, value: object) -> str:
+        if isinstance(value, dict | list):
+            raise self.refuse(name, "must be a plain value")
+        text = str(value).lower() if isinstance(value, bool) else str(value)
+        if "\0" in text:
+            raise self.refuse(name, "must not contain null characters")
+        return text
+
+    def _as_number(self, name: str, text: str) -> int:
+        if (match := _NUMBER.fullmatch(text)) is None:
+            raise self.refuse(name, "must be a whole number, 0 or more")
+        return min(int(match[1]), MAX_ID)
+
+
+def read_query(request: HttpRequest) -> Params:
+    return Params(_read_query(request))
+
+
+def read_params(request: HttpRequest) -> Params:
+    """The query, and the body over it. A multipart body must have been received."""
+    values = _read_query(request)
+    if request.content_type == MULTIPART:
+        values |= _nest(_in_turns(request.POST.lists()))
+    elif request.content_type == JSON and request.body:
+        values |= _read_json(request.body)
+    elif request.META.get("CONTENT_LENGTH"):
+        values |= _nest(_read_form(request.body))
+    return Params(values)
+
+
+def given(**values: Any) -> dict[str, Any]:
+    """For an object within an operation's arguments."""
+    return {name: value for name, value in values.items() if value is not None}
+
+
+def _read_query(request: HttpRequest) -> dict[str, Any]:
+    return _nest(_read_form(get_bytes_from_wsgi(request.META, "QUERY_STRING", "")))
+
+
+def _read_json(body: bytes) -> dict[str, Any]:
+    try:
+        values = orjson.loads(body)
+    except orjson.JSONDecodeError as error:
+        raise Malformed(f"the body is not valid JSON: {error}") from None
+    if not isinstance(values, dict | None):
+        raise Malformed("the body must be a JSON object")
+    return values or {}
+
+
+def _read_form(encoded: bytes) -> list[tuple[str, str]]:
+    try:
+        return parse_qsl(
+            encoded.decode(errors="replace"), keep_blank_values=True, max_num_fields=_MAX_PAIRS
+        )
+    except ValueError:
+        raise Malformed(f"a request has {_MAX_PAIRS} parameters at most") from None
+
+
+def _in_turns(fields: Iterable[tuple[str, list[Any]]]) -> list[tuple[str, str]]:
+    """Django groups a form's values by name. The n-th value of each name is of the n-th object."""
+    numbered = [(turn, name, value) for name, values in fields for turn, value in enumerate(values)]
+    return [(name, value) for _, name, value in sorted(numbered, key=lambda field: field[0])]
+
+
+def _nest(pairs: Iterable[tuple[str, str]]) -> dict[str, Any]:
+    """Every plain value is in a list, because any name may be repeated."""
+    root: dict[str, Any] = {}
+    for name, value in pairs:
+        if match := _NAME.fullmatch(name):
+            path = [match[1], *(match[2][1:-1].split("][") if match[2] else ())]
+            if len(path) > _MAX_DEPTH:
+                raise Malformed.of_field(match[1], f"is nested more than {_MAX_DEPTH} levels deep")
+            _put(root, path, value)
+    return root
+
+
+def _put(parent: dict[str, Any], path: list[str], value: str) -> None:
+    name, *rest = path
+    if rest in ([], [""]):
+        _child(parent, name, list).append(value)
+    elif rest[0]:
+        _put(_child(parent, name, dict), rest, value)
+    else:  # as in `keywords[][keyword]`, where a repeated name begins the next object
+        items = _child(parent, name, list)
+        if not items or not isinstance(items[-1], dict) or rest[1] in items[-1]:
+            items.append({})
+        _put(items[-1], rest[1:], value)
+
+
+def _child(parent: dict[str, Any], name: str, kind: type) -> Any:
+    if not isinstance(parent.get(name), kind):
+        parent[name] = kind()
+    return parent[name]

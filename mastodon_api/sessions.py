@@ -1,0 +1,62 @@
+"""Exchanges an app's token for an access token, with which the gateway calls operations.
+
+A process remembers the result. That extends nothing, because every use checks the revocations.
+"""
+
+import re
+from contextlib import suppress
+from dataclasses import dataclass
+from hashlib import sha256
+
+from django.core.cache import caches
+from rest_framework_simplejwt.exceptions import InvalidToken
+
+from accounts import operations as accounts
+from common import scopes
+from common.errors import Forbidden, Unauthenticated
+from common.http.authentication import read_token
+from grpc_services.people import acting
+from hydration.shapes import Json
+
+_TOKEN = re.compile(r"[A-Za-z0-9_-]{43}")
+_REMEMBERED_SECONDS = 600  # an access token lasts 900
+# No revocation is published for an app's own token.
+_REMEMBERED_SECONDS_WITHOUT_USER = 3
+
+
+@dataclass(frozen=True, slots=True)
+class AppSession:
+    access_token: str | None  # None for the app's own token; no response may have it
+    user_id: int | None
+    scopes: frozenset[str]
+    app: Json
+
+    def check_scope(self, scope: str) -> None:
+        if not scopes.covers(self.scopes, scope):
+            raise Forbidden(f"this action is outside the authorized scopes: it needs {scope}")
+
+
+def open_session(token: str, *, address: str) -> AppSession:
+    """Raises `Unauthenticated` unless the app's token is valid."""
+    if not _TOKEN.fullmatch(token):
+        raise _invalid()
+    key = f"app:{sha256(token.encode()).hexdigest()}"
+    if (session := caches["process"].get(key)) is not None:
+        with suppress(InvalidToken):
+            _ = session.access_token and read_token(session.access_token.encode())
+            return session  # type: ignore[no-any-return]
+
+    with acting(token=None, address=address):
+        found = accounts.open_app_session(token)
+    try:
+        user_id = found["token"] and read_token(found["token"].encode()).viewer.id
+    except InvalidToken:  # revoked just now
+        raise _invalid() from None
+    session = AppSession(found["token"], user_id, frozenset(found["scopes"]), found["app"])
+    seconds = _REMEMBERED_SECONDS if user_id else _REMEMBERED_SECONDS_WITHOUT_USER
+    caches["process"].set(key, session, seconds)
+    return session
+
+
+def _invalid() -> Unauthenticated:
+    return Unauthenticated("the access token is invalid: log in again")

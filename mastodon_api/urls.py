@@ -1,0 +1,35 @@
+"""The gateway's routes. Other requests pay one comparison for all of those under /api/."""
+
+from django.urls import URLPattern, include, path, register_converter
+from django.urls.converters import StringConverter
+
+from mastodon_api import views  # noqa: F401 declares the endpoints
+from mastodon_api.endpoints import DECLARED, make_view
+
+
+class Id(StringConverter):
+    """Takes off the zeros that begin the id of a status."""
+
+    regex = r"[0-9]{1,19}"
+
+    def to_python(self, value: str) -> str:
+        return str(int(value))
+
+
+register_converter(Id, "id")
+
+
+def _routes(prefix: str, paths: list[str]) -> list[URLPattern]:
+    """Fixed paths come first. A slash at the end needs no redirect."""
+    made = {name: make_view(DECLARED[name]) for name in sorted(paths, key=lambda name: "<" in name)}
+    return [
+        path(name.removeprefix(prefix) + slash, view)
+        for slash in ("", "/")
+        for name, view in made.items()
+    ]
+
+
+_in_api = _routes("/api/", [name for name in DECLARED if name.startswith("/api/")])
+
+api_patterns = [path("api/", include([*_in_api, path("<path:unknown>", make_view({}))]))]
+other_patterns = _routes("/", [name for name in DECLARED if not name.startswith("/api/")])

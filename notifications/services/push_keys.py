@@ -1,0 +1,25 @@
+"""The key by which push services know this site (RFC 8292)."""
+
+from base64 import urlsafe_b64encode
+
+from cryptography.hazmat.primitives import serialization
+from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.serialization import Encoding, PrivateFormat, PublicFormat
+
+from notifications.models import PushKey
+
+
+def get_public_key() -> str:
+    """As apps expect it: the uncompressed point in URL-safe Base64. The first call makes it."""
+    row, _ = PushKey.objects.get_or_create(id=1, defaults={"private_key": _generate})
+    key = serialization.load_pem_private_key(row.private_key.encode(), None).public_key()
+    return urlsafe_b64encode(
+        key.public_bytes(Encoding.X962, PublicFormat.UncompressedPoint)
+    ).decode()
+
+
+def _generate() -> str:
+    key = ec.generate_private_key(ec.SECP256R1())
+    return key.private_bytes(
+        Encoding.PEM, PrivateFormat.PKCS8, serialization.NoEncryption()
+    ).decode()

@@ -1,0 +1,36 @@
+from collections.abc import Callable
+
+import pytest
+from django.core.cache import caches
+
+from accounts.models import User
+from tests.support.third_party import AppClient, app_of
+from tests.unit.web.conftest import visit  # noqa: F401 fixture
+
+Drain = Callable[[], None]
+
+
+@pytest.fixture(autouse=True)
+def _new_process() -> None:
+    caches["process"].clear()
+
+
+@pytest.fixture
+def guest(db: None) -> AppClient:
+    return AppClient()
+
+
+@pytest.fixture
+def alices(alice: User) -> AppClient:
+    """The app of alice."""
+    return app_of(alice)
+
+
+@pytest.fixture
+def bobs(bob: User) -> AppClient:
+    return app_of(bob)
+
+
+@pytest.fixture
+def carols(carol: User) -> AppClient:
+    return app_of(carol)

@@ -1,0 +1,114 @@
+"""Third-party apps: the page on which a user allows one, and the list of the allowed ones."""
+
+from collections.abc import Sequence
+from functools import wraps
+from typing import Any
+from urllib.parse import urlsplit
+
+from django.contrib import messages
+from django.http import HttpResponse, HttpResponseRedirect
+from django.shortcuts import redirect
+from django.utils.http import urlencode
+from django.utils.text import get_text_list
+
+from accounts import operations as accounts
+from common.scopes import SUBJECTS
+from web.pages import View, page, show, signed_in, to_log_in
+from web.visitors import Request, sign_out
+
+_PATH = "/oauth/authorize"
+_OUT_OF_BAND = "urn:ietf:wg:oauth:2.0:oob"
+# It has no `form-action`, which Chromium applies to every redirect after the form.
+_POLICY = (
+    "default-src 'none'; style-src 'self'; img-src 'self' data:; base-uri 'none'; "
+    "frame-ancestors 'none'"
+)
+_WHOLE_SCOPES = {
+    "profile": "Read your profile",
+    "read": "Read everything that you can see, including your direct messages",
+    "write": "Post, send messages, and change your profile and everything else in your name",
+    "follow": "See and change whom you follow, block and mute",
+    "push": "Receive your notifications",
+}
+
+
+def keeps_opener(view: View) -> View:
+    """For the pages on the way to consent. Otherwise a web app takes its popup for closed."""
+
+    @wraps(view)
+    def respond(request: Request, **kwargs: Any) -> HttpResponse:
+        response = view(request, **kwargs)
+        targets = (request.path, request.GET.get("next", ""), request.POST.get("next", ""))
+        if any(target.startswith(_PATH) for target in targets):
+            response["Cross-Origin-Opener-Policy"] = "unsafe-none"
+        return response
+
+    return respond
+
+
+@keeps_opener
+@page
+def authorize(request: Request) -> HttpResponse:
+    """Asks every time, so an app never gets a token without a press."""
+    parameters = request.GET.dict()
+    asked = accounts.read_app_request(parameters)
+    request.form_path = request.get_full_path()  # a log-in leads back here
+    if not request.visitor:
+        return to_log_in(request)
+    if "switch" in request.POST:
+        response = HttpResponseRedirect(f"/login?{urlencode({'next': request.form_path})}")
+        sign_out(request, response)
+        return response
+
+    name, uri = asked["app"]["name"], asked["redirect_uri"]
+    if request.method != "POST":
+        destination = None if uri == _OUT_OF_BAND else _name_destination(uri)
+        return _show(
+            request, app=asked["app"], abilities=describe(asked["scopes"]), destination=destination
+        )
+    decision = accounts.decide_app_request(parameters, allow="allow" in request.POST)
+    if uri == _OUT_OF_BAND:
+        return _show(request, app={"name": name}, is_decided=True, code=decision["code"])
+    # Django's redirects refuse the schemes of apps.
+    return HttpResponse(status=302, headers={"Location": decision["location"]})
+
+
+@signed_in
+def overview(request: Request) -> HttpResponse:
+    apps = [app | {"abilities": describe(app["scopes"])} for app in accounts.list_apps()["apps"]]
+    site_url = request.build_absolute_uri("/")
+    return show(request, "settings_apps.html", apps=apps, host=urlsplit(site_url).netloc)
+
+
+@signed_in
+def remove(request: Request, app_id: int) -> HttpResponse:
+    accounts.remove_app(str(app_id))
+    messages.success(request, "The app can no longer use your account.")
+    return redirect("/settings/apps")
+
+
+def describe(scopes: Sequence[str]) -> list[str]:
+    """One sentence for each kind of access. Scopes that grant nothing have none."""
+    sentences = [sentence for scope, sentence in _WHOLE_SCOPES.items() if scope in scopes]
+    for kind, verb in (("read", "Read"), ("write", "Create and change")):
+        parts: list[Any] = [words for name, words in SUBJECTS.items() if f"{kind}:{name}" in scopes]
+        if parts and kind not in scopes:
+            sentences.append(f"{verb} your {get_text_list(parts, 'and')}")
+    return sentences
+
+
+def _name_destination(uri: str) -> str:
+    """The host of a website, which a user name before it could disguise, or an app's whole URI."""
+    scheme, _, rest = uri.partition("://")
+    if scheme.lower() not in ("http", "https"):
+        return uri
+    return (
+        rest.replace("\\", "/").lstrip("/").partition("/")[0].partition("?")[0].rpartition("@")[2]
+    )
+
+
+def _show(request: Request, **context: Any) -> HttpResponse:
+    response = show(request, "authorize.html", **context)
+    response["Content-Security-Policy"] = _POLICY
+    response["Cache-Control"] = "no-store"
+    return response
