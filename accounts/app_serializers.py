@@ -7,7 +7,18 @@ from rest_framework import serializers
 from accounts.models.apps import MAX_APP_NAME_LENGTH
 from accounts.profiles import is_website
 from accounts.serializers import RegisterBody
-from common.http.serializers import FlagField, LineField, ListField, StrictSerializer, TextField
+from common.http.serializers import (
+    FlagField,
+    IdField,
+    LanguageField,
+    LineField,
+    ListField,
+    OptionField,
+    StrictSerializer,
+    TextField,
+)
+from grpc_services.clients.calls import MAX_IDS
+from grpc_services.words import WIDEST_FIRST
 from hydration.shapes import ID, TEXT, TEXTS, TIME, Field, ShapeSerializer
 
 ALLOWED_APP = (
@@ -62,3 +73,26 @@ class AppTokenBody(StrictSerializer):
 
 class RegisterByAppBody(RegisterBody, AppTokenBody):
     pass
+
+
+class PreferencesBody(StrictSerializer):
+    visibility = OptionField(WIDEST_FIRST, required=False)
+    sensitive = FlagField(required=False)
+    language = LanguageField(required=False, allow_blank=True)
+    discoverable = FlagField(required=False)
+
+
+class PositionBody(StrictSerializer):
+    entry_id = IdField()
+
+
+class FeaturedTagBody(StrictSerializer):
+    name = TextField(max_length=100)
+
+
+class FeaturedTagsQuery(serializers.Serializer[Any]):
+    user_id = IdField()
+
+
+class ProfilesQuery(serializers.Serializer[Any]):
+    ids = ListField(child=IdField(), max_length=MAX_IDS)

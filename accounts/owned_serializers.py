@@ -10,13 +10,15 @@ from common.http.pagination import MAX_LIMIT, PageQuery
 from common.http.serializers import (
     CountField,
     FlagField,
+    IdField,
     LineField,
     ListField,
     OptionField,
     StrictSerializer,
+    TextField,
 )
 from common.ids import PATTERN
-from grpc_services.clients.filters import CONTEXTS, Action
+from grpc_services.clients.filters import CONTEXTS, MAX_FILTERS, Action
 from hydration.shapes import COUNT, FLAG, ID, TEXT, TIME, Field, Kind, ShapeSerializer
 
 _CONTEXTS = Kind(
@@ -63,6 +65,24 @@ class FilterBody(StrictSerializer):
 
 class FilterChangesBody(FilterBody):
     phrase = LineField(max_length=MAX_PHRASE_LENGTH, required=False)
+
+
+class PhraseBody(StrictSerializer):
+    id = IdField(required=False)
+    phrase = LineField(max_length=MAX_PHRASE_LENGTH, required=False)
+    whole_word = FlagField(required=False)
+    delete = FlagField(required=False)
+
+
+class FilterGroupIdBody(StrictSerializer):
+    group_id = TextField()
+
+
+class FilterGroupBody(FilterBody):
+    group_id = TextField(required=False)
+    title = LineField(max_length=MAX_PHRASE_LENGTH, required=False)
+    phrases = ListField(child=PhraseBody(), required=False, max_length=2 * MAX_FILTERS)
+    phrase = whole_word = None  # type: ignore[assignment]  # DRF's way to remove a field
 
 
 class FilterSerializer(ShapeSerializer):

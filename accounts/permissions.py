@@ -159,6 +159,12 @@ def follow_one_more_tag(*, num_followed: int, limit: int) -> Decision:
     return Invalid.of_field("tag", message)
 
 
+@Rule
+def feature_one_more_tag(*, num_featured: int, limit: int) -> Decision:
+    message = f"exceeds the limit of {limit} featured hashtags; remove one first"
+    return num_featured < limit or Invalid.of_field("name", message)
+
+
 # Muted words and lists. To others, they do not exist.
 
 

@@ -33,6 +33,8 @@ def show_person(person: Person) -> Json:
     shown = show_user(person.user, relation=person.relation)
     if person.note is not None:
         shown["relation"]["note"] = person.note
+        if person.relation and person.relation.muting:
+            shown["relation"]["hides_notifications"] = person.relation.ignoring
     if person.is_suspended:
         shown["suspended"] = True
     return shown

@@ -296,6 +296,9 @@ class SuggestionsQuery(serializers.Serializer[Any]):
 class PeopleQuery(serializers.Serializer[Any]):
     q = TextField(max_length=50, help_text="beginnings of words of a username or display name")
     limit = LimitField()
+    following = OptionField(
+        ["true", "false"], default="false", help_text="`true` finds only users whom you follow"
+    )
 
 
 class FoundUsersAnswer(serializers.Serializer[Any]):

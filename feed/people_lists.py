@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from functools import partial
 
+from common.http.filling import Bounds
 from feed.conversations import ConversationsPage, Cursor, fill_conversations
 from feed.pages import Skeleton
 from feed.timeline import FeedPage, Part, fill_page, hydrate
@@ -11,10 +12,10 @@ from hydration.messages import is_message
 from hydration.read import load_people
 
 
-def read_list(list_id: int, *, viewer_id: int, before_id: int, limit: int) -> FeedPage:
+def read_list(list_id: int, *, viewer_id: int, bounds: Bounds, limit: int) -> FeedPage:
     """Raises `NotFound` unless the list is the viewer's."""
     member_ids = lists.get_member_ids(list_id=list_id, user_id=viewer_id)
-    return fill_page(partial(_read_part, viewer_id, member_ids), before_id=before_id, limit=limit)
+    return fill_page(partial(_read_part, viewer_id, member_ids, bounds), bounds, limit=limit)
 
 
 def read_list_conversations(
@@ -22,14 +23,19 @@ def read_list_conversations(
 ) -> ConversationsPage:
     """Raises `NotFound` unless the list is the viewer's."""
     member_ids = lists.get_member_ids(list_id=list_id, user_id=viewer_id)
-    read = partial(_read_part, viewer_id, member_ids)
+    read = partial(_read_part, viewer_id, member_ids, Bounds())
     return fill_conversations(read, viewer_id, cursor=cursor, limit=limit, member_ids=member_ids)
 
 
-def _read_part(viewer_id: int, member_ids: Sequence[int], before_id: int, limit: int) -> Part:
-    entries = tweets.get_author_tweets(
-        member_ids, viewer_id=viewer_id, before_id=before_id, limit=limit + 1
-    )
+def _read_part(
+    viewer_id: int, member_ids: Sequence[int], bounds: Bounds, key: int, limit: int
+) -> Part:
+    def find(before_id: int | None, asked: int) -> Sequence[tweets.Entry]:
+        return tweets.get_author_tweets(
+            member_ids, viewer_id=viewer_id, before_id=before_id, limit=asked
+        )
+
+    entries = bounds.apply(find)(key, limit + 1)
     skeleton = Skeleton([entry.id for entry in entries[:limit]], has_more=len(entries) > limit)
 
     # Unlike a timeline, a list has people whom the viewer does not follow.

@@ -7,8 +7,9 @@ import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from functools import partial
-from typing import TypeAlias
+from typing import NamedTuple, TypeAlias
 
+from common.http.filling import Bounds
 from common.ids import MAX_ID
 from feed import older_entries
 from feed.pages import Skeleton, read_part
@@ -29,6 +30,11 @@ class FeedPage:
     count: int = 0  # entries before hydration
     tweets: list[bytes] = field(default_factory=list)  # JSON
     next: int | None = None
+    previous: int | None = None
+
+
+class _Id(NamedTuple):
+    key: int
 
 
 def read_first_page(viewer_id: int, *, limit: int) -> FeedPage:
@@ -50,7 +56,23 @@ def read_by_offset(viewer_id: int, *, offset: int, limit: int) -> FeedPage:
 
 def read_by_cursor(viewer_id: int, *, before_id: int, limit: int) -> FeedPage:
     """The newest tweets below `before_id`. The last page ends with the oldest tweet."""
-    return fill_page(partial(read_below, viewer_id), before_id=before_id, limit=limit)
+    return read_between(viewer_id, Bounds(before_id), limit=limit)
+
+
+def read_between(viewer_id: int, bounds: Bounds, *, limit: int) -> FeedPage:
+    if not (bounds.lowest or bounds.is_upwards):  # the ids and their tweets take one round trip
+        return fill_page(partial(read_below, viewer_id), bounds, limit=limit)
+
+    def find(key: int | None, asked: int) -> list[_Id]:
+        entries = skeleton_below(viewer_id, key or MAX_ID, asked).entries
+        return [_Id(entry) for entry in entries if isinstance(entry, int)]
+
+    def read(key: int, asked: int) -> Part:
+        ids = [row.key for row in bounds.apply(find)(key, asked + 1)]
+        skeleton = Skeleton(ids[:asked], has_more=len(ids) > asked)
+        return skeleton, hydrate(skeleton, viewer_id)
+
+    return fill_page(read, bounds, limit=limit)
 
 
 def read_below(viewer_id: int, before_id: int, limit: int) -> Part:
@@ -58,26 +80,30 @@ def read_below(viewer_id: int, before_id: int, limit: int) -> Part:
     return skeleton, hydrate(skeleton, viewer_id)
 
 
-def fill_page(read: Callable[[int, int], Part], *, before_id: int, limit: int) -> FeedPage:
-    """`read` takes an id, and the number of entries to read below it."""
-    page = FeedPage(next=before_id)
+def fill_page(read: Callable[[int, int], Part], bounds: Bounds, *, limit: int) -> FeedPage:
+    """`read` takes an id, and the number of entries to read after it within the bounds.
+
+    Unlike `common.http.filling.fill_page`, it reads ids together with their tweets.
+    """
+    last: int | None = MAX_ID if bounds.start is None else bounds.start
     shown: set[int] = set()
-    asked = missing = limit
+    tweets: list[tuple[int, bytes]] = []
+    count, asked = 0, limit
     for _ in range(ROUNDS):
-        assert page.next is not None
-        skeleton, found = read(page.next, asked)
-        kept = rules(found, shown)[:missing]
-        if len(kept) == missing:
+        assert last is not None
+        skeleton, found = read(last, asked)
+        kept = rules(found, shown)[: limit - len(tweets)]
+        tweets += [(tweet.entry_id, tweet.json) for tweet in kept]
+        if not (missing := limit - len(tweets)):
             skeleton = skeleton.up_to(kept[-1].entry_id)
-        page.tweets += present(kept)
-        page.count += len(skeleton.entries)
-        page.next = skeleton.cursor
-        missing -= len(kept)
-        if page.next is None or not missing:
+        count += len(skeleton.entries)
+        last = skeleton.cursor
+        if last is None or not missing:
             break
         # enough if the rules remove as many as so far
-        asked = min(missing * page.count // max(len(page.tweets), 1) + 1, MOST_ENTRIES)
-    return page
+        asked = min(missing * count // max(len(tweets), 1) + 1, MOST_ENTRIES)
+    page = bounds.make_page(tweets, last)
+    return FeedPage(count, list(page.items), page.next, page.previous)
 
 
 def skeleton_below(viewer_id: int, before_id: int, limit: int) -> Skeleton:

@@ -9,8 +9,11 @@ from typing import Literal, get_args
 # Every username matches it. Accounts has the exact rule.
 USERNAME = r"[A-Za-z0-9_.-]{1,30}"
 MAX_LISTS = 50  # of a user
+MAX_FEATURED_TAGS = 10
 MIN_POLL_OPTIONS = 2
 MAX_POLL_OPTIONS = 4
+MAX_POLL_OPTION_LENGTH = 50
+MAX_POLL_SECONDS = 30 * 24 * 3600
 MAX_RECIPIENTS = 50
 MAX_MESSAGE_LENGTH = 2000  # in code points, of a message with stored recipients
 

@@ -140,6 +140,9 @@ class RelationSerializer(ShapeSerializer):
     note = serializers.CharField(
         required=False, allow_blank=True, help_text="only in a profile: your private note"
     )
+    hides_notifications = serializers.BooleanField(
+        required=False, help_text="only in the profile of a user whom you mute"
+    )
 
 
 class UserSerializer(ShapeSerializer):

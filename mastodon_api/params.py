@@ -38,11 +38,9 @@ class Params:
         self._values: dict[str, Any] = values if isinstance(values, dict) else {}
         self._prefix = prefix
 
-    def __bool__(self) -> bool:
-        return bool(self._values)
-
-    def names(self) -> list[str]:
-        return list(self._values)
+    def has_list(self, name: str) -> bool:
+        """Whether `parts` has objects, or JSON has an empty list."""
+        return bool(self.parts(name)) or self._values.get(name) in ([], {})
 
     def clearable(self, name: str) -> str | None:
         """A text that an empty value clears. Of several values, the last one counts."""
@@ -53,7 +51,9 @@ class Params:
         return self.clearable(name) or None
 
     def required(self, name: str) -> str:
-        return self._need(name, self.text(name))
+        if (text := self.text(name)) is None:
+            raise self.refuse(name, "is required")
+        return text
 
     def texts(self, name: str) -> list[str]:
         """Without empty ones."""
@@ -105,11 +105,6 @@ class Params:
 
     def _name(self, name: str) -> str:
         return f"{self._prefix}[{name}]" if self._prefix else name
-
-    def _need(self, name: str, value: T | None) -> T:
-        if value is None:
-            raise self.refuse(name, "is required")
-        return value
 
     def _items(self, name: str) -> list[Any]:
         """Indexes only order the items, so a large one costs nothing."""

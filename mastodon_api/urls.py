@@ -20,8 +20,9 @@ register_converter(Id, "id")
 
 
 def _routes(prefix: str, paths: list[str]) -> list[URLPattern]:
-    """Fixed paths come first. A slash at the end needs no redirect."""
-    made = {name: make_view(DECLARED[name]) for name in sorted(paths, key=lambda name: "<" in name)}
+    """Timelines come first, and fixed paths before others. A slash at the end needs no redirect."""
+    ordered = sorted(paths, key=lambda name: ("/timelines/" not in name, "<" in name))
+    made = {name: make_view(DECLARED[name]) for name in ordered}
     return [
         path(name.removeprefix(prefix) + slash, view)
         for slash in ("", "/")

@@ -18,6 +18,7 @@ _HEADERS = {
     # A shared cache would go on answering after the name has changed.
     "Cache-Control": "private, max-age=86400, immutable",
     "Cross-Origin-Resource-Policy": "cross-origin",  # for feed readers and apps of others
+    "Access-Control-Allow-Origin": "*",  # web apps draw on a canvas; no cookie counts here
     # A browser plays a video's address in a page that it makes itself.
     "Content-Security-Policy": "default-src 'none'; media-src 'self'; frame-ancestors 'none'",
 }

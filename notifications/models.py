@@ -41,6 +41,8 @@ class Inbox(models.Model):
     read_up_to = models.BigIntegerField(default=0)
     # the number of shown notifications with greater ids that are not `marked_read`
     num_unread = models.BigIntegerField(default=0)
+    # the recipient has cleared the notifications up to this id, so no list shows them
+    cleared_up_to = models.BigIntegerField(default=0, db_default=0)
 
     objects = InboxQuerySet.as_manager()
 

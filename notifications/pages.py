@@ -1,13 +1,13 @@
 """Pages of notifications as their recipient sees them."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 import orjson
 
-from common.http.pagination import Page, format_cursor
+from common.http.filling import Bounds, Find, fill_page
+from common.http.pagination import Page, show_cursors
 from common.ids import created_at
 from common.times import format_time
-from grpc_services.clients.notifications import Kind
 from hydration.assembly import HydratedTweet
 from hydration.audiences import load_for_viewers
 from hydration.filters import apply_filters, find_filters
@@ -17,55 +17,35 @@ from hydration.shapes import Json
 from notifications import selectors
 from notifications.selectors import Item
 
-# A page is read on until it is full, by this many queries at most. The second asks for twice as
-# many items as the page lacks, and each later one doubles that factor.
-_ROUNDS = 8
-_MOST = 300
+_MOST = 300  # items in one query
 # Web processes of format 3 fail on a kind that they do not know.
 _ABOUT_A_REPORT = {"kind": "moderation", "about": "report"}
 
 
 def read_page(
-    user_id: int,
-    *,
-    kinds: Collection[Kind],
-    grouped: bool,
-    with_messages: bool,
-    cursor: int | None,
-    limit: int,
+    user_id: int, find: Find[Item], *, bounds: Bounds, limit: int, actor_id: int | None = None
 ) -> Page[bytes]:
     """The JSON of the next items. A page is short only at the end of the list.
 
     Items that became invisible just now are left out, although their event is not handled yet.
+    `actor_id` leaves out the items of all other users.
     """
-    read_up_to = selectors.find_read_up_to([user_id]).get(user_id, 0)
-    shown: list[bytes] = []
-    asked = limit + 1
-    for round in range(1, _ROUNDS + 1):
-        items = selectors.list_items(
-            user_id,
-            kinds=kinds,
-            grouped=grouped,
-            with_messages=with_messages,
-            before_id=cursor,
-            limit=asked,
-        )
-        visible = _show(items, user_id, read_up_to)
-        for item in items:
-            if len(shown) == limit:
-                return Page(shown, cursor)
-            cursor = item.id
-            if item.id in visible:
-                shown.append(visible[item.id])
-        if len(items) < asked:
-            return Page(shown, None)
-        asked = min((limit + 1 - len(shown)) * 2**round, _MOST)
-    return Page(shown, cursor)
+    marks = selectors.get_marks(user_id)
+
+    def show(items: Sequence[Item]) -> Iterator[bytes | None]:
+        wanted = [item for item in items if actor_id is None or actor_id in item.actor_ids]
+        visible = _show(wanted, user_id, marks.read_up_to)
+        yield from (visible.get(item.id) for item in items)
+
+    uncleared = Bounds(lowest=marks.cleared_up_to).apply(find)
+    return fill_page(uncleared, show, bounds=bounds, limit=limit, most=_MOST)
 
 
 def show_page(page: Page[bytes]) -> bytes:
-    next = orjson.dumps(format_cursor(page.next))
-    return b'{"notifications":[%b],"next":%b}' % (b",".join(page.items), next)
+    return b'{"notifications":[%b],%b' % (
+        b",".join(page.items),
+        orjson.dumps(show_cursors(page))[1:],
+    )
 
 
 def show_to_recipients(ids: Collection[int]) -> dict[int, bytes]:

@@ -112,8 +112,19 @@ class Item(NamedTuple):
     marked_read: bool
 
     @property
+    def key(self) -> int:
+        return self.id
+
+    @property
     def tweet_id(self) -> int | None:
         return self.subject_id if self.kind in ABOUT_TWEETS else None
+
+
+class Marks(NamedTuple):
+    """The ids up to which a recipient has read and cleared the notifications."""
+
+    read_up_to: int = 0
+    cleared_up_to: int = 0
 
 
 def find_groups(keys: Iterable[Key]) -> dict[GroupKey, int]:
@@ -224,6 +235,25 @@ def count_unread(user_ids: Collection[int]) -> dict[int, Unread]:
 def find_read_up_to(user_ids: Collection[int]) -> dict[int, int]:
     """The ids up to which these users have read, without users who never had any notification."""
     return dict(Inbox.objects.filter(user_id__in=user_ids).values_list("user_id", "read_up_to"))
+
+
+def get_marks(user_id: int) -> Marks:
+    inbox = Inbox.objects.filter(user_id=user_id).values_list(*Marks._fields).first()
+    return Marks(*inbox or ())
+
+
+def list_of_group(
+    user_id: int, key: int | None, limit: int, *, kind: Kind, subject_id: int
+) -> list[Item]:
+    """The shown notifications of one group, the newest first."""
+    group_id = find_groups([Key(user_id, kind, subject_id, 0)]).get((user_id, kind, subject_id), 0)
+    rows = newest_of(
+        Notification.objects.filter(state=State.SHOWN, id__lt=key or MAX_ID), "group_id", group_id
+    )
+    return [
+        Item(id, kind, subject_id, 1, [actor_id], marked)
+        for id, actor_id, marked in rows.values_list("id", "actor_id", "marked_read")[:limit]
+    ]
 
 
 def find_received(ids: Collection[int]) -> list[tuple[int, Item]]:

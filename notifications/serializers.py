@@ -5,8 +5,9 @@ from typing import Any
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
-from common.http.pagination import PageQuery
-from common.http.serializers import OptionField, StrictSerializer, TextField
+from common.http.pagination import BoundedQuery, NumberField, PageQuery, previous_field
+from common.http.serializers import IdField, OptionField, StrictSerializer, TextField
+from common.ids import PATTERN
 from hydration.shapes import TweetSerializer, UserSerializer
 from notifications import models
 
@@ -54,8 +55,28 @@ class MessagesQuery(serializers.Serializer[Any]):
     )
 
 
-class ListQuery(GroupedQuery, MessagesQuery, PageQuery):
+class ListQuery(GroupedQuery, MessagesQuery, BoundedQuery):
     kinds = KindsField(required=False, default="")
+    actor_id = serializers.RegexField(
+        f"^{PATTERN}$",
+        required=False,
+        error_messages={"invalid": "is not an id"},
+        help_text="only those by this user",
+    )
+
+
+class UnreadQuery(GroupedQuery):
+    kinds = KindsField()
+    limit = NumberField(min_value=1, max_value=1000)
+
+
+class NotificationQuery(serializers.Serializer[Any]):
+    notification_id = TextField()
+
+
+class GroupQuery(PageQuery):
+    kind = OptionField(["like", "repost", "follow"])
+    tweet_id = IdField(required=False)
 
 
 class ReadBody(StrictSerializer):
@@ -83,6 +104,7 @@ class NotificationSerializer(serializers.Serializer[Any]):
 
 class NotificationsAnswer(serializers.Serializer[Any]):
     notifications = NotificationSerializer(many=True)
+    previous = previous_field()
     next = serializers.CharField(allow_null=True, help_text="the cursor of the next page")
 
 

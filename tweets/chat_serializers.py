@@ -5,6 +5,7 @@ from typing import Any
 from rest_framework import serializers
 
 from common.http.lookups import IdsField
+from common.http.pagination import previous_field
 from common.http.serializers import FlagField, IdField, StrictSerializer
 from grpc_services.words import MAX_RECIPIENTS
 from hydration.shapes import AuthorSerializer, TweetSerializer
@@ -53,6 +54,7 @@ class OneChatAnswer(serializers.Serializer[Any]):
 
 class ChatsAnswer(serializers.Serializer[Any]):
     conversations = ChatSerializer(many=True)
+    previous = previous_field()
     next = serializers.CharField(allow_null=True, help_text="the cursor of the next page")
 
 

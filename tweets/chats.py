@@ -12,6 +12,7 @@ import orjson
 
 from common.chat_ids import chat_id_of
 from common.errors import Unavailable, no_such
+from common.http.filling import Bounds, fill_page
 from common.http.pagination import Page
 from grpc_services.clients.contacts import get_contacts
 from grpc_services.clients.tweets import ThreadMute
@@ -24,32 +25,26 @@ from tweets.selectors import chats
 
 # Unread chats are counted among this many.
 MAX_UNREAD = 100
-# A page is read on until it is full, by this many rounds at most.
-_ROUNDS = 8
-_MOST = 200
+_MOST = 200  # chats in one query
 
 
 class _Chat(NamedTuple):
     id: int
-    key: int  # its place in the list
     users: Sequence[bytes]  # the JSON of the other members
     last_id: int  # the newest tweet by the viewer or a member who is not muted, or 0
     is_listed: bool
     is_unread: bool
 
 
-def list_chats(viewer_id: int, *, cursor: int | None, limit: int) -> Page[Json]:
-    found: list[_Chat] = []
-    asked = limit + 1
-    for _ in range(_ROUNDS):
-        rows = chats.list_memberships(viewer_id, before_id=cursor, limit=asked)
-        found += [chat for chat in _read(rows, viewer_id) if chat.is_listed]
-        if len(found) > limit:
-            return Page(_show(found[:limit], viewer_id), found[limit - 1].key)
-        if len(rows) < asked:
-            return Page(_show(found, viewer_id), None)
-        cursor, asked = rows[-1].newest_id, min(4 * asked, _MOST)
-    return Page(_show(found, viewer_id), cursor)
+def list_chats(viewer_id: int, *, bounds: Bounds, limit: int) -> Page[Json]:
+    page = fill_page(
+        lambda key, asked: chats.list_memberships(viewer_id, before_id=key, limit=asked),
+        lambda rows: [chat if chat.is_listed else None for chat in _read(rows, viewer_id)],
+        bounds=bounds,
+        limit=limit,
+        most=_MOST,
+    )
+    return Page(_show(page.items, viewer_id), page.next, page.previous)
 
 
 def get_chat(chat_id: int, *, viewer_id: int) -> Json:
@@ -69,7 +64,7 @@ def find_chat(user_ids: Collection[int], *, viewer_id: int) -> Json:
     else:
         people = load_people(user_ids, viewer_id=viewer_id, needs_all=True)
         users = [people.show(id) for id in sorted(user_ids) if people.may_see(None, author_id=id)]
-        chat = _Chat(chat_id, 0, users, last_id=0, is_listed=False, is_unread=False)
+        chat = _Chat(chat_id, users, last_id=0, is_listed=False, is_unread=False)
     return _add_contacts(chat, user_ids, viewer_id)
 
 
@@ -103,7 +98,7 @@ def _with_people(rows: Sequence[ChatMember], viewer_id: int) -> Iterator[_Chat]:
         last_id = max([row.written_id, *(members[id] for id in members if id in unmuted)])
         users = [people.show(id) for id in members if id in shown]
         is_listed, is_unread = last_id > row.hidden_up_to, last_id > row.read_up_to
-        yield _Chat(row.chat_id, row.newest_id, users, last_id, is_listed, is_unread)
+        yield _Chat(row.chat_id, users, last_id, is_listed, is_unread)
 
 
 def _add_contacts(chat: _Chat, other_ids: Collection[int], viewer_id: int) -> Json:

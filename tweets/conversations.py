@@ -18,6 +18,7 @@ from tweets.pages import read_entries, read_page
 from tweets.selectors import conversations, listings, reveal_kept
 from tweets.selectors.conversations import Gaps, Reply
 from tweets.selectors.listings import Listed
+from tweets.selectors.threads import Ancestors
 
 Sort = Literal["oldest", "newest", "top"]
 
@@ -25,17 +26,14 @@ Sort = Literal["oldest", "newest", "top"]
 _FULL = 24
 _LEAST_DEEPER = 10
 _MOST_COUNTED = 1000
+MAX_DESCENDANTS = 500
 
 
 def read_conversation(
     tweet: Tweet, *, viewer_id: int | None, depth: int, sort: Sort, cursor: str | None, limit: int
 ) -> Json:
     """Raises `NotFound` if the viewer may not see the tweet."""
-    ancestors = conversations.find_ancestors_with_gaps(tweet)
-    found = read_entries([Listed(id, id) for id in (tweet.entry_id, *ancestors.ids)], viewer_id)
-    shown = _keep_visible(reveal_kept(found, viewer_id), viewer_id, may_hide=False)
-    if tweet.id not in shown:
-        raise no_such("tweet")
+    ancestors, shown = _read_with_ancestors(tweet, viewer_id)
 
     gaps = conversations.find_gaps(tweet)
     part_ids = conversations.find_parts(tweet, gaps)
@@ -58,6 +56,40 @@ def read_conversation(
         "more": 0 if page.next is None else len(find(page.next, _MOST_COUNTED)),
         "next": format_cursor(page.next),
     }
+
+
+def read_context(tweet: Tweet, *, viewer_id: int | None) -> Json:
+    """The visible ancestors, and the descendants as one list, depth first.
+
+    As in `read_conversation`, a reply that the viewer may not see hides its branch.
+    """
+    ancestors, shown = _read_with_ancestors(tweet, viewer_id)
+    gaps = conversations.find_gaps(tweet)
+    replies = conversations.list_descendants(tweet.id, gaps, limit=MAX_DESCENDANTS)
+    visible = _read([reply.id for reply in replies], viewer_id, may_hide=True)
+    below: defaultdict[int, list[int]] = defaultdict(list)
+    for reply in replies:
+        if reply.id in visible:
+            below[gaps.skip(reply.parent_id)].append(reply.id)
+
+    descendants, waiting = [], below[tweet.id][::-1]
+    while waiting:
+        descendants.append(visible[id := waiting.pop()])
+        waiting += reversed(below[id])
+    return {
+        "ancestors": [shown[id] for id in ancestors.ids if id in shown],
+        "descendants": descendants,
+    }
+
+
+def _read_with_ancestors(tweet: Tweet, viewer_id: int | None) -> tuple[Ancestors, dict[int, Json]]:
+    """The second result has the visible ones. Raises `NotFound` unless the tweet is visible."""
+    ancestors = conversations.find_ancestors_with_gaps(tweet)
+    found = read_entries([Listed(id, id) for id in (tweet.entry_id, *ancestors.ids)], viewer_id)
+    shown = _keep_visible(reveal_kept(found, viewer_id), viewer_id, may_hide=False)
+    if tweet.id not in shown:
+        raise no_such("tweet")
+    return ancestors, shown
 
 
 def _find_replies(

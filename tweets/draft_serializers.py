@@ -4,6 +4,7 @@ from typing import Any, get_args
 
 from rest_framework import serializers
 
+from common.http.pagination import PageQuery
 from common.http.serializers import IdField, ListField, OptionField, StrictSerializer, TextField
 from common.text.length import MAX_CHARACTERS, MAX_PARTS
 from common.times import format_time, parse_time
@@ -92,6 +93,14 @@ class DraftChangesBody(ThreadBody):
     )
     recipient_ids = recipients_field(may_be_empty=True)
     scheduled_at = TimeField(required=False, allow_blank=True, help_text=f"{_TIME}; empty for none")
+
+
+class ScheduledQuery(PageQuery):
+    simple = OptionField(
+        ["true", "false"],
+        default="false",
+        help_text="`true` leaves out threads, and drafts with `recipient_ids`",
+    )
 
 
 class DraftSerializer(serializers.Serializer[Any]):

@@ -6,7 +6,7 @@ from dataclasses import replace
 import orjson
 
 from common.errors import no_such
-from common.http.pagination import Page, format_cursor
+from common.http.pagination import Page, format_cursor, show_cursors
 from grpc_services.clients.tweets import Tweet
 from hydration import shapes
 from hydration.assembly import HydratedTweet
@@ -40,7 +40,8 @@ def show_posted(ids: Sequence[int], *, viewer_id: int) -> bytes:
 
 def show_page(page: Page[bytes], **others: bytes) -> bytes:
     """`others` are further fields, as JSON."""
-    fields = {"tweets": join(page.items), "next": orjson.dumps(format_cursor(page.next)), **others}
+    cursors = {name: orjson.dumps(cursor) for name, cursor in show_cursors(page).items()}
+    fields = {"tweets": join(page.items), **cursors, **others}
     return b"{%b}" % b",".join(b'"%b":%b' % (name.encode(), json) for name, json in fields.items())
 
 

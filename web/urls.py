@@ -45,6 +45,10 @@ class Username(StringConverter):
 class Id(StringConverter):
     regex = r"[0-9]{1,19}"
 
+    def to_python(self, value: str) -> str:
+        """Apps fill ids up to 19 digits with zeros."""
+        return str(int(value)) if len(value) == 19 else value
+
 
 register_converter(Username, "username")
 register_converter(Id, "tweet")
@@ -98,6 +102,8 @@ LISTS = {
     "about/rules": (site_pages.site_page, "rules"),
     "about/privacy": (site_pages.site_page, "privacy"),
     "about/contact": (site_pages.site_page, "contact"),
+    "avatars/<int:user_id>.png": (people.drawn_png, "avatar"),
+    "avatars/<int:user_id>/banner.png": (people.drawn_png, "banner"),
     "requests": (people.own_list, "follow_requests"),
     "blocks": (people.own_list, "blocks"),
     "mutes": (people.own_list, "mutes"),

@@ -3,7 +3,8 @@ from accounts.models.applications import MAX_REASON_LENGTH, Application
 from accounts.models.apps import App, AppCode, Grant
 from accounts.models.former_usernames import FormerUsername
 from accounts.models.mails import Alert, QueuedMail
-from accounts.models.owned import Filter, ListMember, PeopleList
+from accounts.models.owned import FeaturedTag, Filter, FilterGroup, ListMember, PeopleList
+from accounts.models.preferences import Preferences
 from accounts.models.relations import Block, Follow, FollowRequest, Mute, Note, TagFollow
 from accounts.models.restrictions import LIMIT, SUSPEND, Restriction
 from accounts.models.sessions import ResetRequest, Revocation, SpentRefresh

@@ -45,6 +45,8 @@ class Filter(Owned):
     action = models.TextField()
     # null means for ever
     until = models.DateTimeField(null=True, blank=True)
+    # a `FilterGroup`, whose contexts, action and end it has
+    group_id = models.BigIntegerField(null=True, blank=True)
 
     class Meta(Owned.Meta):
         indexes: ClassVar = [
@@ -55,6 +57,31 @@ class Filter(Owned):
 
     def __str__(self) -> str:
         return f"filter {self.id} of {self.user_id}"
+
+
+class FilterGroup(Owned):
+    """Muted words that apps show under one title. It may have none yet."""
+
+    title = models.CharField(max_length=MAX_PHRASE_LENGTH)
+    # as in `Filter`
+    contexts = models.TextField()
+    action = models.TextField()
+    until = models.DateTimeField(null=True, blank=True)
+
+    def __str__(self) -> str:
+        return f"group of filters {self.id} of {self.user_id}"
+
+
+class FeaturedTag(Owned):
+    """A hashtag that apps show on the user's profile."""
+
+    # folded, see `common.text.folding`
+    tag = models.TextField()
+    # as typed
+    name = models.TextField()
+
+    def __str__(self) -> str:
+        return f"#{self.name} of {self.user_id}"
 
 
 class PeopleList(Owned):

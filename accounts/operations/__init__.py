@@ -30,8 +30,11 @@ from accounts.operations.emails import (
 from accounts.operations.filters import (
     create_filter,
     delete_filter,
+    delete_filter_group,
     get_filter,
+    list_filter_groups,
     list_filters,
+    save_filter_group,
     update_filter,
 )
 from accounts.operations.follows import (
@@ -53,6 +56,15 @@ from accounts.operations.lists import (
     list_members,
     remove_member,
     rename_list,
+)
+from accounts.operations.preferences import (
+    feature_tag,
+    get_position,
+    get_preferences,
+    list_featured_tags,
+    save_position,
+    unfeature_tag,
+    update_preferences,
 )
 from accounts.operations.relations import (
     accept_request,
@@ -79,11 +91,14 @@ from accounts.operations.sessions import (
     register,
     reset_password,
 )
-from accounts.operations.site import count_waiting, get_site
+from accounts.operations.site import count_totals, count_waiting, get_site
 from accounts.operations.users import (
+    count_follow_requests,
     delete_account,
     get_account,
+    get_public_profiles,
     get_user,
+    look_up_profiles,
     look_up_users,
     update_profile,
 )

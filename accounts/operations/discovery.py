@@ -42,13 +42,17 @@ def suggest(caller: SignedIn, limit: int = DEFAULT_LIMIT) -> Json:
     response=shapes.FoundUsersAnswer,
     response_example={"users": [related(following=True)]},
 )
-def search_people(caller: SignedIn, q: str, limit: int = DEFAULT_LIMIT) -> Json:
+def search_people(
+    caller: SignedIn, q: str, limit: int = DEFAULT_LIMIT, following: str = "false"
+) -> Json:
     """Find users by their names.
 
     For suggestions while one types. Users whom you follow come first. Names with one letter wrong
     come after those that fit.
     """
-    found = selectors.find_people(q, viewer_id=caller.viewer_id, limit=limit)
+    found = selectors.find_people(
+        q, viewer_id=caller.viewer_id, limit=limit, only_followed=following == "true"
+    )
     return {"users": list(map(show_person, found))}
 
 

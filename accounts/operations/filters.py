@@ -1,6 +1,6 @@
 """Muted words."""
 
-from typing import Unpack
+from typing import Any, Unpack
 
 from accounts import owned_serializers as shapes
 from accounts import selectors, services
@@ -9,6 +9,7 @@ from accounts.services.filters import FilterFields
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
 from common.idempotency import key_header
 from common.ids import require_id
+from common.times import format_time
 from hydration.shapes import Json, example, show
 from operations.declaring import SignedIn, operation
 
@@ -89,6 +90,39 @@ def delete_filter(caller: SignedIn, filter_id: str) -> None:
     The tweets and notifications that it hid are shown again.
     """
     services.delete_filter(user_id=caller.viewer_id, filter_id=require_id(filter_id, "filter"))
+
+
+@operation("GET", internal=True, scope="read")
+def list_filter_groups(caller: SignedIn) -> Json:
+    return {"groups": list(map(_show_group, selectors.list_filter_groups(caller.viewer_id)))}
+
+
+@operation("POST", internal=True, scope="write", body=shapes.FilterGroupBody)
+def save_filter_group(caller: SignedIn, group_id: str | None = None, **fields: Any) -> Json:
+    """Without an id, it creates a group. Fields and phrases that are left out stay as they are."""
+    id = None if group_id is None else require_id(group_id, "filter")
+    return {
+        "group": _show_group(
+            services.save_filter_group(user_id=caller.viewer_id, group_id=id, **fields)
+        )
+    }
+
+
+@operation("POST", internal=True, scope="write", body=shapes.FilterGroupIdBody)
+def delete_filter_group(caller: SignedIn, group_id: str) -> None:
+    services.delete_filter_group(user_id=caller.viewer_id, group_id=require_id(group_id, "filter"))
+
+
+def _show_group(group: selectors.Group) -> Json:
+    row = group.row
+    return {
+        "id": str(row.id),
+        "title": row.title,
+        "contexts": row.contexts.split(),
+        "action": row.action,
+        "until": row.until and format_time(row.until),
+        "filters": [_show(one)["filter"] for one in group.filters],
+    }
 
 
 def _show(row: Filter) -> Json:

@@ -6,7 +6,7 @@ from accounts import demo, mails, permissions, selectors, services
 from accounts import serializers as shapes
 from accounts.selectors import waiting
 from hydration.shapes import Json
-from operations.declaring import OptionalAuth, SignedIn, operation
+from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
 
 
 @operation(
@@ -48,3 +48,9 @@ def count_waiting(caller: SignedIn) -> Json:
     user = selectors.get_account(caller.viewer_id)
     permissions.count_waiting.check(is_staff=user.is_staff)
     return waiting.count_waiting(user)._asdict()
+
+
+@operation("GET", internal=True, scope="read", is_counted=False)
+def count_totals(caller: NoToken) -> Json:
+    """The numbers of accounts and tweets, up to an hour old."""
+    return selectors.count_totals()

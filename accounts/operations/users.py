@@ -4,13 +4,14 @@ from typing import Unpack
 
 from accounts import selectors, services
 from accounts import serializers as shapes
+from accounts.app_serializers import ProfilesQuery
 from accounts.examples import ACCOUNT, PERSON
 from accounts.presentation import show_account, show_person
 from accounts.profiles import Profile
 from common.http.lookups import read_ids
 from hydration.read import load_people
-from hydration.shapes import AUTHOR_EXAMPLE, Json
-from operations.declaring import OptionalAuth, SignedIn, operation
+from hydration.shapes import AUTHOR_EXAMPLE, Json, show_user
+from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
 
 
 @operation(
@@ -97,6 +98,24 @@ def look_up_users(caller: OptionalAuth, ids: str = "", usernames: str = "") -> b
     people = load_people(user_ids, viewer_id=caller.viewer_id, needs_all=True)
     visible = (people.show(id) for id in user_ids if people.may_see(None, author_id=id))
     return b'{"users":[%b]}' % b",".join(visible)
+
+
+@operation("GET", internal=True, scope="read", query=ProfilesQuery)
+def look_up_profiles(caller: OptionalAuth, ids: list[str]) -> Json:
+    """As `get_user`, for several ids. It leaves out those for which that is a 404."""
+    people = selectors.get_profiles(list(map(int, ids)), viewer_id=caller.viewer_id)
+    return {"users": list(map(show_person, people))}
+
+
+@operation("GET", internal=True, scope="read", query=ProfilesQuery, is_counted=False)
+def get_public_profiles(caller: NoToken, ids: list[str]) -> Json:
+    """The profiles as a guest sees them, for the authors that another response has named."""
+    return {"users": list(map(show_user, selectors.get_users(list(map(int, ids))).values()))}
+
+
+@operation("GET", internal=True, scope="read")
+def count_follow_requests(caller: SignedIn) -> Json:
+    return {"num_requests": selectors.count_requests(caller.viewer_id)}
 
 
 def _find_ids(usernames: str) -> list[int]:

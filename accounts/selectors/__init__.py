@@ -2,7 +2,14 @@
 
 from accounts.selectors.apps import get_grant, select_grants
 from accounts.selectors.counters import find_follow_drift, follow_drift, list_num_tweets
-from accounts.selectors.filters import as_filter, find_filters, get_filter, list_filters
+from accounts.selectors.filters import (
+    Group,
+    as_filter,
+    find_filters,
+    get_filter,
+    list_filter_groups,
+    list_filters,
+)
 from accounts.selectors.follows import (
     ListedFollow,
     Side,
@@ -26,19 +33,23 @@ from accounts.selectors.lists import (
 )
 from accounts.selectors.people import (
     Person,
+    count_requests,
     get_id,
     get_people,
     get_person,
     get_profile,
+    get_profiles,
     list_blocked,
     list_muted,
     list_requesters,
 )
+from accounts.selectors.preferences import get_preferences, list_featured_tags
 from accounts.selectors.relations import find_relations, get_relations
 from accounts.selectors.revocations import find_revocations, iter_revocations
 from accounts.selectors.search import find_people
 from accounts.selectors.site_pages import get_site_pages
 from accounts.selectors.suggestions import Suggestion, suggest
+from accounts.selectors.totals import count_totals
 from accounts.selectors.users import (
     as_shown,
     find_deleted,

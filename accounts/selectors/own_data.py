@@ -11,7 +11,9 @@ import orjson
 
 from accounts.models import (
     Block,
+    FeaturedTag,
     Filter,
+    FilterGroup,
     Follow,
     FollowRequest,
     Grant,
@@ -19,6 +21,7 @@ from accounts.models import (
     Mute,
     Note,
     PeopleList,
+    Preferences,
     TagFollow,
     User,
 )
@@ -88,7 +91,30 @@ def _show_grant(grant: Grant) -> Row:
     }
 
 
+def _show_preferences(own: Preferences) -> Row:
+    shown = {name: getattr(own, name) for name in ("sensitive", "language", "discoverable")}
+    read_id = own.read_entry_id and str(own.read_entry_id)
+    return {"defaults": shown | {"visibility": own.visibility}, "last_read_id": read_id}
+
+
+def _show_filter_groups(groups: Sequence[FilterGroup]) -> Iterator[Row]:
+    phrases = defaultdict(list)
+    members = Filter.objects.filter(user_id__in={group.user_id for group in groups}).order_by("id")
+    for group_id, phrase in members.values_list("group_id", "phrase"):
+        phrases[group_id].append(phrase)
+    return ({"title": group.title, "phrases": phrases[group.id]} for group in groups)
+
+
 OWN_DATA = {
+    "app_settings": Source(
+        lambda id: Preferences.objects.filter(user_id=id), each(_show_preferences)
+    ),
+    "muted_word_groups": Source(
+        lambda id: FilterGroup.objects.filter(user_id=id), _show_filter_groups
+    ),
+    "featured_hashtags": Source(
+        lambda id: FeaturedTag.objects.filter(user_id=id), each(lambda row: {"tag": row.name})
+    ),
     "apps": Source(select_grants, each(_show_grant)),
     "profile": Source(lambda id: User.objects.filter(id=id), each(_show_profile)),
     "following": _people(Follow, own="follower", other="following"),

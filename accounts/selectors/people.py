@@ -4,7 +4,7 @@ Suspended users are left out. With `with_suspended`, they have an empty profile 
 viewer can still block or remove them.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Literal, TypeVar
 
@@ -76,6 +76,27 @@ def get_people(
         id: _as_met(user, relations.get(id), is_suspended=id in suspended)
         for id, user in users.items()
     }
+
+
+def get_profiles(user_ids: Sequence[int], *, viewer_id: int | None) -> list[Person]:
+    """As `get_profile`, in the order given. A blocker is left out, unless the block is mutual."""
+    people = get_people(user_ids, viewer_id=viewer_id)
+    notes = dict(
+        Note.objects.filter(user_id=viewer_id or 0, target_id__in=people).values_list(
+            "target_id", "text"
+        )
+    )
+    return [
+        replace(person, note=None if relation is None else notes.get(person.user.id, ""))
+        for person in filter(None, map(people.get, user_ids))
+        if (relation := person.relation) is None
+        or permissions.meet.allows(blocked_by=relation.blocked_by and not relation.blocking)
+    ]
+
+
+def count_requests(user_id: int) -> int:
+    """The users who ask to follow the user, counted up to 1,000."""
+    return FollowRequest.objects.filter(target_id=user_id, user__suspended_at=None)[:1000].count()
 
 
 def _get_named(name: str, with_suspended: bool) -> Person:

@@ -11,7 +11,9 @@ _CANDIDATES = 50
 _SPARE = 10
 
 
-def find_people(text: str, *, viewer_id: int, limit: int) -> list[Person]:
+def find_people(
+    text: str, *, viewer_id: int, limit: int, only_followed: bool = False
+) -> list[Person]:
     """Users whose names, or words of them, begin with the text, in any case, in nine queries.
 
     Whom the viewer follows comes first, then a username that is the text, then who has the most
@@ -28,6 +30,8 @@ def find_people(text: str, *, viewer_id: int, limit: int) -> list[Person]:
     by_words = (active.with_words(text), active.with_words(text, uses_index=False))
     for users, among in ((by_username, by_username), (by_display_name, by_display_name), by_words):
         for is_followed, kind in ((True, among.filter(id__in=followed).order_by()), (False, users)):
+            if only_followed and not is_followed:
+                continue
             rows = kind.values_list("id", "username", "num_followers")[:_CANDIDATES]
             for id, username, num_followers in rows:
                 rank = (not is_followed, username.lower() != text.lower(), -num_followers)
@@ -35,7 +39,7 @@ def find_people(text: str, *, viewer_id: int, limit: int) -> list[Person]:
     best = sorted(ranks, key=lambda id: (ranks[id], id))[: limit + _SPARE]
     inside = active.filter(id__in=followed).containing(text).exclude(id__in=best)
     best += sorted(inside.values_list("id", flat=True)[:limit])
-    if len(best) < limit:
+    if len(best) < limit and not only_followed:
         near = [id for id in find_misspelt(text, viewer_id=viewer_id) if id not in best]
         best += near[: limit + _SPARE]
     people = get_people(best, viewer_id=viewer_id)

@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from accounts.models import Follow
 from accounts.selectors.people import Person
+from accounts.selectors.preferences import find_undiscoverable
 from accounts.selectors.relations import get_relations
 from accounts.selectors.users import get_users
 from common.caching import once_a_minute
@@ -60,7 +61,7 @@ class Suggestion:
 def suggest(viewer_id: int, *, limit: int) -> list[Suggestion]:
     """The users whom most friends follow first, then those whom most people followed lately.
 
-    Takes five queries. Leaves out whom the viewer blocks, mutes, follows or asks to follow.
+    Takes six queries. Leaves out whom the viewer blocks, mutes, follows or asks to follow.
     """
     key = f"candidates:{viewer_id}:{limit}"
     if (kept := cache.get(key)) and len(found := _check(viewer_id, kept, limit)) == limit:
@@ -80,13 +81,14 @@ def _check(viewer_id: int, friend_ids: Mapping[int, Sequence[int]], limit: int) 
     users = get_users({*friend_ids, *chain(*friend_ids.values())})
     relations = get_relations(viewer_id, users)
     followed = {id for id in users if relations[id].following}
+    unwilling = find_undiscoverable(friend_ids)
     suggestions = [
         Suggestion(
             person=Person(user=users[id], relation=relations[id]),
             friends=[users[friend] for friend in ids if friend in followed],
         )
         for id, ids in friend_ids.items()
-        if id in users and not users[id].limited and _is_new(relations[id])
+        if id in users and not (users[id].limited or id in unwilling) and _is_new(relations[id])
     ]
     return suggestions[:limit]
 

@@ -25,11 +25,18 @@ from accounts.services.emails import (
     resend_confirmation,
     trust_email,
 )
+from accounts.services.filter_groups import delete_filter_group, save_filter_group
 from accounts.services.filters import create_filter, delete_filter, end_filters, update_filter
 from accounts.services.follows import follow, remove_follower, unfollow
 from accounts.services.lists import add_member, create_list, delete_list, remove_member, rename_list
 from accounts.services.mailing import prune_mails, send_mails
 from accounts.services.pictures import refresh_pictures
+from accounts.services.preferences import (
+    feature_tag,
+    save_position,
+    unfeature_tag,
+    update_preferences,
+)
 from accounts.services.recovery import forgot_password, mail_links, reset_password
 from accounts.services.registration import (
     approve_application,

@@ -1,16 +1,17 @@
 """Muted words. `hydration.filters` applies them."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Container, Sequence
 from datetime import timedelta
 from typing import TypedDict, Unpack
 
 from django.utils import timezone
 
 from accounts import permissions, selectors
-from accounts.models import Filter
+from accounts.models import Filter, FilterGroup
 from accounts.services.owned import create_once, locked_owner
 from common.db import atomic
 from common.errors import Conflict, Invalid
+from common.ids import new_id
 from common.text.phrases import normalise
 from grpc_services.clients.filters import CONTEXTS, MAX_FILTERS
 from hydration.invalidate import Change, drop_after_commit
@@ -38,7 +39,7 @@ def create_filter(
         num_filters = Filter.objects.filter(user_id=user_id).count()
         permissions.mute_one_more_word.check(num_filters=num_filters, limit=MAX_FILTERS)
         _check_phrase(row)
-        _announce([user_id])
+        announce([user_id])
 
     row = Filter(user_id=user_id, whole_word=True, contexts=" ".join(CONTEXTS), action="hide")
     _set(row, fields)
@@ -48,17 +49,20 @@ def create_filter(
 def update_filter(*, user_id: int, filter_id: int, **fields: Unpack[FilterFields]) -> Filter:
     with locked_owner(user_id):
         row = selectors.get_filter(filter_id, user_id=user_id)
+        earlier = (row.contexts, row.action, row.until)
         _set(row, fields)
         _check_phrase(row)
+        if row.group_id and earlier != (row.contexts, row.action, row.until):
+            _leave_group(row)
         row.save()
-        _announce([user_id])
+        announce([user_id])
     return row
 
 
 def delete_filter(*, user_id: int, filter_id: int) -> None:
     with locked_owner(user_id):
         selectors.get_filter(filter_id, user_id=user_id).delete()
-        _announce([user_id])
+        announce([user_id])
 
 
 @periodic.when(lambda now: Filter.objects.filter(until__lt=now).order_by("until"))
@@ -71,13 +75,33 @@ def end_filters() -> int:
     with atomic("accounts"):
         rows = list(ended.order_by("until").select_for_update(skip_locked=True)[:_ENDED])
         ended.filter(id__in=[row.id for row in rows]).delete()
-        _announce({row.user_id for row in rows})
+        announce({row.user_id for row in rows})
     return len(rows)
+
+
+def _leave_group(row: Filter) -> None:
+    """A group that grew from this phrase has its id, and needs another one now."""
+    group, others = (
+        FilterGroup.objects.filter(id=row.group_id or 0),
+        Filter.objects.exclude(id=row.id),
+    )
+    members = others.filter(user_id=row.user_id, group_id=row.group_id)
+    if not members.exists():
+        group.delete()
+    elif row.group_id == row.id:
+        group.update(id=(id := new_id()))
+        members.update(group_id=id)
+    row.group_id = None
 
 
 def _set(row: Filter, fields: FilterFields) -> None:
     row.phrase = fields.get("phrase", row.phrase)
     row.whole_word = fields.get("whole_word", row.whole_word)
+    set_effect(row, fields)
+
+
+def set_effect(row: Filter | FilterGroup, fields: FilterFields) -> None:
+    """Sets what the phrases of a group share."""
     row.action = fields.get("action", row.action)
     if "contexts" in fields:
         row.contexts = " ".join(one for one in CONTEXTS if one in fields["contexts"])
@@ -86,15 +110,19 @@ def _set(row: Filter, fields: FilterFields) -> None:
 
 
 def _check_phrase(row: Filter) -> None:
-    phrase = normalise(row.phrase)
-    if not phrase:
-        raise Invalid.of_field("phrase", "must contain a letter, a digit or a sign")
     others = selectors.list_filters(row.user_id, cursor=None, limit=MAX_FILTERS).items
-    if any(one.id != row.id and normalise(one.phrase) == phrase for one in others):
+    check_phrase(row.phrase, {normalise(one.phrase) for one in others if one.id != row.id})
+
+
+def check_phrase(phrase: str, muted: Container[str]) -> None:
+    """`muted` has the user's other phrases, normalised."""
+    if not (normalised := normalise(phrase)):
+        raise Invalid.of_field("phrase", "must contain a letter, a digit or a sign")
+    if normalised in muted:
         raise Conflict.of_field("phrase", "is muted already; change that entry instead")
 
 
-def _announce(user_ids: Collection[int]) -> None:
+def announce(user_ids: Collection[int]) -> None:
     drop_after_commit("accounts", Change(filters_of=user_ids))
     now = timezone.now()
     outbox.publish(*(FiltersChanged(user_id=id, at=now) for id in user_ids), service="accounts")

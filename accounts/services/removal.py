@@ -6,7 +6,9 @@ from django.utils import timezone
 
 from accounts.models import (
     Block,
+    FeaturedTag,
     Filter,
+    FilterGroup,
     Follow,
     FollowRequest,
     Grant,
@@ -14,6 +16,7 @@ from accounts.models import (
     Mute,
     Note,
     PeopleList,
+    Preferences,
     Restriction,
     TagFollow,
     User,
@@ -32,6 +35,8 @@ UNCOUNTED: list[tuple[type[Model], str, str]] = [
     *((model, "user_id", "id") for model in (FollowRequest, Block, Mute, Note, TagFollow)),
     *((model, "target_id", "user_id") for model in (FollowRequest, Block, Mute, Note)),
     *((model, "user_id", "id") for model in (Filter, PeopleList, ListMember, Grant)),
+    *((model, "user_id", "id") for model in (FilterGroup, FeaturedTag)),
+    (Preferences, "user_id", "user_id"),
     (ListMember, "target_id", "user_id"),
 ]
 

@@ -11,14 +11,16 @@ from common.ids import PATTERN, parse_id
 
 
 class CommaListField(serializers.CharField):
-    """Accepts up to `MAX_LIMIT` items between commas, and leaves them one string."""
+    """Accepts up to `most` items between commas, and leaves them one string."""
 
     default_error_messages = {"required": "is required", "blank": "must not be empty"}  # noqa: RUF012
 
-    def __init__(self, item_pattern: str, noun: str, **kwargs: Any) -> None:
+    def __init__(
+        self, item_pattern: str, noun: str, *, most: int = MAX_LIMIT, **kwargs: Any
+    ) -> None:
         super().__init__(trim_whitespace=False, **kwargs)
-        pattern = f"^{item_pattern}(,{item_pattern}){{0,{MAX_LIMIT - 1}}}$"
-        self._message = f"must be 1 to {MAX_LIMIT} {noun}, separated by commas"
+        pattern = f"^{item_pattern}(,{item_pattern}){{0,{most - 1}}}$"
+        self._message = f"must be 1 to {most} {noun}, separated by commas"
         self.validators.append(RegexValidator(re.compile(pattern), self._message))
 
     def to_internal_value(self, data: Any) -> str:

@@ -1,5 +1,6 @@
 """Serializers and fields that accept only what the OpenAPI schema describes."""
 
+import re
 from functools import cache
 from typing import Any
 
@@ -94,6 +95,16 @@ class LineField(TextField):
             self.fail("breaks_line")
         if text and is_invisible(text):
             self.fail("invisible")
+        return text
+
+
+class LanguageField(TextField):
+    default_error_messages = {"invalid": "must be an ISO 639 code, such as en"}  # noqa: RUF012
+
+    def to_internal_value(self, data: Any) -> str:
+        text = super().to_internal_value(data)
+        if text and not re.fullmatch("[a-z]{2,3}", text):
+            self.fail("invalid")
         return text
 
 

@@ -19,6 +19,6 @@ class TweetUrl(NamedTuple):
 def parse_tweet_url(text: str) -> TweetUrl | None:
     """Accepts every host, because a site may have several names."""
     match = _URL.fullmatch(text)
-    if match is None or (tweet_id := parse_id(match["id"])) is None:
+    if match is None or (tweet_id := parse_id(match["id"].lstrip("0"))) is None:
         return None
     return TweetUrl(match["host"].lower(), tweet_id)

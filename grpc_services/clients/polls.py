@@ -5,9 +5,11 @@ from datetime import datetime
 
 import orjson
 
-MAX_OPTION_LENGTH = 50
+from grpc_services import words
+
+MAX_OPTION_LENGTH = words.MAX_POLL_OPTION_LENGTH
 USUAL_SECONDS = 24 * 3600
-MAX_SECONDS = 30 * 24 * 3600
+MAX_SECONDS = words.MAX_POLL_SECONDS
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,3 +1,25 @@
 """One module for each family of endpoints. Importing a module declares its endpoints."""
 
-from mastodon_api.views import apps
+from mastodon_api.views import (
+    absent,
+    apps,
+    conversations,
+    filters,
+    instance,
+    lists,
+    markers,
+    marks,
+    media,
+    notifications,
+    people,
+    polls,
+    posting,
+    profile,
+    relations,
+    reports,
+    scheduled,
+    search,
+    statuses,
+    tags,
+    timelines,
+)

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection
 
-from django.db.models import QuerySet
+from django.db.models import F, QuerySet
 from django.utils import timezone
 
 from common.db import atomic
@@ -47,6 +47,15 @@ def mark_each_read(*, user_id: int, ids: Collection[int]) -> int:
         inbox.save(update_fields=["num_unread"])
     announce_unread([user_id])
     return inbox.num_unread
+
+
+def clear(*, user_id: int) -> None:
+    """Takes all notifications so far out of the user's lists. Their rows are pruned as usual."""
+    newest = F("newest_id")
+    Inbox.objects.filter(user_id=user_id).update(
+        cleared_up_to=newest, read_up_to=newest, num_unread=0
+    )
+    announce_unread([user_id])
 
 
 def drop(*, user_id: int, notification_id: int, grouped: bool = False) -> None:

@@ -60,6 +60,11 @@ class ChatMember(models.Model):
     def __str__(self) -> str:
         return f"{self.user_id} in {self.chat_id}"
 
+    @property
+    def key(self) -> int:
+        """Its place in the member's list of chats."""
+        return self.newest_id
+
 
 class ChatMute(models.Model):
     """A user muted a chat. The row outlives the chat's tweets, because their authors may go on."""

@@ -1,6 +1,6 @@
 """What people can do with tweets: see `operations.declaring`."""
 
-from tweets.operations.about import get_history, list_likes, list_quotes, list_reposts
+from tweets.operations.about import get_context, get_history, list_likes, list_quotes, list_reposts
 from tweets.operations.chats import (
     change_conversation,
     count_unread_conversations,
@@ -21,6 +21,7 @@ from tweets.operations.drafts import (
     schedule,
 )
 from tweets.operations.listings import (
+    count_tag_uses,
     list_bookmarks,
     list_liked,
     list_of_hashtag,

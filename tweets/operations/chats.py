@@ -1,12 +1,18 @@
 """Chats, which the API calls conversations. `POST /tweet` writes to them."""
 
 from functools import partial
+from typing import Unpack
 
 import orjson
 
 from common.errors import Invalid
+from common.http.filling import Bounds, Lower
 from common.http.lookups import read_ids
-from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
+from common.http.pagination import (
+    DEFAULT_LIMIT,
+    BoundedQuery,
+    show_cursors,
+)
 from common.ids import MAX_ID, require_id
 from grpc_services.words import MAX_RECIPIENTS
 from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE, Json
@@ -32,18 +38,22 @@ _ONE_CHAT = {"conversation": _CHAT | {"unreachable_ids": [], "followed_ids": []}
 @operation(
     "GET /users/me/conversations",
     scope="read",
-    query=PageQuery,
+    query=BoundedQuery,
     response=shapes.ChatsAnswer,
     response_example={"conversations": [_CHAT], "next": None},
 )
-def list_conversations(caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> Json:
+def list_conversations(
+    caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT, **lower: Unpack[Lower]
+) -> Json:
     """My conversations.
 
     Direct messages, grouped by their author and recipients. The conversation with the newest
     message comes first. Hidden ones are left out.
     """
-    page = chats.list_chats(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
-    return {"conversations": page.items, "next": format_cursor(page.next)}
+    page = chats.list_chats(
+        caller.viewer_id, bounds=Bounds.read(cursor=cursor, **lower), limit=limit
+    )
+    return {"conversations": page.items, **show_cursors(page)}
 
 
 @operation(

@@ -144,13 +144,17 @@ def list_drafts(caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LI
 @operation(
     "GET /users/me/scheduled",
     scope="read",
-    query=PageQuery,
+    query=shapes.ScheduledQuery,
     response=shapes.ScheduledAnswer,
     response_example={"scheduled": [_DRAFT | _TIME], "next": None},
 )
-def list_scheduled(caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> Json:
+def list_scheduled(
+    caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT, simple: str = "false"
+) -> Json:
     """One's scheduled drafts, the soonest first."""
-    page = selectors.list_scheduled(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
+    page = selectors.list_scheduled(
+        caller.viewer_id, cursor=read_cursor(cursor), limit=limit, only_simple=simple == "true"
+    )
     return {"scheduled": _show(page.items), "next": format_cursor(page.next)}
 
 

@@ -1,14 +1,19 @@
 """Lists of tweets, and hashtags."""
 
 from functools import partial
+from typing import Unpack
 
 import orjson
+from django.db.models import Q
 
 from common.errors import no_such
+from common.http.filling import BoundsQuery, Lower
 from common.http.lookups import read_ids
-from common.http.pagination import DEFAULT_LIMIT, Page
+from common.http.pagination import DEFAULT_LIMIT, BoundedQuery, Page
+from common.ids import created_at
 from common.text.folding import fold
 from common.text.tags import require_hashtag
+from common.times import format_time
 from grpc_services.clients import accounts
 from hydration.filters import drop_muted_hashtags
 from hydration.read import load, load_people
@@ -19,7 +24,7 @@ from tweets import serializers as shapes
 from tweets.operations.shared import Cursor, lists_tweets
 from tweets.pages import Find, read_entries, read_page
 from tweets.presentation import join, show_own_page, show_page
-from tweets.selectors import listings, profiles, reveal_kept
+from tweets.selectors import conditions, listings, profiles, reveal_kept
 from tweets.selectors.listings import Listed
 from tweets.selectors.spellings import find_spellings
 
@@ -33,7 +38,11 @@ from tweets.selectors.spellings import find_spellings
     | {"folders": ["recipes"]},
 )
 def list_bookmarks(
-    caller: SignedIn, folder: str | None = None, cursor: Cursor = None, limit: int = DEFAULT_LIMIT
+    caller: SignedIn,
+    folder: str | None = None,
+    cursor: Cursor = None,
+    limit: int = DEFAULT_LIMIT,
+    **lower: Unpack[Lower],
 ) -> bytes:
     """My bookmarks.
 
@@ -41,8 +50,8 @@ def list_bookmarks(
     """
     viewer_id = caller.viewer_id
     find = partial(listings.bookmarked_by, viewer_id, folder=folder)
-    page = read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit)
-    if cursor is not None:
+    page = read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit, **lower)
+    if cursor is not None or lower:
         return show_own_page(page)
     return show_own_page(page, folders=orjson.dumps(listings.list_folders(viewer_id)))
 
@@ -50,16 +59,21 @@ def list_bookmarks(
 @lists_tweets(
     "GET /users/me/likes",
     id="list_liked_tweets",
+    query=BoundedQuery,
     response=shapes.OwnTweetsAnswer,
     response_example=examples.own_page(TWEET_EXAMPLE | {"liked": True}),
 )
-def list_liked(caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> bytes:
+def list_liked(
+    caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT, **lower: Unpack[Lower]
+) -> bytes:
     """The tweets that I like.
 
     The last liked first.
     """
     find = partial(listings.liked_by, caller.viewer_id)
-    return show_own_page(read_page(find, viewer_id=caller.viewer_id, cursor=cursor, limit=limit))
+    return show_own_page(
+        read_page(find, viewer_id=caller.viewer_id, cursor=cursor, limit=limit, **lower)
+    )
 
 
 @lists_tweets(
@@ -75,6 +89,9 @@ def list_of_user(
     cursor: Cursor = None,
     limit: int = DEFAULT_LIMIT,
     only: profiles.Only | None = None,
+    without: str = "",
+    all_of: str = "",
+    **lower: Unpack[Lower],
 ) -> bytes:
     """A user's tweets.
 
@@ -98,9 +115,13 @@ def list_of_user(
         is_locked=author is None or author["locked"],
         only=only,
     )
-    tweets = read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit)
+    left_out = (conditions.WITHOUT[name] for name in without.split(",") if name)
+    condition = Q(*left_out) & conditions.of_tags(needed=_fold_tags(all_of))
+    tweets = read_page(
+        find, viewer_id=viewer_id, condition=condition, cursor=cursor, limit=limit, **lower
+    )
     show = show_own_page if viewer_id == author_id else show_page
-    if cursor is not None:
+    if cursor is not None or lower:
         return show(tweets)
     pinned = [Listed(id, id) for id in selectors.pinned_by(author_id)]
     shown = [tweet.json for tweet in read_entries(pinned, viewer_id) if tweet.is_visible]
@@ -123,23 +144,60 @@ def list_public_of_user(
     return show_page(read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit))
 
 
+@operation("GET", internal=True, scope="read", query=shapes.TagUsesQuery)
+def count_tag_uses(caller: OptionalAuth, user_id: str, tags: str) -> Json:
+    """How often a user has used each of these hashtags in public, and when for the last time."""
+    author_id = int(user_id)
+    if not load_people([author_id], viewer_id=caller.viewer_id).may_see(None, author_id=author_id):
+        raise no_such("user")
+    uses = profiles.count_tag_uses(author_id, _fold_tags(tags))
+    return {
+        tag: {"num_tweets": number, "used_at": format_time(created_at(id))}
+        for tag, (number, id) in uses.items()
+    }
+
+
 def _is_blocking(viewer_id: int, user_id: int) -> bool:
     """The cached relation does not say who blocks whom."""
     return accounts.get_relations(viewer_id=viewer_id, user_ids=[user_id])[user_id].blocking
 
 
-@lists_tweets("GET /tags/{tag}/tweets", id="list_tweets_of_hashtag")
+@lists_tweets("GET /tags/{tag}/tweets", id="list_tweets_of_hashtag", query=shapes.HashtagQuery)
 def list_of_hashtag(
-    caller: OptionalAuth, tag: str, cursor: Cursor = None, limit: int = DEFAULT_LIMIT
+    caller: OptionalAuth,
+    tag: str,
+    cursor: Cursor = None,
+    limit: int = DEFAULT_LIMIT,
+    only: str = "",
+    any_of: str = "",
+    all_of: str = "",
+    none_of: str = "",
+    **lower: Unpack[Lower],
 ) -> bytes:
     """The tweets with a hashtag.
 
     The newest first. Case and accents do not matter.
     """
-    return _show_timeline(partial(listings.tagged, require_hashtag(tag)), caller, cursor, limit)
+    folded = require_hashtag(tag)
+    find: Find = partial(listings.tagged, folded)
+    if any_of:
+        find = partial(listings.tagged_with_any, {folded, *_fold_tags(any_of)})
+    condition = conditions.of_tags(needed=_fold_tags(all_of), refused=_fold_tags(none_of))
+    return _show_timeline(find, caller, limit, only, condition, cursor=cursor, **lower)
 
 
-def _show_timeline(find: Find, caller: OptionalAuth, cursor: Cursor, limit: int) -> bytes:
+def _fold_tags(tags: str) -> set[str]:
+    return {fold(tag.removeprefix("#")) for tag in tags.split(",") if tag}
+
+
+def _show_timeline(
+    find: Find,
+    caller: OptionalAuth,
+    limit: int,
+    only: str,
+    condition: Q,
+    **bounds: Unpack[BoundsQuery],
+) -> bytes:
     """A public timeline, to which the caller's mutes and muted words apply."""
     return show_page(
         read_page(
@@ -147,8 +205,9 @@ def _show_timeline(find: Find, caller: OptionalAuth, cursor: Cursor, limit: int)
             viewer_id=caller.viewer_id,
             is_timeline=True,
             context="public",
-            cursor=cursor,
+            condition=condition & conditions.WITH_MEDIA if only else condition,
             limit=limit,
+            **bounds,
         )
     )
 
@@ -212,13 +271,19 @@ def list_trends(caller: OptionalAuth) -> Json:
     }
 
 
-@lists_tweets("GET /public", id="list_public_tweets")
-def list_public(caller: OptionalAuth, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> bytes:
+@lists_tweets("GET /public", id="list_public_tweets", query=shapes.TimelineQuery)
+def list_public(
+    caller: OptionalAuth,
+    cursor: Cursor = None,
+    limit: int = DEFAULT_LIMIT,
+    only: str = "",
+    **lower: Unpack[Lower],
+) -> bytes:
     """The newest tweets of all.
 
     Without replies and reposts.
     """
-    return _show_timeline(listings.public, caller, cursor, limit)
+    return _show_timeline(listings.public, caller, limit, only, Q(), cursor=cursor, **lower)
 
 
 @operation(

@@ -3,6 +3,8 @@
 from collections.abc import Callable
 from typing import Any, Unpack
 
+import orjson
+
 from common.ids import require_id
 from grpc_services.clients.tweets import Tweet
 from grpc_services.confirmed_email import check_may_post
@@ -11,6 +13,7 @@ from operations.declaring import Declare, Options, SignedIn, operation
 from tweets import examples, services
 from tweets import serializers as shapes
 from tweets.presentation import show_one
+from tweets.selectors.listings import find_repost_id
 
 
 def _marks(route: str, shown: Json, **options: Unpack[Options]) -> Declare:
@@ -43,7 +46,9 @@ def unlike(caller: SignedIn, tweet_id: str) -> bytes:
 
 @_marks(
     "POST /tweet/{tweet_id}/repost",
-    examples.one("tweet reposted", num_reposts=1, reposted=True),
+    examples.one("tweet reposted", num_reposts=1, reposted=True)
+    | {"repost_id": "923456789012345699"},
+    response=shapes.RepostAnswer,
     errors=[403],
 )
 def repost(caller: SignedIn, tweet_id: str) -> bytes:
@@ -53,7 +58,10 @@ def repost(caller: SignedIn, tweet_id: str) -> bytes:
     refused (403), but you may repost yours to your followers.
     """
     check_may_post(caller.viewer_id)
-    return _act(services.repost, "tweet reposted", caller, tweet_id)
+    tweet = services.repost(tweet_id=require_id(tweet_id, "tweet"), user_id=caller.viewer_id)
+    id = find_repost_id(tweet.id, user_id=caller.viewer_id)
+    shown = show_one("tweet reposted", tweet, viewer_id=caller.viewer_id)
+    return b'%b,"repost_id":%b}' % (shown[:-1], orjson.dumps(id and str(id)))
 
 
 @_marks("DELETE /tweet/{tweet_id}/repost", examples.one("repost taken back"))

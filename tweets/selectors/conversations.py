@@ -7,7 +7,7 @@ from typing import NamedTuple
 from django.db import connections
 from django.db.models import F
 
-from common.db import alias
+from common.db import alias, execute_with_values
 from common.ids import MAX_ID
 from common.index_order import by_index
 from grpc_services.clients.tweets import Tweet as TweetRecord
@@ -39,6 +39,16 @@ SELECT id, parent_id FROM (
     SELECT id, parent_id FROM tweets_tweet
     WHERE parent_id = (SELECT %s) AND {rest} LIMIT (SELECT %s)
 ) replies
+"""
+# PostgreSQL and SQLite recurse only as far as the limit needs, level by level.
+_DESCENDANTS = """
+WITH RECURSIVE top (id) AS ({{rows}}), below (id, parent_id) AS (
+    SELECT reply.id, reply.parent_id FROM top JOIN tweets_tweet reply ON reply.parent_id = top.id
+    UNION ALL
+    SELECT reply.id, reply.parent_id
+    FROM below JOIN tweets_tweet reply ON reply.parent_id = below.id
+)
+SELECT id, parent_id FROM below LIMIT {limit:d}
 """
 _OLDEST = _REPLIES.format(rest="id > %s ORDER BY id")
 _NEWEST = _REPLIES.format(rest="id < %s ORDER BY id DESC")
@@ -110,3 +120,11 @@ def list_replies(
             [value for id in parent_ids for value in (id, key or start, each)],
         )
         return sorted((Reply(*row) for row in cursor.fetchall()), reverse=newest_first)
+
+
+def list_descendants(tweet_id: int, gaps: Gaps, *, limit: int) -> list[Reply]:
+    """The nearest replies on all levels, oldest first. A gap may be in another branch."""
+    tops = [(id,) for id in (tweet_id, *gaps.parents)]
+    return sorted(
+        map(Reply._make, execute_with_values("tweets", _DESCENDANTS.format(limit=limit), tops))
+    )

@@ -25,9 +25,13 @@ def list_unscheduled(user_id: int, *, cursor: int | None, limit: int) -> Page[Dr
     return _page(rows.filter(position__lt=cursor or MAX_ID).order_by("-position"), limit)
 
 
-def list_scheduled(user_id: int, *, cursor: int | None, limit: int) -> Page[Draft]:
+def list_scheduled(
+    user_id: int, *, cursor: int | None, limit: int, only_simple: bool = False
+) -> Page[Draft]:
     """In the order in which they will be posted."""
     rows = Draft.objects.filter(user_id=user_id).exclude(scheduled_at=None)
+    if only_simple:
+        rows = rows.filter(parts__1__isnull=True, recipient_ids__isnull=True)
     return _page(rows.filter(position__gt=cursor or 0).order_by("position"), limit)
 
 

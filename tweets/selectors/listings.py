@@ -8,7 +8,7 @@ rule would drop in bulk.
 from collections.abc import Collection
 from typing import NamedTuple
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from common.db import execute
 from common.errors import Unavailable, no_such
@@ -17,6 +17,7 @@ from common.index_order import by_index, newest_of
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import PUBLIC, FollowedTag
 from tweets.models import Bookmark, Like, Pin, Tweet, TweetMedia, TweetTag
+from tweets.selectors.unions import select_newest
 
 MAX_FOLDERS = 100
 # The first replies to a tweet, which `top_replies_to` ranks.
@@ -58,6 +59,11 @@ def public(key: int | None, limit: int) -> list[Listed]:
 def tagged(tag: str, key: int | None, limit: int) -> list[Listed]:
     ids = select_tagged(FollowedTag(tag=tag, after_id=0), key).values_list("tweet_id", flat=True)
     return [Listed(id, id) for id in ids[:limit]]
+
+
+def tagged_with_any(tags: Collection[str], key: int | None, limit: int) -> list[Listed]:
+    parts = (select_tagged(FollowedTag(tag=tag, after_id=0), key) for tag in tags)
+    return [Listed(id, id) for (id,) in execute("tweets", *select_newest(parts, "tweet_id", limit))]
 
 
 def select_tagged(tag: FollowedTag, before_id: int | None) -> QuerySet[TweetTag]:
@@ -130,9 +136,18 @@ def _marked(
     return [Listed(id, tweet_id) for id, tweet_id in rows[:limit]]
 
 
-def find_authors(entry_ids: Collection[int]) -> dict[int, int]:
-    """The author or reposter of each entry that exists."""
-    return dict(Tweet.objects.filter(id__in=entry_ids).values_list("id", "user_id"))
+def find_authors(entry_ids: Collection[int], condition: Q | None = None) -> dict[int, int]:
+    """The author or reposter of each entry that exists and meets the condition."""
+    entries = Tweet.objects.filter(condition or Q(), id__in=entry_ids)
+    return dict(entries.values_list("id", "user_id"))
+
+
+def find_repost_id(tweet_id: int, *, user_id: int) -> int | None:
+    return (
+        Tweet.objects.filter(repost_of_id=tweet_id, user_id=user_id)
+        .values_list("id", flat=True)
+        .first()
+    )
 
 
 def find_ids_by_media(media_ids: Collection[int]) -> set[int]:

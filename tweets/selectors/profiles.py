@@ -7,10 +7,10 @@ No index finds the tweets that the viewer may read only as a recipient. A page s
 bounded number of the author's tweets.
 """
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from typing import Literal
 
-from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Count, Exists, Max, OuterRef, Q, QuerySet, Subquery
 from django.db.models.expressions import RawSQL
 from django.db.models.functions import Coalesce
 
@@ -18,7 +18,7 @@ from common.db import execute
 from common.ids import MAX_ID
 from common.index_order import newest_of
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
-from tweets.models import ChatTweet, Tweet
+from tweets.models import ChatTweet, Tweet, TweetTag
 from tweets.models.tweets import ADDRESSES_SOMEBODY, MAY_BE_A_NOTE, TABS
 from tweets.recipients import concerns
 from tweets.selectors.listings import Listed
@@ -118,3 +118,13 @@ def public_of_author(author_id: int, key: int | None, limit: int) -> list[Listed
     """The author's tweets and replies for everyone, without reposts and imported ones."""
     rows = execute("tweets", _PUBLIC, [author_id, PUBLIC_DEPTH, PUBLIC, key or MAX_ID, limit])
     return [Listed(id, id) for (id,) in rows]
+
+
+def count_tag_uses(author_id: int, tags: Collection[str]) -> dict[str, tuple[int, int]]:
+    """The number of the author's public tweets with each hashtag, and the newest one's id.
+
+    Only the author's newest `PUBLIC_DEPTH` entries count.
+    """
+    newest = newest_of(Tweet.objects.all(), "user_id", author_id).values("id")[:PUBLIC_DEPTH]
+    uses = TweetTag.objects.filter(tweet_id__in=newest, tag__in=tags).values_list("tag")
+    return {tag: (number, id) for tag, number, id in uses.annotate(Count("id"), Max("tweet_id"))}

@@ -53,6 +53,11 @@ SELECT id FROM chain WHERE depth > 0 ORDER BY depth DESC
 """
 
 
+class Reactor(NamedTuple):
+    key: int
+    user_id: int
+
+
 class Ancestors(NamedTuple):
     ids: list[int]  # the nearest ones, the first of the thread first
     has_more: bool
@@ -125,13 +130,13 @@ def find_involved_ids(tweet_id: int, *, among: Collection[int], before_id: int |
     return list(entries.values_list("user_id", flat=True).distinct())
 
 
-def list_reactors(tweet_id: int, *, kind: Kind, before_id: int | None, limit: int) -> Page[int]:
+def list_reactors(tweet_id: int, key: int | None, limit: int, *, kind: Kind) -> list[Reactor]:
     """The users who like or reposted the tweet, the last one first."""
     rows = (
         newest_of(models.Like.objects.all(), "tweet_id", tweet_id)
         if kind == "likes"
         else newest_of(Tweet.objects.all(), "repost_of_id", tweet_id)
     )
-    newest = rows.filter(id__lt=before_id or MAX_ID).values_list("id", "user_id")
-    page = cut(list(newest[: limit + 1]), limit, key=lambda row: row[0])
-    return Page([user_id for _, user_id in page.items], page.next)
+    return list(
+        map(Reactor._make, rows.filter(id__lt=key or MAX_ID).values_list("id", "user_id")[:limit])
+    )

@@ -4,6 +4,7 @@ import pytest
 from django.core.cache import caches
 
 from accounts.models import User
+from mastodon_api.showing import forget_accounts
 from tests.support.third_party import AppClient, app_of
 from tests.unit.web.conftest import visit  # noqa: F401 fixture
 
@@ -13,6 +14,7 @@ Drain = Callable[[], None]
 @pytest.fixture(autouse=True)
 def _new_process() -> None:
     caches["process"].clear()
+    forget_accounts()
 
 
 @pytest.fixture

@@ -19,6 +19,7 @@ OPEN = {
     "@<username:name>/<tweet:tweet_id>", "@<username:name>/<tweet:tweet_id>/quotes",
     "@<username:name>/<tweet:tweet_id>/history", "@<username:name>/<tweet:tweet_id>/likes",
     "@<username:name>/<tweet:tweet_id>/reposts", "@<username:name>/media",
+    "avatars/<int:user_id>.png", "avatars/<int:user_id>/banner.png",
 }  # fmt: skip
 ROUTES = [str(route.pattern) for route in urls.urlpatterns]
 

@@ -1,0 +1,29 @@
+"""The settings of a user that only apps offer."""
+
+from django.db import models
+
+from accounts.models.users import User
+
+
+class Preferences(models.Model):
+    """A user who never changed any has no row."""
+
+    user = models.OneToOneField(
+        User, models.DO_NOTHING, primary_key=True, related_name="+", db_constraint=False
+    )
+    # The defaults for the tweets that apps post. An empty text is none.
+    visibility = models.CharField(max_length=9, blank=True, default="")
+    sensitive = models.BooleanField(default=False)
+    language = models.CharField(max_length=3, blank=True, default="")
+    # false keeps the user out of others' suggestions
+    discoverable = models.BooleanField(default=True)
+    # The entry of the feed that the user read last, how often that changed, and when.
+    read_entry_id = models.BigIntegerField(null=True)
+    read_version = models.BigIntegerField(default=0)
+    read_at = models.DateTimeField(null=True)
+
+    class Meta:
+        verbose_name_plural = "preferences"
+
+    def __str__(self) -> str:
+        return f"preferences of {self.user_id}"

@@ -1,0 +1,73 @@
+"""The settings that only apps offer: defaults for tweets, a reading position, featured hashtags."""
+
+from accounts import app_serializers as shapes
+from accounts import selectors, services
+from common.errors import Invalid, NotFound
+from common.text.folding import fold
+from common.text.tags import require_hashtag
+from common.times import format_time
+from grpc_services.words import FOLLOWERS, PUBLIC, narrowest
+from hydration.shapes import Json
+from operations.declaring import OptionalAuth, SignedIn, operation
+
+
+@operation("GET", internal=True, scope="read")
+def get_preferences(caller: SignedIn) -> Json:
+    """A locked account's default is never wider than its followers."""
+    user, own = selectors.get_account(caller.viewer_id), selectors.get_preferences(caller.viewer_id)
+    return {
+        "visibility": narrowest(own.visibility, FOLLOWERS if user.locked else PUBLIC),
+        "sensitive": own.sensitive,
+        "language": own.language,
+        "discoverable": own.discoverable,
+    }
+
+
+@operation("POST", internal=True, scope="write", body=shapes.PreferencesBody)
+def update_preferences(caller: SignedIn, **changes: str | bool | None) -> None:
+    given = {name: value for name, value in changes.items() if value is not None}
+    services.update_preferences(user_id=caller.viewer_id, **given)
+
+
+@operation("GET", internal=True, scope="read")
+def get_position(caller: SignedIn) -> Json:
+    """The place in the feed up to which the user has read, if an app has saved one."""
+    own = selectors.get_preferences(caller.viewer_id)
+    if own.read_at is None:
+        return {"position": None}
+    saved_at = format_time(own.read_at)
+    return {
+        "position": {
+            "entry_id": str(own.read_entry_id),
+            "version": own.read_version,
+            "saved_at": saved_at,
+        }
+    }
+
+
+@operation("POST", internal=True, scope="write", body=shapes.PositionBody)
+def save_position(caller: SignedIn, entry_id: str) -> None:
+    services.save_position(user_id=caller.viewer_id, entry_id=int(entry_id))
+
+
+@operation("GET", internal=True, scope="read", query=shapes.FeaturedTagsQuery)
+def list_featured_tags(caller: OptionalAuth, user_id: str) -> Json:
+    user = selectors.get_person(user_id, viewer_id=caller.viewer_id).user
+    rows = selectors.list_featured_tags(user.id)
+    return {
+        "tags": [{"id": str(row.id), "tag": row.tag, "name": row.name} for row in rows],
+    }
+
+
+@operation("POST", internal=True, scope="write", body=shapes.FeaturedTagBody)
+def feature_tag(caller: SignedIn, name: str) -> None:
+    try:
+        tag = require_hashtag(name)
+    except NotFound:
+        raise Invalid.of_field("name", "is not a hashtag") from None
+    services.feature_tag(user_id=caller.viewer_id, tag=tag, name=name)
+
+
+@operation("POST", internal=True, scope="write", body=shapes.FeaturedTagBody)
+def unfeature_tag(caller: SignedIn, name: str) -> None:
+    services.unfeature_tag(user_id=caller.viewer_id, tag=fold(name))

@@ -1,0 +1,117 @@
+"""Groups of muted words. Each phrase has a copy of what its group decides, so readers need none."""
+
+from collections.abc import Sequence
+from typing import TypedDict, Unpack
+
+from django.utils import timezone
+
+from accounts import permissions, selectors
+from accounts.models import Filter, FilterGroup
+from accounts.services.filters import FilterFields, announce, check_phrase, set_effect
+from accounts.services.owned import locked_owner
+from common.db import with_new_id
+from common.errors import Invalid, no_such
+from common.ids import new_id
+from common.text.phrases import normalise
+from grpc_services.clients.filters import CONTEXTS, MAX_FILTERS
+
+
+class PhraseChange(TypedDict, total=False):
+    id: str  # without one, the phrase is new
+    phrase: str
+    whole_word: bool
+    delete: bool
+
+
+def save_filter_group(
+    *,
+    user_id: int,
+    group_id: int | None,
+    title: str | None = None,
+    phrases: Sequence[PhraseChange] = (),
+    **effect: Unpack[FilterFields],
+) -> selectors.Group:
+    """Creates or changes a group with its phrases: all of it, or nothing."""
+
+    def write(id: int) -> selectors.Group:
+        with locked_owner(user_id):
+            FilterGroup.objects.filter(user_id=user_id, until__lt=timezone.now()).delete()
+            groups = {group.row.id: group for group in selectors.list_filter_groups(user_id)}
+            row, filters = (
+                _take(groups, group_id, user_id) if group_id else _begin(id, user_id, len(groups))
+            )
+            row.title = title or row.title
+            if not row.title:
+                raise Invalid.of_field("title", "is required")
+            set_effect(row, effect)
+            kept = _change_phrases(row, filters, phrases)
+            _check(kept, [one for group in groups.values() for one in group.filters])
+
+            row.save(force_insert=row._state.adding)
+            Filter.objects.filter(id__in=[one.id for one in filters]).delete()
+            Filter.objects.bulk_create(kept)
+            announce([user_id])
+        return selectors.Group(row, kept)
+
+    return with_new_id(write, model=(FilterGroup, Filter))
+
+
+def delete_filter_group(*, user_id: int, group_id: int) -> None:
+    with locked_owner(user_id):
+        groups = {group.row.id: group for group in selectors.list_filter_groups(user_id)}
+        _, filters = _take(groups, group_id, user_id)
+        FilterGroup.objects.filter(user_id=user_id, id=group_id).delete()
+        Filter.objects.filter(id__in=[one.id for one in filters]).delete()
+        announce([user_id])
+
+
+def _begin(id: int, user_id: int, num_groups: int) -> selectors.Group:
+    permissions.mute_one_more_word.check(num_filters=num_groups, limit=MAX_FILTERS)
+    return selectors.Group(
+        FilterGroup(id=id, user_id=user_id, contexts=" ".join(CONTEXTS), action="hide"), []
+    )
+
+
+def _take(groups: dict[int, selectors.Group], group_id: int, user_id: int) -> selectors.Group:
+    """Takes the group out of the user's."""
+    permissions.use_filter.check(user_id=user_id, owner_id=user_id if group_id in groups else None)
+    return groups.pop(group_id)
+
+
+def _change_phrases(
+    group: FilterGroup, filters: Sequence[Filter], changes: Sequence[PhraseChange]
+) -> list[Filter]:
+    kept = {str(one.id): one for one in filters}
+    for change in changes:
+        if "id" in change and change["id"] not in kept:
+            raise no_such("phrase in this group")
+        row = (
+            kept[change["id"]]
+            if "id" in change
+            else Filter(id=new_id(), user_id=group.user_id, whole_word=True)
+        )
+        row.phrase, row.whole_word = (
+            change.get("phrase", row.phrase),
+            change.get("whole_word", row.whole_word),
+        )
+        kept[str(row.id)] = row
+        if change.get("delete"):
+            del kept[str(row.id)]
+    for row in kept.values():
+        row.group_id, row.contexts, row.action, row.until = (
+            group.id,
+            group.contexts,
+            group.action,
+            group.until,
+        )
+    return list(kept.values())
+
+
+def _check(filters: Sequence[Filter], others: Sequence[Filter]) -> None:
+    permissions.mute_one_more_word.check(
+        num_filters=len(filters) + len(others) - 1, limit=MAX_FILTERS
+    )
+    muted = {normalise(one.phrase) for one in others}
+    for one in filters:
+        check_phrase(one.phrase, muted)
+        muted.add(normalise(one.phrase))

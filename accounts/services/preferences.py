@@ -1,0 +1,47 @@
+"""Preferences, the reading position, and featured hashtags."""
+
+from django.utils import timezone
+
+from accounts import permissions, selectors
+from accounts.models import FeaturedTag
+from accounts.services.owned import locked_owner
+from common.db import with_new_id
+from grpc_services.words import MAX_FEATURED_TAGS
+
+
+def update_preferences(*, user_id: int, **changes: str | bool) -> None:
+    with locked_owner(user_id):
+        preferences = selectors.get_preferences(user_id)
+        for name, value in changes.items():
+            setattr(preferences, name, value)
+        preferences.save()
+
+
+def save_position(*, user_id: int, entry_id: int) -> None:
+    """The position may move back, because the user may scroll back."""
+    with locked_owner(user_id):
+        preferences = selectors.get_preferences(user_id)
+        preferences.read_entry_id, preferences.read_at = entry_id, timezone.now()
+        preferences.read_version += 1
+        preferences.save()
+
+
+def feature_tag(*, user_id: int, tag: str, name: str) -> None:
+    """Idempotent. `tag` is folded."""
+
+    def write(id: int) -> None:
+        with locked_owner(user_id):
+            featured = {row.tag for row in selectors.list_featured_tags(user_id)}
+            if tag not in featured:
+                permissions.feature_one_more_tag.check(
+                    num_featured=len(featured), limit=MAX_FEATURED_TAGS
+                )
+                FeaturedTag.objects.create(id=id, user_id=user_id, tag=tag, name=name)
+
+    with_new_id(write, model=FeaturedTag)
+
+
+def unfeature_tag(*, user_id: int, tag: str) -> None:
+    """Idempotent."""
+    with locked_owner(user_id):
+        FeaturedTag.objects.filter(user_id=user_id, tag=tag).delete()

@@ -1,0 +1,147 @@
+"""Fills a page from a list of which the viewer may not see every row, in either direction.
+
+A list needs only one query: its rows after a key. `read_upwards` finds the rows above a key with
+that same query, so the other direction needs no second statement or index.
+"""
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from itertools import takewhile
+from typing import Protocol, TypeAlias, TypedDict, TypeVar, Unpack
+
+from common.http.pagination import Page, read_cursor
+from common.ids import MAX_ID
+
+
+class Keyed(Protocol):
+    @property
+    def key(self) -> int:
+        """The row's place in its list."""
+
+
+Row = TypeVar("Row", bound=Keyed)
+Item = TypeVar("Item")
+# Finds a list's rows after a key, or its first ones, up to a limit.
+Find: TypeAlias = Callable[[int | None, int], Sequence[Row]]
+
+# A page that is still short after so many queries has a cursor, too.
+ROUNDS = 8
+# The fewest rows that a step of `read_upwards` asks for. Most clients are less far behind.
+_STEP = 100
+
+
+class Lower(TypedDict, total=False):
+    """The arguments of `common.http.pagination.LowerBounds`."""
+
+    since: str | None
+    after: str | None
+
+
+class BoundsQuery(Lower, total=False):
+    cursor: str | None
+
+
+@dataclass(frozen=True, slots=True)
+class Bounds:
+    """The part of a list that a page is from. The keys themselves are outside it."""
+
+    cursor: int | None = None
+    lowest: int | None = None  # only for a list with descending keys
+    is_upwards: bool = False  # the page is the one next to `lowest`
+
+    @classmethod
+    def read(cls, **query: Unpack[BoundsQuery]) -> "Bounds":
+        lower = [int(key) for key in (query.get("since"), query.get("after")) if key is not None]
+        return cls(
+            read_cursor(query.get("cursor")),
+            max(lower, default=None),
+            query.get("after") is not None,
+        )
+
+    @property
+    def start(self) -> int | None:
+        """The key after which reading begins."""
+        return self.lowest if self.is_upwards else self.cursor
+
+    def apply(self, find: Find[Row]) -> Find[Row]:
+        """Finds the rows within the bounds, in the direction of reading."""
+        if self.is_upwards:
+            return lambda key, limit: read_upwards(find, key or 0, self.cursor or MAX_ID, limit)
+        if lowest := self.lowest:
+            return lambda key, limit: _above(find(key, limit), lowest)
+        return find
+
+    def make_page(self, read: Sequence[tuple[int, Item]], stopped_at: int | None) -> Page[Item]:
+        """From keys and items in the direction of reading. `stopped_at` is None at the end."""
+        keys, items = [key for key, _ in read], [item for _, item in read]
+        if self.is_upwards:
+            return Page(items[::-1], min(keys, default=None), stopped_at or max(keys, default=None))
+        return Page(items, stopped_at, keys[0] if keys and self.lowest is not None else None)
+
+
+def fill_page(
+    find: Find[Row],
+    show: Callable[[Sequence[Row]], Iterable[Item | None]],
+    *,
+    bounds: Bounds,
+    limit: int,
+    most: int,
+) -> Page[Item]:
+    """Reads on until the page is full, with `most` rows in one query at most.
+
+    `show` gives an item for each row, or None to leave the row out. It is iterated only as far as
+    the page needs. If it ends early, so does the page.
+    """
+    find = bounds.apply(find)
+    shown: list[tuple[int, Item]] = []
+    last, asked = bounds.start, limit + 1
+    for round in range(ROUNDS):
+        rows = find(last, asked)
+        items = iter(show(rows))
+        for row in rows:
+            if len(shown) == limit:
+                return bounds.make_page(shown, last)
+            try:
+                item = next(items)
+            except StopIteration:
+                return bounds.make_page(shown, last)
+            last = row.key
+            if item is not None:
+                shown.append((last, item))
+        if len(rows) < asked:
+            return bounds.make_page(shown, None)
+        # A full page needs to know only whether there is more.
+        lacking = limit - len(shown)
+        asked = min((lacking + 1) * 2 * 4**round, most) if lacking else 1
+    return bounds.make_page(shown, last)
+
+
+def read_upwards(find: Find[Row], lowest: int, highest: int, limit: int) -> list[Row]:
+    """The first rows between two keys in ascending order, by a query that reads downwards.
+
+    One query is enough if it reaches down to `lowest`. Otherwise the next one begins where the
+    rows' density suggests, and each later one halves the range. So the number of queries grows
+    with the logarithm of the rows between the keys, and is under 70.
+    """
+    size = max(2 * limit, _STEP)
+    found: list[Row] = []
+    pending: Sequence[Row] = ()  # the lowest rows known above `highest`, which may be the next ones
+    start, is_first = highest, True
+    while len(found) < limit:
+        rows = _above(find(start, size), lowest)
+        if len(rows) == size:  # there may be more below them
+            pending, highest = rows, rows[-1].key
+        else:
+            found += reversed(rows)
+            lowest = start - 1
+            if start >= highest:
+                found += reversed(pending)
+                break
+        width = highest - lowest
+        guess = (pending[0].key - highest) * 3 // 4 if is_first else width // 2
+        start, is_first = lowest + max(min(guess, width // 2), min(width, size)), False
+    return found[:limit]
+
+
+def _above(rows: Sequence[Row], lowest: int) -> list[Row]:
+    return list(takewhile(lambda row: row.key > lowest, rows))

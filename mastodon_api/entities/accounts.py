@@ -1,0 +1,187 @@
+"""Accounts and relationships."""
+
+from typing import Literal, TypeAlias, TypedDict
+
+from hydration.shapes import Json
+from mastodon_api.entities import html
+
+# For features that this server lacks, such as custom emojis.
+Empty: TypeAlias = list[None]
+Visibility: TypeAlias = Literal["public", "unlisted", "private", "direct"]
+
+# Mastodon's word for each of ours.
+VISIBILITIES: dict[str, Visibility] = {
+    "public": "public",
+    "unlisted": "unlisted",
+    "followers": "private",
+    "mentioned": "direct",
+}
+OUR_VISIBILITIES: dict[str, str] = {theirs: ours for ours, theirs in VISIBILITIES.items()}
+
+
+class Field(TypedDict):
+    name: str
+    value: str
+    verified_at: None
+
+
+class Account(TypedDict):
+    id: str
+    username: str
+    acct: str
+    display_name: str
+    locked: bool
+    bot: bool
+    discoverable: bool | None  # only its owner is told
+    indexable: bool
+    group: bool
+    created_at: str
+    note: str
+    url: str
+    uri: str
+    avatar: str
+    avatar_static: str
+    header: str
+    header_static: str
+    followers_count: int
+    following_count: int
+    statuses_count: int
+    last_status_at: None
+    hide_collections: bool
+    noindex: bool
+    emojis: Empty
+    roles: Empty
+    fields: list[Field]
+
+
+class Source(TypedDict):
+    privacy: Visibility
+    sensitive: bool
+    language: str | None
+    note: str
+    fields: list[Field]
+    follow_requests_count: int
+    hide_collections: bool
+    discoverable: bool
+    indexable: bool
+    attribution_domains: Empty
+    quote_policy: Literal["public"]
+
+
+class Role(TypedDict):
+    id: str
+    name: str
+    permissions: str
+    color: str
+    highlighted: bool
+
+
+class CredentialAccount(Account):
+    source: Source
+    role: Role
+
+
+class Relationship(TypedDict):
+    id: str
+    following: bool
+    showing_reblogs: bool
+    notifying: bool
+    languages: None
+    followed_by: bool
+    blocking: bool
+    blocked_by: bool
+    muting: bool
+    muting_notifications: bool
+    muting_expires_at: str | None
+    requested: bool
+    requested_by: bool
+    domain_blocking: bool
+    endorsed: bool
+    note: str
+
+
+def show_account(user: Json, site: str) -> Account:
+    id, name = user["id"], user["username"]
+    avatar = site + (user["avatar_url"] or f"/avatars/{id}.png")
+    header = site + (user["header_url"] or f"/avatars/{id}/banner.png")
+    return {
+        "id": id,
+        "username": name,
+        "acct": name,
+        "display_name": "" if user["display_name"] == name else user["display_name"],
+        "locked": user["locked"],
+        "bot": user["bot"],
+        "discoverable": None,
+        "indexable": True,
+        "group": False,
+        "created_at": user["created_at"],
+        "note": html.show_bio(user["bio"], site),
+        "url": html.profile_url(name, site),
+        "uri": html.profile_url(name, site),
+        "avatar": avatar,
+        "avatar_static": avatar,
+        "header": header,
+        "header_static": header,
+        "followers_count": user["num_followers"],
+        "following_count": user["num_following"],
+        "statuses_count": user["num_tweets"],
+        "last_status_at": None,
+        "hide_collections": False,
+        "noindex": False,
+        "emojis": [],
+        "roles": [],
+        "fields": [
+            Field(name=field["name"], value=html.show_line(field["value"], site), verified_at=None)
+            for field in user["fields"]
+        ],
+    }
+
+
+def show_own_account(
+    user: Json, preferences: Json, num_requests: int, site: str
+) -> CredentialAccount:
+    """Without the e-mail address, which no app needs."""
+    source: Source = {
+        "privacy": VISIBILITIES[preferences["visibility"]],
+        "sensitive": preferences["sensitive"],
+        "language": preferences["language"] or None,
+        "note": user["bio"],
+        "fields": [
+            Field(name=one["name"], value=one["value"], verified_at=None) for one in user["fields"]
+        ],
+        "follow_requests_count": num_requests,
+        "hide_collections": False,
+        "discoverable": preferences["discoverable"],
+        "indexable": True,
+        "attribution_domains": [],
+        "quote_policy": "public",
+    }
+    account = show_account(user, site)
+    account["discoverable"] = preferences["discoverable"]
+    role = Role(
+        id="-99", name="", permissions="0", color="", highlighted=False
+    )  # Mastodon's default
+    return {**account, "source": source, "role": role}
+
+
+def show_relationship(user: Json) -> Relationship:
+    """From a profile. Nobody is told who blocks them."""
+    relation = user["relation"]
+    return {
+        "id": user["id"],
+        "following": relation["following"],
+        "showing_reblogs": relation["following"] or relation["requested"],
+        "notifying": False,
+        "languages": None,
+        "followed_by": relation["followed_by"],
+        "blocking": relation["blocking"],
+        "blocked_by": False,
+        "muting": relation["muting"],
+        "muting_notifications": relation.get("hides_notifications", False),
+        "muting_expires_at": relation["muted_until"],
+        "requested": relation["requested"],
+        "requested_by": relation["requested_by"],
+        "domain_blocking": False,
+        "endorsed": False,
+        "note": relation["note"],
+    }

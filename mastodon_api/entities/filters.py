@@ -1,0 +1,80 @@
+"""Muted words. Version 1 of the API has single phrases, and version 2 has groups."""
+
+from collections.abc import Collection, Sequence
+from typing import Literal, TypedDict
+
+from hydration.shapes import Json
+from mastodon_api.entities.accounts import Empty
+
+
+class FilterV1(TypedDict):
+    id: str
+    phrase: str
+    context: list[str]
+    expires_at: str | None
+    irreversible: bool
+    whole_word: bool
+
+
+class Keyword(TypedDict):
+    id: str
+    keyword: str
+    whole_word: bool
+
+
+class Filter(TypedDict):
+    id: str
+    title: str
+    context: list[str]
+    expires_at: str | None
+    filter_action: Literal["warn", "hide"]
+    keywords: list[Keyword]
+    statuses: Empty
+
+
+class FilterResult(TypedDict):
+    filter: Filter
+    keyword_matches: list[str]
+    status_matches: Empty
+
+
+def show_filter_v1(muted: Json) -> FilterV1:
+    return {
+        "id": muted["id"],
+        "phrase": muted["phrase"],
+        "context": _show_contexts(muted["contexts"]),
+        "expires_at": muted["until"],
+        "irreversible": muted["action"] == "hide",
+        "whole_word": muted["whole_word"],
+    }
+
+
+def show_keyword(muted: Json) -> Keyword:
+    return {"id": muted["id"], "keyword": muted["phrase"], "whole_word": muted["whole_word"]}
+
+
+def show_filter(group: Json) -> Filter:
+    return {
+        "id": group["id"],
+        "title": group["title"],
+        "context": _show_contexts(group["contexts"]),
+        "expires_at": group["until"],
+        "filter_action": group["action"],
+        "keywords": list(map(show_keyword, group["filters"])),
+        "statuses": [],
+    }
+
+
+def show_results(phrases: Collection[str], filters: Sequence[Filter]) -> list[FilterResult]:
+    """For the phrases that a tweet has."""
+    return [
+        {"filter": group, "keyword_matches": matches, "status_matches": []}
+        for group in filters
+        if (
+            matches := [word["keyword"] for word in group["keywords"] if word["keyword"] in phrases]
+        )
+    ]
+
+
+def _show_contexts(contexts: Sequence[str]) -> list[str]:
+    return ["thread" if context == "threads" else context for context in contexts]

@@ -1,0 +1,84 @@
+"""The HTML of what users write. Apps parse it, and find mentions and hashtags by their classes."""
+
+import re
+from collections.abc import Callable, Iterable
+from html import escape
+from typing import TypeAlias
+from urllib.parse import quote
+
+from common.text.hashtags import find_hashtags
+from common.text.links import find_urls
+from hydration.shapes import Json
+
+_SHOWN_URL = 30  # characters
+_URL_START = re.compile(r"(https?://)?(www\.)?", re.IGNORECASE)
+_EMPTY_LINES = re.compile(r"\n{2,}")
+
+# The start and end of a link in its text, and the function that makes its HTML from that part.
+_Link: TypeAlias = tuple[int, int, Callable[[str, str], str]]
+
+
+def show_content(text: str, entities: Json, site: str) -> str:
+    """A tweet's text, with the entities that it stores."""
+    kinds = (("urls", _show_url), ("mentions", _show_mention), ("hashtags", _show_hashtag))
+    links = [(one["start"], one["end"], show) for kind, show in kinds for one in entities[kind]]
+    names = {one["start"]: one["username"] for one in entities["mentions"]}
+    # Apps match a mention by its URL, which has the username as its owner spells it.
+    return _in_paragraphs(_with_links(text, links, site, names))
+
+
+def show_bio(text: str, site: str) -> str:
+    return _in_paragraphs(show_line(text, site))
+
+
+def show_line(text: str, site: str) -> str:
+    """A text without stored entities. Its mentions stay text, because nobody resolved them."""
+    kinds = ((find_urls, _show_url), (find_hashtags, _show_hashtag))
+    links = [(start, end, show) for find, show in kinds for start, end in find(text)]
+    return _with_links(text, links, site, {})
+
+
+def profile_url(username: str, site: str) -> str:
+    return f"{site}/@{username}"
+
+
+def tag_url(name: str, site: str) -> str:
+    return f"{site}/tags/{quote(name, safe='')}"
+
+
+def _with_links(text: str, links: Iterable[_Link], site: str, names: dict[int, str]) -> str:
+    parts, position = [], 0
+    for start, end, show in sorted(links, key=lambda link: link[0]):
+        if start >= position:  # else it is inside a URL
+            linked = f"@{names[start]}" if show is _show_mention else text[start:end]
+            parts += escape(text[position:start]), show(linked, site)
+            position = end
+    return "".join(parts) + escape(text[position:])
+
+
+def _in_paragraphs(html: str) -> str:
+    return html and "<p>{}</p>".format(_EMPTY_LINES.sub("</p><p>", html).replace("\n", "<br />"))
+
+
+def _show_mention(text: str, site: str) -> str:
+    url, name = escape(profile_url(text[1:], site)), escape(text[1:])
+    link = f'<a href="{url}" class="u-url mention">@<span>{name}</span></a>'
+    return f'<span class="h-card" translate="no">{link}</span>'
+
+
+def _show_hashtag(text: str, site: str) -> str:
+    url, name = escape(tag_url(text[1:], site)), escape(text[1:])
+    return f'<a href="{url}" class="mention hashtag" rel="tag">{text[0]}<span>{name}</span></a>'
+
+
+def _show_url(text: str, site: str) -> str:
+    """The texts of its spans add up to the whole URL."""
+    url = text if text.lower().startswith(("http://", "https://")) else f"http://{text}"
+    rest = _URL_START.sub("", text, count=1)
+    parts = (
+        ("invisible", text.removesuffix(rest)),
+        ("ellipsis" if rest[_SHOWN_URL:] else "", rest[:_SHOWN_URL]),
+        ("invisible", rest[_SHOWN_URL:]),
+    )
+    spans = "".join(f'<span class="{name}">{escape(part)}</span>' for name, part in parts)
+    return f'<a href="{escape(url)}" target="_blank" rel="nofollow noopener" translate="no">{spans}</a>'

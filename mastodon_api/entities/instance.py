@@ -1,0 +1,136 @@
+"""The description of the server, with the limits that apps enforce in their composers."""
+
+from typing import Literal, TypedDict
+
+from common import media_limits
+from grpc_services import words
+from mastodon_api.entities.accounts import Empty
+
+MIME_TYPES = [
+    *(
+        "image/jpeg",
+        "image/png",
+        "image/gif",
+        "image/webp",
+        "image/heic",
+        "image/heif",
+        "image/avif",
+    ),
+    *("video/mp4", "video/quicktime", "video/webm"),
+]
+
+
+class Rule(TypedDict):
+    id: str
+    text: str
+    hint: str
+
+
+class Limits(TypedDict):
+    accounts: dict[str, int]
+    statuses: dict[str, int]
+    media_attachments: dict[str, int | list[str]]
+    polls: dict[str, int]
+
+
+class InstanceV1(TypedDict):
+    uri: str
+    title: str
+    short_description: str
+    description: str
+    email: str
+    version: str
+    urls: dict[str, str]
+    stats: dict[str, int]
+    thumbnail: str
+    languages: list[str]
+    registrations: bool
+    approval_required: bool
+    invites_enabled: bool
+    configuration: Limits
+    max_toot_chars: int
+    contact_account: None
+    rules: list[Rule]
+
+
+class Configuration(Limits):
+    urls: dict[str, str | None]
+    vapid: dict[str, str]
+    translation: dict[str, bool]
+    timelines_access: dict[str, dict[str, Literal["public", "disabled"]]]
+    limited_federation: bool
+
+
+class Registrations(TypedDict):
+    enabled: bool
+    approval_required: bool
+    reason_required: bool
+    message: None
+    min_age: None
+    url: str | None
+
+
+class Contact(TypedDict):
+    email: str
+    account: None
+
+
+class Instance(TypedDict):
+    domain: str
+    title: str
+    version: str
+    source_url: str
+    description: str
+    usage: dict[str, dict[str, int]]
+    thumbnail: dict[str, str]
+    icon: Empty
+    languages: list[str]
+    configuration: Configuration
+    registrations: Registrations
+    api_versions: dict[str, int]
+    contact: Contact
+    rules: list[Rule]
+
+
+class NodeInfo(TypedDict):
+    version: str
+    software: dict[str, str]
+    protocols: Empty
+    services: dict[str, Empty]
+    usage: dict[str, int | dict[str, int]]
+    openRegistrations: bool
+    metadata: dict[str, str | dict[str, str]]
+
+
+# tests/unit/mastodon_api/test_instance.py tries each limit of texts on the operations.
+LIMITS: Limits = {
+    "accounts": {
+        "max_display_name_length": 50,
+        "max_note_length": 160,
+        "max_featured_tags": words.MAX_FEATURED_TAGS,
+        "max_pinned_statuses": 5,
+        "max_profile_fields": 4,
+        "profile_field_name_limit": 50,
+        "profile_field_value_limit": 200,
+    },
+    "statuses": {
+        "max_characters": 280,
+        "max_media_attachments": media_limits.MAX_PER_TWEET,
+        "characters_reserved_per_url": 23,
+    },
+    "media_attachments": {
+        "supported_mime_types": MIME_TYPES,
+        "description_limit": media_limits.MAX_ALT_LENGTH,
+        "image_size_limit": media_limits.MAX_IMAGE_BYTES,
+        "image_matrix_limit": media_limits.MAX_MEGAPIXELS * 1_000_000,
+        "video_size_limit": media_limits.MAX_VIDEO_BYTES,
+        "video_frame_rate_limit": media_limits.MAX_FRAME_RATE,
+        "video_matrix_limit": media_limits.MAX_VIDEO_MEGAPIXELS * 1_000_000,
+    },
+    "polls": {
+        "max_options": words.MAX_POLL_OPTIONS,
+        "max_characters_per_option": words.MAX_POLL_OPTION_LENGTH,
+        "min_expiration": 300,  # the operations take less, but apps offer their choices from here
+        "max_expiration": words.MAX_POLL_SECONDS,
+    },
+}

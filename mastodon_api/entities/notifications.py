@@ -1,0 +1,89 @@
+"""Notifications, single and in groups."""
+
+from collections.abc import Mapping
+from typing import NotRequired, TypedDict
+
+from hydration.shapes import Json
+from mastodon_api.entities.accounts import Account, show_account
+from mastodon_api.entities.statuses import Status, status_id
+
+# Mastodon's type for each of our kinds. Only our pages show the other kinds.
+TYPES = {
+    "mention": "mention",
+    "reply": "mention",
+    "quote": "quote",
+    "like": "favourite",
+    "repost": "reblog",
+    "follow": "follow",
+    "follow_request": "follow_request",
+    "edited": "update",
+    "poll": "poll",
+}
+# Our kind for each type whose notifications form groups.
+GROUPED_KINDS = {"favourite": "like", "reblog": "repost", "follow": "follow"}
+
+
+class Notification(TypedDict):
+    id: str
+    type: str
+    created_at: str
+    group_key: str
+    account: Account
+    status: NotRequired[Status]
+
+
+class NotificationGroup(TypedDict):
+    group_key: str
+    notifications_count: int
+    type: str
+    most_recent_notification_id: int
+    page_min_id: str
+    page_max_id: str
+    latest_page_notification_at: str
+    sample_account_ids: list[str]
+    status_id: NotRequired[str]
+
+
+class GroupedNotifications(TypedDict):
+    accounts: list[Account]
+    statuses: list[Status]
+    notification_groups: list[NotificationGroup]
+
+
+def show_notification(item: Json, statuses: Mapping[str, Status], site: str) -> Notification:
+    """`statuses` are by the ids of their tweets."""
+    shown: Notification = {
+        "id": item["id"],
+        "type": TYPES[item["kind"]],
+        "created_at": item["created_at"],
+        "group_key": _key_of(item, is_grouped=True),
+        "account": show_account(item["actors"][0], site),
+    }
+    if item["tweet"]:
+        shown["status"] = statuses[item["tweet"]["id"]]
+    return shown
+
+
+def show_group(item: Json, *, is_grouped: bool) -> NotificationGroup:
+    shown: NotificationGroup = {
+        "group_key": _key_of(item, is_grouped=is_grouped),
+        "notifications_count": item["count"],
+        "type": TYPES[item["kind"]],
+        "most_recent_notification_id": int(item["id"]),
+        # Apps page on from this id. A whole group has the place of its newest notification, so
+        # the id of its oldest would skip other groups.
+        "page_min_id": item["id"],
+        "page_max_id": item["id"],
+        "latest_page_notification_at": item["created_at"],
+        "sample_account_ids": [actor["id"] for actor in item["actors"]],
+    }
+    if item["tweet"]:
+        shown["status_id"] = status_id(item["tweet"]["id"])
+    return shown
+
+
+def _key_of(item: Json, *, is_grouped: bool) -> str:
+    type = TYPES[item["kind"]]
+    if is_grouped and type in GROUPED_KINDS:
+        return f"{type}-{status_id(item['tweet']['id'] if item['tweet'] else '0')}"
+    return f"ungrouped-{item['id']}"

@@ -1,0 +1,237 @@
+"""Statuses, which are our tweets, and their polls."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Literal, NotRequired, TypedDict
+
+from common.ids import created_at
+from common.times import format_time
+from grpc_services.words import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
+from hydration.shapes import Json
+from mastodon_api.entities import html
+from mastodon_api.entities.accounts import VISIBILITIES, Account, Empty, Visibility
+from mastodon_api.entities.filters import Filter, FilterResult, show_results
+from mastodon_api.entities.media import MediaAttachment, show_attachment
+
+
+class Mention(TypedDict):
+    id: str
+    username: str
+    acct: str
+    url: str
+
+
+class StatusTag(TypedDict):
+    name: str
+    url: str
+
+
+class PollOption(TypedDict):
+    title: str
+    votes_count: int | None  # null until the viewer may see the results
+
+
+class Poll(TypedDict):
+    id: str
+    expires_at: str
+    expired: bool
+    multiple: bool
+    votes_count: int
+    voters_count: int
+    options: list[PollOption]
+    emojis: Empty
+    voted: NotRequired[bool]
+    own_votes: NotRequired[list[int]]
+
+
+class Quote(TypedDict):
+    state: Literal["accepted", "deleted"]
+    quoted_status: "NotRequired[Status | None]"
+    quoted_status_id: NotRequired[str]  # within a quoted status
+
+
+class QuoteApproval(TypedDict):
+    automatic: list[str]
+    manual: Empty
+    current_user: Literal["automatic", "denied"]
+
+
+class Status(TypedDict):
+    id: str
+    created_at: str
+    edited_at: str | None
+    in_reply_to_id: str | None
+    in_reply_to_account_id: str | None
+    sensitive: bool
+    spoiler_text: str
+    visibility: Visibility
+    language: str | None
+    uri: str
+    url: str
+    replies_count: int
+    reblogs_count: int
+    favourites_count: int
+    quotes_count: int
+    content: str
+    reblog: "Status | None"
+    application: None
+    account: Account
+    media_attachments: list[MediaAttachment]
+    mentions: list[Mention]
+    tags: list[StatusTag]
+    emojis: Empty
+    card: None
+    poll: Poll | None
+    quote: Quote | None
+    quote_approval: QuoteApproval
+    filtered: list[FilterResult]
+    # Only for a user.
+    favourited: NotRequired[bool]
+    reblogged: NotRequired[bool]
+    muted: NotRequired[bool]
+    bookmarked: NotRequired[bool]
+    pinned: NotRequired[bool]
+    text: NotRequired[str]  # of a deleted one, for writing it anew
+
+
+class Conversation(TypedDict):
+    id: str
+    unread: bool
+    accounts: list[Account]
+    last_status: Status | None
+
+
+@dataclass(frozen=True, slots=True)
+class Setting:
+    """The facts that statuses need besides their tweets."""
+
+    site: str
+    viewer_id: str | None
+    accounts: Mapping[str, Account]  # of `authors_of` each tweet, by id
+    filters: Sequence[Filter] = ()
+
+
+def status_id(id: str) -> str:
+    """All have 19 digits, because some apps compare them as texts."""
+    return id.zfill(19)
+
+
+def authors_of(tweet: Json) -> Iterator[Json | None]:
+    """One of them is None while accounts is down."""
+    yield tweet["author"]
+    if "reposted_by" in tweet:
+        yield tweet["reposted_by"]
+    if quoted := tweet.get("quoted"):
+        yield quoted["author"]
+
+
+def show_status(tweet: Json, setting: Setting) -> Status:
+    """A repost becomes a status of its own, with the tweet in `reblog`."""
+    status = _show_tweet(tweet, setting)
+    if "entry_id" not in tweet:
+        return status
+    return {
+        **status,
+        "id": status_id(tweet["entry_id"]),
+        "created_at": format_time(created_at(int(tweet["entry_id"]))),
+        "edited_at": None,
+        "in_reply_to_id": None,
+        "in_reply_to_account_id": None,
+        "account": setting.accounts[tweet["reposted_by"]["id"]],
+        "reblog": status,
+        "poll": None,
+        "quote": None,
+    }
+
+
+def show_poll(tweet: Json, viewer_id: str | None) -> Poll:
+    poll = tweet["poll"]
+    votes = [option["num_votes"] for option in poll["options"]]
+    shown: Poll = {
+        "id": tweet["id"],
+        "expires_at": poll["expires_at"],
+        "expired": poll["ended"],
+        "multiple": poll["multiple"],
+        "votes_count": poll["num_voters"] if None in votes else sum(votes),
+        "voters_count": poll["num_voters"],
+        "options": [
+            PollOption(title=option["text"], votes_count=option["num_votes"])
+            for option in poll["options"]
+        ],
+        "emojis": [],
+    }
+    if viewer_id is not None:
+        shown["own_votes"] = poll["choices"]
+        shown["voted"] = bool(poll["choices"]) or tweet["user_id"] == viewer_id
+    return shown
+
+
+def _show_tweet(tweet: Json, setting: Setting) -> Status:
+    site, viewer_id = setting.site, setting.viewer_id
+    id, entities, visibility = status_id(tweet["id"]), tweet["entities"], tweet["visibility"]
+    url = f"{site}/@{tweet['author']['username']}/{id}"
+    is_own, is_open = tweet["user_id"] == viewer_id, visibility in (PUBLIC, UNLISTED)
+    may_quote = viewer_id is not None and (is_open or (is_own and visibility == FOLLOWERS))
+    status: Status = {
+        "id": id,
+        "created_at": tweet["created_at"],
+        "edited_at": tweet["edited_at"],
+        "in_reply_to_id": tweet["parent_id"] and status_id(tweet["parent_id"]),
+        "in_reply_to_account_id": tweet["parent_user_id"],
+        "sensitive": tweet["sensitive"] or bool(tweet["content_warning"]),
+        "spoiler_text": tweet["content_warning"],
+        "visibility": VISIBILITIES[visibility],
+        "language": tweet["language"] or None,
+        "uri": url,
+        "url": url,
+        "replies_count": tweet["num_replies"],
+        "reblogs_count": tweet["num_reposts"],
+        "favourites_count": tweet["num_likes"],
+        "quotes_count": tweet["num_quotes"],
+        "content": html.show_content(tweet["content"], entities, site),
+        "reblog": None,
+        "application": None,
+        "account": setting.accounts[tweet["user_id"]],
+        "media_attachments": [show_attachment(media, site) for media in tweet["media"]],
+        "mentions": _show_mentions(tweet, site),
+        "tags": [
+            StatusTag(name=one["tag"], url=html.tag_url(one["tag"], site))
+            for one in entities["hashtags"]
+        ],
+        "emojis": [],
+        "card": None,
+        "poll": tweet["poll"] and show_poll(tweet, viewer_id),
+        "quote": tweet["quote_of"] and _show_quote(tweet, setting),
+        "quote_approval": {
+            "automatic": ["public"] if is_open else [],
+            "manual": [],
+            "current_user": "automatic" if may_quote else "denied",
+        },
+        "filtered": show_results(tweet["filtered"], setting.filters) if "filtered" in tweet else [],
+    }
+    if viewer_id is not None:  # a quoted tweet comes without marks
+        status["favourited"] = tweet.get("liked", False)
+        status["reblogged"] = tweet.get("reposted", False)
+        status["muted"] = tweet.get("muted", False)
+        status["bookmarked"] = tweet.get("bookmarked", False)
+    if is_own and visibility != MENTIONED:
+        status["pinned"] = tweet.get("pinned", False)
+    return status
+
+
+def _show_mentions(tweet: Json, site: str) -> list[Mention]:
+    """A message lists its recipients, so that an app's reply keeps them."""
+    names = {one["user_id"]: one["username"] for one in tweet["entities"]["mentions"]}
+    names |= {user["id"]: user["username"] for user in tweet.get("recipients", ())}
+    return [
+        Mention(id=id, username=name, acct=name, url=html.profile_url(name, site))
+        for id, name in names.items()
+    ]
+
+
+def _show_quote(tweet: Json, setting: Setting) -> Quote:
+    if "quoted" not in tweet:
+        return {"state": "accepted", "quoted_status_id": status_id(tweet["quote_of"])}
+    if tweet["quoted"] is None:  # also a hidden one, which must look the same
+        return {"state": "deleted", "quoted_status": None}
+    return {"state": "accepted", "quoted_status": _show_tweet(tweet["quoted"], setting)}

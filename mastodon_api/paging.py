@@ -1,0 +1,74 @@
+"""Turns Mastodon's bounds into those of operations, and their cursors into the header `Link`."""
+
+from collections.abc import Callable
+from typing import Any, NamedTuple
+
+from django.utils.encoding import escape_uri_path
+
+from common.ids import MAX_ID
+from hydration.shapes import Json
+from mastodon_api.endpoints import Call
+from mastodon_api.entities.accounts import Account, show_account
+from mastodon_api.entities.statuses import Status, status_id
+from mastodon_api.showing import show_statuses
+
+Read = Callable[..., Json]
+
+_NOT_IN_LINKS = ("max_id", "since_id", "min_id", "access_token")
+
+
+class Limits(NamedTuple):
+    usual: int
+    most: int
+
+
+STATUSES, OTHERS = Limits(20, 40), Limits(40, 80)
+
+
+def read_limit(call: Call, limits: Limits) -> int:
+    return min(call.params.number("limit") or limits.usual, limits.most)
+
+
+def read_statuses(call: Call, read: Read, **arguments: Any) -> list[Status]:
+    return show_statuses(call, read_page(call, read, "tweets", STATUSES, **arguments))
+
+
+def read_accounts(call: Call, read: Read, **arguments: Any) -> list[Account]:
+    users = read_downwards(call, read, "users", OTHERS, **arguments)
+    return [show_account(user, call.site) for user in users]
+
+
+def read_page(call: Call, read: Read, key: str, limits: Limits, **arguments: Any) -> list[Json]:
+    """For an operation with a `common.http.pagination.BoundedQuery`. `key` names its items."""
+    # With any lower bound, the response has the cursor of the newer page.
+    lower = {"since": call.params.id("since_id") or "0", "after": call.params.id("min_id")}
+    return read_downwards(call, read, key, limits, **lower, **arguments)
+
+
+def read_downwards(
+    call: Call, read: Read, key: str, limits: Limits, **arguments: Any
+) -> list[Json]:
+    """For an operation with a `common.http.pagination.PageQuery`."""
+    max_id = call.params.number("max_id")
+    cursor = None if max_id in (None, MAX_ID) else str(max_id or 1)
+    page = read(cursor=cursor, limit=read_limit(call, limits), **arguments)
+    links = [
+        f'<{_url(call, name, bound)}>; rel="{relation}"'
+        for relation, name, bound in (
+            ("next", "max_id", page["next"]),
+            ("prev", "min_id", page.get("previous")),
+        )
+        if bound
+    ]
+    if links:
+        call.headers["Link"] = ", ".join(links)
+    items: list[Json] = page[key]
+    return items
+
+
+def _url(call: Call, name: str, bound: str) -> str:
+    query = call.request.GET.copy()
+    for other in _NOT_IN_LINKS:
+        query.pop(other, None)
+    query[name] = status_id(bound)  # some apps take it for the id of a status
+    return f"{call.site}{escape_uri_path(call.request.path)}?{query.urlencode()}"

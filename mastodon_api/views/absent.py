@@ -1,0 +1,72 @@
+"""Features of Mastodon that this server lacks. Their lists are empty, and their writes fail.
+
+All other endpoints that it lacks respond with 404, which apps take as "not offered".
+"""
+
+from functools import partial
+from typing import TypedDict
+
+from common.errors import Invalid
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.entities.accounts import Empty
+
+# Each with the scope that it needs. None is for a public one.
+_EMPTY = {
+    "v1/custom_emojis": None,
+    "v1/directory": None,
+    "v1/trends/statuses": None,
+    "v1/trends/links": None,
+    "v1/instance/peers": None,
+    "v1/accounts/<id:id>/endorsements": None,
+    "v1/announcements": "read",
+    "v1/domain_blocks": "read:blocks",
+    "v1/endorsements": "read:accounts",
+    "v1/featured_tags/suggestions": "read:accounts",
+    "v1/notifications/requests": "read:notifications",
+    "v2/filters/<id:id>/statuses": "read:filters",
+}
+_REFUSED = {
+    "POST /api/v1/domain_blocks": ("write:blocks", "there are no other servers to block"),
+    "POST /api/v1/accounts/<id:id>/endorse": (
+        "write:accounts",
+        "profiles feature no other accounts",
+    ),
+    "POST /api/v1/accounts/<id:id>/pin": ("write:accounts", "profiles feature no other accounts"),
+    "POST /api/v2/filters/<id:id>/statuses": ("write:filters", "filters match words, not statuses"),
+    "POST /api/v1/statuses/<id:id>/quotes/<id:quote_id>/revoke": (
+        "write:statuses",
+        "a quote cannot be revoked",
+    ),
+    "PUT /api/v1/statuses/<id:id>/interaction_policy": (
+        "write:statuses",
+        "a status's visibility decides who may quote it",
+    ),
+}
+
+
+class FamiliarFollowers(TypedDict):
+    id: str
+    accounts: Empty
+
+
+def list_nothing(needs_user: bool, call: Call, **in_path: str) -> Empty:
+    if needs_user:
+        call.require_user()
+    return []
+
+
+def refuse(reason: str, call: Call, **in_path: str) -> None:
+    call.require_user()
+    raise Invalid(f"this server does not offer that: {reason}")
+
+
+for _path, _scope in _EMPTY.items():
+    endpoint(f"GET /api/{_path}", scope=_scope)(partial(list_nothing, _scope is not None))
+for _route, (_needed, _reason) in _REFUSED.items():
+    endpoint(_route, scope=_needed)(partial(refuse, _reason))
+
+
+@endpoint("GET /api/v1/accounts/familiar_followers", scope="read:follows")
+def list_familiar_followers(call: Call) -> list[FamiliarFollowers]:
+    call.require_user()
+    return [{"id": id, "accounts": []} for id in call.params.ids("id")]

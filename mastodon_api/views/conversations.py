@@ -1,0 +1,47 @@
+"""Chats. They join direct messages by their people, not by their thread."""
+
+from collections.abc import Sequence
+
+from hydration.shapes import Json
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.entities.statuses import Conversation
+from mastodon_api.paging import STATUSES, read_page
+from mastodon_api.showing import Viewer, get_accounts, show_statuses
+from tweets import operations as tweets
+
+
+@endpoint("GET /api/v1/conversations", scope="read:statuses")
+def list_chats(call: Call) -> list[Conversation]:
+    return show_chats(call, read_page(call, tweets.list_conversations, "conversations", STATUSES))
+
+
+@endpoint("POST /api/v1/conversations/<id:id>/read", scope="write:conversations")
+def mark_read(call: Call, id: str) -> Conversation:
+    return show_chats(call, [tweets.change_conversation(id, unread=False)["conversation"]])[0]
+
+
+@endpoint("POST /api/v1/conversations/<id:id>/unread", scope="write:conversations")
+def mark_unread(call: Call, id: str) -> Conversation:
+    return show_chats(call, [tweets.change_conversation(id, unread=True)["conversation"]])[0]
+
+
+@endpoint("DELETE /api/v1/conversations/<id:id>", scope="write:conversations")
+def hide(call: Call, id: str) -> None:
+    """The chat returns with its next message."""
+    tweets.change_conversation(id, hidden=True)
+
+
+def show_chats(viewer: Viewer, chats: Sequence[Json]) -> list[Conversation]:
+    members = get_accounts((user for chat in chats for user in chat["users"]), viewer.site)
+    statuses = iter(
+        show_statuses(viewer, [chat["last_tweet"] for chat in chats if chat["last_tweet"]])
+    )
+    return [
+        {
+            "id": chat["id"],
+            "unread": chat["unread"],
+            "accounts": [members[user["id"]] for user in chat["users"]],
+            "last_status": next(statuses) if chat["last_tweet"] else None,
+        }
+        for chat in chats
+    ]

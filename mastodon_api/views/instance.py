@@ -1,0 +1,154 @@
+"""Apps read these before anything else, to learn what the server is and what it can do."""
+
+import re
+from typing import TypedDict
+from urllib.parse import urlsplit
+
+from django.conf import settings
+from django.templatetags.static import static
+
+from accounts import operations as accounts
+from common.ids import EPOCH
+from common.times import format_time
+from hydration.shapes import Json
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.entities.html import show_bio
+from mastodon_api.entities.instance import LIMITS, Instance, InstanceV1, NodeInfo, Rule
+from mastodon_api.views.apps import get_push_key
+
+MASTODON_VERSION = "4.5.0"
+VERSION = f"{MASTODON_VERSION} (compatible; Microblog)"
+API_VERSION = 7
+
+_DESCRIPTION = "A microblog. It works with Mastodon's apps, and does not federate."
+_EMAIL = re.compile(r"[\w.+-]{1,64}@[\w-]{1,63}(\.[\w-]{1,63}){1,8}")
+_NODEINFO = "http://nodeinfo.diaspora.software/ns/schema/2.0"
+
+
+class ExtendedDescription(TypedDict):
+    updated_at: str
+    content: str
+
+
+@endpoint("GET /api/v1/instance", scope=None)
+def describe_v1(call: Call) -> InstanceV1:
+    site, totals = accounts.get_site(), accounts.count_totals()
+    return {
+        "uri": urlsplit(call.site).netloc,
+        "title": settings.SITE_NAME,
+        "short_description": _DESCRIPTION,
+        "description": _DESCRIPTION,
+        "email": _find_email(site),
+        "version": VERSION,
+        "urls": {"streaming_api": _streaming_url(call)},
+        "stats": {
+            "user_count": totals["num_users"],
+            "status_count": totals["num_tweets"],
+            "domain_count": 0,
+        },
+        "thumbnail": call.site + static("web/site.png"),
+        "languages": ["en"],
+        "registrations": site["registration"] == "open",
+        "approval_required": False,
+        "invites_enabled": False,
+        "configuration": LIMITS,
+        "max_toot_chars": LIMITS["statuses"]["max_characters"],
+        "contact_account": None,
+        "rules": _show_rules(site),
+    }
+
+
+@endpoint("GET /api/v2/instance", scope=None)
+def describe(call: Call) -> Instance:
+    site = accounts.get_site()
+    is_open = site["registration"] == "open"
+    return {
+        "domain": urlsplit(call.site).netloc,
+        "title": settings.SITE_NAME,
+        "version": VERSION,
+        "source_url": f"{call.site}/about",
+        "description": _DESCRIPTION,
+        "usage": {"users": {"active_month": 0}},  # the site does not record who is active
+        "thumbnail": {"url": call.site + static("web/site.png")},
+        "icon": [],
+        "languages": ["en"],
+        "configuration": {
+            **LIMITS,
+            "urls": {
+                "streaming": _streaming_url(call),
+                "status": None,
+                "about": f"{call.site}/about",
+                "privacy_policy": f"{call.site}/about/privacy",
+                "terms_of_service": None,
+            },
+            "vapid": {"public_key": get_push_key()},
+            "translation": {"enabled": False},
+            "timelines_access": {
+                "live_feeds": {"local": "public", "remote": "disabled"},
+                "hashtag_feeds": {"local": "public", "remote": "disabled"},
+                "trending_link_feeds": {"local": "disabled", "remote": "disabled"},
+            },
+            "limited_federation": True,
+        },
+        "registrations": {
+            "enabled": is_open,
+            "approval_required": False,
+            "reason_required": False,
+            "message": None,
+            "min_age": None,
+            "url": None if is_open else f"{call.site}/signup",
+        },
+        "api_versions": {"mastodon": API_VERSION},
+        "contact": {"email": _find_email(site), "account": None},
+        "rules": _show_rules(site),
+    }
+
+
+@endpoint("GET /api/v1/instance/rules", scope=None)
+def list_rules(call: Call) -> list[Rule]:
+    return _show_rules(accounts.get_site())
+
+
+@endpoint("GET /api/v1/instance/extended_description", scope=None)
+def describe_at_length(call: Call) -> ExtendedDescription:
+    text = f"{_DESCRIPTION}\n\n{accounts.get_site()['pages'].get('contact', '')}".strip()
+    return {"updated_at": format_time(EPOCH), "content": show_bio(text, call.site)}
+
+
+@endpoint("GET /.well-known/nodeinfo", scope=None)
+def find_nodeinfo(call: Call) -> dict[str, list[dict[str, str]]]:
+    return {"links": [{"rel": _NODEINFO, "href": f"{call.site}/nodeinfo/2.0"}]}
+
+
+@endpoint("GET /nodeinfo/2.0", scope=None)
+def get_nodeinfo(call: Call) -> NodeInfo:
+    """Libraries choose their dialect by `upstream`."""
+    totals = accounts.count_totals()
+    return {
+        "version": "2.0",
+        "software": {"name": "microblog", "version": VERSION},
+        "protocols": [],
+        "services": {"inbound": [], "outbound": []},
+        "usage": {"users": {"total": totals["num_users"]}, "localPosts": totals["num_tweets"]},
+        "openRegistrations": settings.REGISTRATION == "open",
+        "metadata": {
+            "nodeName": settings.SITE_NAME,
+            "upstream": {"name": "mastodon", "version": MASTODON_VERSION},
+        },
+    }
+
+
+def _streaming_url(call: Call) -> str:
+    return call.site.replace("http", "ws", 1)
+
+
+def _find_email(site: Json) -> str:
+    """The first one on the contact page."""
+    match = _EMAIL.search(site["pages"].get("contact", ""))
+    return match[0] if match else ""
+
+
+def _show_rules(site: Json) -> list[Rule]:
+    """Each paragraph of the page is a rule."""
+    paragraphs = filter(None, map(str.strip, re.split(r"\n\s*\n", site["pages"].get("rules", ""))))
+    return [Rule(id=str(number), text=text, hint="") for number, text in enumerate(paragraphs, 1)]

@@ -1,0 +1,97 @@
+"""Lists of people."""
+
+from typing import Literal, TypedDict
+
+from accounts import operations as accounts
+from common.errors import NotFound
+from common.http.pagination import MAX_LIMIT
+from grpc_services.words import MAX_LISTS
+from hydration.shapes import Json
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.entities.accounts import Account, show_account
+from mastodon_api.names import require_account_id
+from mastodon_api.paging import read_accounts
+from mastodon_api.views.people import look_up_profiles
+
+
+class PeopleList(TypedDict):
+    id: str
+    title: str
+    replies_policy: Literal["followed"]
+    exclusive: bool
+
+
+@endpoint("GET /api/v1/lists", scope="read:lists")
+def list_lists(call: Call) -> list[PeopleList]:
+    return list(map(_show, accounts.list_lists(limit=MAX_LISTS)["lists"]))
+
+
+@endpoint("GET /api/v1/accounts/<id:id>/lists", scope="read:lists")
+def list_lists_with(call: Call, id: str) -> list[PeopleList]:
+    return list(map(_show, accounts.list_lists(require_account_id(id), limit=MAX_LISTS)["lists"]))
+
+
+@endpoint("POST /api/v1/lists", scope="write:lists")
+def create(call: Call) -> PeopleList:
+    _refuse_exclusive(call)
+    return _show(accounts.create_list(call.params.required("title"), call.idempotency_key)["list"])
+
+
+@endpoint("GET /api/v1/lists/<id:id>", scope="read:lists")
+def get(call: Call, id: str) -> PeopleList:
+    return _show(accounts.get_list(id)["list"])
+
+
+@endpoint("PUT /api/v1/lists/<id:id>", scope="write:lists")
+def rename(call: Call, id: str) -> PeopleList:
+    _refuse_exclusive(call)
+    return _show(accounts.rename_list(id, call.params.text("title"))["list"])
+
+
+@endpoint("DELETE /api/v1/lists/<id:id>", scope="write:lists")
+def delete(call: Call, id: str) -> None:
+    accounts.delete_list(id)
+
+
+@endpoint("GET /api/v1/lists/<id:id>/accounts", scope="read:lists")
+def list_members(call: Call, id: str) -> list[Account]:
+    if call.params.number("limit") != 0:
+        return read_accounts(call, accounts.list_members, list_id=id)
+    pages = [accounts.list_members(id, limit=MAX_LIMIT)]  # all of them, which are 500 at most
+    while pages[-1]["next"]:
+        pages.append(accounts.list_members(id, cursor=pages[-1]["next"], limit=MAX_LIMIT))
+    return [show_account(user, call.site) for page in pages for user in page["users"]]
+
+
+@endpoint("POST /api/v1/lists/<id:id>/accounts", scope="write:lists")
+def add_members(call: Call, id: str) -> None:
+    """As on Mastodon, an app adds only followed users. It adds none unless all are."""
+    accounts.get_list(id)
+    users = look_up_profiles(call, "account_ids")
+    allowed = {call.viewer_id, *(user["id"] for user in users if user["relation"]["following"])}
+    if not allowed.issuperset(member_ids := call.params.ids("account_ids")):
+        raise NotFound("you do not follow this account")
+    for member_id in member_ids:
+        accounts.add_member(id, member_id)
+
+
+@endpoint("DELETE /api/v1/lists/<id:id>/accounts", scope="write:lists")
+def remove_members(call: Call, id: str) -> None:
+    among = ",".join(map(require_account_id, call.params.ids("account_ids"))) or "1"
+    for user in accounts.list_members(id, among, limit=MAX_LIMIT, with_suspended="true")["users"]:
+        accounts.remove_member(id, user["id"])
+
+
+def _refuse_exclusive(call: Call) -> None:
+    if call.params.flag("exclusive"):
+        raise call.params.refuse("exclusive", "lists do not take users out of the home feed here")
+
+
+def _show(people: Json) -> PeopleList:
+    """A list shows all replies. Of Mastodon's policies, `followed` is the widest."""
+    return {
+        "id": people["id"],
+        "title": people["name"],
+        "replies_policy": "followed",
+        "exclusive": False,
+    }

@@ -1,0 +1,55 @@
+"""The places up to which a user has read the home feed and the notifications."""
+
+from typing import TypedDict
+
+from accounts import operations as accounts
+from common.ids import created_at
+from common.times import format_time
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.entities.statuses import status_id
+from notifications import operations as notifications
+
+
+class Marker(TypedDict):
+    last_read_id: str
+    version: int
+    updated_at: str
+
+
+class Markers(TypedDict, total=False):
+    home: Marker
+    notifications: Marker
+
+
+@endpoint("GET /api/v1/markers", scope="read:statuses")
+def get(call: Call) -> Markers:
+    call.require_user()
+    return _show(call.params.texts("timeline"))
+
+
+@endpoint("POST /api/v1/markers", scope="write:statuses")
+def save(call: Call) -> Markers:
+    """The marker of notifications marks them as read, so apps and pages agree."""
+    call.require_user()
+    ids = {
+        name: call.params.part(name).number("last_read_id") for name in ("home", "notifications")
+    }
+    if ids["home"]:
+        accounts.save_position(str(ids["home"]))
+    if ids["notifications"]:
+        notifications.mark_read(str(ids["notifications"]))
+    return _show([name for name, id in ids.items() if id is not None])
+
+
+def _show(timelines: list[str]) -> Markers:
+    markers: Markers = {}
+    if "home" in timelines and (position := accounts.get_position()["position"]):
+        id = status_id(position["entry_id"])
+        markers["home"] = Marker(
+            last_read_id=id, version=position["version"], updated_at=position["saved_at"]
+        )
+    if "notifications" in timelines and (id := notifications.get_read_position()["read_up_to"]):
+        markers["notifications"] = Marker(
+            last_read_id=id, version=0, updated_at=format_time(created_at(int(id)))
+        )
+    return markers

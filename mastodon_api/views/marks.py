@@ -1,0 +1,51 @@
+"""Likes, bookmarks, pins, muted threads and reposts."""
+
+from collections.abc import Callable
+from functools import partial
+
+from accounts import operations as accounts
+from common.errors import Invalid
+from grpc_services.words import FOLLOWERS, MENTIONED
+from hydration.shapes import Json
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.entities.accounts import OUR_VISIBILITIES
+from mastodon_api.entities.statuses import Status
+from mastodon_api.showing import get_tweet, show_one
+from tweets import operations as tweets
+
+_MARKS: dict[str, tuple[Callable[[str], Json], str]] = {
+    "favourite": (tweets.like, "write:favourites"),
+    "unfavourite": (tweets.unlike, "write:favourites"),
+    "bookmark": (tweets.bookmark, "write:bookmarks"),
+    "unbookmark": (tweets.remove_bookmark, "write:bookmarks"),
+    "pin": (tweets.pin, "write:accounts"),
+    "unpin": (tweets.unpin, "write:accounts"),
+    "mute": (tweets.mute_thread, "write:mutes"),
+    "unmute": (tweets.unmute_thread, "write:mutes"),
+    "unreblog": (tweets.undo_repost, "write:statuses"),
+}
+
+
+def mark(write: Callable[[str], Json], call: Call, id: str) -> Status:
+    return show_one(call, write(id)["tweet"])
+
+
+for _name, (_write, _scope) in _MARKS.items():
+    endpoint(f"POST /api/v1/statuses/<id:id>/{_name}", scope=_scope)(partial(mark, _write))
+
+
+@endpoint("POST /api/v1/statuses/<id:id>/reblog", scope="write:statuses")
+def repost(call: Call, id: str) -> Status:
+    """A repost has no audience of its own: it is as wide as the tweet and the account allow."""
+    user = accounts.get_account()["user"]
+    asked = call.params.option("visibility", OUR_VISIBILITIES)
+    if asked == MENTIONED or (
+        asked == FOLLOWERS and not user["locked"] and get_tweet(id)["visibility"] != FOLLOWERS
+    ):
+        raise Invalid.of_field("visibility", "everybody can see your boost of a public status here")
+    response = tweets.repost(id)
+    if response.get("repost_id") is None:
+        return show_one(call, response["tweet"])
+    return show_one(
+        call, response["tweet"] | {"entry_id": response["repost_id"], "reposted_by": user}
+    )

@@ -1,0 +1,175 @@
+"""Notifications: single ones in version 1 of the API, and groups in version 2."""
+
+from collections.abc import Sequence
+from typing import Literal, TypedDict
+
+from common.errors import no_such
+from common.ids import parse_id
+from hydration.shapes import Json
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.entities.accounts import Account, show_account
+from mastodon_api.entities.notifications import (
+    GROUPED_KINDS,
+    TYPES,
+    GroupedNotifications,
+    Notification,
+    show_group,
+    show_notification,
+)
+from mastodon_api.entities.statuses import Status
+from mastodon_api.paging import OTHERS, Limits, read_downwards, read_limit, read_page
+from mastodon_api.showing import Viewer, show_statuses
+from notifications import operations as notifications
+
+_Flag = Literal["true", "false"]
+_COUNTED = Limits(100, 1000)
+
+
+class Count(TypedDict):
+    count: int
+
+
+@endpoint("GET /api/v1/notifications", scope="read:notifications")
+def list_single(call: Call) -> list[Notification]:
+    return show_notifications(call, _read_items(call, "false"))
+
+
+@endpoint("GET /api/v1/notifications/<id:id>", scope="read:notifications")
+def get_single(call: Call, id: str) -> Notification:
+    return show_notifications(call, [_get_item(id)])[0]
+
+
+@endpoint("POST /api/v1/notifications/<id:id>/dismiss", scope="write:notifications")
+def dismiss_single(call: Call, id: str) -> None:
+    notifications.delete(id)
+
+
+@endpoint("POST /api/v1/notifications/clear", scope="write:notifications")
+@endpoint("POST /api/v2/notifications/clear", scope="write:notifications")
+def clear(call: Call) -> None:
+    notifications.clear()
+
+
+@endpoint("GET /api/v1/notifications/unread_count", scope="read:notifications")
+def count_single(call: Call) -> Count:
+    return _count(call, "false")
+
+
+@endpoint("GET /api/v2/notifications/unread_count", scope="read:notifications")
+def count_groups(call: Call) -> Count:
+    return _count(call, _read_grouped(call))
+
+
+@endpoint("GET /api/v2/notifications", scope="read:notifications")
+def list_groups(call: Call) -> GroupedNotifications:
+    grouped = _read_grouped(call)
+    return _show_groups(call, _read_items(call, grouped), is_grouped=grouped == "true")
+
+
+@endpoint("GET /api/v2/notifications/<str:key>", scope="read:notifications")
+def get_group(call: Call, key: str) -> GroupedNotifications:
+    newest = _get_newest(call, key)
+    cursor = str(int(newest["id"]) + 1)
+    items = notifications.list_notifications(newest["kind"], "true", cursor, limit=1)[
+        "notifications"
+    ]
+    is_grouped = not key.startswith("ungrouped-") and bool(items)
+    return _show_groups(call, items if is_grouped else [newest], is_grouped=is_grouped)
+
+
+@endpoint("GET /api/v2/notifications/<str:key>/accounts", scope="read:notifications")
+def list_actors(call: Call, key: str) -> list[Account]:
+    if (group := _read_key(call, key)) is None:
+        items = [_get_newest(call, key)]
+    else:
+        items = read_downwards(call, notifications.list_group, "notifications", OTHERS, **group)
+    return [show_account(item["actors"][0], call.site) for item in items]
+
+
+@endpoint("POST /api/v2/notifications/<str:key>/dismiss", scope="write:notifications")
+def dismiss_group(call: Call, key: str) -> None:
+    notifications.delete(
+        _get_newest(call, key)["id"], "false" if key.startswith("ungrouped-") else "true"
+    )
+
+
+def show_notifications(viewer: Viewer, items: Sequence[Json]) -> list[Notification]:
+    statuses = _show_tweets(viewer, items)
+    return [show_notification(item, statuses, viewer.site) for item in items]
+
+
+def _read_kinds(call: Call) -> str:
+    """Empty if no kind is left. An operation would take that for all kinds."""
+    call.require_user()
+    types = set(call.params.texts("types") or TYPES.values()) - set(
+        call.params.texts("exclude_types")
+    )
+    return ",".join(kind for kind, type in TYPES.items() if type in types)
+
+
+def _read_grouped(call: Call) -> _Flag:
+    """Either all types that can be grouped are, or none is."""
+    types = call.params.texts("grouped_types")
+    is_grouped = not types or not GROUPED_KINDS.keys().isdisjoint(types)
+    return "true" if is_grouped and not call.params.text("account_id") else "false"
+
+
+def _read_items(call: Call, grouped: _Flag) -> list[Json]:
+    kinds, actor_id = _read_kinds(call), call.params.id("account_id")
+    if not kinds or actor_id == "0":
+        return []
+    read = notifications.list_notifications
+    return read_page(
+        call, read, "notifications", OTHERS, kinds=kinds, grouped=grouped, actor_id=actor_id
+    )
+
+
+def _count(call: Call, grouped: _Flag) -> Count:
+    kinds, limit = _read_kinds(call), read_limit(call, _COUNTED)
+    return {
+        "count": notifications.count_unread_of_kinds(kinds, limit, grouped)["unread"]
+        if kinds
+        else 0
+    }
+
+
+def _get_item(id: str) -> Json:
+    item: Json = notifications.get_notification(id)["notification"]
+    if item["kind"] not in TYPES:
+        raise no_such("notification")
+    return item
+
+
+def _read_key(call: Call, key: str) -> Json | None:
+    """The arguments that name a group. None if the key names a single notification."""
+    call.require_user()
+    type, _, id = key.partition("-")
+    if type == "ungrouped" and parse_id(id):
+        return None
+    tweet_id = parse_id(id.lstrip("0"))
+    if type not in GROUPED_KINDS or (tweet_id is None) != (type == "follow"):
+        raise no_such("notification")
+    return {"kind": GROUPED_KINDS[type], "tweet_id": tweet_id and str(tweet_id)}
+
+
+def _get_newest(call: Call, key: str) -> Json:
+    if (group := _read_key(call, key)) is None:
+        return _get_item(key.partition("-")[2])
+    items: list[Json] = notifications.list_group(**group, limit=1)["notifications"]
+    if not items:
+        raise no_such("notification")
+    return items[0]
+
+
+def _show_tweets(viewer: Viewer, items: Sequence[Json]) -> dict[str, Status]:
+    tweets = {item["tweet"]["id"]: item["tweet"] for item in items if item["tweet"]}
+    return dict(zip(tweets, show_statuses(viewer, list(tweets.values())), strict=True))
+
+
+def _show_groups(call: Call, items: Sequence[Json], *, is_grouped: bool) -> GroupedNotifications:
+    actors = {actor["id"]: actor for item in items for actor in item["actors"]}
+    return {
+        "accounts": [show_account(actor, call.site) for actor in actors.values()],
+        "statuses": list(_show_tweets(call, items).values()),
+        "notification_groups": [show_group(item, is_grouped=is_grouped) for item in items],
+    }

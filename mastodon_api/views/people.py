@@ -1,0 +1,73 @@
+"""Reading other accounts."""
+
+from typing import TypedDict
+
+from accounts import operations as accounts
+from common.errors import no_such
+from common.http.pagination import MAX_LIMIT
+from hydration.shapes import Json
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.entities.accounts import Account, show_account
+from mastodon_api.names import find_username, require_account_id
+from mastodon_api.paging import OTHERS, read_accounts, read_limit
+
+
+class Suggestion(TypedDict):
+    source: str
+    sources: list[str]
+    account: Account
+
+
+@endpoint("GET /api/v1/accounts/<id:id>", scope="read:accounts")
+def get(call: Call, id: str) -> Account:
+    return show_account(accounts.get_user(require_account_id(id))["user"], call.site)
+
+
+@endpoint("GET /api/v1/accounts/lookup", scope="read:accounts")
+def look_up(call: Call) -> Account:
+    if (name := find_username(call.params.required("acct"), call.site)) is None:
+        raise no_such("user")
+    return show_account(accounts.get_user(name)["user"], call.site)
+
+
+@endpoint("GET /api/v1/accounts", scope="read:accounts")
+def get_several(call: Call) -> list[Account]:
+    return [show_account(user, call.site) for user in look_up_profiles(call, "id")]
+
+
+@endpoint("GET /api/v1/accounts/<id:id>/followers", scope="read:accounts")
+def list_followers(call: Call, id: str) -> list[Account]:
+    return read_accounts(call, accounts.list_followers_of, name=require_account_id(id))
+
+
+@endpoint("GET /api/v1/accounts/<id:id>/following", scope="read:accounts")
+def list_following(call: Call, id: str) -> list[Account]:
+    return read_accounts(call, accounts.list_following_of, name=require_account_id(id))
+
+
+@endpoint("GET /api/v1/suggestions", scope="read:accounts")
+def suggest_v1(call: Call) -> list[Account]:
+    return [suggestion["account"] for suggestion in suggest(call)]
+
+
+@endpoint("GET /api/v2/suggestions", scope="read:accounts")
+def suggest(call: Call) -> list[Suggestion]:
+    offset = call.params.number("offset") or 0
+    found = accounts.suggest(limit=min(offset + read_limit(call, OTHERS), MAX_LIMIT))["suggestions"]
+    return [
+        {
+            "source": "global",
+            "sources": ["friends_of_friends" if one["num_friends"] else "most_followed"],
+            "account": show_account(one["user"], call.site),
+        }
+        for one in found[offset:]
+    ]
+
+
+def look_up_profiles(call: Call, name: str) -> list[Json]:
+    """The users whose ids are in this parameter, as far as the viewer may see them."""
+    ids = [id for id in call.params.ids(name) if id != "0"]
+    if len(ids) > MAX_LIMIT:
+        raise call.params.refuse(name, f"must have at most {MAX_LIMIT} items")
+    users: list[Json] = accounts.look_up_profiles(ids)["users"]
+    return users

@@ -1,0 +1,192 @@
+"""Posting, editing and deleting statuses."""
+
+from functools import partial
+
+from accounts import operations as accounts
+from common.errors import Forbidden, Invalid, no_such
+from common.text.mentions import find_mentions
+from grpc_services.words import FOLLOWERS, MAX_RECIPIENTS, MENTIONED, narrowest
+from hydration.shapes import Json
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.entities.accounts import OUR_VISIBILITIES
+from mastodon_api.entities.statuses import Status
+from mastodon_api.names import drop_own_host
+from mastodon_api.params import Params, given
+from mastodon_api.showing import get_tweet, show_one
+from mastodon_api.views.media import describe, read_description
+from mastodon_api.views.scheduled import ScheduledStatus, read_time, show_scheduled
+from tweets import operations as tweets
+
+
+@endpoint("POST /api/v1/statuses", scope="write:statuses")
+def post(call: Call) -> Status | ScheduledStatus:
+    params, defaults = call.params, accounts.get_preferences()
+    parent_id = params.id("in_reply_to_id")
+    parent = None if parent_id is None else get_tweet(parent_id)
+    usual = narrowest(defaults["visibility"], parent["visibility"] if parent else "")
+    visibility = params.option("visibility", OUR_VISIBILITIES) or usual
+
+    part = {"content": "", **_read_texts(call)} | given(
+        media_ids=params.ids("media_ids") or None,
+        quote_of=params.id("quoted_status_id"),
+        poll=_read_poll(params.part("poll")),
+    )
+    part.setdefault("language", defaults["language"])
+    part.setdefault("sensitive", defaults["sensitive"] and "media_ids" in part)
+    _check_audience(call, part["content"], visibility, parent)
+
+    shared = given(visibility=visibility, idempotency_key=call.idempotency_key)
+    if params.text("scheduled_at"):
+        saved = tweets.schedule(
+            parts=[part], reply_to=parent_id, scheduled_at=read_time(params), **shared
+        )
+        return show_scheduled(saved["draft"], call.site)
+    write = tweets.post if parent_id is None else partial(tweets.reply, parent_id)
+    return show_one(call, write(**part, **shared)["tweet"])
+
+
+@endpoint("PUT /api/v1/statuses/<id:id>", scope="write:statuses")
+def edit(call: Call, id: str) -> Status:
+    """Apps send the whole status again. The operation gets only what may change."""
+    params, tweet = call.params, _get_own(call, id)
+    media_ids = [media["id"] for media in tweet["media"]]
+    if params.ids("media_ids") != media_ids:
+        raise Invalid.of_field("media_ids", "an edit cannot add, remove or reorder media")
+    descriptions = {
+        part.id("id"): read_description(part) for part in params.parts("media_attributes")
+    }
+    changes = {
+        "content_warning": "",
+        **_read_texts(call),
+        **given(poll=_read_new_poll(params, tweet)),
+    }
+    if any(one["user_id"] == tweet["parent_user_id"] for one in tweet["entities"]["mentions"]):
+        text = changes.get("content", tweet["content"])
+        _check_answered(call, text, tweet["visibility"], _find_answered(tweet))
+    if tweet["visibility"] == MENTIONED and "content" in changes:
+        _check_reachable(_find_names(changes["content"]) - _find_names(tweet["content"]))
+
+    edited = tweets.edit(id, **changes)["tweet"]
+    changed = [media_id for media_id in media_ids if descriptions.get(media_id)]
+    described = {media_id: describe(media_id, descriptions[media_id]) for media_id in changed}
+    # The tweet gets the new descriptions a moment later.
+    edited["media"] = [described.get(media["id"], media) for media in edited["media"]]
+    return show_one(call, edited)
+
+
+@endpoint("DELETE /api/v1/statuses/<id:id>", scope="write:statuses")
+def delete(call: Call, id: str) -> Status:
+    """The response has `text`, with which an app writes the status anew."""
+    tweet = _get_own(call, id, may_be_repost=True)
+    status = show_one(call, tweet)
+    if "entry_id" in tweet:
+        tweets.undo_repost(tweet["id"])
+    else:
+        tweets.delete(id)
+    status["text"] = _text_for_redraft(tweet)
+    return status
+
+
+def _get_own(call: Call, id: str, *, may_be_repost: bool = False) -> Json:
+    viewer_id, tweet = call.require_user(), get_tweet(id)
+    if "entry_id" in tweet and not may_be_repost:
+        raise no_such("status")
+    if (tweet.get("reposted_by") or tweet["author"])["id"] != viewer_id:
+        raise Forbidden("this status is not yours")
+    return tweet
+
+
+def _read_texts(call: Call) -> Json:
+    params = call.params
+    text, warning = params.clearable("status"), params.clearable("spoiler_text")
+    language = params.text("language")
+    return given(
+        content=text and drop_own_host(text, call.site),
+        content_warning=warning,
+        sensitive=True if warning else params.flag("sensitive"),
+        language=language and language.partition("-")[0].lower(),
+    )
+
+
+def _read_poll(poll: Params) -> Json | None:
+    if not (options := poll.texts("options")):
+        return None
+    return given(
+        options=options,
+        expires_in=poll.number("expires_in"),
+        multiple=poll.flag("multiple"),
+        hide_totals=poll.flag("hide_totals"),
+    )
+
+
+def _read_new_poll(params: Params, tweet: Json) -> Json | None:
+    """None for the same poll, whose repetition would move its end or erase its votes."""
+    asked, poll = _read_poll(params.part("poll")), tweet["poll"]
+    if (asked is None) != (poll is None):
+        raise Invalid.of_field("poll", "an edit cannot add or remove a poll")
+    if asked is None:
+        return None
+    has_same_options = [text.strip() for text in asked["options"]] == [
+        one["text"] for one in poll["options"]
+    ]
+    return None if has_same_options and asked.get("multiple", False) == poll["multiple"] else asked
+
+
+def _check_audience(call: Call, text: str, visibility: str, parent: Json | None) -> None:
+    """Refuses a status whose readers would differ from those that the app shows."""
+    if visibility not in (FOLLOWERS, MENTIONED) and call.params.text(
+        "quote_approval_policy"
+    ) not in (None, "public"):
+        raise Invalid.of_field("quote_approval_policy", "everybody may quote a public status here")
+    _check_answered(call, text, visibility, parent and parent["author"])
+    if visibility == MENTIONED:
+        _check_reachable(_find_names(text))
+
+
+def _check_answered(call: Call, text: str, visibility: str, answered: Json | None) -> None:
+    """Users of apps remove a name to shut that user out. Here the answered user reads any reply."""
+    if (
+        answered is None
+        or answered["id"] == call.viewer_id
+        or visibility not in (FOLLOWERS, MENTIONED)
+    ):
+        return
+    if answered["username"].lower() not in _find_names(text):
+        raise Invalid.of_field(
+            "status",
+            f"must mention @{answered['username']}, who can read every reply to their status",
+        )
+
+
+def _check_reachable(names: set[str]) -> None:
+    """A user who blocks the author looks like one who does not exist."""
+    if len(names) > MAX_RECIPIENTS + 1:
+        raise Invalid.of_field("status", f"must mention {MAX_RECIPIENTS} users at most")
+    users = accounts.look_up_users(usernames=",".join(names))["users"] if names else []
+    if unknown := names - {user["username"].lower() for user in users}:
+        raise Invalid.of_field("status", f"@{min(unknown)} cannot get a message from you")
+
+
+def _find_answered(tweet: Json) -> Json:
+    mention = next(
+        one for one in tweet["entities"]["mentions"] if one["user_id"] == tweet["parent_user_id"]
+    )
+    return {"id": mention["user_id"], "username": mention["username"]}
+
+
+def _find_names(text: str) -> set[str]:
+    return {text[start + 1 : end].lower() for start, end in find_mentions(text)}
+
+
+def _text_for_redraft(tweet: Json) -> str:
+    """A message may have recipients that its text does not name. The new text names exactly them."""
+    text: str = tweet["content"]
+    recipients = [user["username"] for user in tweet.get("recipients", ())]
+    if tweet["visibility"] != MENTIONED or _find_names(text) == {
+        name.lower() for name in recipients
+    }:
+        return text
+    while mentions := find_mentions(text):  # without its sign, one may uncover another
+        for start, _ in reversed(mentions):
+            text = text[:start] + text[start + 1 :]
+    return " ".join([*(f"@{name}" for name in recipients), text])

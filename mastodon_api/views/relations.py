@@ -1,0 +1,66 @@
+"""Follows, blocks, mutes, notes and follow requests."""
+
+from collections.abc import Callable
+from functools import partial
+
+from accounts import operations as accounts
+from hydration.shapes import Json
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.entities.accounts import Account, Relationship, show_relationship
+from mastodon_api.names import require_account_id
+from mastodon_api.paging import read_accounts
+from mastodon_api.views.people import look_up_profiles
+
+# A follow ignores `notify` and `reblogs`, and its response shows that.
+_ACTIONS: dict[str, tuple[Callable[[str], Json], str]] = {
+    "accounts/<id:id>/follow": (accounts.follow_user, "write:follows"),
+    "accounts/<id:id>/unfollow": (accounts.unfollow_user, "write:follows"),
+    "accounts/<id:id>/remove_from_followers": (accounts.remove_follower, "write:follows"),
+    "accounts/<id:id>/block": (accounts.block, "write:blocks"),
+    "accounts/<id:id>/unblock": (accounts.unblock, "write:blocks"),
+    "accounts/<id:id>/unmute": (accounts.unmute, "write:mutes"),
+    "follow_requests/<id:id>/authorize": (accounts.accept_request, "write:follows"),
+    "follow_requests/<id:id>/reject": (accounts.refuse_request, "write:follows"),
+}
+
+
+def act(write: Callable[[str], Json], call: Call, id: str) -> Relationship:
+    return show_relationship(write(require_account_id(id))["user"])
+
+
+for _path, (_write, _scope) in _ACTIONS.items():
+    endpoint(f"POST /api/v1/{_path}", scope=_scope)(partial(act, _write))
+
+
+@endpoint("POST /api/v1/accounts/<id:id>/mute", scope="write:mutes")
+def mute(call: Call, id: str) -> Relationship:
+    duration, notifications = call.params.number("duration"), call.params.flag("notifications")
+    return act(
+        partial(accounts.mute, duration=duration or None, notifications=notifications), call, id
+    )
+
+
+@endpoint("POST /api/v1/accounts/<id:id>/note", scope="write:accounts")
+def write_note(call: Call, id: str) -> Relationship:
+    return act(partial(accounts.write_note, note=call.params.text("comment") or ""), call, id)
+
+
+@endpoint("GET /api/v1/accounts/relationships", scope="read:follows")
+def get_relationships(call: Call) -> list[Relationship]:
+    call.require_user()
+    return list(map(show_relationship, look_up_profiles(call, "id")))
+
+
+@endpoint("GET /api/v1/follow_requests", scope="read:follows")
+def list_requests(call: Call) -> list[Account]:
+    return read_accounts(call, accounts.list_follow_requests)
+
+
+@endpoint("GET /api/v1/blocks", scope="read:blocks")
+def list_blocks(call: Call) -> list[Account]:
+    return read_accounts(call, accounts.list_blocks)
+
+
+@endpoint("GET /api/v1/mutes", scope="read:mutes")
+def list_mutes(call: Call) -> list[Account]:
+    return read_accounts(call, accounts.list_mutes)

@@ -1,0 +1,63 @@
+"""Reports to the moderators."""
+
+from typing import TypedDict
+
+from accounts import operations as accounts
+from common.errors import no_such
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.entities.accounts import Account, Empty, show_account
+from mastodon_api.entities.statuses import status_id
+from mastodon_api.names import require_account_id
+from moderation import operations as moderation
+
+_REASONS = {"spam": "spam", "legal": "illegal"}
+
+
+class Report(TypedDict):
+    id: str
+    action_taken: bool
+    action_taken_at: None
+    category: str
+    comment: str
+    forwarded: bool
+    created_at: str
+    status_ids: list[str]
+    rule_ids: Empty
+    target_account: Account
+
+
+@endpoint("POST /api/v1/reports", scope="write:reports")
+def report(call: Call) -> Report:
+    call.require_user()
+    params = call.params
+    user_id, tweet_ids = (
+        require_account_id(params.id("account_id") or params.required("account_id")),
+        params.ids("status_ids"),
+    )
+    if not (users := accounts.get_public_profiles([user_id])["users"]):
+        raise no_such("user")
+    category = params.text("category") or "other"
+    # Moderators see no other trace of the chosen rules.
+    rules = ", ".join(params.ids("rule_ids"))
+    text = "\n".join(
+        filter(None, (params.text("comment"), rules and f"Paragraphs of the rules: {rules}"))
+    )
+    sent = moderation.report(
+        _REASONS.get(category, "other"),
+        user_id,
+        tweet_ids=tweet_ids,
+        text=text,
+        idempotency_key=call.idempotency_key,
+    )["report"]
+    return {
+        "id": sent["id"],
+        "action_taken": False,
+        "action_taken_at": None,
+        "category": category if category in _REASONS else "other",
+        "comment": sent["text"],
+        "forwarded": False,
+        "created_at": sent["created_at"],
+        "status_ids": list(map(status_id, tweet_ids)),
+        "rule_ids": [],
+        "target_account": show_account(users[0], call.site),
+    }

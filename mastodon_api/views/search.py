@@ -1,0 +1,104 @@
+"""Search for accounts, hashtags and statuses, also by the URL of one."""
+
+import re
+from contextlib import suppress
+from typing import TypedDict
+
+from accounts import operations as accounts
+from common.errors import NotFound, Unavailable
+from common.http.pagination import MAX_LIMIT
+from common.text.tweet_urls import parse_tweet_url
+from hydration.shapes import Json
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.entities.accounts import Account, show_account
+from mastodon_api.entities.statuses import Status
+from mastodon_api.names import find_username, is_own_url, require_account_id
+from mastodon_api.paging import OTHERS, STATUSES, Limits, read_limit
+from mastodon_api.showing import get_tweet, show_statuses
+from mastodon_api.views.tags import Tag, show_tags
+from search import operations as search
+from tweets import operations as tweets
+
+_TYPES = {name: name for name in ("accounts", "hashtags", "statuses")}
+_URL = re.compile(r"https?://\S+", re.IGNORECASE)
+_HANDLE = re.compile(r"@?[^@\s]+@\S+")
+_LONGEST_NAME, _LONGEST_TAG = 50, 100
+
+
+class Results(TypedDict):
+    accounts: list[Account]
+    hashtags: list[Tag]
+    statuses: list[Status]
+
+
+@endpoint("GET /api/v2/search", scope="read:search")
+def find(call: Call) -> Results:
+    call.require_user()
+    text = call.params.required("q").strip()
+    type = call.params.option("type", _TYPES) or (
+        "hashtags" if re.fullmatch(r"#\S+", text) else None
+    )
+    results: Results = {"accounts": [], "hashtags": [], "statuses": []}
+    if type in (None, "accounts"):
+        results["accounts"] = _find_accounts(call, text, STATUSES)
+    if type in (None, "hashtags") and 0 < len(text) <= _LONGEST_TAG:
+        names = tweets.search_tags(text, limit=MAX_LIMIT)["names"]
+        results["hashtags"] = show_tags(
+            call, sorted(names, key=str.lower)[_read_window(call, STATUSES)]
+        )
+    if type in (None, "statuses") and text:
+        results["statuses"] = show_statuses(call, _find_tweets(call, text))
+    return results
+
+
+@endpoint("GET /api/v1/accounts/search", scope="read:accounts")
+def find_accounts(call: Call) -> list[Account]:
+    call.require_user()
+    return _find_accounts(call, call.params.required("q").strip(), OTHERS)
+
+
+def _read_window(call: Call, limits: Limits) -> slice:
+    offset = call.params.number("offset") or 0
+    return slice(offset, offset + read_limit(call, limits))
+
+
+def _find_accounts(call: Call, text: str, limits: Limits) -> list[Account]:
+    if _URL.fullmatch(text):
+        text = text.split("/", 3)[-1].rstrip("/") if is_own_url(text, call.site) else ""
+        text = (
+            f"@{name}" if text.startswith("@") and (name := find_username(text, call.site)) else ""
+        )
+    name, window = find_username(text, call.site), _read_window(call, limits)
+    words = name or ("" if _HANDLE.fullmatch(text) else text)
+    if not 0 < len(words) <= _LONGEST_NAME:
+        return []
+
+    following = "true" if call.params.flag("following") else "false"
+    users = accounts.search_people(words, min(window.stop, MAX_LIMIT), following)["users"]
+    if (
+        name
+        and following == "false"
+        and name.lower() not in (user["username"].lower() for user in users)
+    ):
+        with suppress(NotFound):  # apps find a blocked user this way, to unblock them
+            users.insert(0, accounts.get_user(name)["user"])
+    users.sort(key=lambda user: user["username"].lower() != words.lower())
+    return [show_account(user, call.site) for user in users[window]]
+
+
+def _find_tweets(call: Call, text: str) -> list[Json]:
+    window = _read_window(call, STATUSES)
+    if _URL.fullmatch(text):
+        url = parse_tweet_url(text) if is_own_url(text, call.site) else None
+        with suppress(NotFound):
+            return [get_tweet(str(url.tweet_id))][window] if url else []
+        return []
+
+    if author_id := call.params.id("account_id"):
+        text = (
+            f"from:{accounts.get_user(require_account_id(author_id))['user']['username']} ({text})"
+        )
+    results = search.search(text, window.stop - window.start, window.start)["results"]
+    if any(tweet["num_likes"] is None for tweet in results):
+        raise Unavailable("statuses cannot be read now: try again in a moment")
+    return list(results)

@@ -1,0 +1,107 @@
+"""Reading statuses, with their threads and their earlier versions."""
+
+from typing import TypedDict
+
+from common.http.pagination import MAX_LIMIT
+from hydration.shapes import Json
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.entities import html
+from mastodon_api.entities.accounts import Account, Empty
+from mastodon_api.entities.media import MediaAttachment
+from mastodon_api.entities.statuses import Status, status_id
+from mastodon_api.paging import read_accounts
+from mastodon_api.showing import get_tweet, show_one, show_statuses
+from tweets import operations as tweets
+
+
+class Context(TypedDict):
+    ancestors: list[Status]
+    descendants: list[Status]
+
+
+class StatusSource(TypedDict):
+    id: str
+    text: str
+    spoiler_text: str
+
+
+class EditedPoll(TypedDict):
+    options: list[dict[str, str]]
+
+
+class StatusEdit(TypedDict):
+    content: str
+    spoiler_text: str
+    sensitive: bool
+    created_at: str
+    account: Account
+    media_attachments: list[MediaAttachment]
+    emojis: Empty
+    poll: EditedPoll | None
+
+
+@endpoint("GET /api/v1/statuses/<id:id>", scope="read:statuses")
+def get(call: Call, id: str) -> Status:
+    return show_one(call, get_tweet(id))
+
+
+@endpoint("GET /api/v1/statuses", scope="read:statuses")
+def get_several(call: Call) -> list[Status]:
+    ids = ",".join(id for id in call.params.ids("id") if id != "0")
+    return show_statuses(call, tweets.look_up_tweets(ids)["tweets"]) if ids else []
+
+
+@endpoint("GET /api/v1/statuses/<id:id>/source", scope="read:statuses")
+def get_source(call: Call, id: str) -> StatusSource:
+    call.require_user()
+    tweet = get_tweet(id)
+    return {
+        "id": status_id(tweet["id"]),
+        "text": tweet["content"],
+        "spoiler_text": tweet["content_warning"],
+    }
+
+
+@endpoint("GET /api/v1/statuses/<id:id>/context", scope="read:statuses")
+def get_context(call: Call, id: str) -> Context:
+    found = tweets.get_context(id)
+    statuses, above = (
+        show_statuses(call, found["ancestors"] + found["descendants"]),
+        len(found["ancestors"]),
+    )
+    return {"ancestors": statuses[:above], "descendants": statuses[above:]}
+
+
+@endpoint("GET /api/v1/statuses/<id:id>/history", scope="read:statuses")
+def get_history(call: Call, id: str) -> list[StatusEdit]:
+    """The newest 100 versions, the oldest first. Each has today's media."""
+    status = show_one(call, get_tweet(id))
+    versions = tweets.get_history(id, limit=MAX_LIMIT)["versions"]
+    return [
+        _show_version(version, status["reblog"] or status, call.site)
+        for version in reversed(versions)
+    ]
+
+
+@endpoint("GET /api/v1/statuses/<id:id>/reblogged_by", scope="read:accounts")
+def list_reposters(call: Call, id: str) -> list[Account]:
+    return read_accounts(call, tweets.list_reposts, tweet_id=id)
+
+
+@endpoint("GET /api/v1/statuses/<id:id>/favourited_by", scope="read:accounts")
+def list_likers(call: Call, id: str) -> list[Account]:
+    return read_accounts(call, tweets.list_likes, tweet_id=id)
+
+
+def _show_version(version: Json, status: Status, site: str) -> StatusEdit:
+    options = [{"title": title} for title in version["poll_options"]]
+    return {
+        "content": html.show_content(version["content"], version["entities"], site),
+        "spoiler_text": version["content_warning"],
+        "sensitive": version["sensitive"] or bool(version["content_warning"]),
+        "created_at": version["written_at"],
+        "account": status["account"],
+        "media_attachments": status["media_attachments"],
+        "emojis": [],
+        "poll": {"options": options} if options else None,
+    }

@@ -1,0 +1,134 @@
+"""Followed, featured and trending hashtags."""
+
+import time
+from collections.abc import Callable, Collection
+from functools import partial
+from typing import NotRequired, TypedDict
+
+from accounts import operations as accounts
+from common.errors import no_such
+from common.text.folding import fold
+from common.text.tags import require_hashtag
+from hydration.shapes import Json
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.entities.html import tag_url
+from mastodon_api.names import require_account_id
+from mastodon_api.paging import Limits, read_limit
+from tweets import operations as tweets
+
+_DAY = 24 * 3600
+
+
+class TagHistory(TypedDict):
+    day: str
+    accounts: str
+    uses: str
+
+
+class Tag(TypedDict):
+    id: str
+    name: str
+    url: str
+    history: list[TagHistory]
+    following: NotRequired[bool]
+    featuring: NotRequired[bool]
+
+
+class FeaturedTag(TypedDict):
+    id: str
+    name: str
+    url: str
+    statuses_count: str
+    last_status_at: str | None  # a date
+
+
+@endpoint("GET /api/v1/tags/<str:name>", scope="read")
+def get(call: Call, name: str) -> Tag:
+    require_hashtag(name)
+    return show_tags(call, [name])[0]
+
+
+def change(write: Callable[[str], Json], call: Call, name: str) -> Tag:
+    write(name)
+    return get(call, name)
+
+
+for _name, _write, _scope in (
+    ("follow", accounts.follow_tag, "write:follows"),
+    ("unfollow", accounts.unfollow_tag, "write:follows"),
+    ("feature", accounts.feature_tag, "write:accounts"),
+    ("unfeature", accounts.unfeature_tag, "write:accounts"),
+):
+    endpoint(f"POST /api/v1/tags/<str:name>/{_name}", scope=_scope)(partial(change, _write))
+
+
+@endpoint("GET /api/v1/followed_tags", scope="read:follows")
+def list_followed(call: Call) -> list[Tag]:
+    """A user follows 100 at most, so one page has all."""
+    return show_tags(call, [tag["name"] for tag in accounts.list_tags()["tags"]])
+
+
+@endpoint("GET /api/v1/trends", scope="read")
+@endpoint("GET /api/v1/trends/tags", scope="read")
+def list_trends(call: Call) -> list[Tag]:
+    """Trends count authors, so that number also stands for the uses."""
+    trends = tweets.list_trends()["trends"][call.params.number("offset") or 0 :]
+    trends = trends[: read_limit(call, Limits(10, 20))]
+    tags, today = (
+        show_tags(call, [trend["name"] for trend in trends]),
+        int(time.time()) // _DAY * _DAY,
+    )
+    for tag, trend in zip(tags, trends, strict=True):
+        number = str(trend["num_authors"])
+        tag["history"] = [{"day": str(today), "accounts": number, "uses": number}]
+    return tags
+
+
+@endpoint("GET /api/v1/featured_tags", scope="read:accounts")
+def list_own_featured(call: Call) -> list[FeaturedTag]:
+    return list_featured(call, call.require_user())
+
+
+@endpoint("GET /api/v1/accounts/<id:id>/featured_tags", scope="read:accounts")
+def list_featured(call: Call, id: str) -> list[FeaturedTag]:
+    tags = accounts.list_featured_tags(require_account_id(id))["tags"]
+    uses = tweets.count_tag_uses(id, ",".join(tag["tag"] for tag in tags)) if tags else {}
+    return [
+        {
+            "id": tag["id"],
+            "name": tag["name"],
+            "url": tag_url(tag["name"], call.site),
+            "statuses_count": str(used["num_tweets"] if (used := uses.get(tag["tag"])) else 0),
+            "last_status_at": used["used_at"][:10] if used else None,
+        }
+        for tag in tags
+    ]
+
+
+@endpoint("POST /api/v1/featured_tags", scope="write:accounts")
+def feature(call: Call) -> FeaturedTag:
+    accounts.feature_tag(name := call.params.required("name").strip().removeprefix("#"))
+    return _find(list_own_featured(call), lambda tag: fold(tag["name"]) == fold(name))
+
+
+@endpoint("DELETE /api/v1/featured_tags/<id:id>", scope="write:accounts")
+def unfeature(call: Call, id: str) -> None:
+    accounts.unfeature_tag(_find(list_own_featured(call), lambda tag: tag["id"] == id)["name"])
+
+
+def show_tags(call: Call, names: Collection[str]) -> list[Tag]:
+    tags = [
+        Tag(id=fold(name), name=name, url=tag_url(name, call.site), history=[]) for name in names
+    ]
+    if tags and call.viewer_id:
+        followed = {tag["tag"] for tag in accounts.list_tags()["tags"]}
+        featured = {tag["tag"] for tag in accounts.list_featured_tags(call.viewer_id)["tags"]}
+        for tag in tags:
+            tag["following"], tag["featuring"] = tag["id"] in followed, tag["id"] in featured
+    return tags
+
+
+def _find(tags: list[FeaturedTag], is_wanted: Callable[[FeaturedTag], bool]) -> FeaturedTag:
+    if (found := next(filter(is_wanted, tags), None)) is None:
+        raise no_such("featured hashtag")
+    return found

@@ -1,0 +1,81 @@
+"""Lists of statuses."""
+
+from common.errors import NotFound
+from feed import operations as feed
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.entities.statuses import Status
+from mastodon_api.names import require_account_id
+from mastodon_api.paging import read_statuses
+from mastodon_api.showing import show_statuses
+from tweets import operations as tweets
+
+
+@endpoint("GET /api/v1/timelines/home", scope="read:statuses")
+def home(call: Call) -> list[Status]:
+    return read_statuses(call, feed.read_feed)
+
+
+@endpoint("GET /api/v1/timelines/list/<id:id>", scope="read:lists")
+def of_list(call: Call, id: str) -> list[Status]:
+    return read_statuses(call, feed.read_list_feed, list_id=id)
+
+
+@endpoint("GET /api/v1/timelines/public", scope="read:statuses")
+def public(call: Call) -> list[Status]:
+    if call.params.flag("remote"):
+        return []
+    return read_statuses(call, tweets.list_public, only=_read_only(call))
+
+
+@endpoint("GET /api/v1/timelines/tag/<str:name>", scope="read:statuses")
+def of_hashtag(call: Call, name: str) -> list[Status]:
+    if call.params.flag("remote"):
+        return []
+    others = {
+        f"{mode}_of": ",".join(call.params.texts(mode)) or None for mode in ("any", "all", "none")
+    }
+    try:
+        return read_statuses(
+            call, tweets.list_of_hashtag, tag=name, only=_read_only(call), **others
+        )
+    except NotFound:  # no tweet can have this hashtag
+        return []
+
+
+@endpoint("GET /api/v1/accounts/<id:id>/statuses", scope="read:statuses")
+def of_account(call: Call, id: str) -> list[Status]:
+    params, name = call.params, require_account_id(id)
+    if params.flag("pinned"):
+        pinned = tweets.list_of_user(name, limit=1)["pinned"]
+        return [] if params.text("max_id") else show_statuses(call, pinned)
+    left_out = {
+        "replies": params.flag("exclude_replies"),
+        "reposts": params.flag("exclude_reblogs"),
+    }
+    return read_statuses(
+        call,
+        tweets.list_of_user,
+        name=name,
+        only=_read_only(call),
+        without=",".join(filter(left_out.get, left_out)) or None,
+        all_of=params.text("tagged"),
+    )
+
+
+@endpoint("GET /api/v1/statuses/<id:id>/quotes", scope="read:statuses")
+def quotes(call: Call, id: str) -> list[Status]:
+    return read_statuses(call, tweets.list_quotes, tweet_id=id)
+
+
+@endpoint("GET /api/v1/bookmarks", scope="read:bookmarks")
+def bookmarks(call: Call) -> list[Status]:
+    return read_statuses(call, tweets.list_bookmarks)
+
+
+@endpoint("GET /api/v1/favourites", scope="read:favourites")
+def favourites(call: Call) -> list[Status]:
+    return read_statuses(call, tweets.list_liked)
+
+
+def _read_only(call: Call) -> str | None:
+    return "media" if call.params.flag("only_media") else None

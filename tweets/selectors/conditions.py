@@ -1,0 +1,22 @@
+"""Conditions that narrow a list of entries: see `tweets.pages.read_page`."""
+
+from collections.abc import Collection
+
+from django.db.models import Exists, F, OuterRef, Q
+
+from tweets.models import TweetTag
+from tweets.models.tweets import TABS
+
+WITHOUT = {
+    "reposts": Q(repost_of=None),
+    # An author's own thread stays.
+    "replies": Q(parent_id=None) | Q(parent_user_id=F("user_id")),
+}
+WITH_MEDIA = TABS["media"]
+
+
+def of_tags(*, needed: Collection[str] = (), refused: Collection[str] = ()) -> Q:
+    """For folded hashtags. Only public tweets count as having any."""
+    own = TweetTag.objects.filter(tweet_id=OuterRef("id"))
+    has_all = Q(*(Exists(own.filter(tag=tag)) for tag in needed))
+    return has_all & ~Q(Exists(own.filter(tag__in=refused))) if refused else has_all
