@@ -113,7 +113,8 @@ class _Request(rfc6749.OAuth2Request[_Client, User]):
         self, fields: Mapping[str, str], authorization: str = "", address: str = ""
     ) -> None:
         # Authlib reads only the URL's scheme. The middleware enforces HTTPS.
-        super().__init__("POST", "https://site.invalid/", headers={"Authorization": authorization})
+        headers: dict[str, str] = {"Authorization": authorization}
+        super().__init__("POST", "https://site.invalid/", headers=headers)
         self.payload, self.address = BasicOAuth2Payload(fields), address
 
     @property

@@ -38,7 +38,7 @@ class Command:
 
 def apply_command(subscriber: Subscriber, content: bytes) -> Command:
     """Validates the message and registers its subscriptions. Runs in a thread."""
-    _count(subscriber.viewer_id)
+    count_message(subscriber.viewer_id)
     body: Any = _BODY.run_validation(read_json(content))
     topics = set(subscriber.topics) - parse_topics(body["unsubscribe"])
     added = parse_topics(body["subscribe"]) - topics
@@ -65,7 +65,7 @@ def show_error(error: Exception) -> bytes:
     return orjson.dumps(handle(error, {}).data["error"])
 
 
-def _count(user_id: int) -> None:
+def count_message(user_id: int) -> None:
     rate = rate_of("read")
     verdict = rate and local_tokens.spend("read", str(user_id), rate)
     if verdict and verdict.wait:

@@ -1,6 +1,7 @@
 """The WebSocket of live updates. `live.commands` reads the client's messages."""
 
 import asyncio
+from collections.abc import Sequence
 
 from channels.generic.websocket import AsyncWebsocketConsumer
 from django.conf import settings
@@ -38,6 +39,9 @@ class LiveConsumer(AsyncWebsocketConsumer):
         if len(content) > settings.MAX_BODY_BYTES:
             self.subscriber.end(1009, f"messages have {settings.MAX_BODY_BYTES} bytes at most")
             return
+        await self.handle(content)
+
+    async def handle(self, content: bytes) -> None:
         self.timer.cancel()  # a busy server needs time to read where to begin
         try:
             command = await self.hub.run(apply_command, self.subscriber, content)
@@ -65,13 +69,17 @@ class LiveConsumer(AsyncWebsocketConsumer):
             self.sending.cancel()
         self.hub.leave(self.subscriber)
 
+    async def read_frames(self) -> Sequence[str]:
+        """Waits for the next event. Raises `Ended`."""
+        return ((await self.subscriber.next()).text,)
+
     async def _send_events(self, after: EventId | None) -> None:
         try:
             await self.hub.join(self.subscriber, after)
             while True:
-                event = await self.subscriber.next()
-                async with asyncio.timeout(_STALLED_SECONDS):
-                    await self.send(text_data=event.text)
+                for frame in await self.read_frames():
+                    async with asyncio.timeout(_STALLED_SECONDS):
+                        await self.send(text_data=frame)
         except Ended as error:
             end = error
         except TimeoutError:

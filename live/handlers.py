@@ -75,7 +75,7 @@ def _writing(find_records: _Find) -> Handler:
 
 @_writing
 def add_tweets(events: Sequence[TweetCreated]) -> Iterator[Record]:
-    """For clients that look at public tweets, a hashtag or a thread."""
+    """For clients that look at public tweets, a hashtag, a thread or a list of people."""
     _count_answered(events)
     topics = {event.id: _lists_of(event, hashtags(event.content)) for event in events}
     read = set(presence.find_subscribed({one for found in topics.values() for one in found}))
@@ -142,7 +142,7 @@ def _count_answered(events: Sequence[TweetCreated] | Sequence[TweetDeleted]) -> 
 
 
 def _lists_of(tweet: Any, tags: Collection[str]) -> list[str]:
-    """The lists that show the tweet, which is an event or a tweet: public ones, and its thread."""
+    """The lists that show the tweet, which may be an event: public ones, thread and author."""
     topics = []
     if tweet.visibility == tweets.PUBLIC:
         topics = [f"tag:{tag}" for tag in tags]
@@ -150,6 +150,8 @@ def _lists_of(tweet: Any, tags: Collection[str]) -> list[str]:
             topics.append(PUBLIC)
     if tweet.parent_id is not None:
         topics.append(f"tweet:{tweet.parent_id}")
+    if tweet.visibility != tweets.MENTIONED:
+        topics.append(f"author:{tweet.user_id}")
     return topics
 
 

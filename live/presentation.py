@@ -1,11 +1,13 @@
 """Turns the log's records into events for each subscriber."""
 
 import time
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 import orjson
 
+from common.live.dialects import Delivery
 from common.live.log import (
     DELETED,
     EDITED,
@@ -41,6 +43,7 @@ _CONTEXTS: dict[str, Context] = {
     HOME: "home",
     PUBLIC: "public",
     "tag": "public",
+    "author": "home",
     "tweet": "threads",
 }
 _COUNTS = ("num_likes", "num_replies", "num_reposts", "num_quotes")
@@ -112,6 +115,21 @@ def present(matched: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
                 if (event := made.get((data, topics))) is None:
                     event = made[data, topics] = Event(record.event, data, topics, id)
                 presented.append((subscriber, event))
+    return _translate(presented)
+
+
+def _translate(presented: list[tuple[Subscriber, Event]]) -> list[tuple[Subscriber, Event]]:
+    """Gives the events of dialects' clients their frames, in one batch for each dialect."""
+    batches: dict[Callable[..., list[Sequence[str]]], dict[int, Delivery]] = {}
+    for place, (subscriber, event) in enumerate(presented):
+        if client := subscriber.client:
+            batches.setdefault(client.translate, {})[place] = Delivery(
+                client, event.name, event.data, event.topics
+            )
+    for translate, deliveries in batches.items():
+        for place, frames in zip(deliveries, translate(list(deliveries.values())), strict=True):
+            subscriber, event = presented[place]
+            presented[place] = subscriber, replace(event, frames=frames)
     return presented
 
 
@@ -239,7 +257,7 @@ def _show_tweet(tweet: HydratedTweet | None, topics: Topics) -> tuple[bytes | No
 
 
 def _is_timeline(topic: str) -> bool:
-    return topic in (HOME, PUBLIC) or topic.startswith("tag:")
+    return topic in (HOME, PUBLIC) or topic.startswith(("tag:", "author:"))
 
 
 def _show(record: Record) -> bytes:

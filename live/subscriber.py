@@ -4,13 +4,14 @@ import asyncio
 import secrets
 import time
 from collections import deque
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
 import orjson
 
 from common.http.authentication import Session
+from common.live.dialects import Client
 from common.live.log import EVERYTHING
 from common.observability.metrics import LIVE_ENDED
 from live.positions import START, EventId
@@ -29,6 +30,7 @@ class Event:
     data: bytes = b"{}"  # JSON
     topics: tuple[str, ...] = ()  # the client's subscriptions that bring it
     id: EventId | None = None  # None is that of the event before it, for an event of one client
+    frames: Sequence[str] = ()  # for a client of a dialect, in place of `text`
 
     @cached_property
     def text(self) -> str:
@@ -50,10 +52,16 @@ TOO_SLOW = Ended(4408, "the client reads too slowly; connect again and resume")
 
 class Subscriber:
     def __init__(
-        self, session: Session, topics: Collection[str], watched: Collection[int] = ()
+        self,
+        session: Session,
+        topics: Collection[str],
+        watched: Collection[int] = (),
+        *,
+        client: Client | None = None,
     ) -> None:
         self.id = secrets.token_hex(8)
         self.session = session
+        self.client = client  # only of a dialect
         self.viewer_id = session.viewer.id
         self.topics: Collection[str] = ()  # its subscriptions
         self.watched: Collection[int] = ()  # the tweets that it shows
@@ -72,6 +80,7 @@ class Subscriber:
         new = set(watched).difference(self.watched)
         self.uncounted = new | self.uncounted.intersection(watched)
         self.topics, self.watched = frozenset(topics), frozenset(watched)
+        self.followed_at = time.monotonic()
         self.interests = {EVERYTHING, *topics, *(f"watch:{id}" for id in watched)}
 
     @property

@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.core.exceptions import PermissionDenied
-from django.http import StreamingHttpResponse
+from django.http import HttpRequest, StreamingHttpResponse
 from drf_spectacular.utils import OpenApiParameter, OpenApiResponse, extend_schema
 from rest_framework.request import Request
 
@@ -43,16 +43,10 @@ class ConnectionView(APIView):
     def connect(
         self, request: Request, topics: Collection[str], watched: Collection[int] = ()
     ) -> Subscriber:
-        """Raises `TooMany` if the user has too many connections."""
-        if not can_stream(request._request):
-            raise Unavailable("this server has no live updates: send /live to run_live_server")
+        check_streaming(request._request)
         _check_origin(request)
         subscriber = Subscriber(cast(Session, request.auth), topics, watched)
-        if not presence.connect(subscriber.id, user_id=subscriber.viewer_id, topics=topics):
-            raise TooMany(
-                f"you have {presence.MAX_CONNECTIONS} live connections: close one first",
-                retry_after=presence.CONNECTION_SECONDS,
-            )
+        admit(subscriber)
         return subscriber
 
 
@@ -90,6 +84,20 @@ class EventsView(ConnectionView):
             raise Malformed.of_field("watch", f"must be {MAX_WATCHED} tweets at most")
         after = read_last_id(request.META.get("HTTP_LAST_EVENT_ID"))
         return EventStream(self.connect(request, topics, watched), after)
+
+
+def check_streaming(request: HttpRequest) -> None:
+    if not can_stream(request):
+        raise Unavailable("this server has no live updates: send /live to run_live_server")
+
+
+def admit(subscriber: Subscriber) -> None:
+    """Raises `TooMany` if the user has too many connections."""
+    if not presence.connect(subscriber.id, user_id=subscriber.viewer_id, topics=subscriber.topics):
+        raise TooMany(
+            f"you have {presence.MAX_CONNECTIONS} live connections: close one first",
+            retry_after=presence.CONNECTION_SECONDS,
+        )
 
 
 def _check_origin(request: Request) -> None:

@@ -33,7 +33,7 @@ Function = TypeVar("Function", bound=Callable[..., object])
 ANY_SCOPE = ""
 
 _STATUS = STATUS | {errors.Malformed: 422, errors.Conflict: 422}
-_PREFLIGHT = {
+PREFLIGHT = {
     "Access-Control-Allow-Methods": "GET, POST, PUT, PATCH, DELETE",
     "Access-Control-Allow-Headers": "Authorization, *",  # the star does not include it
     "Access-Control-Max-Age": "7200",
@@ -108,7 +108,7 @@ def make_view(endpoints: Mapping[str, Endpoint]) -> Callable[..., HttpResponse]:
 
     def view(request: HttpRequest, **in_path: str) -> HttpResponse:
         if request.method == "OPTIONS":
-            return _respond({}, headers=_PREFLIGHT)
+            return _respond({}, headers=PREFLIGHT)
         found = endpoints.get("GET" if request.method == "HEAD" else request.method or "")
         with noting_verdicts() as verdicts:
             try:

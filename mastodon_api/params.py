@@ -140,7 +140,7 @@ def read_params(request: HttpRequest) -> Params:
     if request.content_type == MULTIPART:
         values |= _nest(_in_turns(request.POST.lists()))
     elif request.content_type == JSON and request.body:
-        values |= _read_json(request.body)
+        values |= read_json(request.body)
     elif request.META.get("CONTENT_LENGTH"):
         values |= _nest(_read_form(request.body))
     return Params(values)
@@ -155,7 +155,7 @@ def _read_query(request: HttpRequest) -> dict[str, Any]:
     return _nest(_read_form(get_bytes_from_wsgi(request.META, "QUERY_STRING", "")))
 
 
-def _read_json(body: bytes) -> dict[str, Any]:
+def read_json(body: bytes) -> dict[str, Any]:
     try:
         values = orjson.loads(body)
     except orjson.JSONDecodeError as error:

@@ -1,6 +1,6 @@
-"""The gateway's routes. Other requests pay one comparison for all of those under /api/."""
+"""The gateway's routes, apart from those of `mastodon_api.streaming`."""
 
-from django.urls import URLPattern, include, path, register_converter
+from django.urls import URLPattern, path, register_converter
 from django.urls.converters import StringConverter
 
 from mastodon_api import views  # noqa: F401 declares the endpoints
@@ -32,5 +32,5 @@ def _routes(prefix: str, paths: list[str]) -> list[URLPattern]:
 
 _in_api = _routes("/api/", [name for name in DECLARED if name.startswith("/api/")])
 
-api_patterns = [path("api/", include([*_in_api, path("<path:unknown>", make_view({}))]))]
+api_patterns = [*_in_api, path("<path:unknown>", make_view({}))]  # below /api/
 other_patterns = _routes("/", [name for name in DECLARED if not name.startswith("/api/")])

@@ -3,6 +3,7 @@
 from typing import Any
 
 from live.consumers import LiveConsumer
+from live.dialects import DialectConsumer
 from twitter_project.threaded_wsgi import Receive, Scope, Send, ThreadedWSGI
 
 
@@ -11,6 +12,7 @@ class Handler:
         """`threads` answer HTTP requests, and the handshakes of WebSockets."""
         self._http = ThreadedWSGI(wsgi_application, threads)
         self._connect: Any = LiveConsumer.as_asgi()
+        self._connect_in_dialect: Any = DialectConsumer.as_asgi()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] == "http":
@@ -23,7 +25,8 @@ class Handler:
         status, headers, content = await self._http.ask(scope)
         subscriber = getattr(content, "subscriber", None)
         if subscriber is not None:
-            await self._connect({**scope, "subscriber": subscriber}, receive, send)
+            connect = self._connect_in_dialect if subscriber.client else self._connect
+            await connect({**scope, "subscriber": subscriber}, receive, send)
             return
         answer = {"status": status, "headers": headers}
         await send({"type": "websocket.http.response.start", **answer})

@@ -13,9 +13,11 @@ import h11
 import uvicorn
 from django.conf import settings
 from uvicorn.protocols.http.h11_impl import H11Protocol
+from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
 
 _BACKLOG = 1024
 _KEEP_ALIVE_SECONDS = 30
+_PING_SECONDS = 15
 _HEADER_SECONDS = 30  # in which a request's headers must end
 # Within it streams end, which `live.hub` tells that the server stops.
 _STOP_SECONDS = 10
@@ -38,6 +40,13 @@ class _Protocol(H11Protocol):
                 self._deadline = None
         elif self._deadline is None:
             self._deadline = self.loop.call_later(_HEADER_SECONDS, self.transport.close)
+
+
+class _WebSocketProtocol(WebSocketsSansIOProtocol):
+    def start_keepalive(self) -> None:
+        """Our own protocol has an event for this. Mastodon's apps need the WebSocket's pings."""
+        if self.scope["path"].startswith("/api/"):
+            super().start_keepalive()
 
 
 def serve(
@@ -63,9 +72,10 @@ def run(application: Any, listeners: list[socket.socket]) -> None:
         server_header=False,
         timeout_graceful_shutdown=_STOP_SECONDS,
         timeout_keep_alive=_KEEP_ALIVE_SECONDS,
-        ws="websockets-sansio",
+        ws=_WebSocketProtocol,
         ws_max_size=settings.MAX_BODY_BYTES,
         ws_per_message_deflate=False,
-        ws_ping_interval=None,  # the application sends its own
+        ws_ping_interval=_PING_SECONDS,
+        ws_ping_timeout=None,
     )
     uvicorn.Server(configuration).run(listeners)

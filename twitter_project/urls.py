@@ -37,12 +37,19 @@ _BY_TRAFFIC = (
 )
 
 
-def _of_gateway(name: str) -> list[Any]:
-    return import_string(f"mastodon_api.urls.{name}") if "web" in settings.SERVICES else []
+def _list_api_of_apps() -> list[Any]:
+    """Mastodon's API is below one pattern, so other requests pay one comparison for it."""
+    patterns = []
+    if "live" in settings.SERVICES:
+        connect = import_string("live.dialects.connect")
+        patterns += import_string("mastodon_api.streaming.routes")(connect)
+    if "web" in settings.SERVICES:
+        patterns += import_string("mastodon_api.urls.api_patterns")
+    return patterns
 
 
 urlpatterns = [
-    *_of_gateway("api_patterns"),
+    path("api/", include(_list_api_of_apps())),
     *(
         pattern
         for service in _BY_TRAFFIC
@@ -51,7 +58,7 @@ urlpatterns = [
             web_urls if service == "web" else import_string(f"{service}.urls.urlpatterns")
         )
     ),
-    *_of_gateway("other_patterns"),
+    *(import_string("mastodon_api.urls.other_patterns") if "web" in settings.SERVICES else ()),
     path("docs", views.docs, name="docs"),
     path("schema", views.schema, name="schema"),
     path("health", views.HealthView.as_view()),

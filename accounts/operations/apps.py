@@ -104,7 +104,7 @@ def revoke_app_token(caller: NoToken, token: str) -> None:
 
 
 @operation("POST", internal=True, rate="register", body=shapes.RegisterByAppBody)
-def register_by_app(caller: NoToken, token: str, **fields: str) -> Json:
+def register_by_app(caller: NoToken, /, token: str, **fields: str) -> Json:
     """Registers an account with the app's own token. Responds as the token endpoint does."""
     from accounts.oauth_server import issue_token
 

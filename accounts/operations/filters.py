@@ -98,7 +98,7 @@ def list_filter_groups(caller: SignedIn) -> Json:
 
 
 @operation("POST", internal=True, scope="write", body=shapes.FilterGroupBody)
-def save_filter_group(caller: SignedIn, group_id: str | None = None, **fields: Any) -> Json:
+def save_filter_group(caller: SignedIn, /, group_id: str | None = None, **fields: Any) -> Json:
     """Without an id, it creates a group. Fields and phrases that are left out stay as they are."""
     id = None if group_id is None else require_id(group_id, "filter")
     return {

@@ -24,7 +24,7 @@ def get_preferences(caller: SignedIn) -> Json:
 
 
 @operation("POST", internal=True, scope="write", body=shapes.PreferencesBody)
-def update_preferences(caller: SignedIn, **changes: str | bool | None) -> None:
+def update_preferences(caller: SignedIn, /, **changes: str | bool | None) -> None:
     given = {name: value for name, value in changes.items() if value is not None}
     services.update_preferences(user_id=caller.viewer_id, **given)
 

@@ -23,7 +23,8 @@ from common.live import keys
 from common.redis.commands import run
 from common.redis.scripts import Script, read_script
 
-# Topics of records. Others are `tag:NAME`, `tweet:ID` (its answers) and `watch:ID` (the tweet).
+# Topics of records. Others are `tag:NAME`, `tweet:ID` (its answers), `watch:ID` (the tweet) and
+# `author:ID` (a user's tweets, for lists of people).
 HOME = "home"
 NOTIFICATIONS = "notifications"
 PUBLIC = "public"

@@ -47,7 +47,8 @@ def tag_url(name: str, site: str) -> str:
 
 
 def _with_links(text: str, links: Iterable[_Link], site: str, names: dict[int, str]) -> str:
-    parts, position = [], 0
+    parts: list[str] = []
+    position = 0
     for start, end, show in sorted(links, key=lambda link: link[0]):
         if start >= position:  # else it is inside a URL
             linked = f"@{names[start]}" if show is _show_mention else text[start:end]
@@ -81,4 +82,5 @@ def _show_url(text: str, site: str) -> str:
         ("invisible", rest[_SHOWN_URL:]),
     )
     spans = "".join(f'<span class="{name}">{escape(part)}</span>' for name, part in parts)
-    return f'<a href="{escape(url)}" target="_blank" rel="nofollow noopener" translate="no">{spans}</a>'
+    attributes = 'target="_blank" rel="nofollow noopener" translate="no"'
+    return f'<a href="{escape(url)}" {attributes}>{spans}</a>'

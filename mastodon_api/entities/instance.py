@@ -102,7 +102,7 @@ class NodeInfo(TypedDict):
     metadata: dict[str, str | dict[str, str]]
 
 
-# tests/unit/mastodon_api/test_instance.py tries each limit of texts on the operations.
+# tests/unit/mastodon_api/test_accounts.py tries each limit of texts on the operations.
 LIMITS: Limits = {
     "accounts": {
         "max_display_name_length": 50,

@@ -46,7 +46,7 @@ class Poll(TypedDict):
 
 class Quote(TypedDict):
     state: Literal["accepted", "deleted"]
-    quoted_status: "NotRequired[Status | None]"
+    quoted_status: NotRequired["Status | None"]
     quoted_status_id: NotRequired[str]  # within a quoted status
 
 

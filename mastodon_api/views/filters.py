@@ -37,7 +37,7 @@ def list_phrases(call: Call) -> list[FilterV1]:
 
 @endpoint("POST /api/v1/filters", scope="write:filters")
 def create_phrase(call: Call) -> FilterV1:
-    fields = {"action": "warn", "whole_word": False} | _read_phrase(call.params)
+    fields: Json = {"action": "warn", "whole_word": False} | _read_phrase(call.params)
     return show_filter_v1(accounts.create_filter(call.idempotency_key, **fields)["filter"])
 
 

@@ -11,6 +11,7 @@ from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, show_account
 from mastodon_api.names import require_account_id
 from mastodon_api.paging import read_accounts
+from mastodon_api.streams import list_all_members
 from mastodon_api.views.people import look_up_profiles
 
 
@@ -57,10 +58,7 @@ def delete(call: Call, id: str) -> None:
 def list_members(call: Call, id: str) -> list[Account]:
     if call.params.number("limit") != 0:
         return read_accounts(call, accounts.list_members, list_id=id)
-    pages = [accounts.list_members(id, limit=MAX_LIMIT)]  # all of them, which are 500 at most
-    while pages[-1]["next"]:
-        pages.append(accounts.list_members(id, cursor=pages[-1]["next"], limit=MAX_LIMIT))
-    return [show_account(user, call.site) for page in pages for user in page["users"]]
+    return [show_account(user, call.site) for user in list_all_members(id)]
 
 
 @endpoint("POST /api/v1/lists/<id:id>/accounts", scope="write:lists")

@@ -61,7 +61,7 @@ def edit(call: Call, id: str) -> Status:
         **given(poll=_read_new_poll(params, tweet)),
     }
     if any(one["user_id"] == tweet["parent_user_id"] for one in tweet["entities"]["mentions"]):
-        text = changes.get("content", tweet["content"])
+        text = str(changes.get("content", tweet["content"]))
         _check_answered(call, text, tweet["visibility"], _find_answered(tweet))
     if tweet["visibility"] == MENTIONED and "content" in changes:
         _check_reachable(_find_names(changes["content"]) - _find_names(tweet["content"]))
@@ -179,7 +179,7 @@ def _find_names(text: str) -> set[str]:
 
 
 def _text_for_redraft(tweet: Json) -> str:
-    """A message may have recipients that its text does not name. The new text names exactly them."""
+    """A message may have recipients that its text does not name. The new text names just them."""
     text: str = tweet["content"]
     recipients = [user["username"] for user in tweet.get("recipients", ())]
     if tweet["visibility"] != MENTIONED or _find_names(text) == {

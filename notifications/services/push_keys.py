@@ -11,7 +11,10 @@ from notifications.models import PushKey
 
 def get_public_key() -> str:
     """As apps expect it: the uncompressed point in URL-safe Base64. The first call makes it."""
-    row, _ = PushKey.objects.get_or_create(id=1, defaults={"private_key": _generate})
+    row = PushKey.objects.first()
+    if row is None:  # of racing calls, the first insert counts
+        PushKey.objects.bulk_create([PushKey(id=1, private_key=_generate())], ignore_conflicts=True)
+        row = PushKey.objects.get()
     key = serialization.load_pem_private_key(row.private_key.encode(), None).public_key()
     return urlsafe_b64encode(
         key.public_bytes(Encoding.X962, PublicFormat.UncompressedPoint)

@@ -1,11 +1,15 @@
 from collections.abc import Callable
+from io import BytesIO
+from typing import Any
 
 import pytest
 from django.core.cache import caches
+from django.core.files.uploadedfile import SimpleUploadedFile
+from PIL import Image
 
 from accounts.models import User
 from mastodon_api.showing import forget_accounts
-from tests.support.third_party import AppClient, app_of
+from tests.support.third_party import AppClient, app_of, check
 from tests.unit.web.conftest import visit  # noqa: F401 fixture
 
 Drain = Callable[[], None]
@@ -36,3 +40,15 @@ def bobs(bob: User) -> AppClient:
 @pytest.fixture
 def carols(carol: User) -> AppClient:
     return app_of(carol)
+
+
+def upload(app: AppClient, **fields: str) -> dict[str, Any]:
+    response = check(app.client.post("/api/v2/media", {"file": picture(), **fields}))
+    assert response.status_code == 200, response.content
+    return response.json()
+
+
+def picture() -> SimpleUploadedFile:
+    file = BytesIO()
+    Image.new("RGB", (30, 20), "teal").save(file, "PNG")
+    return SimpleUploadedFile("picture.png", file.getvalue())

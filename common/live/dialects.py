@@ -1,0 +1,47 @@
+"""A dialect is another protocol for live updates, such as that of Mastodon's apps.
+
+A gateway implements these types, and `live.dialects` keeps the connections. Neither imports the
+other: `twitter_project.urls` joins them. The hub, the rule of who sees what, and the limits are
+those of our own protocol.
+"""
+
+from collections.abc import Callable, Collection, Sequence
+from typing import NamedTuple, Protocol, TypeAlias
+
+from django.http import HttpRequest, HttpResponseBase
+
+from common.http.authentication import Session
+
+
+class Delivery(NamedTuple):
+    """One of our events for one client."""
+
+    client: "Client"
+    name: str  # as in `common.live.log`
+    data: bytes  # JSON
+    topics: tuple[str, ...]  # the client's, which bring it
+
+
+class Client(Protocol):
+    """One connection. Its methods run in threads, so they may call services."""
+
+    session: Session
+    is_websocket: bool  # else it gets server-sent events
+    subprotocol: str | None  # that the handshake of a WebSocket confirms
+
+    def obey(self, message: bytes) -> Sequence[str]:
+        """Handles a message of the client. Returns the frames that respond to it."""
+
+    def find_topics(self) -> Collection[str]:
+        """Called after each message, and every minute, because a stream's topics may change."""
+
+    @staticmethod
+    def translate(deliveries: Sequence[Delivery]) -> list[Sequence[str]]:
+        """The frames for each delivery, which may be none. It takes those of all clients at once.
+
+        If it raises `Unavailable`, it is called again.
+        """
+
+
+# Opens the connection of a signed-in client. Raises `common.errors`.
+Connect: TypeAlias = Callable[[HttpRequest, Client], HttpResponseBase]

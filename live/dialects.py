@@ -1,0 +1,104 @@
+"""The connections of clients that speak a dialect: see `common.live.dialects`.
+
+A dialect has no way to resume. So a `reset` ends the connection, and the client loads anew.
+"""
+
+import time
+from collections.abc import AsyncIterator, Collection, Sequence
+from contextlib import suppress
+
+from django.http import HttpRequest, StreamingHttpResponse
+
+from common.errors import OUTAGES, ServiceError
+from common.live import presence
+from common.live.dialects import Client
+from common.live.log import RESET
+from live.commands import count_message
+from live.consumers import LiveConsumer
+from live.hub import Hub, hub
+from live.subscriber import Ended, Event, Subscriber
+from live.views import admit, check_streaming
+
+_REFRESH_SECONDS = 60  # of a client's topics
+
+
+class DialectStream(StreamingHttpResponse):
+    """Server-sent events. A WebSocket's consumer takes the subscriber instead of the content."""
+
+    def __init__(self, subscriber: Subscriber) -> None:
+        super().__init__(_stream(subscriber), content_type="text/event-stream")
+        self.subscriber = subscriber
+
+
+def connect(request: HttpRequest, client: Client) -> DialectStream:
+    """Any origin may connect, because no cookie counts."""
+    check_streaming(request)
+    subscriber = Subscriber(client.session, client.find_topics(), client=client)
+    admit(subscriber)
+    return DialectStream(subscriber)
+
+
+class DialectConsumer(LiveConsumer):
+    async def connect(self) -> None:
+        self.subscriber = self.scope["subscriber"]  # type: ignore[typeddict-item]
+        self.hub = hub()
+        assert self.subscriber.client
+        await self.accept(self.subscriber.client.subprotocol)
+        self._start(None)
+
+    async def handle(self, content: bytes) -> None:
+        try:
+            frames, topics = await self.hub.run(_obey, self.subscriber, content)
+        except (ServiceError, *OUTAGES):  # too many messages, or an outage
+            self.subscriber.end(1013, "the message was not handled; connect again later")
+            return
+        self.hub.subscribe(self.subscriber, topics, ())
+        self.subscriber.put_now(Event("response", frames=frames))
+
+    async def read_frames(self) -> Sequence[str]:
+        return (await _next_event(self.hub, self.subscriber)).frames
+
+
+async def _stream(subscriber: Subscriber) -> AsyncIterator[bytes]:
+    current = hub()
+    try:
+        await current.join(subscriber, None)
+        while True:
+            event = await _next_event(current, subscriber)
+            # A comment keeps the connection open, and tells that it is.
+            if text := ":\n" if event.name in ("subscribed", "ping") else "".join(event.frames):
+                yield text.encode()
+    except Ended:
+        pass
+    finally:
+        current.leave(subscriber)
+
+
+async def _next_event(current: Hub, subscriber: Subscriber) -> Event:
+    """Raises `Ended`. The hub's pings wake an idle connection, too."""
+    if time.monotonic() > subscriber.followed_at + _REFRESH_SECONDS:
+        topics = before = subscriber.topics
+        with suppress(ServiceError, *OUTAGES):
+            topics = await current.run(_register, subscriber)
+        if subscriber.topics is before:  # else a message has changed them meanwhile
+            current.subscribe(subscriber, topics, ())
+    event = await subscriber.next()
+    if event.name == RESET:
+        raise Ended(1012, "updates were lost; connect again")
+    return event
+
+
+# These run in threads.
+
+
+def _obey(subscriber: Subscriber, message: bytes) -> tuple[Sequence[str], Collection[str]]:
+    assert subscriber.client
+    count_message(subscriber.viewer_id)
+    return subscriber.client.obey(message), _register(subscriber)
+
+
+def _register(subscriber: Subscriber) -> Collection[str]:
+    assert subscriber.client
+    topics = frozenset(subscriber.client.find_topics())
+    presence.connect(subscriber.id, user_id=subscriber.viewer_id, topics=topics)
+    return topics

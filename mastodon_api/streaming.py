@@ -1,0 +1,237 @@
+"""Mastodon's streaming API, as a dialect of live updates: see `common.live.dialects`."""
+
+import time
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import AbstractContextManager, suppress
+from typing import Any, cast
+
+import orjson
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.urls import URLPattern, path
+from rest_framework_simplejwt.exceptions import InvalidToken
+
+from common import scopes
+from common.errors import (
+    OUTAGES,
+    Invalid,
+    Malformed,
+    NotFound,
+    ServiceError,
+    TooMany,
+    Unauthenticated,
+)
+from common.http.authentication import read_token
+from common.http.throttling import client_address
+from common.live.dialects import Connect, Delivery
+from common.live.log import DELETED, EDITED, NOTIFICATION, TWEET
+from grpc_services.people import acting
+from hydration.shapes import Json
+from mastodon_api.endpoints import PREFLIGHT, describe_error, find_token, show_error, site_of
+from mastodon_api.entities.accounts import Account
+from mastodon_api.entities.notifications import TYPES, show_notification
+from mastodon_api.entities.statuses import Conversation, Setting, authors_of, show_status, status_id
+from mastodon_api.params import Params, read_json, read_query
+from mastodon_api.sessions import open_session
+from mastodon_api.showing import get_accounts, list_filters
+from mastodon_api.streams import Stream, read_stream, with_members
+
+# Of one connection. Each member of a list is a topic.
+MAX_STREAMS = 100
+MAX_TOPICS = 2000
+
+_MEMBERS_FRESH_SECONDS = 50
+_STATUS_EVENTS = {TWEET: "update", EDITED: "status.update"}
+
+
+class AppClient:
+    """Threads read `streams` while another one obeys a message, so it is replaced, not changed."""
+
+    def __init__(self, request: HttpRequest, params: Params) -> None:
+        offered = request.META.get("HTTP_SEC_WEBSOCKET_PROTOCOL", "").partition(",")[0].strip()
+        if (token := find_token(request, params) or offered) == "":
+            raise Unauthenticated("this needs an access token: log in first")
+        self._token, self._address = token, client_address(request)
+        self._app = open_session(token, address=self._address)
+        try:
+            self.session = read_token((self._app.access_token or "").encode())
+        except InvalidToken:
+            raise Unauthenticated("this needs the token of a user: log in first") from None
+        self.site, self.viewer_id = site_of(request), str(self.session.viewer.id)
+        self.is_websocket: bool = request.META.get("HTTP_UPGRADE", "").lower() == "websocket"
+        self.subprotocol: str | None = offered or None
+        self.streams: tuple[Stream, ...] = ()
+        self._members_read_at = time.monotonic()
+
+    def acting(self) -> AbstractContextManager[None]:
+        """With a current access token, because a connection outlasts many."""
+        return acting(
+            token=open_session(self._token, address=self._address).access_token,
+            address=self._address,
+        )
+
+    def subscribe(self, stream: Stream) -> None:
+        for scope in stream.scopes:
+            self._app.check_scope(scope)
+        if stream.name == "list":
+            with self.acting():
+                stream = with_members(stream)
+        streams = (*(other for other in self.streams if other != stream), stream)
+        if len(streams) > MAX_STREAMS or sum(len(one.topics) for one in streams) > MAX_TOPICS:
+            raise Invalid("this connection has too many streams: unsubscribe from one first")
+        self.streams = streams
+
+    def obey(self, message: bytes) -> Sequence[str]:
+        try:
+            params = Params(read_json(message))
+            stream = read_stream(params.required("stream"), params)
+            if params.option("type", {"subscribe": True, "unsubscribe": False}):
+                self.subscribe(stream)
+            elif params.required("type"):
+                self.streams = tuple(other for other in self.streams if other != stream)
+        except (ServiceError, *OUTAGES) as error:
+            status, text = describe_error(error)
+            return [orjson.dumps({"error": text, "status": status}).decode()]
+        return []
+
+    def find_topics(self) -> Collection[str]:
+        if time.monotonic() > self._members_read_at + _MEMBERS_FRESH_SECONDS:
+            self._members_read_at = time.monotonic()
+            renewed = {
+                stream: self._renew(stream) for stream in self.streams if stream.name == "list"
+            }
+            self.streams = tuple(renewed.get(stream, stream) for stream in self.streams)
+        return {topic for stream in self.streams for topic in stream.topics}
+
+    def frame(self, stream: Stream, event: str, payload: str) -> str:
+        if self.is_websocket:
+            return orjson.dumps(
+                {"stream": stream.label, "event": event, "payload": payload}
+            ).decode()
+        return f"event: {event}\ndata: {payload}\n\n"
+
+    @property
+    def may_read_notifications(self) -> bool:
+        return scopes.covers(self._app.scopes, "read:notifications")
+
+    @staticmethod
+    def translate(deliveries: Sequence[Delivery]) -> list[Sequence[str]]:
+        with acting(token=None, address=""):
+            batch = _Batch(deliveries)
+        return [list(batch.frames_of(delivery)) for delivery in deliveries]
+
+    def _renew(self, stream: Stream) -> Stream:
+        with suppress(NotFound), self.acting():
+            return with_members(stream)
+        return Stream(stream.name, stream.argument)  # the list is deleted
+
+
+class _Batch:
+    """Reads all authors in one call, and translates each payload once for all viewers alike."""
+
+    def __init__(self, deliveries: Sequence[Delivery]) -> None:
+        self._parsed: dict[bytes, Json] = {
+            data: orjson.loads(data) for data in {one.data for one in deliveries}
+        }
+        self._payloads: dict[object, str] = {}
+        people: dict[str, list[Json | None]] = {}
+        for client, name, data, _ in deliveries:
+            if tweet := _tweet_of(name, self._parsed[data]):
+                site = cast(AppClient, client).site
+                people.setdefault(site, []).extend(
+                    [*authors_of(tweet), *tweet.get("recipients", ())]
+                )
+        self._accounts = {site: get_accounts(authors, site) for site, authors in people.items()}
+
+    def frames_of(self, delivery: Delivery) -> Iterator[str]:
+        client = cast(AppClient, delivery.client)
+        for stream in client.streams:
+            if not stream.topics.isdisjoint(delivery.topics) and (
+                event := self._name(delivery, stream)
+            ):
+                # One viewer's ended session or spent rate must not hold up the others.
+                with suppress(Unauthenticated, TooMany):
+                    yield client.frame(stream, event, self._payload(client, event, delivery.data))
+
+    def _name(self, delivery: Delivery, stream: Stream) -> str | None:
+        """Mastodon's name of the event, if the stream has it."""
+        name, data = delivery.name, self._parsed[delivery.data]
+        if stream.name == "direct":
+            return "conversation" if name == TWEET and data.get("conversation_id") else None
+        if name == NOTIFICATION:
+            may_read = cast(AppClient, delivery.client).may_read_notifications
+            return "notification" if may_read and data["kind"] in TYPES else None
+        if name == DELETED:
+            return "delete"
+        return _STATUS_EVENTS[name] if name in _STATUS_EVENTS and stream.takes(data) else None
+
+    def _payload(self, client: AppClient, event: str, data: bytes) -> str:
+        parsed = self._parsed[data]
+        if event == "delete":
+            return status_id(parsed["id"])
+        tweet = parsed["tweet"] if event == "notification" else parsed
+        is_personal = tweet is not None and (
+            "filtered" in tweet
+            or event == "conversation"
+            or any(author and author["id"] == client.viewer_id for author in authors_of(tweet))
+        )
+        key = (event, data, client.site, is_personal and client.viewer_id)
+        if key not in self._payloads:
+            self._payloads[key] = orjson.dumps(self._show(client, event, parsed, tweet)).decode()
+        return self._payloads[key]
+
+    def _show(self, client: AppClient, event: str, parsed: Json, tweet: Json | None) -> Any:
+        if tweet is None:
+            return show_notification(parsed, {}, client.site)
+        accounts, filters = self._accounts[client.site], []
+        if "filtered" in tweet:
+            with client.acting():
+                filters = list_filters()
+        status = show_status(tweet, Setting(client.site, client.viewer_id, accounts, filters))
+        if event == "notification":
+            return show_notification(parsed, {tweet["id"]: status}, client.site)
+        if event != "conversation":
+            return status
+        members = (user["id"] for user in (tweet["author"], *tweet["recipients"]))
+        others: list[Account] = [accounts[id] for id in members if id != client.viewer_id]
+        is_unread = tweet["user_id"] != client.viewer_id
+        return Conversation(
+            id=tweet["conversation_id"], unread=is_unread, accounts=others, last_status=status
+        )
+
+
+def routes(connect: Connect) -> list[URLPattern]:
+    """Below /api/. A stream of server-sent events has its name in the path."""
+
+    def view(request: HttpRequest, name: str = "") -> HttpResponseBase:
+        return _open(connect, request, name)
+
+    return [
+        path("v1/streaming", view),
+        path("v1/streaming/", view),
+        path("v1/streaming/health", _report_health),
+        path("v1/streaming/<path:name>", view),
+    ]
+
+
+def _open(connect: Connect, request: HttpRequest, name: str = "") -> HttpResponseBase:
+    if request.method == "OPTIONS":
+        return HttpResponse(headers=PREFLIGHT)
+    try:
+        params = read_query(request)
+        client = AppClient(request, params)
+        if name := name.strip("/").replace("/", ":") or params.text("stream") or "":
+            is_media = name.startswith("public") and params.flag("only_media")
+            client.subscribe(read_stream(f"{name}:media" if is_media else name, params))
+        elif not client.is_websocket:
+            raise Malformed("open a WebSocket, or name a stream, as in /api/v1/streaming/user")
+        return connect(request, client)
+    except (ServiceError, *OUTAGES) as error:
+        return show_error(error)
+
+
+def _report_health(request: HttpRequest) -> HttpResponse:
+    return HttpResponse("OK", content_type="text/plain")
+
+
+def _tweet_of(name: str, data: Json) -> Json | None:
+    return data["tweet"] if name == NOTIFICATION else data if name in _STATUS_EVENTS else None

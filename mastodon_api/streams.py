@@ -1,0 +1,69 @@
+"""The streams to which an app can subscribe, and the topics of live updates that feed each."""
+
+from dataclasses import dataclass, field
+
+from accounts import operations as accounts
+from common.errors import Invalid, NotFound
+from common.http.pagination import MAX_LIMIT
+from common.live.log import HOME, NOTIFICATIONS, PUBLIC
+from common.text.tags import require_hashtag
+from hydration.shapes import Json
+from mastodon_api.params import Params
+
+_TOPICS = {
+    "user": {HOME, NOTIFICATIONS},
+    "user:notification": {NOTIFICATIONS},
+    "direct": {HOME},
+    **{f"public{kind}": {PUBLIC} for kind in ("", ":media", ":local", ":local:media")},
+    **{f"public:remote{kind}": set() for kind in ("", ":media")},
+}
+
+
+@dataclass(frozen=True)
+class Stream:
+    name: str
+    argument: str = ""  # a hashtag as the client spells it, or the id of a list
+    topics: frozenset[str] = field(default=frozenset(), compare=False)
+
+    @property
+    def label(self) -> list[str]:
+        return [self.name, self.argument] if self.argument else [self.name]
+
+    @property
+    def scopes(self) -> list[str]:
+        """The stream `user` leaves out notifications if the token may not read them."""
+        if self.name == "user:notification":
+            return ["read:notifications"]
+        return ["read:statuses", "read:lists"] if self.name == "list" else ["read:statuses"]
+
+    def takes(self, tweet: Json) -> bool:
+        return bool(tweet["media"]) or not self.name.endswith(":media")
+
+
+def read_stream(name: str, params: Params) -> Stream:
+    """The stream of a list has no topics yet: see `with_members`."""
+    if name in _TOPICS:
+        return Stream(name, topics=frozenset(_TOPICS[name]))
+    if name == "list":
+        return Stream(name, params.id("list") or params.required("list"))
+    if name not in ("hashtag", "hashtag:local"):
+        raise Invalid.of_field("stream", "is unknown")
+    tag = params.required("tag")
+    try:
+        return Stream(name, tag, frozenset([f"tag:{require_hashtag(tag)}"]))
+    except NotFound:
+        raise Invalid.of_field("tag", "is not a hashtag") from None
+
+
+def with_members(stream: Stream) -> Stream:
+    """The stream of a list with the topics of its present members. Raises `NotFound`."""
+    users = list_all_members(stream.argument)
+    return Stream(stream.name, stream.argument, frozenset(f"author:{user['id']}" for user in users))
+
+
+def list_all_members(list_id: str) -> list[Json]:
+    """A list has 500 at most."""
+    pages = [accounts.list_members(list_id, limit=MAX_LIMIT)]
+    while pages[-1]["next"]:
+        pages.append(accounts.list_members(list_id, cursor=pages[-1]["next"], limit=MAX_LIMIT))
+    return [user for page in pages for user in page["users"]]

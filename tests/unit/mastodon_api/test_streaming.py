@@ -1,0 +1,223 @@
+"""Mastodon's streams, over a WebSocket and as server-sent events."""
+
+import json
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from accounts import services
+from accounts.models import User
+from mastodon_api.entities.notifications import Notification
+from mastodon_api.entities.statuses import Conversation, Status
+from tests.support.live import Connection, LiveProcess, live_process
+from tests.support.third_party import AppClient, app_of, find_problem
+from tests.support.deliveries import handle, pending
+from tests.unit.mastodon_api.conftest import upload
+
+ENTITIES = {
+    "update": Status,
+    "status.update": Status,
+    "notification": Notification,
+    "conversation": Conversation,
+}
+
+
+@pytest.fixture
+def process(transactional_db: None) -> Iterator[LiveProcess]:
+    with live_process() as process:
+        yield process
+
+
+def connect(process: LiveProcess, kind: str, url: str, **headers: str) -> Connection:
+    path, _, query = url.partition("?")
+    headers |= {"host": "localhost", "origin": "https://app.example"}
+    scope = {
+        "type": kind,
+        "http_version": "1.1",
+        "scheme": "ws" if kind == "websocket" else "http",
+        "path": f"/api/v1/streaming{path}",
+        "query_string": query.encode(),
+        "headers": [
+            (name.replace("_", "-").encode(), value.encode()) for name, value in headers.items()
+        ],
+        "client": ("127.0.0.1", 1),
+        "server": ("127.0.0.1", 2),
+        **({"method": "GET"} if kind == "http" else {}),
+    }
+    connection = Connection(process, scope)
+    connection.give({"type": "websocket.connect"})
+    return connection
+
+
+class Socket:
+    def __init__(self, process: LiveProcess, app: AppClient) -> None:
+        self.connection = connect(
+            process, "websocket", f"?access_token={app.token}", upgrade="websocket"
+        )
+        assert self.connection.receive()["type"] == "websocket.accept"
+
+    def say(self, **command: Any) -> None:
+        self.connection.give({"type": "websocket.receive", "text": json.dumps(command)})
+
+    def subscribe(self, stream: str, type: str = "subscribe", **command: Any) -> "Socket":
+        """Nothing confirms a command. The error for a second one shows that it was handled."""
+        self.say(type=type, stream=stream, **command)
+        self.say(type="subscribe", stream="nonsense")
+        assert self.read() == {"error": "stream: is unknown", "status": 422}
+        return self
+
+    def read(self) -> dict[str, Any]:
+        return json.loads(self.connection.receive()["text"])
+
+    def next(self) -> tuple[list[str], str, Any]:
+        frame = self.read()
+        if frame["event"] == "delete":
+            return frame["stream"], "delete", frame["payload"]
+        payload = json.loads(frame["payload"])
+        assert find_problem(payload, ENTITIES[frame["event"]], "payload") is None
+        return frame["stream"], frame["event"], payload
+
+    def next_text(self) -> str:
+        return self.next()[2]["content"]
+
+
+def post(app: AppClient, text: str, **params: Any) -> str:
+    id = app.post("statuses", status=text, **params)["id"]
+    deliver_all()
+    return id
+
+
+def follow(app: AppClient, user: User) -> None:
+    app.post(f"accounts/{user.id}/follow")
+    deliver_all()
+
+
+def test_the_user_stream_has_a_status_from_its_post_to_its_deletion(
+    process: LiveProcess, alice: User, alices: AppClient, bobs: AppClient
+) -> None:
+    follow(bobs, alice)
+    socket = Socket(process, bobs).subscribe("user")
+
+    id = post(alices, "Hello")
+    stream, event, status = socket.next()
+    assert (stream, event, status["id"], status["favourited"]) == (["user"], "update", id, False)
+    alices.put(f"statuses/{id}", status="Hello again")
+    deliver_all()
+    assert socket.next()[1] == "status.update"
+    alices.delete(f"statuses/{id}")
+    deliver_all()
+    assert socket.next() == (["user"], "delete", id)
+
+
+def test_a_message_of_a_stranger_is_a_notification_and_a_conversation(
+    process: LiveProcess, alices: AppClient, bobs: AppClient
+) -> None:
+    direct, told = (
+        Socket(process, bobs).subscribe(name) for name in ("direct", "user:notification")
+    )
+
+    id = post(alices, "@bob psst", visibility="direct")
+
+    assert told.next()[2]["status"]["id"] == id
+    chat = direct.next()[2]
+    assert (chat["id"], chat["unread"]) == (bobs.get("conversations")[0]["id"], True)
+    assert ([account["acct"] for account in chat["accounts"]], chat["last_status"]["id"]) == (
+        ["alice"],
+        id,
+    )
+
+
+def test_each_stream_gets_its_own_frame_until_it_is_left(
+    process: LiveProcess, alices: AppClient, bobs: AppClient
+) -> None:
+    socket = Socket(process, bobs).subscribe("hashtag", tag="SNOW").subscribe("public:media")
+
+    post(alices, "#snow", media_ids=[upload(alices)["id"]])
+    assert [socket.next()[0], socket.next()[0]] == [["hashtag", "SNOW"], ["public:media"]]
+    socket.subscribe("hashtag", "unsubscribe", tag="SNOW")
+    post(alices, "#snow without a picture")
+    post(alices, "last", media_ids=[upload(alices)["id"]])
+
+    assert socket.next_text() == "<p>last</p>"
+
+
+def test_a_list_shows_only_what_its_owner_may_see(
+    process: LiveProcess,
+    alice: User,
+    bob: User,
+    alices: AppClient,
+    bobs: AppClient,
+    carols: AppClient,
+) -> None:
+    id = services.create_list(user_id=bob.id, name="Near").id
+    services.add_member(user_id=bob.id, list_id=id, target_id=alice.id)
+    socket, others = Socket(process, bobs).subscribe("list", list=id), Socket(process, carols)
+
+    others.say(type="subscribe", stream="list", list=id)
+    post(carols, "no member")
+    post(alices, "for followers", visibility="private")
+    post(alices, "@bob a message", visibility="direct")
+    post(alices, "unlisted", visibility="unlisted")
+
+    assert (socket.next_text(), others.read()["status"]) == ("<p>unlisted</p>", 404)
+
+
+def test_a_muted_word_comes_with_its_filter(
+    process: LiveProcess, alices: AppClient, bobs: AppClient
+) -> None:
+    bobs.post("filters", phrase="final", context=["public"])
+    deliver_all()
+    socket = Socket(process, bobs).subscribe("public")
+
+    post(alices, "The final")
+
+    assert socket.next()[2]["filtered"][0]["filter"]["title"] == "final"
+
+
+def test_a_stream_needs_its_scope(process: LiveProcess, bob: User, alices: AppClient) -> None:
+    app = app_of(bob, "read:statuses write")
+    socket = Socket(process, app).subscribe("user")
+
+    socket.say(type="subscribe", stream="user:notification")
+    assert socket.read()["status"] == 403
+    follow(alices, bob)
+    post(app, "after the notification")
+
+    assert socket.next()[1] == "update"
+
+
+def test_the_token_may_be_the_subprotocol_and_its_revocation_closes(
+    process: LiveProcess, bobs: AppClient
+) -> None:
+    connection = connect(
+        process, "websocket", "?stream=user", upgrade="websocket", sec_websocket_protocol=bobs.token
+    )
+    assert connection.receive()["subprotocol"] == bobs.token
+
+    bobs.post("/oauth/revoke", token=bobs.token)
+
+    assert connection.receive()["code"] == 4401
+
+
+def test_only_a_users_token_connects(process: LiveProcess) -> None:
+    for query in ("", f"access_token={'x' * 43}", f"access_token={app_of(None).token}"):
+        assert (
+            connect(process, "websocket", f"?{query}", upgrade="websocket").receive()["status"]
+            == 401
+        )
+
+
+def test_server_sent_events_name_the_stream_in_the_path(
+    process: LiveProcess, alices: AppClient, bobs: AppClient
+) -> None:
+    connection = connect(process, "http", "/public/local", authorization=f"Bearer {bobs.token}")
+    assert (b"access-control-allow-origin", b"*") in [
+        (name.lower(), value) for name, value in connection.receive()["headers"]
+    ]
+    assert connection.receive()["body"] == b":\n"
+
+    id = post(alices, "Hello\nworld")
+
+    event, data, *_ = connection.receive()["body"].decode().split("\n")
+    assert (event, json.loads(data.removeprefix("data: "))["id"]) == ("event: update", id)
