@@ -28,7 +28,7 @@ NEW_ENOUGH = { $(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2
 
 CHECKS = check-format check-lint check-types check-imports check-migrations check-secrets check-protos
 
-.PHONY: help run test chaos fuzz pictures services services-stop stack stack-stop stack-restart stack-status stack-logs \
+.PHONY: help run test test-clients chaos fuzz pictures services services-stop stack stack-stop stack-restart stack-status stack-logs \
 	hosts hosts-stop format check $(CHECKS) audit-deps protos requirements load bench bench-peers profile
 .DEFAULT_GOAL := help
 
@@ -40,6 +40,10 @@ run: .venv/base ## serve everything in one process without servers (PORT=8000; L
 
 test: .venv/dev ## start the four servers, run the tests, stop the servers (FULL=1 runs the long ones too; COVERAGE=1)
 	@exec $(BIN)/python -m deploy.test $(if $(FULL),--full) $(if $(COVERAGE),--coverage)
+
+test-clients: .venv/dev ## run third-party clients against Mastodon's API: toot's own tests and megalodon; needs npm and port 3000
+	@$(BIN)/python -m deploy.services install-clients
+	@exec $(BIN)/python -m pytest --ds settings.test_embedded -q -s --full tests/clients
 
 chaos: DURATION = 600
 chaos: .venv/dev ## kill, pause and cut off processes under load, and check that nothing is lost (SEED=1, DURATION=600, REDIS=cluster, HOSTS=3)

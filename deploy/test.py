@@ -83,7 +83,7 @@ def plan(*, is_full: bool, has_servers: bool) -> dict[str, list[str]]:
     embedded = ["--ds", "settings.test_embedded", *full]
     if not has_servers:
         return {EMBEDDED: embedded}
-    real = ["--ds", "settings.test", *full, *_ignore("boundaries", "released")]
+    real = ["--ds", "settings.test", *full, *_ignore("boundaries", "clients", "released")]
     if not is_full:
         real += _ignore("browser", "chaos")
         embedded += [*_ignore("chaos", "e2e", "integration", "stack"), "-m", "embedded or demo"]

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from django.urls import URLPattern, URLResolver, get_resolver, resolve
 
+from mastodon_api.endpoints import DECLARED
 from web.urls import ACTIONS
 
 _WRITE = re.compile(r"(\* )?(\S+) ([A-Z]+) (\S+) ?(.*?)(?: ?> (\w+)=(\S+))?")
@@ -19,7 +20,7 @@ _WITHOUT_CASE = {("GET", "live"), ("GET", "live/events"), ("GET", "static/<path:
 class Case:
     """A request. Its texts may contain `$names`."""
 
-    client: str = "api"  # or page
+    client: str = "api"  # or page; a path below /api/ is requested with an app's token
     person: str
     method: str = "GET"
     path: str
@@ -67,8 +68,18 @@ def find_missing(cases: Iterable[Case]) -> list[str]:
         for case in cases
         if case.method in _METHODS
     }
-    missing = set(_list_routes(get_resolver().url_patterns)) - asked - _WITHOUT_CASE
+    of_apps = {(method, path[1:]) for path, methods in DECLARED.items() for method in methods}
+    missing = {*_list_routes(get_resolver().url_patterns), *of_apps} - asked - _WITHOUT_CASE
+    missing -= set(_list_absent())
     return sorted(f"{method} /{route}" for method, route in missing)
+
+
+def _list_absent() -> Iterator[tuple[str, str]]:
+    """Mastodon's endpoints for features that this server lacks. They read no table."""
+    for path, methods in DECLARED.items():
+        for method, found in methods.items():
+            if getattr(found.function, "func", found.function).__module__.endswith(".absent"):
+                yield method, path[1:]
 
 
 def _list_routes(
@@ -78,10 +89,12 @@ def _list_routes(
         route = f"{prefix}{one.pattern}"
         if isinstance(one, URLResolver):
             yield from _list_routes(one.url_patterns, route)
+        elif one.callback.__module__.startswith("mastodon_api."):
+            continue  # DECLARED has their methods
         elif prefix:  # the admin
             if (one.name or "").endswith("_changelist"):
                 yield "GET", route
         elif view := getattr(one.callback, "view_class", None):
             yield from ((method, route) for method in _METHODS if hasattr(view, method.lower()))
-        elif route not in ACTIONS:
+        elif route not in ACTIONS and not route.endswith("/"):
             yield "GET", route

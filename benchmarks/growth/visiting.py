@@ -20,7 +20,7 @@ from django.utils.module_loading import import_string
 
 from accounts import mails, tokens
 from accounts.models import User
-from accounts.services import recovery, restrictions
+from accounts.services import apps, recovery, restrictions
 from archives.models import UNFINISHED, Job
 from archives.services.running import run_jobs
 from benchmarks.growth import cases, filling
@@ -50,6 +50,7 @@ SELECT sum(pg_stat_get_blocks_fetched(oid))::bigint FROM pg_class
 WHERE relnamespace = 'public'::regnamespace
 """
 _SEARCHES = 5  # of which the quickest counts
+_NAMED = ("retired", "bot", "locked", "talker")
 _IN_SQL = {
     "root": "(SELECT tweet_id FROM moderation_snapshot LIMIT 1)",
     "middle": "(SELECT tweet_id FROM moderation_snapshot LIMIT 1) - 1",
@@ -61,6 +62,9 @@ _IN_SQL = {
     "star": "uid(1)",
     "plain": "uid(5)",
     "listener": "uid(9)",
+    **{name: f"id FROM accounts_user WHERE username = '{name}'" for name in _NAMED},
+    "asker": "max(user_id) FROM accounts_followrequest",
+    "newest_client": "client_id FROM accounts_app ORDER BY id DESC LIMIT 1",
     "warned": "name_of(26)",
     "warning": "tid(26)",
     "asking": "username FROM accounts_user WHERE id = (SELECT max(user_id)"
@@ -153,7 +157,8 @@ def _prepare(case: Case, names: _Names) -> Callable[[], None]:
     if case.method in ("SUSPEND", "RESTORE"):
         user_id = User.objects.get(username=path).id
         return partial(getattr(restrictions, case.method.lower()), user_id=user_id)
-    client = _browser(person) if case.client == "page" else _api(person)
+    sign_in = _browser if case.client == "page" else _app if path.startswith("/api/") else _api
+    client = sign_in(person)
     if body.startswith("@"):
         request = partial(client.post, path, {"file": _upload(body[1:])})
     else:
@@ -180,6 +185,16 @@ def _api(person: str) -> Client:
     if person == "anybody":
         return Client()
     token = tokens.issue(User.objects.get(username=person)).token
+    return Client(headers={"Authorization": f"Bearer {token}"})
+
+
+@cache
+def _app(person: str) -> Client:
+    """`anybody` has the app's own token."""
+    scope = "read write"
+    app, _ = apps.register_app(name="Bench", website="", redirect_uris=["app://"], scope=scope)
+    user = User.objects.filter(username=person).first()
+    token = apps.create_grant(app=app, user=user, scope=scope)
     return Client(headers={"Authorization": f"Bearer {token}"})
 
 

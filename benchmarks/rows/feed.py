@@ -29,8 +29,8 @@ def prepare_feed(testbed: Testbed) -> Comparison:
     for user, body in zip(readers, bodies, strict=True):
         limit_urls.store_page(user.id, body)
     return Comparison(
-        ours=_prepare_load(testbed, address, pages, bodies),
-        limit=_prepare_load(testbed, bare, pages, bodies),
+        ours=prepare_load(testbed, address, pages, bodies),
+        limit=prepare_load(testbed, bare, pages, bodies),
         pid=process.pid,
     )
 
@@ -40,8 +40,8 @@ def prepare_feed_grpc(testbed: Testbed) -> Comparison:
     address, _ = testbed.web(testbed.network, threads=4)
     bare, _ = testbed.web(testbed.network, module=LIMIT_SETTINGS, threads=4)
     return Comparison(
-        ours=_prepare_load(testbed, address, *read_feeds(testbed, address, readers)),
-        limit=_prepare_load(testbed, bare, [request("GET", "/one-call")], [b"{}"]),
+        ours=prepare_load(testbed, address, *read_feeds(testbed, address, readers)),
+        limit=prepare_load(testbed, bare, [request("GET", "/one-call")], [b"{}"]),
     )
 
 
@@ -56,8 +56,8 @@ def prepare_hiding(testbed: Testbed) -> Comparison:
     Mute.objects.bulk_create(Mute(**row) for row in _rows(hiding, strangers[HIDDEN:]))
     address, _ = testbed.web(threads=4)
     return Comparison(
-        ours=_prepare_load(testbed, address, *read_feeds(testbed, address, hiding)),
-        limit=_prepare_load(testbed, address, *read_feeds(testbed, address, others)),
+        ours=prepare_load(testbed, address, *read_feeds(testbed, address, hiding)),
+        limit=prepare_load(testbed, address, *read_feeds(testbed, address, others)),
     )
 
 
@@ -76,8 +76,8 @@ def prepare_pictures(testbed: Testbed) -> Comparison:
     if b"blurhash" not in bodies[0]:
         raise CheckFailed("the feed shows no pictures")
     return Comparison(
-        ours=_prepare_load(testbed, address, pages, bodies),
-        limit=_prepare_load(testbed, address, *read_feeds(testbed, address, [plain])),
+        ours=prepare_load(testbed, address, pages, bodies),
+        limit=prepare_load(testbed, address, *read_feeds(testbed, address, [plain])),
     )
 
 
@@ -98,7 +98,7 @@ def read_feeds(
     return pages, bodies
 
 
-def _prepare_load(
+def prepare_load(
     testbed: Testbed, address: str, requests: Sequence[bytes], bodies: Sequence[bytes]
 ) -> Measure:
     """CPU time is that of our processes, because Redis works beside them on another core."""

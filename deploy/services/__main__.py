@@ -1,5 +1,6 @@
 """`python3 -m deploy.services`: the command line of `make services`."""
 
+from functools import partial
 from __future__ import annotations
 
 import argparse
@@ -8,7 +9,7 @@ from collections.abc import Callable
 
 from deploy.local.failures import FAILURES, report_failure
 from deploy.local.interrupts import raise_on_interrupts
-from deploy.services import lifecycle
+from deploy.services import lifecycle, programs
 
 DESCRIPTION = """\
 Runs the four servers that the tests need, on 127.0.0.1 and on ports of their own:
@@ -33,6 +34,10 @@ COMMANDS: dict[str, tuple[Callable[[], None], str]] = {
     "stop": (lifecycle.stop, "stop the servers that start started; keeps their data"),
     "status": (lifecycle.status, "ask each server whether it is ready; exit 1 unless all are"),
     "install": (lifecycle.install, "install what is missing and start nothing"),
+    "install-clients": (
+        partial(lifecycle.install, required=programs.CLIENTS, optional=()),
+        "install the clients that `make test-clients` runs",
+    ),
 }
 
 

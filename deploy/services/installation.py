@@ -11,6 +11,7 @@ from tempfile import TemporaryDirectory
 
 from deploy.local.errors import DeployError
 from deploy.services import (
+    client_apps,
     conda,
     elasticsearch_build,
     packages,
@@ -46,6 +47,8 @@ _MEGABYTES = {
     "etcd": 30,
     "rabbitmq4": 340,
     "patroni": 50,
+    "toot": 30,
+    "megalodon": 30,
 }
 
 
@@ -63,6 +66,8 @@ def can_have(name: str) -> bool:
         return True
     if name == "elasticsearch":
         return all(map(can_have, elasticsearch_build.TOOLS))
+    if name in programs.CLIENTS:
+        return name == "toot" or programs.find("npm") is not None
     if programs.DOWNLOAD_OF.get(name) in programs.FROM_CONDA:
         return conda.find_installer() is not None
     return name in programs.DOWNLOAD_OF and packages.is_offered(programs.DOWNLOAD_OF[name])
@@ -98,6 +103,10 @@ def _plan(names: Sequence[str], apt: packages.Apt) -> list[Step]:
             seaweedfs.download()
         elif name == "rabbitmq4":
             rabbitmq4.download()
+        elif name == "toot":
+            client_apps.download_toot()
+        elif name == "megalodon":
+            client_apps.download_megalodon()
         elif name == "patroni":
             patroni.download(apt.fetch(name))
         else:

@@ -69,7 +69,7 @@ def running(*, is_full: bool = False) -> Iterator[None]:
     Raises ServersUnavailable if the servers cannot be had.
     """
     services = [service for service in SERVICES if not service.is_replaced]
-    further = (*FURTHER, *OF_LONG_TESTS, *OF_SERVERS) if is_full else FURTHER
+    further = (*FURTHER, *OF_LONG_TESTS, *OF_SERVERS, *programs.CLIENTS) if is_full else FURTHER
     with _undoing() as undo:
         with _locked():
             required = further if programs.is_ci() else ()

@@ -46,7 +46,10 @@ DOWNLOADS = {
     "etcd": ("etcd",),
     "patroni": ("patroni",),
     "rabbitmq4": ("rabbitmq4", "epmd4"),
+    "toot": ("toot",),
+    "megalodon": ("megalodon",),
 }
+CLIENTS = ("toot", "megalodon")
 FROM_CONDA = ("seaweedfs", "rabbitmq4")
 DOWNLOAD_OF = {name: download for download, names in DOWNLOADS.items() for name in names}
 
@@ -55,7 +58,7 @@ _SYSTEM_FOLDERS = ("/usr/local/sbin", "/usr/sbin")  # not on an ordinary user's 
 
 
 def find(name: str) -> Path | None:
-    """The program. For `elasticsearch` this is its folder, and for `fonts` a FONTCONFIG_FILE."""
+    """The program. For `elasticsearch` and CLIENTS a folder, and for `fonts` a FONTCONFIG_FILE."""
     found = _FINDERS.get(name, _find_on_path)(name)
     if found is None and name in DOWNLOAD_OF:
         return _first([get_folder(DOWNLOAD_OF[name]) / "bin" / name])
@@ -84,6 +87,9 @@ def describe_missing(name: str) -> str:
         return "RabbitMQ 4 is missing: install micromamba, with which `make hosts` downloads it"
     if name == "patroni":
         return "patroni is missing: `make hosts` downloads it"
+    if name in CLIENTS:
+        needs = ", and needs Node.js with npm" if name == "megalodon" else ""
+        return f"{name} is missing: `make test-clients` downloads it{needs}"
     if name in _ONLY_FOR_HOSTS:
         command = "`make hosts`"
     download = f", or on Debian and Ubuntu run {command}" if name in DOWNLOAD_OF else ""
@@ -218,6 +224,7 @@ _FINDERS: dict[str, Callable[[str], Path | None]] = {
     **dict.fromkeys(DOWNLOADS["jdk"], _find_jdk_tool),
     "elasticsearch": lambda _: _first([get_elasticsearch_home()]),
     "patroni": lambda _: None,  # only the cache's, because the system's may be too old
+    **dict.fromkeys(CLIENTS, lambda name: _first([get_folder(name)])),
     "chromium": _find_chromium,
     "fonts": _find_fonts,
 }

@@ -35,6 +35,54 @@ class StatusParams(TypedDict):
     spoiler_text: str
     language: str | None
     media_ids: list[str]
+    poll: PollParams | None
+    in_reply_to_id: str | None
+    quoted_status_id: str | None
+    scheduled_at: None
+    idempotency: None
+
+
+class ScheduledStatus(TypedDict):
+    id: str
+    scheduled_at: str
+    params: StatusParams
+    media_attachments: list[MediaAttachment]
+
+
+@endpoint("GET /api/v1/scheduled_statuses", scope="read:statuses")
+def list_scheduled(call: Call) -> list[ScheduledStatus]:
+    """The soonest first."""
+    drafts = read_downwards(call, tweets.list_scheduled, "scheduled", STATUSES, simple="true")
+    return [show_scheduled(draft, call.site) for draft in drafts]
+
+
+@endpoint("GET /api/v1/scheduled_statuses/<id:id>", scope="read:statuses")
+def get(call: Call, id: str) -> ScheduledStatus:
+    return show_scheduled(_get_draft(id), call.site)
+
+
+@endpoint("PUT /api/v1/scheduled_statuses/<id:id>", scope="write:statuses")
+def move(call: Call, id: str) -> ScheduledStatus:
+    _get_draft(id)
+    return show_scheduled(
+        tweets.change_draft(id, scheduled_at=read_time(call.params))["draft"], call.site
+    )
+
+
+@endpoint("DELETE /api/v1/scheduled_statuses/<id:id>", scope="write:statuses")
+def cancel(call: Call, id: str) -> None:
+    tweets.delete_draft(_get_draft(id)["id"])
+
+
+def read_time(params: Params) -> str:
+    try:
+        return format_time(parse_time(params.required("scheduled_at")))
+    except ValueError:
+        raise Invalid("Record invalid") from None  # Mastodon's words, which clients compare
+
+
+def show_scheduled(draft: Json, site: str) -> ScheduledStatus:
+    [part] = draft["parts"]
     return {
         "id": draft["id"],
         "scheduled_at": draft["scheduled_at"],

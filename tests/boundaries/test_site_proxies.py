@@ -1,5 +1,6 @@
 """A site on one server behind Caddy, nginx and HAProxy."""
 
+from tests.support.app_session import run_app_session
 import json
 import re
 import socket
@@ -174,6 +175,11 @@ def test_live_updates_pass(address: str) -> None:
     with httpx.stream("GET", f"{address}/live/events", headers=dora, timeout=10) as stream:
         lines = stream.iter_lines()
         assert [next(lines)[:4], next(lines)] == ["id: ", "event: subscribed"]
+
+
+@LONG
+def test_a_phone_app_logs_in_posts_and_streams(address: str) -> None:
+    run_app_session(address)
 
 
 @LONG

@@ -1,5 +1,6 @@
 """The user, tweet, feed, search and picture flows and the README's session, over the network."""
 
+from tests.support.app_session import run_app_session
 import asyncio
 import json
 from functools import partial
@@ -193,6 +194,10 @@ async def test_a_form_posts_a_picture(http: httpx.AsyncClient, side: int) -> Non
 
 def test_the_readmes_session(stack: Stack) -> None:
     run_session(stack.address)
+
+
+def test_a_phone_app_logs_in_posts_and_streams(stack: Stack) -> None:
+    run_app_session(stack.address)
 
 
 async def follow_counts(http: httpx.AsyncClient, member: Member) -> tuple[int, int]:

@@ -40,15 +40,16 @@ def start(
     command: str,
     folder: Path,
     *options: str,
+    port: int | None = None,
     cwd: str = "",
     copy_of: Path | None = None,
     **environment: str,
 ) -> Server:
-    """`manage.py <command>` on a free port, with data and log in `folder`.
+    """`manage.py <command>`, by default on a free port, with data and log in `folder`.
 
     `copy_of` is a data folder to begin with, such as the fixture `demo_data`.
     """
-    port = ports.find_free()
+    port = port or ports.find_free()
     words = [command, "--port", str(port)] if command == "serve" else [command, str(port)]
     data = folder / "var"
     if copy_of is not None:

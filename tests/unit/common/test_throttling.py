@@ -194,12 +194,12 @@ def test_refused_requests_do_not_reach_redis(rates: Rates, monkeypatch: pytest.M
 
 
 def test_every_route_is_counted() -> None:
-    """The routes named here are counted by address only; pages, by the calls that they make."""
+    """The routes named here are counted by address only; gateways, by the calls they make."""
     free = {
         str(pattern.pattern)
         for pattern in routes(get_resolver())
         if Throttle not in getattr(getattr(pattern.callback, "cls", None), "throttle_classes", ())
-        and not pattern.callback.__module__.startswith("web.")
+        and not pattern.callback.__module__.startswith(("web.", "mastodon_api."))
     }
     assert {route for route in free if not route.startswith("admin")} == {
         "docs", "schema", "health", "ready", "static/<path:path>", "media/files/<str:file_name>",

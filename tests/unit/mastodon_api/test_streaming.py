@@ -1,5 +1,6 @@
 """Mastodon's streams, over a WebSocket and as server-sent events."""
 
+from messaging.worker import workers
 import json
 from collections.abc import Iterator
 from typing import Any
@@ -27,6 +28,11 @@ ENTITIES = {
 def process(transactional_db: None) -> Iterator[LiveProcess]:
     with live_process() as process:
         yield process
+
+
+def deliver_all() -> None:
+    while messages := pending(*workers().values()):
+        handle([(worker, [delivery]) for worker, delivery in messages])
 
 
 def connect(process: LiveProcess, kind: str, url: str, **headers: str) -> Connection:

@@ -1,0 +1,43 @@
+"""The home timeline for third-party apps, against the same tweets from our own API."""
+
+import json
+
+from accounts import services
+from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.http_load import bearer, request
+from benchmarks.rows.feed import PAGE, READERS, prepare_load, read_feeds
+from benchmarks.samples import CheckFailed
+from benchmarks.testbed import Testbed
+
+
+def prepare(testbed: Testbed) -> Comparison:
+    readers = testbed.social_graph.readers(READERS)
+    app, _ = services.register_app(name="Bench", website="", redirect_uris=["app://"], scope="read")
+    tokens = [services.create_grant(app=app, user=user, scope="read") for user in readers]
+    address, process = testbed.web(threads=4)
+    feeds, feed_bodies = read_feeds(testbed, address, readers)
+    path, connection = f"/api/v1/timelines/home?limit={PAGE}", testbed.connect(address)
+    pages = [request("GET", path, headers=bearer(token)) for token in tokens]
+    bodies = [connection.ask(page).body for page in pages]
+    for body, feed in zip(bodies, feed_bodies, strict=True):
+        shown = [int(status["id"]) for status in json.loads(body)]
+        if shown != [int(tweet["id"]) for tweet in json.loads(feed)["tweets"]]:
+            raise CheckFailed("a home timeline differs from its feed")
+    return Comparison(
+        ours=prepare_load(testbed, address, pages, bodies),
+        limit=prepare_load(testbed, address, feeds, feed_bodies),
+        pid=process.pid,
+    )
+
+
+ROW = Row(
+    name="mastodon_home",
+    quantity="home timeline of 20 through Mastodon's API, with cached accounts",
+    limit="the same tweets from GET /feed",
+    unit="pages/s",
+    sense=Sense.SHARE,
+    gate=0.40,
+    goal=0.60,
+    prepare=prepare,
+    rounds=15,
+)

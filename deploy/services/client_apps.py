@@ -1,0 +1,35 @@
+"""Gets the third-party clients of Mastodon's API that `make test-clients` runs."""
+
+from __future__ import annotations
+
+import shutil
+import sys
+import tarfile
+from pathlib import Path
+
+from deploy.services import install_log, programs, unpacking
+
+_PINNED = Path(__file__).with_name("clients")
+_PIP = (sys.executable, "-m", "pip")
+_EXACTLY = ("--no-deps", "--require-hashes", "--requirement")
+
+
+def download_toot() -> None:
+    """`source/` is its source distribution, which has its tests. `lib/` has its dependencies."""
+    with unpacking.making(programs.get_folder("toot")) as made:
+        install_log.run(*_PIP, "install", "--target", made / "lib", *_EXACTLY, _PINNED / "lib.txt")
+        install_log.run(
+            *(*_PIP, "download", "--no-binary", "toot", "--dest", made),
+            *(*_EXACTLY, _PINNED / "toot.txt"),
+        )
+        [file] = made.glob("toot-*.tar.gz")
+        with tarfile.open(file) as archive:
+            archive.extractall(made)  # its hash is pinned
+        (made / file.name.removesuffix(".tar.gz")).rename(made / "source")
+
+
+def download_megalodon() -> None:
+    with unpacking.making(programs.get_folder("megalodon")) as made:
+        for name in ("package.json", "package-lock.json"):
+            shutil.copy(_PINNED / name, made)
+        install_log.run(programs.get("npm"), "ci", "--ignore-scripts", "--prefix", made)
