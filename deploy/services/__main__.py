@@ -1,11 +1,11 @@
 """`python3 -m deploy.services`: the command line of `make services`."""
 
-from functools import partial
 from __future__ import annotations
 
 import argparse
 import sys
 from collections.abc import Callable
+from functools import partial
 
 from deploy.local.failures import FAILURES, report_failure
 from deploy.local.interrupts import raise_on_interrupts

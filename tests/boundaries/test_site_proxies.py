@@ -1,6 +1,5 @@
 """A site on one server behind Caddy, nginx and HAProxy."""
 
-from tests.support.app_session import run_app_session
 import json
 import re
 import socket
@@ -20,6 +19,7 @@ from deploy.local.conditions import wait_until
 from tests.boundaries.test_proxy import STALLED_REQUESTS, THREADS, Echo
 from tests.boundaries.test_uploads import register, upload
 from tests.support import site_proxies
+from tests.support.app_session import run_app_session
 from tests.support.commands import ROOT
 from tests.support.serving import QUICK, Server, start
 from tests.support.uploading import BEFORE_FILE, CONTENT_TYPE, noise

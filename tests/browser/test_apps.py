@@ -36,7 +36,9 @@ class WebApp(BaseHTTPRequestHandler):
         self.send_header("Location", f"http://localhost:{self.server.server_port}/done?{query}")
         self.send_header("Content-Type", "text/html")
         self.end_headers()
-        self.wfile.write(b"<title>App</title><script>opener?.postMessage(location.search, '*')</script>")
+        self.wfile.write(
+            b"<title>App</title><script>opener?.postMessage(location.search, '*')</script>"
+        )
 
     def log_message(self, *args: Any) -> None:
         pass
@@ -125,7 +127,9 @@ def test_a_popup_over_https_reaches_its_opener(
     open_browser: OpenBrowser, web_app: str, tmp_path: Path
 ) -> None:
     """Only over HTTPS do the pages have the header that cuts a popup off."""
-    server = start("serve", tmp_path, "--no-seed", NUM_PROXIES="1", PROXY_HEADERS="forwarded", **QUICK)
+    server = start(
+        "serve", tmp_path, "--no-seed", NUM_PROXIES="1", PROXY_HEADERS="forwarded", **QUICK
+    )
     port = ports.find_free()
     site = f"https://localhost:{port}"
     installation = describe_installation(site, httpx.URL(server.address).port)

@@ -66,7 +66,7 @@ def test_toot_passes_its_own_tests(tmp_path: Path) -> None:
         )
 
     closing_line = output.splitlines()[-1]
-    print(f"\ntoot: {closing_line}")
+    print(f"\ntoot: {closing_line}")  # noqa: T201
     assert re.findall(r"(?m)^(?:FAILED|ERROR) (\S+)", output) == TOOT_FAILURES, output
     assert closing_line.startswith("1 failed, 113 passed"), output
 
@@ -78,5 +78,5 @@ def test_megalodon_reads_writes_and_streams(tmp_path: Path) -> None:
     with serving(tmp_path, ports.find_free()) as url:
         status, output = run([*command, url], tmp_path, NODE_PATH=str(modules))
 
-    print(f"\nmegalodon: {output.splitlines()[-1]}")
+    print(f"\nmegalodon: {output.splitlines()[-1]}")  # noqa: T201
     assert status == 0, output

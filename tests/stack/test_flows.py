@@ -1,6 +1,5 @@
 """The user, tweet, feed, search and picture flows and the README's session, over the network."""
 
-from tests.support.app_session import run_app_session
 import asyncio
 import json
 from functools import partial
@@ -16,6 +15,7 @@ from deploy.stack import lifecycle
 from deploy.stack.environment import redis_url
 from deploy.stack.topology import choose_ports, list_programs
 from tests.stack.conftest import NAME, PORTS, REDIS_DB, Stack, read_feed
+from tests.support.app_session import run_app_session
 from tests.support.commands import run
 from tests.support.conditions import eventually
 from tests.support.factories import PASSWORD, RegistrationFactory

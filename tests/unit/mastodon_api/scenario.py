@@ -44,7 +44,9 @@ class Scenario:
             "follow_requests": str(asker.id),
             "statuses": status_id,
             "polls": status_id,
-            "scheduled_statuses": app.post("statuses", status="Hi", scheduled_at=later(days=1))["id"],
+            "scheduled_statuses": app.post("statuses", status="Hi", scheduled_at=later(days=1))[
+                "id"
+            ],
             "conversations": app.get("conversations")[0]["id"],
             "media": upload(app)["id"],
             **dict.fromkeys(("lists", "list"), app.post("lists", title="Friends")["id"]),
@@ -65,7 +67,9 @@ class Scenario:
     def fill(self, route: str, spoil: Callable[[str], str] = str) -> str:
         def find_id(match: re.Match[str]) -> str:
             before = route[: match.start() - 1]
-            return spoil(next((id for word, id in self.ids.items() if before.endswith(f"/{word}")), "snow"))
+            return spoil(
+                next((id for word, id in self.ids.items() if before.endswith(f"/{word}")), "snow")
+            )
 
         return re.sub(r"<\w+>", find_id, route).replace("/quotes/snow", "/quotes/1")
 

@@ -1,6 +1,5 @@
 """Mastodon's streams, over a WebSocket and as server-sent events."""
 
-from messaging.worker import workers
 import json
 from collections.abc import Iterator
 from typing import Any
@@ -11,9 +10,10 @@ from accounts import services
 from accounts.models import User
 from mastodon_api.entities.notifications import Notification
 from mastodon_api.entities.statuses import Conversation, Status
+from messaging.worker import workers
+from tests.support.deliveries import handle, pending
 from tests.support.live import Connection, LiveProcess, live_process
 from tests.support.third_party import AppClient, app_of, find_problem
-from tests.support.deliveries import handle, pending
 from tests.unit.mastodon_api.conftest import upload
 
 ENTITIES = {

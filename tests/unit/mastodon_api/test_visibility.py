@@ -111,7 +111,9 @@ def act(scenario: ours.Scenario, route: str, row: str = "") -> Ask:
                 params["quoted_status_id"] = str(tweet.id)
             if method == "PUT":
                 params["poll"] = {"options": ["a", "b"]}
-                params["media_ids"] = [str(one.pk) for one in ours.TweetMedia.objects.filter(tweet=tweet)]
+                params["media_ids"] = [
+                    str(one.pk) for one in ours.TweetMedia.objects.filter(tweet=tweet)
+                ]
             response = app.ask(method, path.replace("<id>", str(tweet.id)), **params)
             signs.append(sign(response, tweet))
         return signs
