@@ -62,13 +62,19 @@ def withhold_user(user_id: int) -> None:
     run("SET", user_key(user_id), "L", "EX", _WITHHELD_SECONDS)
 
 
-def drop_after_commit(service: str, change: Change) -> None:
-    """Writers call it in their transaction. During an outage, only the worker drops the keys."""
+def drop_after_commit(service: str, change: Change, *, is_required: bool = False) -> None:
+    """Writers call it in their transaction. During an outage, only the worker drops the keys.
+
+    With `is_required`, the commit raises that outage, although the change is stored. That is for a
+    change that shuts a reader out: its author must not rely on it while the cache lets them in.
+    """
 
     def drop_now() -> None:
         try:
             drop(change)
         except OUTAGES as error:
             log.warning("the cache is stale until the worker handles the event: %s", error)
+            if is_required:
+                raise
 
     on_commit(service, drop_now)

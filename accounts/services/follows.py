@@ -109,7 +109,7 @@ def unfollow(*, follower_id: int, following_id: int) -> None:
 
 def remove_follower(*, user_id: int, target_id: int) -> None:
     """The target no longer follows the user. Idempotent."""
-    with locked_pair(user_id, target_id, is_defence=True):
+    with locked_pair(user_id, target_id, is_defence=True, shuts_out=True):
         end_follow(target_id, user_id)
 
 

@@ -18,11 +18,14 @@ class LockedPair(NamedTuple):
 
 
 @contextmanager
-def locked_pair(user_id: int, target_id: int, *, is_defence: bool = False) -> Iterator[LockedPair]:
+def locked_pair(
+    user_id: int, target_id: int, *, is_defence: bool = False, shuts_out: bool = False
+) -> Iterator[LockedPair]:
     """Opens a transaction in which nobody else changes the relation of the two.
 
     Raises an error unless the user may act on the target. With `is_defence`, the target may be
-    suspended or may block the user. The commit drops the cached relation.
+    suspended or may block the user. The commit drops the cached relation. With `shuts_out`, it
+    raises an outage if that fails, so the client repeats the request.
     """
     permissions.act_on_another.check(user_id=user_id, target_id=target_id)
     with atomic("accounts"):
@@ -34,4 +37,6 @@ def locked_pair(user_id: int, target_id: int, *, is_defence: bool = False) -> It
         relation = selectors.get_relations(user_id, [target_id])[target_id]
         permissions.meet.check(blocked_by=relation.blocked_by and not is_defence)
         yield LockedPair(user, target, relation)
-        drop_after_commit("accounts", Change(relations=[(user_id, target_id)]))
+        drop_after_commit(
+            "accounts", Change(relations=[(user_id, target_id)]), is_required=shuts_out
+        )

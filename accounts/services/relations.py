@@ -21,7 +21,7 @@ def block(*, user_id: int, target_id: int) -> None:
     check_known_everywhere()
 
     def write(id: int) -> None:
-        with locked_pair(user_id, target_id, is_defence=True) as pair:
+        with locked_pair(user_id, target_id, is_defence=True, shuts_out=True) as pair:
             if pair.relation.blocking:
                 return
             Block(id=id, user_id=user_id, target_id=target_id).save(force_insert=True)
