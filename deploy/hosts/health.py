@@ -75,6 +75,9 @@ def check_redis(host: Host) -> str:
     master, replica = (_ask_redis(host, port, "INFO", "replication") for port in REDIS_PORTS)
     if master["role"] != "master" or replica.get("master_link_status") != "up":
         return "the host lacks its master or its replica"
+    # A link counts as up for a minute after its last packet. `lag` is the seconds since that one.
+    if master.get("slave0", {}).get("lag") not in (0, 1):
+        return "the master's replica is behind"
     for port in REDIS_PORTS:
         nodes = _ask_redis(host, port, "CLUSTER NODES").values()
         is_ok = _ask_redis(host, port, "CLUSTER INFO")["cluster_state"] == "ok"

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import os
 import signal
+import subprocess
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -86,6 +87,8 @@ class Host(Namespace):
 OUTSIDE = Namespace("microblog-net", "10.42.0.1")
 HOSTS = tuple(Host(f"microblog-{number}", f"10.42.0.1{number}") for number in (1, 2, 3))
 NAMESPACES = (*HOSTS, OUTSIDE)
+# As the manual says. The setting belongs to the namespace in which this runs.
+_RESERVE_PORTS = "echo 50051-50053 > /proc/sys/net/ipv4/ip_local_reserved_ports"
 
 
 def create() -> None:
@@ -97,6 +100,7 @@ def create() -> None:
         peer = ("peer", "name", "eth0", "netns", host.name)
         _ip("-n", OUTSIDE.name, "link", "add", host.name, "master", "eth0", "type", "veth", *peer)
         host.plug_in()
+        subprocess.run(host.enter("sh", "-c", _RESERVE_PORTS), check=True)
     for namespace in NAMESPACES:
         _ip("-n", namespace.name, "address", "add", f"{namespace.address}/24", "dev", "eth0")
         _ip("-n", namespace.name, "link", "set", "eth0", "up")

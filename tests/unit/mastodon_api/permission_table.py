@@ -71,7 +71,6 @@ guest  app    owner  other
     PATCH  /api/v1/accounts/update_credentials                     write:accounts
     DELETE /api/v1/profile/avatar                                  write:accounts
     DELETE /api/v1/profile/header                                  write:accounts
-    DELETE /api/v1/featured_tags/<id>                              write:accounts
     POST   /api/v1/featured_tags                                   write:accounts
     POST   /api/v1/tags/<name>/feature                             write:accounts
     POST   /api/v1/tags/<name>/unfeature                           write:accounts
@@ -126,6 +125,7 @@ guest  app    owner  other
     GET    /api/v1/notifications/unread_count                      read:notifications
     GET    /api/v2/notifications/unread_count                      read:notifications
     GET    /api/v1/notifications/requests                          read:notifications
+    GET    /api/v2/notifications/<key>/accounts                    read:notifications
     POST   /api/v1/notifications/clear                             write:notifications
     POST   /api/v2/notifications/clear                             write:notifications
     POST   /api/v1/reports                                         write:reports
@@ -133,6 +133,7 @@ guest  app    owner  other
 # Others cannot tell that the owner's private objects exist.
 401    401    200    404
     POST   /api/v1/follow_requests/<id>/authorize                  write:follows
+    DELETE /api/v1/featured_tags/<id>                              write:accounts
     POST   /api/v1/conversations/<id>/read                         write:conversations
     POST   /api/v1/conversations/<id>/unread                       write:conversations
     DELETE /api/v1/conversations/<id>                              write:conversations
@@ -161,7 +162,6 @@ guest  app    owner  other
     DELETE /api/v2/filters/keywords/<id>                           write:filters
     GET    /api/v1/notifications/<id>                              read:notifications
     GET    /api/v2/notifications/<key>                             read:notifications
-    GET    /api/v2/notifications/<key>/accounts                    read:notifications
     POST   /api/v1/notifications/<id>/dismiss                      write:notifications
     POST   /api/v2/notifications/<key>/dismiss                     write:notifications
 

@@ -7,6 +7,7 @@ from typing import Any
 
 from accounts.models import FollowRequest, User
 from common.ids import new_id
+from mastodon_api import views  # noqa: F401 declares the endpoints
 from mastodon_api.endpoints import DECLARED, Endpoint
 from notifications.expected import Key
 from notifications.services import refresh

@@ -116,5 +116,5 @@ def test_the_only_operations_without_a_scope_that_it_calls_are_those_of_oauth() 
     assert len(operations) > 80
     assert {one.name for one in operations if "scope" not in one.options} == {
         *("register_app", "issue_app_token", "revoke_app_token", "open_app_session"),
-        *("register_by_app", "get_push_key"),
+        "register_by_app",
     }

@@ -112,7 +112,7 @@ def act(scenario: ours.Scenario, route: str, row: str = "") -> Ask:
             if method == "PUT":
                 params["poll"] = {"options": ["a", "b"]}
                 params["media_ids"] = [
-                    str(one.pk) for one in ours.TweetMedia.objects.filter(tweet=tweet)
+                    str(one.pk) for one in ours.TweetMedia.objects.filter(tweet_id=tweet.id)
                 ]
             response = app.ask(method, path.replace("<id>", str(tweet.id)), **params)
             signs.append(sign(response, tweet))
