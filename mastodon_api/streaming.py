@@ -156,7 +156,7 @@ class _Batch:
         """Mastodon's name of the event, if the stream has it."""
         name, data = delivery.name, self._parsed[delivery.data]
         if stream.name == "direct":
-            return "conversation" if name == TWEET and data.get("conversation_id") else None
+            return "conversation" if _is_new_message(name, data, delivery) else None
         if name == NOTIFICATION:
             may_read = cast(AppClient, delivery.client).may_read_notifications
             return "notification" if may_read and data["kind"] in TYPES else None
@@ -168,7 +168,7 @@ class _Batch:
         parsed = self._parsed[data]
         if event == "delete":
             return status_id(parsed["id"])
-        tweet = parsed["tweet"] if event == "notification" else parsed
+        tweet = parsed.get("tweet", parsed)  # a notification has one, or None
         is_personal = tweet is not None and (
             "filtered" in tweet
             or event == "conversation"
@@ -231,6 +231,15 @@ def _open(connect: Connect, request: HttpRequest, name: str = "") -> HttpRespons
 
 def _report_health(request: HttpRequest) -> HttpResponse:
     return HttpResponse("OK", content_type="text/plain")
+
+
+def _is_new_message(name: str, data: Json, delivery: Delivery) -> bool:
+    """The timeline has the viewer's own messages. Those of strangers come only as notifications."""
+    if name == NOTIFICATION:
+        tweet = data["tweet"] if data["kind"] in ("mention", "reply") else None
+        return bool(tweet and tweet.get("conversation_id"))
+    is_own = name == TWEET and data["user_id"] == cast(AppClient, delivery.client).viewer_id
+    return is_own and bool(data.get("conversation_id"))
 
 
 def _tweet_of(name: str, data: Json) -> Json | None:

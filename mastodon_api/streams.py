@@ -13,7 +13,7 @@ from mastodon_api.params import Params
 _TOPICS = {
     "user": {HOME, NOTIFICATIONS},
     "user:notification": {NOTIFICATIONS},
-    "direct": {HOME},
+    "direct": {HOME, NOTIFICATIONS},
     **{f"public{kind}": {PUBLIC} for kind in ("", ":media", ":local", ":local:media")},
     **{f"public:remote{kind}": set() for kind in ("", ":media")},
 }
