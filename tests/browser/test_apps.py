@@ -127,8 +127,9 @@ def test_a_popup_over_https_reaches_its_opener(
     open_browser: OpenBrowser, web_app: str, tmp_path: Path
 ) -> None:
     """Only over HTTPS do the pages have the header that cuts a popup off."""
+    settings = QUICK | {"DJANGO_SETTINGS_MODULE": "tests.support.https_settings"}
     server = start(
-        "serve", tmp_path, "--no-seed", NUM_PROXIES="1", PROXY_HEADERS="forwarded", **QUICK
+        "serve", tmp_path, "--no-seed", NUM_PROXIES="1", PROXY_HEADERS="forwarded", **settings
     )
     port = ports.find_free()
     site = f"https://localhost:{port}"
