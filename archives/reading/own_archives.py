@@ -63,6 +63,10 @@ NOT_IMPORTED = {
     "muted_chats": "muted chats",
     "reports": "reports",
     "moderation": "moderators' actions",
+    "featured_hashtags": "featured hashtags",
+    "muted_word_groups": "the groups of muted words",
+    "apps": "allowed apps",
+    "app_settings": "settings for apps",
 }
 _OF_PROFILE = ("display_name", "bio", "website", "location", "fields", "avatar", "header", "locked")
 _KEY = re.compile("[a-z0-9:+]{1,40}")

@@ -30,6 +30,7 @@ from moderation.models import Action, Case
 from operations.declaring import operations_of
 from tests.support.factories import FollowFactory, TweetFactory
 from tests.support.jobs import export, make_export, run_jobs, start_export
+from tests.support.third_party import app_of
 from tests.support.uploads import make_picture, post_picture, tiny_image
 from tweets.models import Tweet
 from tweets.selectors import own_data as of_tweets
@@ -81,6 +82,10 @@ def use_everything(owner: APIClient, alice: User, bob: User, bobs: APIClient) ->
     post("/users/me/filters", phrase=MARKUP)
     list_id = post("/users/me/lists", name="=1<u>")["list"]["id"]
     post(f"/lists/{list_id}/members/bob")
+    app = app_of(alice)
+    app.post("featured_tags", name="snow")
+    app.post("/api/v2/filters", title=MARKUP, context=["home"])
+    app.patch("accounts/update_credentials", source={"language": "de"})
 
 
 def test_it_has_everything_as_text_and_nothing_of_others(

@@ -31,6 +31,10 @@ EXPORTED = {
     "accounts.Note": ["notes"],
     "accounts.TagFollow": ["hashtags"],
     "accounts.Filter": ["muted_words"],
+    "accounts.FilterGroup": ["muted_word_groups"],
+    "accounts.FeaturedTag": ["featured_hashtags"],
+    "accounts.Grant": ["apps"],
+    "accounts.Preferences": ["app_settings"],
     "accounts.PeopleList": ["lists"],
     "accounts.ListMember": ["lists"],
     "tweets.Tweet": ["tweets", "messages", "received_messages", "reposts"],
@@ -60,6 +64,7 @@ LEFT_OUT = {
     ],
     "is a secret of a log-in": [
         *(
+            "accounts.AppCode",
             "accounts.SpentRefresh",
             "accounts.Revocation",
             "accounts.ResetRequest",
@@ -79,6 +84,7 @@ LEFT_OUT = {
     "belongs to no account": [
         *("accounts.Application", "accounts.FormerUsername", "accounts.SitePage"),
         *("accounts.Invitation", "accounts.RefusedDomain", "messaging.SiteId"),
+        *("accounts.App", "notifications.PushKey"),
     ],
 }
 IMPORTED = {

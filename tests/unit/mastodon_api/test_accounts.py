@@ -9,9 +9,11 @@ from PIL import Image
 
 from accounts import services
 from accounts.models import FeaturedTag, FilterGroup, Grant, Preferences, SitePage, User
+from deploy.local.conditions import wait_until
 from mastodon_api.entities.instance import LIMITS
 from moderation.models import Report
 from tests.support.factories import FollowFactory
+from tests.support.people import unique_word
 from tests.support.third_party import AppClient, check
 from tests.unit.mastodon_api.conftest import Drain, picture
 
@@ -96,16 +98,18 @@ def test_an_undiscoverable_user_is_not_suggested(
 def test_search_finds_by_words_and_by_our_urls(
     alice: User, alices: AppClient, bobs: AppClient, drain: Drain
 ) -> None:
-    status = alices.post("statuses", status="Fresh snow")
-    bobs.post("statuses", status="Old snow")
+    word = unique_word()
+    status = alices.post("statuses", status=f"Fresh {word}")
+    bobs.post("statuses", status=f"Old {word}")
     drain()
 
     def find(q: str, kind: str, **params: Any) -> list[str]:
         return [item["id"] for item in bobs.get("/api/v2/search", q=q, **params)[kind]]
 
-    assert len(find("snow", "statuses")) == len(find("snow", "statuses", offset=1)) + 1 == 2
+    wait_until(lambda: len(find(word, "statuses")) == 2)
+    assert len(find(word, "statuses", offset=1)) == 1
     assert (
-        find("snow", "statuses", account_id=alice.id)
+        find(word, "statuses", account_id=alice.id)
         == find(status["url"], "statuses")
         == [status["id"]]
     )

@@ -324,6 +324,14 @@ accounts.follow_one_more     num_following=2 limit=3                  allowed
 accounts.follow_one_more     num_following=3 limit=3                  invalid
 accounts.follow_one_more_tag num_followed=99 limit=100                allowed
 accounts.follow_one_more_tag num_followed=100 limit=100               invalid
+accounts.feature_one_more_tag num_featured=9 limit=10                 allowed
+accounts.feature_one_more_tag num_featured=10 limit=10                invalid
+
+accounts.allow_app           token_epoch=2 epoch=2                    allowed
+accounts.allow_app           token_epoch=1 epoch=2                    not_authenticated
+accounts.register_by_app     registration=open is_apps_own_token=yes  allowed
+accounts.register_by_app     registration=open is_apps_own_token=no   forbidden
+accounts.register_by_app     registration=approval is_apps_own_token=yes forbidden
 
 accounts.use_filter          user_id=1 owner_id=1                     allowed
 accounts.use_filter          user_id=2 owner_id=1                     not_found

@@ -79,7 +79,8 @@ def test_responses_to_writes_have_their_shapes(
 ) -> None:
     body = {"content": CONTENT} if address.endswith(("tweet", "reply")) else None
     answer = getattr(as_alice, method)(address.format(tweet=tweet.id), body)
-    assert_shaped(answer.json(), shapes.TweetAnswer())
+    is_repost = method == "post" and address.endswith("repost")
+    assert_shaped(answer.json(), shapes.RepostAnswer() if is_repost else shapes.TweetAnswer())
 
 
 def test_the_response_to_a_deletion_has_its_shape(as_alice: APIClient, tweet: Tweet) -> None:

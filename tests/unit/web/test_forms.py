@@ -181,7 +181,8 @@ def test_a_fact_needs_a_name_and_a_value(alice: User, visit: Visit) -> None:
 def test_enter_in_a_field_sends_no_longer_text(alice: User, visit: Visit) -> None:
     """It presses the form's first button, so that one must do nothing beside a textarea."""
     client = visit(alice)
-    pages = [read(client.get(fill(route, alice))) for route in ROUTES if route != "logout"]
+    routes = [route for route in ROUTES if route != "logout" and not route.endswith(".png")]
+    pages = [read(client.get(fill(route, alice))) for route in routes]
     forms = {
         form
         for page in pages
