@@ -13,6 +13,7 @@ COPY feed feed
 COPY grpc_services grpc_services
 COPY hydration hydration
 COPY live live
+COPY mastodon_api mastodon_api
 COPY media media
 COPY messaging messaging
 COPY moderation moderation
