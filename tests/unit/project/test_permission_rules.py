@@ -1,4 +1,4 @@
-"""Every rule of the services' `permissions` modules answers as `permission_table` says."""
+"""Every rule of the services' `permissions` modules answers as `rule_table` says."""
 
 from dataclasses import dataclass, replace
 from importlib import import_module, util
@@ -14,7 +14,7 @@ from common.ids import EPOCH
 from common.permissions import Rule
 from grpc_services.clients.contacts import Contact
 from moderation.permissions import Moderator
-from tests.unit.project import permission_table
+from tests.unit.project import rule_table
 
 
 @dataclass(frozen=True)
@@ -36,7 +36,7 @@ _FACTS: dict[str, Any] = {
     "yes": True,
     "no": False,
 }
-RULES = [line.split() for line in permission_table.RULES.splitlines() if line]
+RULES = [line.split() for line in rule_table.RULES.splitlines() if line]
 
 
 def rules() -> dict[str, Rule[...]]:

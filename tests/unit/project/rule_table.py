@@ -1,0 +1,133 @@
+"""The expected answers of each permission rule. The tests fail for a rule without its rows."""
+
+# Each rule's answer to facts: `allowed`, or the code of its error.
+RULES = """
+accounts.register            registration=open                        allowed
+accounts.register            registration=approval                    allowed
+accounts.register            registration=closed                      forbidden
+accounts.register            registration=closed is_invited=yes       allowed
+accounts.reset_password      has_trusted_email=yes is_unused=no       allowed
+accounts.reset_password      has_trusted_email=no is_unused=yes       allowed
+accounts.reset_password      has_trusted_email=no is_unused=no        forbidden
+accounts.count_waiting       is_staff=yes                             allowed
+accounts.count_waiting       is_staff=no                              forbidden
+accounts.confirm_email       user_id=1 owner_id=1                     allowed
+accounts.confirm_email       user_id=2 owner_id=1                     forbidden
+accounts.log_in              account=active                           allowed
+accounts.log_in              account=suspended                        not_authenticated
+accounts.log_in_suspended    account=suspended                        allowed
+accounts.log_in_suspended    account=active                           not_authenticated
+accounts.use_account         account=active                           allowed
+accounts.use_account         account=suspended                        not_authenticated
+accounts.use_account         account=none                             not_authenticated
+accounts.edit_profile        account=active by_staff=no               allowed
+accounts.edit_profile        account=active by_staff=yes              allowed
+accounts.edit_profile        account=suspended by_staff=no            not_authenticated
+accounts.edit_profile        account=suspended by_staff=yes           allowed
+accounts.edit_profile        account=none by_staff=yes                not_authenticated
+accounts.confirm             password_is_right=yes                    allowed
+accounts.confirm             password_is_right=no                     forbidden
+
+accounts.meet                blocked_by=no                            allowed
+accounts.meet                blocked_by=yes                           not_found
+accounts.act_on_another      user_id=1 target_id=2                    allowed
+accounts.act_on_another      user_id=1 target_id=1                    bad_request
+accounts.act_on              user=active target=active                allowed
+accounts.act_on              user=active target=suspended             not_found
+accounts.act_on              user=active target=suspended is_defence=yes allowed
+accounts.act_on              user=active target=none                  not_found
+accounts.act_on              user=suspended target=active             not_authenticated
+accounts.act_on              user=none target=active                  not_authenticated
+
+accounts.follow_another      follower_id=1 following_id=2             allowed
+accounts.follow_another      follower_id=1 following_id=1             bad_request
+accounts.follow              blocking=no                              allowed
+accounts.follow              blocking=yes                             forbidden
+accounts.follow_one_more     num_following=2 limit=3                  allowed
+accounts.follow_one_more     num_following=3 limit=3                  invalid
+accounts.follow_one_more_tag num_followed=99 limit=100                allowed
+accounts.follow_one_more_tag num_followed=100 limit=100               invalid
+accounts.feature_one_more_tag num_featured=9 limit=10                 allowed
+accounts.feature_one_more_tag num_featured=10 limit=10                invalid
+
+accounts.allow_app           token_epoch=2 epoch=2                    allowed
+accounts.allow_app           token_epoch=1 epoch=2                    not_authenticated
+accounts.register_by_app     registration=open is_apps_own_token=yes  allowed
+accounts.register_by_app     registration=open is_apps_own_token=no   forbidden
+accounts.register_by_app     registration=approval is_apps_own_token=yes forbidden
+
+accounts.use_filter          user_id=1 owner_id=1                     allowed
+accounts.use_filter          user_id=2 owner_id=1                     not_found
+accounts.use_list            user_id=1 owner_id=1                     allowed
+accounts.use_list            user_id=2 owner_id=1                     not_found
+accounts.mute_one_more_word  num_filters=2 limit=3                    allowed
+accounts.mute_one_more_word  num_filters=3 limit=3                    invalid
+accounts.make_one_more_list  num_lists=2 limit=3                      allowed
+accounts.make_one_more_list  num_lists=3 limit=3                      invalid
+accounts.add_one_more_member num_members=2 limit=3                    allowed
+accounts.add_one_more_member num_members=3 limit=3                    invalid
+
+accounts.grant_privileges    by_superuser=yes                         allowed
+accounts.grant_privileges    by_superuser=no                          forbidden
+accounts.manage              by_superuser=yes of_staff=yes            allowed
+accounts.manage              by_superuser=no of_staff=no              allowed
+accounts.manage              by_superuser=no of_staff=yes             forbidden
+
+tweets.delete_tweet          user_id=1 author_id=1                    allowed
+tweets.delete_tweet          user_id=2 author_id=1                    forbidden
+tweets.unmark_sensitive      by_moderator=no                          allowed
+tweets.unmark_sensitive      by_moderator=yes                         forbidden
+tweets.edit_tweet            user_id=1 author_id=1                    allowed
+tweets.edit_tweet            user_id=2 author_id=1                    forbidden
+tweets.edit_message          is_under_block=no                        allowed
+tweets.edit_message          is_under_block=yes                       forbidden
+tweets.send_message          recipient=anyone has_written=no          allowed
+tweets.send_message          recipient=selective has_written=no       forbidden
+tweets.send_message          recipient=selective has_written=yes      allowed
+tweets.send_message          recipient=blocked has_written=yes        forbidden
+tweets.send_message          recipient=gone has_written=yes           forbidden
+tweets.use_draft             user_id=1 author_id=1                    allowed
+tweets.use_draft             user_id=2 author_id=1                    not_found
+tweets.pin_tweet             user_id=1 author_id=1                    allowed
+tweets.pin_tweet             user_id=2 author_id=1                    forbidden
+tweets.vote                  user_id=2 author_id=1                    allowed
+tweets.vote                  user_id=1 author_id=1                    forbidden
+tweets.pin_one_more          num_pinned=4 limit=5                     allowed
+tweets.pin_one_more          num_pinned=5 limit=5                     invalid
+tweets.share_tweet           user_id=2 author_id=1 visibility=public allowed
+tweets.share_tweet           user_id=2 author_id=1 visibility=unlisted allowed
+tweets.share_tweet           user_id=2 author_id=1 visibility=followers forbidden
+tweets.share_tweet           user_id=2 author_id=1 visibility=mentioned forbidden
+tweets.share_tweet           user_id=1 author_id=1 visibility=followers allowed
+tweets.share_tweet           user_id=1 author_id=1 visibility=mentioned forbidden
+archives.use_job             user_id=1 owner_id=1                     allowed
+archives.use_job             user_id=2 owner_id=1                     not_found
+moderation.report            reporter_id=1 user_id=2                  allowed
+moderation.report            reporter_id=1 user_id=1                  invalid
+moderation.read_case         moderator=junior user_id=2               allowed
+moderation.read_case         moderator=junior user_id=1               forbidden
+moderation.know_reporters    moderator=junior user_id=2               allowed
+moderation.know_reporters    moderator=root user_id=1                 forbidden
+moderation.open_messages     moderator=root                           allowed
+moderation.open_messages     moderator=junior                         forbidden
+moderation.decide            moderator=junior kind=warn user_id=2 of_staff=no allowed
+moderation.decide            moderator=junior kind=warn user_id=2 of_staff=yes forbidden
+moderation.decide            moderator=junior kind=suspend user_id=2 of_staff=no forbidden
+moderation.decide            moderator=junior kind=remove user_id=2 of_staff=no forbidden
+moderation.decide            moderator=root kind=suspend user_id=2 of_staff=yes allowed
+moderation.decide            moderator=root kind=suspend user_id=1 of_staff=yes forbidden
+media.use_upload             user_id=1 owner_id=1 state=ready         allowed
+media.use_upload             user_id=2 owner_id=1 state=ready         not_found
+media.use_upload             user_id=1 owner_id=1 state=removed       not_found
+grpc_services.post           is_confirmed=yes                         allowed
+grpc_services.post           is_confirmed=no                          forbidden
+media.upload_file            is_banned=no                             allowed
+media.upload_file            is_banned=yes                            invalid
+media.describe_in_message    is_under_block=no                        allowed
+media.describe_in_message    is_under_block=yes                       forbidden
+media.load_file              knows_name=yes state=ready is_hidden=no  allowed
+media.load_file              knows_name=no state=ready is_hidden=no   not_found
+media.load_file              knows_name=yes state=ready is_hidden=yes not_found
+media.load_file              knows_name=yes state=removed is_hidden=no not_found
+media.load_file              knows_name=yes state=processing is_hidden=no not_found
+"""
