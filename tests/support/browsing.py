@@ -53,7 +53,10 @@ class Visitor:
             self.page.goto("/home")
         self.page.get_by_label("What is happening?").fill(text)
         self.page.get_by_role("button", name="Post", exact=True).click()
-        tweet = self.tweet(text)
+        # An empty home page shows the tweets of other tests, which may have the same words.
+        name = self.page.locator("body").get_attribute("data-visitor")
+        own = self.page.locator(f':scope > header .name[href="/@{name}"]')
+        tweet = self.page.locator("article.tweet", has_text=text, has=own).first
         expect(tweet).to_be_visible()
         return tweet
 
