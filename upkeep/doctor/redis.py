@@ -14,6 +14,8 @@ from upkeep.doctor.hosts import check_redis_placement
 
 MAX_MEMORY_SHARE = 0.9
 MIN_REDIS_VERSION = (6, 2)
+# A replica reports to its master every second.
+MAX_REPLICA_LAG_SECONDS = 2
 
 
 def check_redis() -> Iterator[Finding]:
@@ -97,6 +99,7 @@ def _check_node(node: Node) -> Iterator[Finding]:
     try:
         yield from check_redis_server(part, node.url)
         yield from _check_membership(part, node)
+        yield from _check_replication(part, node)
     except (redis.ConnectionError, redis.TimeoutError) as error:
         text = one_line(error)[:200]
         yield Finding(part, f"does not answer: {text}", "open its port to this machine")
@@ -116,6 +119,20 @@ def _check_membership(part: str, node: Node) -> Iterator[Finding]:
     if is_required:
         text = "refuses all keys while a slot is not served"
         yield Finding(part, text, f"set {option} to no")
+
+
+def _check_replication(part: str, node: Node) -> Iterator[Finding]:
+    """A replica that takes over while it is behind brings back outdated timelines."""
+    with single_use_client(node.url, timeout=TIMEOUT_SECONDS) as client:
+        found = client.info("replication")
+    remedy = "wait until it has caught up before you stop another node"
+    if found.get("master_link_status") == "down":
+        yield Finding(part, "is not connected to its master", remedy, is_warning=True)
+    for number in range(found["connected_slaves"]):
+        replica = found.get(f"slave{number}")
+        if replica and (replica["state"] != "online" or replica["lag"] > MAX_REPLICA_LAG_SECONDS):
+            text = f"its replica {replica['ip']}:{replica['port']} is behind"
+            yield Finding(part, text, remedy, is_warning=True)
 
 
 def _check_listed(url: str, known: Collection[str]) -> Iterator[Finding]:

@@ -1,5 +1,7 @@
 """Doctor, /ready and the metrics while nodes of a Redis Cluster are killed and slots move."""
 
+import os
+import signal
 from collections.abc import Iterable, Iterator
 
 import pytest
@@ -92,6 +94,22 @@ def test_a_replica_is_down(cluster: RedisClusterServers) -> None:
     ]
     assert is_ready()
     assert measure()["nodes", "replica", "down"] == measure()["masters_without_replica",] == 1
+
+
+def test_a_silent_replica_is_behind(cluster: RedisClusterServers) -> None:
+    [master, *_] = cluster.masters()
+    [replica] = cluster.replicas_of(master)
+    warning = (f"redis {master.address}", f"its replica {replica.address} is behind")
+
+    def list_warnings() -> list[tuple[str, str]]:
+        return [(each.part, each.text) for each in doctor.check_redis() if each.is_warning]
+
+    os.kill(replica.pid, signal.SIGSTOP)
+    try:
+        wait_until(lambda: warning in list_warnings(), 60)
+    finally:
+        os.kill(replica.pid, signal.SIGCONT)
+    wait_until(lambda: warning not in list_warnings(), 60)
 
 
 def test_slots_without_a_master_are_no_reason_to_stop_traffic(
