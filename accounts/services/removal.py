@@ -5,6 +5,7 @@ from django.db.models.functions import Greatest
 from django.utils import timezone
 
 from accounts.models import (
+    AppCode,
     Block,
     FeaturedTag,
     Filter,
@@ -37,6 +38,7 @@ UNCOUNTED: list[tuple[type[Model], str, str]] = [
     *((model, "user_id", "id") for model in (Filter, PeopleList, ListMember, Grant)),
     *((model, "user_id", "id") for model in (FilterGroup, FeaturedTag)),
     (Preferences, "user_id", "user_id"),
+    (AppCode, "user_id", "expires_at"),  # the table has only the codes of the last minutes
     (ListMember, "target_id", "user_id"),
 ]
 

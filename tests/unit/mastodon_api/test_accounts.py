@@ -5,10 +5,11 @@ from typing import Any
 
 import pytest
 from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
+from django.utils.timezone import now
 from PIL import Image
 
 from accounts import services
-from accounts.models import FeaturedTag, FilterGroup, Grant, Preferences, SitePage, User
+from accounts.models import AppCode, FeaturedTag, FilterGroup, Grant, Preferences, SitePage, User
 from deploy.local.conditions import wait_until
 from mastodon_api.entities.instance import LIMITS
 from moderation.models import Report
@@ -136,6 +137,18 @@ def test_a_featured_hashtag_counts_public_statuses(
     assert alices.post("tags/maps/unfeature")["featuring"] is False
 
 
+def test_featured_hashtags_are_hidden_with_their_owner(
+    alice: User, bob: User, alices: AppClient, bobs: AppClient, guest: AppClient
+) -> None:
+    alices.post("featured_tags", name="maps")
+    path = f"accounts/{alice.id}/featured_tags"
+
+    alices.post(f"accounts/{bob.id}/block")
+    assert [app.ask("GET", path).status_code for app in (bobs, guest)] == [404, 200]
+    services.suspend(user_id=alice.id)
+    assert guest.ask("GET", path).status_code == 404
+
+
 def test_a_report_reaches_the_moderators(bob: User, alices: AppClient, bobs: AppClient) -> None:
     id = bobs.post("statuses", status="Buy now")["id"]
 
@@ -156,12 +169,15 @@ def test_a_deleted_account_leaves_no_row_of_its_apps(
     alices.patch(UPDATE, discoverable=False)
     alices.post("featured_tags", name="maps")
     alices.post("/api/v2/filters", title="Sport", context=["home"])
+    AppCode.objects.create(
+        digest="unspent", app=Grant.objects.get().app, user=alice, epoch=0, expires_at=now()
+    )
 
     services.delete_user(user_id=alice.id)
     drain()
 
     assert not any(
-        model.objects.exists() for model in (Grant, Preferences, FeaturedTag, FilterGroup)
+        model.objects.exists() for model in (AppCode, Grant, Preferences, FeaturedTag, FilterGroup)
     )
 
 
