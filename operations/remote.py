@@ -7,6 +7,7 @@ repeats reads when a server goes away, and metrics and traces name the operation
 from functools import partial
 from typing import Any
 
+import grpc
 import orjson
 from django.conf import settings
 
@@ -40,9 +41,18 @@ def dump_verdict(verdict: Verdict) -> bytes:
 
 
 def _call_for_verdict(method: Any, verdicts: list[Verdict], request: Any, **options: Any) -> Any:
-    """A server of an earlier version sends no verdict."""
-    response, finished = method.with_call(request, **options)
-    if dumped := dict(finished.trailing_metadata() or ()).get(VERDICT):
-        tokens, seconds, *rest = orjson.loads(dumped)
-        verdicts.append(Verdict(Rate(tokens, seconds), *rest))
+    try:
+        response, finished = method.with_call(request, **options)
+    except grpc.RpcError as refused:
+        verdicts += _read_verdicts(refused)
+        raise
+    verdicts += _read_verdicts(finished)
     return response
+
+
+def _read_verdicts(finished: Any) -> list[Verdict]:
+    """A server of an earlier version sends none."""
+    if not (dumped := dict(finished.trailing_metadata() or ()).get(VERDICT)):
+        return []
+    tokens, seconds, *rest = orjson.loads(dumped)
+    return [Verdict(Rate(tokens, seconds), *rest)]

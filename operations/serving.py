@@ -30,9 +30,11 @@ def respond(operation: Operation[Any], arguments: Json, context: Any) -> bytes:
     """The JSON of the response to a gRPC call. It is empty for a 204."""
     metadata = dict(context.invocation_metadata())
     with noting_verdicts() as verdicts:
-        body = operation.respond(metadata, arguments)
-    if verdicts and VERDICT in metadata:
-        context.set_trailing_metadata([(VERDICT, dump_verdict(verdicts[0]))])
+        try:
+            body = operation.respond(metadata, arguments)
+        finally:
+            if verdicts and VERDICT in metadata:
+                context.set_trailing_metadata([(VERDICT, dump_verdict(verdicts[0]))])
     if body is None:
         return b""
     return body if isinstance(body, bytes) else orjson.dumps(body)
