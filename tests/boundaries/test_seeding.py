@@ -15,14 +15,10 @@ DORA = {"email": "dora@example.org", "username": "dora", "password": "pass123"}
 def serve_once(command: str, folder: Path, *options: str) -> tuple[int, bool]:
     """The number of accounts after dora tried to register, and whether the log names alice."""
     server = start(command, folder, *options)
-    try:
-        server.wait_until_it_answers()
+    with server:
         httpx.post(f"{server.address}/users/register", json=DORA, timeout=30)
         if command == "serve":
             server.process.wait_until(lambda: server.process.find_in_log("(The data is in)"))
-    finally:
-        server.process.terminate()
-        server.process.wait()
     with closing(sqlite3.connect(server.data / "db.sqlite3")) as database:
         (accounts,) = database.execute("SELECT count(*) FROM accounts_user").fetchone()
     return accounts, bool(server.process.find_in_log("(Sign in as alice)"))

@@ -45,12 +45,8 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     server = start(
         "serve", folder, "--no-seed", NUM_PROXIES="1", PROXY_HEADERS="forwarded", **QUICK
     )
-    try:
-        server.wait_until_it_answers()
+    with server:
         yield server
-    finally:
-        server.process.terminate()
-        server.process.wait()
 
 
 @pytest.fixture

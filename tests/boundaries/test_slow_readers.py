@@ -22,12 +22,8 @@ _SMALL_BUFFER = (socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)
 @pytest.fixture
 def server(tmp_path: Path) -> Iterator[Server]:
     server = start("serve", tmp_path, RATE_LIMITS="false")
-    try:
-        server.wait_until_it_answers()
+    with server:
         yield server
-    finally:
-        server.process.terminate()
-        server.process.wait()
 
 
 def register(server: Server) -> dict[str, str]:

@@ -43,12 +43,8 @@ Headers = dict[str, str]
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     server = start("serve", tmp_path_factory.mktemp("uploads"), "--no-seed", RATE_LIMITS="false")
-    try:
-        server.wait_until_it_answers()
+    with server:
         yield server
-    finally:
-        server.process.terminate()
-        server.process.wait()
 
 
 @pytest.fixture(scope="module")

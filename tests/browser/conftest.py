@@ -64,11 +64,8 @@ def browser(chromium: dict[str, Any], site: str) -> Iterator[Browser]:
 @pytest.fixture(scope="package")
 def demo(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterator[str]:
     """The address of `make run`, with its demo data."""
-    server = start("serve", tmp_path_factory.mktemp("site"), copy_of=demo_data, **QUICK)
-    server.wait_until_it_answers()
-    yield server.address
-    server.process.terminate()
-    server.process.wait()
+    with start("serve", tmp_path_factory.mktemp("site"), copy_of=demo_data, **QUICK) as server:
+        yield server.address
 
 
 @pytest.fixture(scope="package")

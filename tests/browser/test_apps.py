@@ -134,24 +134,20 @@ def test_a_popup_over_https_reaches_its_opener(
     port = ports.find_free()
     site = f"https://localhost:{port}"
     installation = describe_installation(site, httpx.URL(server.address).port)
-    try:
-        server.wait_until_it_answers()
-        with run_caddy(tmp_path, render(installation)["caddy/Caddyfile"], port, https_port=port):
-            wait_until(lambda: list(tmp_path.glob(".local/share/caddy/certificates/*/*/*.json")))
-            visitor = open_browser(base_url=site, ignore_https_errors=True).register()
-            page, app = visitor.page, register_app(server.address, f"{web_app}/done")
-            assert page.request.get("/home").headers["cross-origin-opener-policy"] == "same-origin"
-            page.context.clear_cookies()
-            page.goto(web_app)
-            page.evaluate("addEventListener('message', event => { document.title = event.data })")
+    caddyfile = render(installation)["caddy/Caddyfile"]
+    with server, run_caddy(tmp_path, caddyfile, port, https_port=port):
+        wait_until(lambda: list(tmp_path.glob(".local/share/caddy/certificates/*/*/*.json")))
+        visitor = open_browser(base_url=site, ignore_https_errors=True).register()
+        page, app = visitor.page, register_app(server.address, f"{web_app}/done")
+        assert page.request.get("/home").headers["cross-origin-opener-policy"] == "same-origin"
+        page.context.clear_cookies()
+        page.goto(web_app)
+        page.evaluate("addEventListener('message', event => { document.title = event.data })")
 
-            with page.expect_popup() as opened:
-                page.evaluate("url => { open(url) }", site + authorize_url(app))
-            log_in(opened.value, visitor.username, PASSWORD)
-            opened.value.get_by_role("button", name="Allow").click()
+        with page.expect_popup() as opened:
+            page.evaluate("url => { open(url) }", site + authorize_url(app))
+        log_in(opened.value, visitor.username, PASSWORD)
+        opened.value.get_by_role("button", name="Allow").click()
 
-            expect(page).to_have_title(re.compile("code="))
-            assert find_user(server.address, app, page.title()) == visitor.username
-    finally:
-        server.process.terminate()
-        server.process.wait()
+        expect(page).to_have_title(re.compile("code="))
+        assert find_user(server.address, app, page.title()) == visitor.username

@@ -28,12 +28,8 @@ def serving(folder: Path, port: int) -> Iterator[str]:
     url = f"http://localhost:{port}"
     settings = {**QUICK, "OAUTH_PASSWORD_GRANT": "true", "SITE_URL": url}
     server = start("serve", folder, "--no-seed", port=port, **settings)
-    try:
-        server.wait_until_it_answers()
+    with server:
         yield url
-    finally:
-        server.process.terminate()
-        server.process.wait()
 
 
 def run(command: list[str | Path], folder: Path, **variables: str) -> tuple[int, str]:

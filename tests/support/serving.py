@@ -3,6 +3,7 @@
 import shutil
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Self
 
 from deploy.local import ports
 from deploy.local.probes import answers
@@ -34,6 +35,19 @@ class Server:
 
     def wait_until_it_answers(self) -> None:
         self.process.wait_until(lambda: answers(f"{self.address}/health"))
+
+    def __enter__(self) -> Self:
+        """Waits until it answers. It is stopped at the end of the block."""
+        try:
+            self.wait_until_it_answers()
+        except BaseException:
+            self.__exit__()
+            raise
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.process.terminate()
+        self.process.wait()
 
 
 def start(
