@@ -114,6 +114,7 @@ def list_of_user(
         follows=people.follows(author_id),
         is_locked=author is None or author["locked"],
         only=only,
+        with_replies="replies" not in without.split(","),
     )
     left_out = (conditions.WITHOUT[name] for name in without.split(",") if name)
     condition = Q(*left_out) & conditions.of_tags(needed=_fold_tags(all_of))

@@ -7,11 +7,8 @@ from django.db.models import Exists, F, OuterRef, Q
 from tweets.models import TweetTag
 from tweets.models.tweets import TABS
 
-WITHOUT = {
-    "reposts": Q(repost_of=None),
-    # An author's own thread stays.
-    "replies": Q(parent_id=None) | Q(parent_user_id=F("user_id")),
-}
+IN_OWN_THREAD = Q(parent_user_id=F("user_id"))
+WITHOUT = {"reposts": Q(repost_of=None), "replies": TABS["tweets"] | IN_OWN_THREAD}
 WITH_MEDIA = TABS["media"]
 
 

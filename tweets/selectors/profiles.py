@@ -3,8 +3,8 @@
 Each tab of a profile has an index by author and visibility. A page merges the visibilities that the
 viewer may read, so it steps over no tweet of another tab, no message and no hidden tweet.
 
-No index finds the tweets that the viewer may read only as a recipient. A page seeks them among a
-bounded number of the author's tweets.
+No index finds the tweets that the viewer may read only as a recipient, or the replies within an
+author's own threads. A page seeks them among a bounded number of the author's tweets.
 """
 
 from collections.abc import Collection, Iterator
@@ -21,11 +21,12 @@ from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
 from tweets.models import ChatTweet, Tweet, TweetTag
 from tweets.models.tweets import ADDRESSES_SOMEBODY, MAY_BE_A_NOTE, TABS
 from tweets.recipients import concerns
+from tweets.selectors.conditions import IN_OWN_THREAD
 from tweets.selectors.listings import Listed
 from tweets.selectors.unions import select_newest
 
 PUBLIC_DEPTH = 10_000  # the newest entries of an author, among which public tweets are sought
-EXCEPTIONS_DEPTH = 10_000  # the tweets among which a page seeks those that address the viewer
+EXCEPTIONS_DEPTH = 10_000  # the tweets among which a page seeks those without an index
 
 # The tabs of a profile. Tweets include reposts. No tab has messages.
 Only = Literal["tweets", "replies", "media"]
@@ -56,10 +57,12 @@ def of_author(
     follows: bool,
     is_locked: bool = False,
     only: Only | None = None,
+    with_replies: bool = True,
 ) -> list[Listed]:
     """Tweets, replies and reposts. `follows` says whether the viewer follows the author.
 
-    Reposts of a locked account are for its followers.
+    Reposts of a locked account are for its followers. Without `with_replies`, the author's own
+    threads stay, and so may some replies that address the viewer.
     """
     is_own = viewer_id == author_id
     is_close = follows or is_own
@@ -67,12 +70,17 @@ def of_author(
     if is_locked and not is_close:
         entries = entries.filter(repost_of=None)
     readable = [PUBLIC, UNLISTED, *[FOLLOWERS] * is_close, *[MENTIONED] * (is_own and not only)]
-    tabs = [TABS[only]] if only else [TABS["tweets"], TABS["replies"]]
+    has_only_threads = not (only or with_replies)
+    tabs = [TABS[only or "tweets"], *[TABS["replies"]] * (with_replies and not only)]
     own = entries.filter(user_id=author_id)
     usual = [newest_of(own.filter(tab), "visibility", one) for tab in tabs for one in readable]
     statement, values = select_newest(usual, "id", limit)
 
-    if exceptions := list(_exceptions(entries, author_id, viewer_id, follows=follows, only=only)):
+    exceptions = list(_exceptions(entries, author_id, viewer_id, follows=follows, only=only))
+    if has_only_threads:
+        replies = own.filter(TABS["replies"])
+        exceptions += [(newest_of(replies, "visibility", one), IN_OWN_THREAD) for one in readable]
+    if exceptions:
         above = Q(id__gt=RawSQL(_END_OF_PAGE, [limit]))  # noqa: S611 a constant
         parts = [_cap(rows.filter(above)).filter(wanted) for rows, wanted in exceptions]
         others, more = select_newest(parts, "id", limit)

@@ -110,6 +110,21 @@ def test_a_profile_seeks_tweets_to_the_viewer_among_a_bounded_number(
     assert [one.key for one in find(ids[2])] == [ids[3]]
 
 
+def test_a_profile_without_replies_steps_over_them_and_keeps_threads(db: None) -> None:
+    ids = list(new_ids(6))[::-1]
+    answered = [STRANGER, AUTHOR, STRANGER, STRANGER, None, None]
+    Tweet.objects.bulk_create(
+        Tweet(
+            id=id, user_id=AUTHOR, parent_id=to and 1, parent_user_id=to, created_at=created_at(id)
+        )
+        for id, to in zip(ids, answered, strict=True)
+    )
+
+    found = profiles.of_author(AUTHOR, None, 2, viewer_id=None, follows=False, with_replies=False)
+
+    assert [one.key for one in found] == [ids[1], ids[4]]
+
+
 @pytest.mark.parametrize("limit", [1, 7, 40, 1000])
 def test_a_timeline_merges_busy_and_quiet_authors(rows: list[Tweet], limit: int) -> None:
     for authors, viewer_id in (([*AUTHORS, *range(100, 130)], READER), (AUTHORS[1:], None)):
