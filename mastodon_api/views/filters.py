@@ -140,6 +140,8 @@ def _read_effect(params: Params) -> Json:
     if not _CONTEXTS.keys() >= set(names):
         raise params.refuse("context", f"must be some of {', '.join(_CONTEXTS)}")
     contexts = [context for name, context in _CONTEXTS.items() if context and name in names]
+    if names and not contexts:
+        raise params.refuse("context", "filters do not apply on profiles here: add another place")
     has_end = params.clearable("expires_in") is not None
     return given(
         contexts=contexts if names else None,

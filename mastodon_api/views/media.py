@@ -5,6 +5,8 @@ import time
 
 from common import uploads
 from common.errors import Invalid
+from common.media_limits import MAX_ALT_LENGTH
+from common.text.lines import with_lf
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.media import MediaAttachment, show_attachment
@@ -51,7 +53,11 @@ def store(call: Call, name: str, **options: str | None) -> Json:
 
 
 def read_description(params: Params) -> Json:
-    return given(alt=params.clearable("description"), focus=_read_focus(params))
+    """Checks it at once, because an edit changes the descriptions after the status."""
+    text = params.clearable("description")
+    if text and len(with_lf(text).strip()) > MAX_ALT_LENGTH:
+        raise params.refuse("description", f"must have at most {MAX_ALT_LENGTH} characters")
+    return given(alt=text, focus=_read_focus(params))
 
 
 def describe(id: str, description: Json) -> Json:

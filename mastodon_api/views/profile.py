@@ -89,6 +89,10 @@ def _read_preferences(params: Params) -> Json:
         raise source.refuse("language", "must be an ISO 639 code, such as en")
     if source.text("quote_policy") not in (None, "public"):
         raise source.refuse("quote_policy", "everybody may quote a public status here")
+    if params.flag("hide_collections"):
+        raise params.refuse("hide_collections", "followers and follows cannot be hidden here")
+    if params.flag("indexable") is False:
+        raise params.refuse("indexable", "the search finds every public status here")
     return given(
         visibility=source.option("privacy", OUR_VISIBILITIES),
         sensitive=source.flag("sensitive"),

@@ -103,3 +103,9 @@ def test_version_1_has_the_single_words(bobs: AppClient) -> None:
 
     assert bobs.get("filters") == [muted]
     assert (Filter.objects.get().action, Filter.objects.get().contexts) == ("hide", "home threads")
+
+
+def test_a_filter_for_profiles_alone_is_refused_with_the_reason(alices: AppClient) -> None:
+    refusal = alices.refusal("POST", "/api/v2/filters", title="Sport", context=["account"])
+
+    assert refusal == (422, "context: filters do not apply on profiles here: add another place")

@@ -168,6 +168,19 @@ def test_an_edit_describes_media_but_does_not_change_them(alices: AppClient) -> 
     assert alices.refusal("PUT", path, status="Gone")[1].startswith("media_ids: ")
 
 
+def test_an_edit_with_too_long_a_description_changes_nothing(alices: AppClient) -> None:
+    id = upload(alices)["id"]
+    path = f"statuses/{alices.post('statuses', status='Before', media_ids=[id])['id']}"
+    described = [{"id": id, "description": "x" * 1501}]
+
+    refusal = alices.refusal(
+        "PUT", path, status="After", media_ids=[id], media_attributes=described
+    )
+
+    assert refusal == (422, "media_attributes[][description]: must have at most 1500 characters")
+    assert alices.get(path)["content"] == "<p>Before</p>"
+
+
 def test_a_deleted_status_can_be_written_anew_with_its_media(
     alices: AppClient, drain: Drain
 ) -> None:
