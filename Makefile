@@ -140,7 +140,7 @@ bench: .venv/dev ## measure each part against the limit of the machine (ONLY=fan
 bench-peers: .venv/dev ## measure this system beside others (ONLY=home or stream)
 	@exec $(BIN)/python -m benchmarks.peers $(ONLY)
 
-profile: .venv/dev ## draw a flame graph (TARGET=feed, home, post, likes, media, notify, indexing, fanout, relay or search)
+profile: .venv/dev ## draw a flame graph (TARGET=feed, home, mastodon_home, post, likes, media, notify, indexing, fanout, relay or search)
 	@exec $(BIN)/python -m benchmarks --profile $(or $(TARGET),feed)
 
 # Each step leaves a file in .venv, so make skips it the next time.

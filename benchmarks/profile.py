@@ -12,6 +12,7 @@ PROFILES = Path(__file__).parent / "profiles"
 # The row that loads each target.
 TARGETS = {
     "feed": "feed",
+    "mastodon_home": "mastodon_home",
     "home": "home",
     "post": "post",
     "likes": "likes",

@@ -10,6 +10,7 @@ may do.
 import logging
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Any, NamedTuple, TypeVar
 
 import orjson
@@ -51,7 +52,7 @@ _FIELDS = {
 }
 
 
-@dataclass(slots=True)
+@dataclass
 class Call:
     request: HttpRequest
     params: Params
@@ -60,7 +61,7 @@ class Call:
     status: int = 200
     headers: dict[str, str] = field(default_factory=dict)
 
-    @property
+    @cached_property
     def site(self) -> str:
         return site_of(self.request)
 

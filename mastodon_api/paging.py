@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from typing import Any, NamedTuple
+from urllib.parse import quote, unquote
 
 from django.utils.encoding import escape_uri_path
 
@@ -52,23 +53,25 @@ def read_downwards(
     max_id = call.params.number("max_id")
     cursor = None if max_id in (None, MAX_ID) else str(max_id or 1)
     page = read(cursor=cursor, limit=read_limit(call, limits), **arguments)
-    links = [
-        f'<{_url(call, name, bound)}>; rel="{relation}"'
-        for relation, name, bound in (
-            ("next", "max_id", page["next"]),
-            ("prev", "min_id", page.get("previous")),
+    bounds = {("next", "max_id"): page["next"], ("prev", "min_id"): page.get("previous")}
+    if any(bounds.values()):
+        url = _begin_url(call)
+        call.headers["Link"] = ", ".join(
+            f'<{url}{name}={status_id(bound)}>; rel="{relation}"'  # some apps take it for a status
+            for (relation, name), bound in bounds.items()
+            if bound
         )
-        if bound
-    ]
-    if links:
-        call.headers["Link"] = ", ".join(links)
     items: list[Json] = page[key]
     return items
 
 
-def _url(call: Call, name: str, bound: str) -> str:
-    query = call.request.GET.copy()
-    for other in _NOT_IN_LINKS:
-        query.pop(other, None)
-    query[name] = status_id(bound)  # some apps take it for the id of a status
-    return f"{call.site}{escape_uri_path(call.request.path)}?{query.urlencode()}"
+def _begin_url(call: Call) -> str:
+    """The request's URL without its bounds, ready for one more parameter."""
+    pairs = call.request.META.get("QUERY_STRING", "").split("&")
+    kept = "".join(f"{pair}&" for pair in pairs if pair and _name_of(pair) not in _NOT_IN_LINKS)
+    query = quote(kept, safe="%&=+", encoding="latin-1")  # as WSGI has decoded its bytes
+    return f"{call.site}{escape_uri_path(call.request.path)}?{query}"
+
+
+def _name_of(pair: str) -> str:
+    return unquote(pair.partition("=")[0]).partition("[")[0]

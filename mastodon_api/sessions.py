@@ -4,11 +4,11 @@ A process remembers the result. That extends nothing, because every use checks t
 """
 
 import re
+import time
 from contextlib import suppress
 from dataclasses import dataclass
 from hashlib import sha256
 
-from django.core.cache import caches
 from rest_framework_simplejwt.exceptions import InvalidToken
 
 from accounts import operations as accounts
@@ -22,6 +22,7 @@ _TOKEN = re.compile(r"[A-Za-z0-9_-]{43}")
 _REMEMBERED_SECONDS = 600  # an access token lasts 900
 # No revocation is published for an app's own token.
 _REMEMBERED_SECONDS_WITHOUT_USER = 3
+_MOST_REMEMBERED = 10_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,15 +37,21 @@ class AppSession:
             raise Forbidden(f"this action is outside the authorized scopes: it needs {scope}")
 
 
+# By the token's digest, each with its end. Django's local cache would unpickle it at each request.
+_sessions: dict[bytes, tuple[AppSession, float]] = {}
+
+
 def open_session(token: str, *, address: str) -> AppSession:
     """Raises `Unauthenticated` unless the app's token is valid."""
     if not _TOKEN.fullmatch(token):
         raise _invalid()
-    key = f"app:{sha256(token.encode()).hexdigest()}"
-    if (session := caches["process"].get(key)) is not None:
+    key = sha256(token.encode()).digest()
+    session, until = _sessions.get(key, (None, 0.0))
+    if session and until > time.monotonic():
         with suppress(InvalidToken):
-            _ = session.access_token and read_token(session.access_token.encode())
-            return session  # type: ignore[no-any-return]
+            if session.access_token:
+                read_token(session.access_token.encode())
+            return session
 
     with acting(token=None, address=address):
         found = accounts.open_app_session(token)
@@ -54,8 +61,15 @@ def open_session(token: str, *, address: str) -> AppSession:
         raise _invalid() from None
     session = AppSession(found["token"], user_id, frozenset(found["scopes"]), found["app"])
     seconds = _REMEMBERED_SECONDS if user_id else _REMEMBERED_SECONDS_WITHOUT_USER
-    caches["process"].set(key, session, seconds)
+    if len(_sessions) >= _MOST_REMEMBERED:
+        _sessions.clear()
+    _sessions[key] = session, time.monotonic() + seconds
     return session
+
+
+def forget_sessions() -> None:
+    """Restores the state of a new process. Tests use it."""
+    _sessions.clear()
 
 
 def _invalid() -> Unauthenticated:

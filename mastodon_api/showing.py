@@ -5,7 +5,9 @@ A page takes one call for each at most.
 
 import time
 from collections.abc import Iterable, Sequence
-from typing import NamedTuple, Protocol
+from typing import NamedTuple, Protocol, cast
+
+import orjson
 
 from accounts import operations as accounts
 from common.batches import batched
@@ -87,7 +89,9 @@ def get_accounts(authors: Iterable[Json | None], site: str) -> dict[str, Account
         _known.clear()
     for ids in batched(missing, _BATCH):
         for user in accounts.get_public_profiles(ids)["users"]:
-            found[user["id"]] = account = show_account(user, site)
+            # As JSON, so that no response serializes it again. Callers only pass it on.
+            account = cast(Account, orjson.Fragment(orjson.dumps(show_account(user, site))))
+            found[user["id"]] = account
             _known[user["id"]] = _Known(account, missing[user["id"]], site, now + _FRESH_SECONDS)
     if missing.keys() - found.keys():  # suspended or deleted just now
         raise _unknown_author()

@@ -2,9 +2,12 @@
 
 import re
 from collections.abc import Callable, Iterable
+from functools import lru_cache
 from html import escape
 from typing import TypeAlias
 from urllib.parse import quote
+
+import orjson
 
 from common.text.hashtags import find_hashtags
 from common.text.links import find_urls
@@ -20,6 +23,15 @@ _Link: TypeAlias = tuple[int, int, Callable[[str, str], str]]
 
 def show_content(text: str, entities: Json, site: str) -> str:
     """A tweet's text, with the entities that it stores."""
+    if not any(entities.values()):
+        return _in_paragraphs(escape(text))
+    return _show_linked(text, orjson.dumps(entities), site)
+
+
+@lru_cache(4096)
+def _show_linked(text: str, dumped_entities: bytes, site: str) -> str:
+    """Cached, because many readers get the same tweets."""
+    entities = orjson.loads(dumped_entities)
     kinds = (("urls", _show_url), ("mentions", _show_mention), ("hashtags", _show_hashtag))
     links = [(one["start"], one["end"], show) for kind, show in kinds for one in entities[kind]]
     names = {one["start"]: one["username"] for one in entities["mentions"]}
@@ -42,6 +54,7 @@ def profile_url(username: str, site: str) -> str:
     return f"{site}/@{username}"
 
 
+@lru_cache(4096)
 def tag_url(name: str, site: str) -> str:
     return f"{site}/tags/{quote(name, safe='')}"
 
@@ -58,7 +71,9 @@ def _with_links(text: str, links: Iterable[_Link], site: str, names: dict[int, s
 
 
 def _in_paragraphs(html: str) -> str:
-    return html and "<p>{}</p>".format(_EMPTY_LINES.sub("</p><p>", html).replace("\n", "<br />"))
+    if "\n" in html:
+        html = _EMPTY_LINES.sub("</p><p>", html).replace("\n", "<br />")
+    return html and f"<p>{html}</p>"
 
 
 def _show_mention(text: str, site: str) -> str:

@@ -221,6 +221,8 @@ def _show_tweet(tweet: Json, setting: Setting) -> Status:
 
 def _show_mentions(tweet: Json, site: str) -> list[Mention]:
     """A message lists its recipients, so that an app's reply keeps them."""
+    if not (tweet["entities"]["mentions"] or "recipients" in tweet):
+        return []
     names = {one["user_id"]: one["username"] for one in tweet["entities"]["mentions"]}
     names |= {user["id"]: user["username"] for user in tweet.get("recipients", ())}
     return [

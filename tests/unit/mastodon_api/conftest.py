@@ -8,6 +8,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from PIL import Image
 
 from accounts.models import User
+from mastodon_api.sessions import forget_sessions
 from mastodon_api.showing import forget_accounts
 from tests.support.third_party import AppClient, app_of, check
 from tests.unit.web.conftest import visit  # noqa: F401 fixture
@@ -19,6 +20,7 @@ Drain = Callable[[], None]
 def _new_process() -> None:
     caches["process"].clear()
     forget_accounts()
+    forget_sessions()
 
 
 @pytest.fixture

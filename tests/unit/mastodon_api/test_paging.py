@@ -138,3 +138,13 @@ def test_a_profile_and_a_hashtag_can_be_narrowed(
     assert read("timelines/tag/c", any=["b"]) == {"other", "tagged", "thread"}
     assert read("timelines/tag/a", all=["b"]) == {"tagged"}
     assert read("timelines/tag/a", none=["b", "c"]) == {"reply"}
+
+
+def test_a_link_keeps_other_parameters_as_text_and_no_token(alices: AppClient) -> None:
+    id = alices.post("statuses", status="Hello")["id"]
+    query = f"limit=1&x=<é>,%2C&access%5Ftoken={alices.token}&since_id[]=1"
+
+    link = alices.ask("GET", f"timelines/public?{query}")["Link"]
+
+    url = f"http://testserver/api/v1/timelines/public?limit=1&x=%3C%C3%A9%3E%2C%2C&min_id={id}"
+    assert link == f'<{url}>; rel="prev"'
