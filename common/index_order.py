@@ -29,7 +29,7 @@ class _Is(Lookup):
         return f"{column} = %s", tuple(values)
 
 
-def by_index(rows: Rows, column: str, value: int | str, order: tuple[str, str]) -> Rows:
+def by_index(rows: Rows, column: str, value: int | str, order: tuple[str, ...]) -> Rows:
     """The rows whose column has the value.
 
     `order` has the column and the key, as an index has them or both reversed.

@@ -22,19 +22,15 @@ _MOST = 300  # items in one query
 _ABOUT_A_REPORT = {"kind": "moderation", "about": "report"}
 
 
-def read_page(
-    user_id: int, find: Find[Item], *, bounds: Bounds, limit: int, actor_id: int | None = None
-) -> Page[bytes]:
+def read_page(user_id: int, find: Find[Item], *, bounds: Bounds, limit: int) -> Page[bytes]:
     """The JSON of the next items. A page is short only at the end of the list.
 
     Items that became invisible just now are left out, although their event is not handled yet.
-    `actor_id` leaves out the items of all other users.
     """
     marks = selectors.get_marks(user_id)
 
     def show(items: Sequence[Item]) -> Iterator[bytes | None]:
-        wanted = [item for item in items if actor_id is None or actor_id in item.actor_ids]
-        visible = _show(wanted, user_id, marks.read_up_to)
+        visible = _show(items, user_id, marks.read_up_to)
         yield from (visible.get(item.id) for item in items)
 
     uncleared = Bounds(lowest=marks.cleared_up_to).apply(find)

@@ -7,7 +7,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from common.db import execute, execute_with_values
 from common.ids import MAX_ID
-from common.index_order import newest_of
+from common.index_order import by_index, newest_of
 from grpc_services.clients.accounts import Pair
 from grpc_services.clients.notifications import Kind, Unread
 from notifications.expected import ABOUT_TWEETS, GroupKey, Key
@@ -253,6 +253,29 @@ def list_of_group(
     return [
         Item(id, kind, subject_id, 1, [actor_id], marked)
         for id, actor_id, marked in rows.values_list("id", "actor_id", "marked_read")[:limit]
+    ]
+
+
+def list_of_actor(
+    user_id: int,
+    key: int | None,
+    limit: int,
+    *,
+    actor_id: int,
+    kinds: Collection[Kind],
+    with_messages: bool,
+) -> list[Item]:
+    """The shown notifications that one user caused, the newest first."""
+    rows = Notification.objects.filter(
+        user_id=user_id, state=State.SHOWN, kind__in=kinds, id__lt=key or MAX_ID
+    )
+    if not with_messages:
+        rows = rows.exclude(chat_id__gt=NO_CHAT)
+    rows = by_index(rows, "actor_id", actor_id, ("-actor_id", "-user_id", "-id"))
+    found = rows.values_list("id", "kind", "group__subject_id", "marked_read")
+    return [
+        Item(id, cast(Kind, kind), subject_id, 1, [actor_id], marked)
+        for id, kind, subject_id, marked in found[:limit]
     ]
 
 
