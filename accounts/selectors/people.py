@@ -95,8 +95,8 @@ def get_profiles(user_ids: Sequence[int], *, viewer_id: int | None) -> list[Pers
 
 
 def count_requests(user_id: int) -> int:
-    """The users who ask to follow the user, counted up to 1,000."""
-    return FollowRequest.objects.filter(target_id=user_id, user__suspended_at=None)[:1000].count()
+    """The users who ask to follow the user, counted up to 100."""
+    return FollowRequest.objects.filter(target_id=user_id, user__suspended_at=None)[:100].count()
 
 
 def _get_named(name: str, with_suspended: bool) -> Person:

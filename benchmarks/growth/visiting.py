@@ -39,6 +39,7 @@ CAPS = {
     "tweets.trends._MOST_USES": 10,
     "tweets.selectors.listings.MAX_RANKED": 100,
     "tweets.selectors.profiles.EXCEPTIONS_DEPTH": 20,
+    "tweets.selectors.profiles.TAG_USES_DEPTH": 200,
     "accounts.selectors.suggestions._MOST_FOLLOWS": 200,
     "tweets.services.deletion.BATCH": 50,
     "common.admin.MAX_ROWS": 100,

@@ -3,7 +3,7 @@
 import time
 from collections.abc import Callable, Collection
 from functools import partial
-from typing import NotRequired, TypedDict
+from typing import NotRequired, TypedDict, TypeVar
 
 from accounts import operations as accounts
 from common.errors import no_such
@@ -15,6 +15,8 @@ from mastodon_api.entities.html import tag_url
 from mastodon_api.names import require_account_id
 from mastodon_api.paging import Limits, read_limit
 from tweets import operations as tweets
+
+T = TypeVar("T")
 
 _DAY = 24 * 3600
 
@@ -113,7 +115,8 @@ def feature(call: Call) -> FeaturedTag:
 
 @endpoint("DELETE /api/v1/featured_tags/<id:id>", scope="write:accounts")
 def unfeature(call: Call, id: str) -> None:
-    accounts.unfeature_tag(_find(list_own_featured(call), lambda tag: tag["id"] == id)["name"])
+    tags = accounts.list_featured_tags(call.require_user())["tags"]
+    accounts.unfeature_tag(_find(tags, lambda tag: tag["id"] == id)["name"])
 
 
 def show_tags(call: Call, names: Collection[str]) -> list[Tag]:
@@ -128,7 +131,7 @@ def show_tags(call: Call, names: Collection[str]) -> list[Tag]:
     return tags
 
 
-def _find(tags: list[FeaturedTag], is_wanted: Callable[[FeaturedTag], bool]) -> FeaturedTag:
+def _find(tags: list[T], is_wanted: Callable[[T], bool]) -> T:
     if (found := next(filter(is_wanted, tags), None)) is None:
         raise no_such("featured hashtag")
     return found

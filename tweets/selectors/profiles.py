@@ -26,6 +26,7 @@ from tweets.selectors.listings import Listed
 from tweets.selectors.unions import select_newest
 
 PUBLIC_DEPTH = 10_000  # the newest entries of an author, among which public tweets are sought
+TAG_USES_DEPTH = 10_000  # the newest entries of an author, in which hashtags are counted
 EXCEPTIONS_DEPTH = 10_000  # the tweets among which a page seeks those without an index
 
 # The tabs of a profile. Tweets include reposts. No tab has messages.
@@ -131,8 +132,8 @@ def public_of_author(author_id: int, key: int | None, limit: int) -> list[Listed
 def count_tag_uses(author_id: int, tags: Collection[str]) -> dict[str, tuple[int, int]]:
     """The number of the author's public tweets with each hashtag, and the newest one's id.
 
-    Only the author's newest `PUBLIC_DEPTH` entries count.
+    Only the author's newest `TAG_USES_DEPTH` entries count.
     """
-    newest = newest_of(Tweet.objects.all(), "user_id", author_id).values("id")[:PUBLIC_DEPTH]
+    newest = newest_of(Tweet.objects.all(), "user_id", author_id).values("id")[:TAG_USES_DEPTH]
     uses = TweetTag.objects.filter(tweet_id__in=newest, tag__in=tags).values_list("tag")
     return {tag: (number, id) for tag, number, id in uses.annotate(Count("id"), Max("tweet_id"))}
