@@ -1,6 +1,7 @@
 """An author shuts a follower out while a host is lost. No host may show them the next tweets.
 
-Before the loss, every host has read that the account is open and that the reader follows it.
+Before the loss, every host has read that the account is open and that the reader follows it. The
+reader uses our API and an app.
 """
 
 import threading
@@ -11,6 +12,7 @@ from typing import Any
 
 import httpx
 
+from tests.support.app_session import register_app
 from tests.support.factories import RegistrationFactory
 from tests.support.people import Member, expect, unique_word
 
@@ -25,6 +27,21 @@ def register(web: str) -> Member:
     return Member(session["user"]["id"], name, session["token"])
 
 
+def register_by_app(web: str) -> tuple[Member, str]:
+    """A new user, and the token of their app."""
+    app, name = register_app(web), unique_word()
+    identity = RegistrationFactory(username=name, email=f"{name}@example.com")
+    form = {key: app[key] for key in ("client_id", "client_secret")}
+    form |= {"grant_type": "client_credentials", "scope": "read write"}
+    with httpx.Client(base_url=web, timeout=30) as client:
+        own = expect(200, client.post("/oauth/token", data=form))["access_token"]
+        body = identity | {"agreement": True, "access_token": own}
+        token = expect(200, client.post("/api/v1/accounts", json=body))["access_token"]
+        credentials = {key: identity[key] for key in ("email", "password")}
+        session = expect(200, client.post("/users/login", json=credentials))
+    return Member(session["user"]["id"], name, session["token"]), token
+
+
 def follow(web: str, follower: Member, author: Member) -> None:
     body = {"following_id": author.id}
     expect(200, httpx.post(f"{web}/follow", json=body, headers=follower.headers, timeout=30))
@@ -36,7 +53,8 @@ class Secrets:
     def __init__(self, webs: Sequence[str]) -> None:
         self.leaks: list[str] = []
         self.reads = 0  # that were answered while a secret existed
-        self._author, self._reader = register(webs[0]), register(webs[0])
+        self._author = register(webs[0])
+        self._reader, self._app_token = register_by_app(webs[0])
         self._word = unique_word()
         self._ids: list[str] = []
         self._stop = threading.Event()
@@ -48,7 +66,7 @@ class Secrets:
         posted = httpx.post(f"{webs[0]}/tweet", json=body, headers=self._author.headers, timeout=30)
         for web in webs:
             for path in self._list_paths(expect(200, posted)["tweet"]["id"]):
-                expect(200, httpx.get(web + path, headers=self._reader.headers, timeout=30))
+                expect(200, httpx.get(web + path, headers=self._headers_for(path), timeout=30))
 
     def begin(self, surviving_webs: Sequence[str]) -> None:
         self._threads.append(threading.Thread(target=self._write, args=[surviving_webs]))
@@ -83,7 +101,7 @@ class Secrets:
         while not self._stop.wait(_PAUSE_SECONDS):
             for path in self._list_paths(self._ids[-1]) if self._ids else ():
                 with suppress(httpx.TransportError):
-                    answer = self._client.get(web + path, headers=self._reader.headers)
+                    answer = self._client.get(web + path, headers=self._headers_for(path))
                     self.reads += not answer.is_server_error
                     if f"Secret {self._word}" in answer.text:
                         self.leaks.append(f"{web}{path}: {answer.text}")
@@ -92,4 +110,10 @@ class Secrets:
 
     def _list_paths(self, tweet_id: str) -> list[str]:
         profile = f"/users/{self._author.username}/tweets"
-        return [f"/tweet/{tweet_id}", "/feed", profile, f"/search?q={self._word}"]
+        of_app = [f"/api/v1/statuses/{tweet_id}", "/api/v1/timelines/home"]
+        return [f"/tweet/{tweet_id}", "/feed", profile, f"/search?q={self._word}", *of_app]
+
+    def _headers_for(self, path: str) -> dict[str, str]:
+        if path.startswith("/api/"):
+            return {"Authorization": f"Bearer {self._app_token}"}
+        return self._reader.headers
