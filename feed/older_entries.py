@@ -5,7 +5,9 @@ thousands. So a block of up to 1,000 entries is cached for the next pages
 (`keys.older`), with a lease (`hydration.leases`). `change_entries` in scripts/lists.lua drops it.
 """
 
+from collections.abc import Callable
 from dataclasses import dataclass
+from functools import cache, partial
 
 import redis
 
@@ -26,12 +28,28 @@ class _Block:
 
 def entries_below(viewer_id: int, before_id: int, limit: int) -> list[int]:
     """The newest `limit` entries of the user's feed that are older than `before_id`."""
-    block = _find(viewer_id)
-    if block and before_id <= block.before_id:
-        below = [id for id in block.entries if id < before_id]
-        if len(below) >= limit or block.is_last:
-            return below[:limit]
-    return _read(viewer_id, before_id).entries[:limit]
+    cached = _take(_find(viewer_id), before_id, limit)
+    return _read(viewer_id, before_id).entries[:limit] if cached is None else cached
+
+
+def make_probe(viewer_id: int) -> Callable[[int, int], list[int]]:
+    """As `entries_below`, for a search that jumps about. It reads no more than it is asked for."""
+    sources = cache(partial(expected.sources_of, viewer_id))
+
+    def probe(before_id: int, limit: int) -> list[int]:
+        if (cached := _take(_find(viewer_id), before_id, limit)) is not None:
+            return cached
+        return expected.newest_entries(sources(), before_id=before_id, limit=limit)
+
+    return probe
+
+
+def _take(block: _Block | None, before_id: int, limit: int) -> list[int] | None:
+    """None unless the block has all of these entries."""
+    if block is None or before_id > block.before_id:
+        return None
+    below = [id for id in block.entries if id < before_id]
+    return below[:limit] if len(below) >= limit or block.is_last else None
 
 
 def _find(viewer_id: int) -> _Block | None:

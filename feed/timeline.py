@@ -63,8 +63,10 @@ def read_between(viewer_id: int, bounds: Bounds, *, limit: int) -> FeedPage:
     if not (bounds.lowest or bounds.is_upwards):  # the ids and their tweets take one round trip
         return fill_page(partial(read_below, viewer_id), bounds, limit=limit)
 
+    probe = older_entries.make_probe(viewer_id)
+
     def find(key: int | None, asked: int) -> list[_Id]:
-        entries = skeleton_below(viewer_id, key or MAX_ID, asked).entries
+        entries = _join_older(viewer_id, key or MAX_ID, asked, probe).entries
         return [_Id(entry) for entry in entries if isinstance(entry, int)]
 
     def read(key: int, asked: int) -> Part:
@@ -108,14 +110,17 @@ def fill_page(read: Callable[[int, int], Part], bounds: Bounds, *, limit: int) -
 
 def skeleton_below(viewer_id: int, before_id: int, limit: int) -> Skeleton:
     """From the list in Redis, and below its floor from the database."""
+    return _join_older(viewer_id, before_id, limit, partial(older_entries.entries_below, viewer_id))
+
+
+def _join_older(
+    viewer_id: int, before_id: int, limit: int, read_older: Callable[[int, int], list[int]]
+) -> Skeleton:
     part = read_part(viewer_id, before_id=before_id, limit=limit)
     if len(part.entries) == limit or not part.has_more:
         return part
     floor = part.cursor or before_id
-    joined = [
-        *part.entries,
-        *older_entries.entries_below(viewer_id, floor, limit - len(part.entries) + 1),
-    ]
+    joined = [*part.entries, *read_older(floor, limit - len(part.entries) + 1)]
     return Skeleton(joined[:limit], len(joined) > limit)
 
 
