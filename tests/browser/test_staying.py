@@ -1,7 +1,9 @@
 """Small actions keep people where they are."""
 
 from collections.abc import Callable
+from urllib.parse import urljoin
 
+import httpx
 import pytest
 from playwright.sync_api import Locator, Route, expect
 
@@ -68,7 +70,12 @@ def test_an_edit_outlives_a_log_out_elsewhere_and_a_wrong_password(
     token = page.request.post("/users/login", data=account).json()["token"]
     headers = {"Authorization": f"Bearer {token}"}
     assert page.request.delete("/users/me/sessions", headers=headers).ok
-    wait_until(lambda: page.request.get("/feed", headers=headers).status == 401)
+    # Each process learns of it by itself, so ask the one that saves. The browser keeps its cookies.
+    url = urljoin(page.url, page.locator("dialog form.form").get_attribute("action"))
+    cookies = {cookie["name"]: cookie["value"] for cookie in page.context.cookies()}
+    wait_until(
+        lambda: httpx.get(url, cookies=cookies, headers={"HX-Request": "true"}).status_code == 401
+    )
 
     page.get_by_role("button", name="Save").click()
     page.wait_for_url("**/login?**")
