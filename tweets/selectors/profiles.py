@@ -72,7 +72,9 @@ def of_author(
         entries = entries.filter(repost_of=None)
     readable = [PUBLIC, UNLISTED, *[FOLLOWERS] * is_close, *[MENTIONED] * (is_own and not only)]
     has_only_threads = not (only or with_replies)
-    tabs = [TABS[only or "tweets"], *[TABS["replies"]] * (with_replies and not only)]
+    tabs = [TABS[only or "tweets"]]
+    if with_replies and not only:
+        tabs.append(TABS["replies"])
     own = entries.filter(user_id=author_id)
     usual = [newest_of(own.filter(tab), "visibility", one) for tab in tabs for one in readable]
     statement, values = select_newest(usual, "id", limit)
