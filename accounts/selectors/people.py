@@ -14,11 +14,14 @@ from django.utils import timezone
 from accounts import permissions
 from accounts.models import Block, FollowRequest, Mute, Note
 from accounts.selectors.relations import get_relations
-from accounts.selectors.users import find_suspended, get_accounts, get_user, get_users
+from accounts.selectors.users import find_hidden, find_suspended, get_accounts, get_user, get_users
 from common.errors import NotFound
 from common.http.pagination import Page, cut
 from common.ids import created_at
+from common.index_order import newest_of
 from grpc_services.clients.accounts import Relation, User
+
+COUNTED_REQUESTS = 100
 
 Row = TypeVar("Row", bound=Model)
 
@@ -95,8 +98,11 @@ def get_profiles(user_ids: Sequence[int], *, viewer_id: int | None) -> list[Pers
 
 
 def count_requests(user_id: int) -> int:
-    """The users who ask to follow the user, counted up to 100."""
-    return FollowRequest.objects.filter(target_id=user_id, user__suspended_at=None)[:100].count()
+    """The users who ask to follow the user, counted among the newest `COUNTED_REQUESTS`."""
+    requests = newest_of(FollowRequest.objects.all(), "target_id", user_id)
+    ids = list(requests.values_list("user_id", flat=True)[:COUNTED_REQUESTS])
+    # With a join, PostgreSQL would read the whole table of users.
+    return len(ids) - len(find_hidden(ids).user_ids)
 
 
 def _get_named(name: str, with_suspended: bool) -> Person:

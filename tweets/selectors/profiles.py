@@ -10,7 +10,7 @@ author's own threads. A page seeks them among a bounded number of the author's t
 from collections.abc import Collection, Iterator
 from typing import Literal
 
-from django.db.models import Count, Exists, Max, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Count, Exists, Max, Min, OuterRef, Q, QuerySet, Subquery
 from django.db.models.expressions import RawSQL
 from django.db.models.functions import Coalesce
 
@@ -137,5 +137,8 @@ def count_tag_uses(author_id: int, tags: Collection[str]) -> dict[str, tuple[int
     Only the author's newest `TAG_USES_DEPTH` entries count.
     """
     newest = newest_of(Tweet.objects.all(), "user_id", author_id).values("id")[:TAG_USES_DEPTH]
-    uses = TweetTag.objects.filter(tweet_id__in=newest, tag__in=tags).values_list("tag")
-    return {tag: (number, id) for tag, number, id in uses.annotate(Count("id"), Max("tweet_id"))}
+    # Spares reading a popular hashtag's uses from before these entries.
+    since_id = newest.aggregate(oldest=Min("id"))["oldest"] or 0
+    uses = TweetTag.objects.filter(tweet_id__in=newest, tweet_id__gte=since_id, tag__in=tags)
+    counted = uses.values_list("tag").annotate(Count("id"), Max("tweet_id"))
+    return {tag: (number, id) for tag, number, id in counted}

@@ -131,6 +131,20 @@ def test_a_privacy_setting_without_effect_is_refused(
     assert alices.patch(UPDATE, **{name: not value})["note"] == ""
 
 
+def test_requests_of_suspended_users_are_not_counted(
+    alice: User, bob: User, alices: AppClient, bobs: AppClient, carols: AppClient
+) -> None:
+    alices.patch(UPDATE, locked=True)
+    bobs.post(f"accounts/{alice.id}/follow")
+    carols.post(f"accounts/{alice.id}/follow")
+    before = alices.get("accounts/verify_credentials")["source"]["follow_requests_count"]
+
+    services.suspend(user_id=bob.id)
+
+    after = alices.get("accounts/verify_credentials")["source"]["follow_requests_count"]
+    assert (before, after) == (2, 1)
+
+
 def test_a_featured_hashtag_counts_public_statuses(
     alice: User, alices: AppClient, guest: AppClient
 ) -> None:
