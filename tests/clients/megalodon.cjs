@@ -1,7 +1,7 @@
 // Two people use the site through the library megalodon. Usage: node megalodon.cjs URL
 
 const assert = require("node:assert/strict");
-const { once } = require("node:events");
+const { on } = require("node:events");
 const { default: connect, detector } = require("megalodon");
 
 const site = process.argv[2];
@@ -28,11 +28,14 @@ async function join(kind, username) {
   return [client, (await client.verifyAccountCredentials()).data];
 }
 
+// It listens without a gap, because the events of one packet come in the same tick.
 async function next(stream, event, matches = () => true) {
-  const signal = AbortSignal.timeout(30_000);
-  for (;;) {
-    const [value] = await once(stream, event, { signal });
-    if (matches(value)) return value;
+  try {
+    for await (const [value] of on(stream, event, { signal: AbortSignal.timeout(30_000) })) {
+      if (matches(value)) return value;
+    }
+  } catch (error) {
+    throw new Error(`no "${event}" that matches ${matches}: ${error.message}`);
   }
 }
 

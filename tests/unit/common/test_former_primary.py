@@ -30,8 +30,10 @@ def deposed(port: int) -> Iterator[None]:
         wait_until(lambda: read_setting() == name)
 
     def read_setting() -> str:
-        cursor.execute("SHOW synchronous_standby_names")
-        return cursor.fetchone()[0]
+        """The server accepts a new connection only after it has told all open ones to reload."""
+        with closing(psycopg2.connect(postgres_url(port))) as new, new.cursor() as asking:
+            asking.execute("SHOW synchronous_standby_names")
+            return asking.fetchone()[0]
 
     with closing(psycopg2.connect(postgres_url(port))) as admin:
         admin.autocommit = True
