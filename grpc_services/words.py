@@ -53,3 +53,22 @@ NotificationKind = Literal[
     "draft_failed",  # a scheduled tweet was not posted; the actor is the recipient
     "report",  # moderators closed a report of the recipient; the API calls it `moderation`
 ]
+
+# A device can choose these for its pushes. `message` stands for the mention, reply or quote of a
+# direct message.
+PUSH_KINDS: tuple[str, ...] = (*get_args(NotificationKind), "message")
+# Whose actions are pushed: everybody's; of those whom the recipient follows; of the recipient's
+# followers; nobody's.
+PushPolicy = Literal["all", "followed", "follower", "none"]
+# Mastodon's type for each kind that its apps know.
+MASTODON_TYPES = {
+    "mention": "mention",
+    "reply": "mention",
+    "quote": "quote",
+    "like": "favourite",
+    "repost": "reblog",
+    "follow": "follow",
+    "follow_request": "follow_request",
+    "edited": "update",
+    "poll": "poll",
+}

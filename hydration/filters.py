@@ -139,3 +139,5 @@ def _parts_of(tweet: Json) -> Iterator[str]:
     yield from (picture["alt"] for picture in tweet.get("media") or ())
     if poll := tweet.get("poll"):
         yield from (option["text"] for option in poll["options"])
+    if preview := tweet.get("link_preview"):
+        yield from (preview["title"], preview["description"])

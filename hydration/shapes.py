@@ -232,6 +232,22 @@ _ATTACHMENTS = Kind(
 )
 
 
+LINK_PREVIEW = (
+    Field("url", TEXT, help_text="the link in the content, with a scheme"),
+    Field("host", TEXT, help_text="where the link led, after redirects"),
+    Field("title", TEXT),
+    Field("description", TEXT_OR_EMPTY),
+    Field("image_url", TEXT, help_text=_PATH, is_nullable=True),
+    Field("width", COUNT, help_text="of the image, or 0"),
+    Field("height", COUNT),
+    Field("blurhash", TEXT_OR_EMPTY),
+)
+
+
+class LinkPreviewSerializer(ShapeSerializer):
+    shape = LINK_PREVIEW
+
+
 class PollOptionSerializer(ShapeSerializer):
     shape = (
         Field("text", TEXT),
@@ -277,6 +293,13 @@ FACTS = (
     Field("sensitive", FLAG, False),
     Field("language", TEXT_OR_EMPTY, "en", "an ISO 639 code, or empty"),
     Field("media", _ATTACHMENTS, []),
+    Field(
+        "link_preview",
+        Kind(partial(show, LINK_PREVIEW), LinkPreviewSerializer),
+        None,
+        "of the first link; it comes a moment after the post",
+        is_nullable=True,
+    ),
 )
 # The facts that an author sets and can edit, by name.
 ATTRIBUTE_FIELDS = {fact.name: fact for fact in FACTS if fact.name in ATTRIBUTES}

@@ -36,6 +36,7 @@ from messaging.events import (
     FollowRequested,
     PollEnded,
     PollVoted,
+    PreviewChanged,
     TweetCreated,
     TweetDeleted,
     TweetEdited,
@@ -127,7 +128,9 @@ def delete_reposts(events: Sequence[TweetUnreposted]) -> Iterator[Record]:
 
 
 def count(
-    events: Sequence[TweetLiked | TweetUnliked | TweetReposted | PollVoted | PollEnded],
+    events: Sequence[
+        TweetLiked | TweetUnliked | TweetReposted | PollVoted | PollEnded | PreviewChanged
+    ],
 ) -> None:
     with outages_reset_clients():
         if presence.is_anyone_connected():
@@ -292,6 +295,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.reposted": count,
     "poll.voted": count,
     "poll.ended": count,
+    "tweet.preview_changed": count,
     "tweet.unreposted": delete_reposts,
     "follow.requested": show_requests,
     "follow.accepted": show_requests,

@@ -136,7 +136,7 @@ def _translate(presented: list[tuple[Subscriber, Event]]) -> list[tuple[Subscrib
 def present_counts(
     subscribers: Mapping[int, Collection[Subscriber]],
 ) -> list[tuple[Subscriber, bytes]]:
-    """How often these tweets were liked, answered, reposted and quoted, and their polls."""
+    """These tweets' likes, replies, reposts and quotes, with their polls and link previews."""
     viewers = {id: {one.viewer_id for one in found} for id, found in subscribers.items()}
     tweets = load_for_viewers(viewers)
     texts: dict[bytes, bytes] = {}  # by the tweet's JSON: a poll differs between viewers
@@ -152,7 +152,7 @@ def present_counts(
 
 
 def _show_counts(id: int, tweet: Json) -> bytes:
-    names = (*_COUNTS, "poll") if tweet["poll"] else _COUNTS
+    names = (*_COUNTS, *filter(tweet.get, ("poll", "link_preview")))
     return _dump(id=str(id), **{name: tweet[name] for name in names})
 
 

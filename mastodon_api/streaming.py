@@ -25,10 +25,11 @@ from common.http.throttling import client_address
 from common.live.dialects import Connect, Delivery
 from common.live.log import DELETED, EDITED, NOTIFICATION, TWEET
 from grpc_services.people import acting
+from grpc_services.words import MASTODON_TYPES
 from hydration.shapes import Json
 from mastodon_api.endpoints import PREFLIGHT, describe_error, find_token, show_error, site_of
 from mastodon_api.entities.accounts import Account
-from mastodon_api.entities.notifications import TYPES, show_notification
+from mastodon_api.entities.notifications import show_notification
 from mastodon_api.entities.statuses import Conversation, Setting, authors_of, show_status, status_id
 from mastodon_api.params import Params, read_json, read_query
 from mastodon_api.sessions import open_session
@@ -159,7 +160,7 @@ class _Batch:
             return "conversation" if _is_new_message(name, data, delivery) else None
         if name == NOTIFICATION:
             may_read = cast(AppClient, delivery.client).may_read_notifications
-            return "notification" if may_read and data["kind"] in TYPES else None
+            return "notification" if may_read and data["kind"] in MASTODON_TYPES else None
         if name == DELETED:
             return "delete"
         return _STATUS_EVENTS[name] if name in _STATUS_EVENTS and stream.takes(data) else None

@@ -20,7 +20,7 @@ from grpc_services.clients import enforcement, moderation
 from grpc_services.clients.tweets import MENTIONED
 from grpc_services.staff_content import ContentAdmin
 from media import names, permissions, views
-from media.models import Media, State
+from media.models import LINK, Media, State
 from media.services import bans
 
 
@@ -65,7 +65,8 @@ class MediaAdmin(ContentAdmin):
         return created_at(media.id)
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Media]:
-        return Media.objects.exclude(state=State.REMOVED).order_by("-id")
+        """Without the pictures of link previews, which staff remove in the list of tweets."""
+        return Media.objects.exclude(state=State.REMOVED).exclude(purpose=LINK).order_by("-id")
 
     def get_search_results(
         self, request: HttpRequest, queryset: QuerySet[Media], search_term: str

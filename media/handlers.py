@@ -5,18 +5,23 @@ from collections.abc import Sequence
 
 from grpc_services.clients import accounts
 from media.models import Ban, Media
-from media.services import bans, changes, url_rotation
+from media.services import bans, changes, links, url_rotation
 from messaging import events
 from messaging.worker import Handler, Worker
 
 
 def release_from_tweets(batch: Sequence[events.TweetDeleted]) -> None:
+    links.release_links([event.id for event in batch])
     moderated = [event for event in batch if event.deleted_by == "moderator"]
     bans.remove_and_ban([id for event in moderated for id in event.media_ids or ()])
     url_rotation.release_deleted({id: one.id for one in batch for id in one.media_ids or ()})
     if authors := {event.id: event.user_id for event in batch if event.media_ids is None}:
         moderated_ids = [event.id for event in moderated]
         url_rotation.release_from_tweets(authors, moderated=moderated_ids)
+
+
+def refresh_links(batch: Sequence[events.LinkChanged]) -> None:
+    links.refresh_links({event.tweet_id for event in batch})
 
 
 def rename_after_edits(batch: Sequence[events.TweetEdited]) -> None:
@@ -59,11 +64,13 @@ def remove_of_users(batch: Sequence[events.UserDeleted]) -> None:
     user_ids = {event.id for event in batch}
     changes.remove(Media.objects.filter(user_id__in=user_ids))
     Ban.objects.filter(user_id__in=user_ids).delete()
+    links.forget_users(user_ids)
 
 
 HANDLERS: dict[str, Handler] = {
     events.TweetDeleted.routing_key: release_from_tweets,
     events.TweetEdited.routing_key: rename_after_edits,
+    events.LinkChanged.routing_key: refresh_links,
     events.UserUnfollowed.routing_key: rename_after_unfollows,
     events.FollowsRemoved.routing_key: rename_after_deletions,
     events.UserBlocked.routing_key: rename_after_blocks,
@@ -80,6 +87,8 @@ WORKER = Worker(
     periodic=(
         "media.services.claims.confirm_claims",
         "media.services.encoding.encode_videos",
+        "media.services.links.prune_previews",
+        "media.services.previewing.fetch_previews",
         "media.services.pruning.prune_media",
     ),
 )

@@ -1,4 +1,7 @@
-"""One row for each upload. Its files are in the storage, under keys that no client sees."""
+"""One row for each upload. Its files are in the storage, under keys that no client sees.
+
+The picture of a link preview is such a row, too.
+"""
 
 import secrets
 
@@ -9,6 +12,9 @@ from grpc_services.words import FOLLOWERS, MENTIONED
 
 # The picture's tweet is not for everyone.
 RESTRICTED = Q(visibility__in=(FOLLOWERS, MENTIONED))
+
+# The purpose and the owner of a link preview's picture. It counts for nobody's quota.
+LINK, NOBODY = "link", 0
 
 
 class State(models.TextChoices):
@@ -25,7 +31,7 @@ def new_secret() -> str:
 class Media(models.Model):
     id = models.BigIntegerField(primary_key=True)
     user_id = models.BigIntegerField()  # accounts' id; no foreign key crosses
-    purpose = models.CharField(max_length=16)  # tweet, avatar or header
+    purpose = models.CharField(max_length=16)  # tweet, avatar, header or link
     state = models.CharField(max_length=16, choices=State)
     error = models.TextField(default="")  # why it failed, for its owner
     is_hidden = models.BooleanField("owner is suspended", default=False)
@@ -115,3 +121,55 @@ class Ban(models.Model):
 
     def __str__(self) -> str:
         return f"ban of upload {self.id}"
+
+
+class LinkPreview(models.Model):
+    """The result of one fetch of a URL. It has no title while it waits, and after a failure."""
+
+    id = models.BigAutoField(primary_key=True)
+    # without a fragment
+    url = models.TextField()
+    # SHA-256 of the URL. It becomes null when a newer fetch replaces this one for new tweets.
+    key = models.CharField(max_length=64, null=True, unique=True)  # noqa: DJ001
+    # the URL's host and port, and the user whose tweet caused the fetch, for the limits
+    origin = models.TextField()
+    user_id = models.BigIntegerField()
+    asked_at = models.DateTimeField()
+    # the time of the next attempt, or the end of a worker's lease; null once it has a result
+    due_at = models.DateTimeField(null=True)
+    attempts = models.SmallIntegerField(default=0)
+
+    host = models.TextField(default="")  # after redirects
+    title = models.TextField(default="")
+    description = models.TextField(default="")
+    picture_id = models.BigIntegerField(null=True)  # of a `Media`
+
+    # A week after this time, it is deleted if no tweet uses it. Null while one is known to use it.
+    released_at = models.DateTimeField(null=True)
+
+    class Meta:
+        indexes = (
+            models.Index(fields=("user_id", "asked_at"), name="media_link_of_user"),
+            models.Index(
+                fields=("due_at",), condition=Q(due_at__isnull=False), name="media_link_due"
+            ),
+            models.Index(
+                fields=("released_at",),
+                condition=Q(released_at__isnull=False),
+                name="media_link_released",
+            ),
+        )
+
+    def __str__(self) -> str:
+        return f"a preview of {self.origin}"
+
+
+class LinkUse(models.Model):
+    """A tweet shows a preview, or waits for it."""
+
+    id = models.BigIntegerField(primary_key=True)  # the tweet's
+    url = models.TextField()  # as it was posted
+    preview = models.ForeignKey(LinkPreview, models.PROTECT, related_name="uses")
+
+    def __str__(self) -> str:
+        return f"the link of tweet {self.id}"

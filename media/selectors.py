@@ -1,6 +1,7 @@
 """Reads uploads, and asks tweets and accounts which of them are in use."""
 
 from collections.abc import Collection
+from dataclasses import replace
 from typing import NamedTuple
 
 from django.db.models import QuerySet
@@ -10,9 +11,10 @@ from common.index_order import by_index
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.own_data import Row, show_picture
+from grpc_services.link_previews import LinkPreview
 from grpc_services.own_data import Source, each
 from media import names, permissions
-from media.models import Media, State
+from media.models import LinkUse, Media, State
 
 
 class Use(NamedTuple):
@@ -64,6 +66,30 @@ def attachment_of(media: Media) -> Attachment:
         focus_x=media.focus_x,
         focus_y=media.focus_y,
         duration=media.duration,
+    )
+
+
+def show_previews(uses: Collection[LinkUse]) -> dict[int, LinkPreview]:
+    """The copies that the tweets should have, by tweet. The uses must come with their previews."""
+    ready = [use for use in uses if use.preview.title]
+    ids = [id for use in ready if (id := use.preview.picture_id)]
+    pictures = {picture.id: picture for picture in get_attachments(ids)} if ids else {}
+    return {use.id: show_preview(use, pictures.get(use.preview.picture_id or 0)) for use in ready}
+
+
+def show_preview(use: LinkUse, picture: Attachment | None) -> LinkPreview:
+    stored = use.preview
+    shown = LinkPreview(
+        url=use.url, host=stored.host, title=stored.title, description=stored.description
+    )
+    if picture is None:
+        return shown
+    return replace(
+        shown,
+        image_url=picture.url,
+        width=picture.width,
+        height=picture.height,
+        blurhash=picture.blurhash,
     )
 
 

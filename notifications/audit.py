@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator
 
 from django.db import connections
 from django.db.migrations.recorder import MigrationRecorder
-from django.db.models import Count, F, Max, OuterRef, Subquery
+from django.db.models import Count, Exists, F, Max, OuterRef, Subquery
 from django.db.models.functions import Coalesce
 
 from common.batches import batched
@@ -17,7 +17,7 @@ from messaging.models import OutboxEvent
 from notifications import selectors
 from notifications.announcing import announce_unread
 from notifications.expected import BATCH, NO_SUBJECT, Key, find_expected, keys_of
-from notifications.models import Group, Inbox, Notification, State
+from notifications.models import Group, Inbox, Notification, State, Subscription
 
 _SHOWN = Notification.objects.filter(state=State.SHOWN).order_by()
 _OF_GROUP = _SHOWN.filter(group=OuterRef("pk")).values("group")
@@ -75,6 +75,16 @@ def iter_inboxes() -> Iterator[list[int]]:
         after_id = page[-1]
 
 
+def iter_subscribers() -> Iterator[list[int]]:
+    """The users who have a push subscription but no inbox, which an older version has deleted."""
+    without = Subscription.objects.exclude(Exists(Inbox.objects.filter(pk=OuterRef("user_id"))))
+    user_ids = without.order_by("user_id").values_list("user_id", flat=True).distinct()
+    after_id = 0
+    while page := list(user_ids.filter(user_id__gt=after_id)[:BATCH]):
+        yield page
+        after_id = page[-1]
+
+
 def find_miscounted(user_ids: Collection[int]) -> dict[int, list[str]]:
     """The counters that differ from the rows, by recipient.
 
@@ -94,9 +104,12 @@ def find_miscounted(user_ids: Collection[int]) -> dict[int, list[str]]:
 
 
 def find_remaining(user_ids: Collection[int]) -> set[int]:
-    """Those who have an inbox, but no account."""
-    inboxes = Inbox.objects.filter(user_id__in=user_ids).values_list("user_id", flat=True)
-    return accounts.find_deleted(set(inboxes))
+    """Those who have an inbox or a push subscription, but no account."""
+    tables = (Inbox.objects.all(), Subscription.objects.all())
+    owners = (
+        rows.filter(user_id__in=user_ids).values_list("user_id", flat=True) for rows in tables
+    )
+    return accounts.find_deleted(set().union(*owners))
 
 
 def recount(user_id: int) -> None:

@@ -24,6 +24,7 @@ from messaging.events import (
     NotificationsSliced,
     PollEnded,
     PollSliced,
+    PreviewChanged,
     ReportsClosed,
     TweetCreated,
     TweetDeleted,
@@ -74,6 +75,11 @@ def notify_of_edits(events: Sequence[TweetEdited]) -> None:
         services.notify_of_edit(event.id, before_id=before_id, mentioned_ids=event.mentioned_ids)
         if event.poll_round:
             services.notify_of_poll(event.id, author_id=event.user_id, is_reset=True)
+
+
+def refresh_previewed(events: Sequence[PreviewChanged]) -> None:
+    """A link preview may have a muted word."""
+    services.refresh(selectors.find_addressed({event.tweet_id for event in events}))
 
 
 def notify_of_polls(events: Sequence[PollEnded]) -> None:
@@ -228,6 +234,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.created": notify_of_posts,
     "tweet.edited": notify_of_edits,
     "tweet.deleted": forget_tweets,
+    "tweet.preview_changed": refresh_previewed,
     "poll.ended": notify_of_polls,
     "tweet.liked": refresh_likes,
     "tweet.unliked": refresh_likes,
@@ -257,4 +264,10 @@ HANDLERS: dict[str, Handler] = {
     "notifications.edit_sliced": notify_more_of_edits,
 }
 
-WORKER = Worker(queue="notifications", handlers=HANDLERS, batch=BATCH, sorts=True)
+WORKER = Worker(
+    queue="notifications",
+    handlers=HANDLERS,
+    batch=BATCH,
+    sorts=True,
+    periodic=("notifications.services.pushing.send_pushes",),
+)

@@ -6,6 +6,7 @@ exact, and notifications commit in the order of their ids.
 
 from collections.abc import Collection
 from typing import ClassVar, get_args
+from urllib.parse import urlsplit
 
 from django.db import models
 from django.db.models import Q
@@ -190,3 +191,72 @@ class PushKey(models.Model):
 
     def __str__(self) -> str:
         return "the key for push notifications"
+
+
+class Subscription(models.Model):
+    """A browser or an app that gets a recipient's notifications as Web Push messages (RFC 8030).
+
+    It ends with its session.
+    """
+
+    # Some apps read it as a number of 32 bits.
+    id = models.AutoField(primary_key=True)
+    # with `epoch` and `family`, the session or the app's grant in accounts
+    user_id = models.BigIntegerField()
+    epoch = models.IntegerField()
+    family = models.CharField(max_length=64)
+    # the push service's URL for the device
+    endpoint = models.TextField()
+    # the device's public key and its secret (RFC 8291), in URL-safe Base64
+    p256dh = models.TextField()
+    auth = models.TextField()
+    # True for the encoding of RFC 8291, False for its draft `aesgcm`
+    is_standard = models.BooleanField()
+    # words of `PUSH_KINDS`, separated by spaces
+    kinds = models.TextField()
+    policy = models.CharField(max_length=10)  # a `PushPolicy`
+    # an app's token, encrypted; empty for a browser
+    app_token = models.TextField(blank=True)
+    # the beginning of absolute URLs, for a site without `SITE_URL`
+    site = models.TextField()
+    # the time of the last push of each group that had one in the last minute, in seconds
+    pushed_groups = models.JSONField(default=dict)
+    # the status with which the push service refused the last message; 0 if it did not
+    refusal = models.SmallIntegerField(default=0)
+    renewed_at = models.DateTimeField()
+    # the next time at which accounts is asked about the session
+    check_at = models.DateTimeField(db_index=True)
+
+    class Meta:
+        constraints: ClassVar = [
+            models.UniqueConstraint(fields=["user_id", "family"], name="notifications_device_once"),
+            models.UniqueConstraint(fields=["endpoint"], name="notifications_endpoint_once"),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.user_id} at {self.host}"
+
+    @property
+    def host(self) -> str:
+        """Of the push service. The rest of the endpoint is a secret."""
+        return urlsplit(self.endpoint).hostname or ""
+
+
+class Push(models.Model):
+    """A notification that waits to be sent to a device. Either of them may be gone by then."""
+
+    id = models.BigAutoField(primary_key=True)
+    subscription_id = models.IntegerField()
+    notification_id = models.BigIntegerField()
+    # the subscription's, for the limits of requests at once
+    user_id = models.BigIntegerField()
+    host = models.TextField()
+    # the time of the next attempt, or the end of a worker's lease
+    due_at = models.DateTimeField(db_index=True)
+    num_failures = models.SmallIntegerField(default=0)
+
+    class Meta:
+        verbose_name_plural = "pushes"
+
+    def __str__(self) -> str:
+        return f"notification {self.notification_id} to {self.host}"

@@ -4,9 +4,12 @@ import grpc
 
 from grpc_services.generated import notification_service_pb2 as pb
 from grpc_services.generated.notification_service_pb2_grpc import NotificationServicer as Base
+from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
+from grpc_services.own_data import answer_own_data
 from grpc_services.requests import read_ids
 from notifications import selectors
 from notifications.pages import show_to_recipients
+from notifications.push.selectors import OWN_DATA
 
 
 class NotificationServicer(Base):
@@ -35,3 +38,6 @@ class NotificationServicer(Base):
     ) -> pb.FindAddressedRes:
         found = selectors.find_recipients_of_posts(read_ids("user_ids", request.user_ids))
         return pb.FindAddressedRes(user_ids=map(str, found))
+
+    def GetOwnData(self, request: OwnDataReq, context: grpc.ServicerContext) -> OwnDataRes:
+        return answer_own_data(request, OWN_DATA)

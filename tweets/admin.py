@@ -12,12 +12,13 @@ from django.db.models import OuterRef, QuerySet, Subquery, Value
 from django.db.models.functions import Coalesce
 from django.http import HttpRequest
 from django.utils import timezone
-from django.utils.html import format_html_join
+from django.utils.html import format_html, format_html_join
 
 from common.admin import MAX_ROWS, LargeTableAdmin
 from common.errors import Unavailable
 from common.ids import first_id_at, parse_id
 from common.index_order import newest_of
+from grpc_services import link_previews
 from grpc_services.clients import enforcement, media, polls
 from grpc_services.clients.tweets import MENTIONED
 from grpc_services.staff_content import ContentAdmin
@@ -89,6 +90,7 @@ class TweetAdmin(ContentAdmin):
         "posted",
     )
     list_display_links = ("content",)
+    actions = ("remove_link_previews",)
     list_filter = (KindFilter, PostedFilter)
     search_fields = ("content",)
     search_help_text = (
@@ -103,6 +105,7 @@ class TweetAdmin(ContentAdmin):
         "content",
         "pictures",
         "poll_options",
+        "preview_of_link",
         "parent_id",
         "parent_url",
         "likes",
@@ -125,6 +128,25 @@ class TweetAdmin(ContentAdmin):
     def poll_options(self, tweet: Tweet) -> str:
         poll = polls.load(tweet.poll)
         return "\n".join(poll.options) if poll else ""
+
+    @admin.display(description="link preview")
+    def preview_of_link(self, tweet: Tweet) -> str:
+        preview = link_previews.load(tweet.link_preview)
+        if preview is None:
+            return ""
+        text = format_html("{}: {}<br>{}", preview.host, preview.title, preview.description)
+        if preview.image_url is None:
+            return text
+        return format_html('{}<br><img src="{}" alt="" height="160">', text, preview.image_url)
+
+    @admin.action(description="Remove the link previews of selected tweets", permissions=["delete"])
+    def remove_link_previews(self, request: HttpRequest, queryset: QuerySet[Tweet]) -> None:
+        tweets = list(queryset)
+        services.remove_previews([tweet.id for tweet in tweets])
+        for tweet in tweets:
+            if tweet.link_preview:
+                self.log_change(request, tweet, "Removed the link preview.")
+        self.message_user(request, "The selected tweets have no link previews any more.")
 
     @admin.display
     def posted(self, tweet: Tweet) -> datetime:

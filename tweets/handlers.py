@@ -7,14 +7,17 @@ of `user.deleted` finds the rows that were committed before the deletion.
 
 from collections.abc import Sequence
 
+from grpc_services import link_previews
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import MENTIONED
 from hydration.invalidate import Change, drop
 from messaging.events import (
+    LinkPreviewed,
     MarksChanged,
     MediaChanged,
     PollEnded,
     PollVoted,
+    PreviewChanged,
     RemainsSliced,
     RemovalSliced,
     TweetCreated,
@@ -40,6 +43,7 @@ def count_created(events: Sequence[TweetCreated]) -> None:
     services.file_in_chats([event.id for event in events if event.visibility == MENTIONED])
     without_account = _count(events)
     services.remove_tweets([event.id for event in events if event.user_id in without_account])
+    services.announce_links([event.id for event in events if "link" in event.has])
 
 
 def count_imported(events: Sequence[TweetImported]) -> None:
@@ -88,7 +92,13 @@ def check_voted(events: Sequence[PollVoted]) -> None:
         services.remove_votes(user_id, tweet_ids)
 
 
-def drop_ended(events: Sequence[PollEnded]) -> None:
+def store_previews(events: Sequence[LinkPreviewed]) -> None:
+    """One by one, because of two for the same tweet, either may be that of its present link."""
+    for event in events:
+        services.store_previews({event.tweet_id: link_previews.load(event.preview)})
+
+
+def drop_changed(events: Sequence[PollEnded] | Sequence[PreviewChanged]) -> None:
     drop(Change(entries=[event.tweet_id for event in events]))
 
 
@@ -163,7 +173,9 @@ HANDLERS: dict[str, Handler] = {
     "tweet.liked": check_liked,
     "tweet.unliked": drop_liked,
     "poll.voted": check_voted,
-    "poll.ended": drop_ended,
+    "poll.ended": drop_changed,
+    "link.previewed": store_previews,
+    "tweet.preview_changed": drop_changed,
     "tweet.reposted": check_reposted,
     "tweet.unreposted": drop_reposted,
     "user.deleted": remove_users,

@@ -30,6 +30,7 @@ from common.errors import OUTAGES, ServiceError, Unauthenticated, Unavailable
 from common.http.throttling import client_address
 from grpc_services.people import acting
 from hydration.shapes import Json
+from notifications import operations as notifications
 from web.models import Session
 
 LIFETIME: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
@@ -173,6 +174,8 @@ def end_session(request: HttpRequest) -> None:
     session = Session.objects.filter(key=key).first()
     if session is not None:
         session.delete()
+        with suppress(ServiceError, *OUTAGES):  # pushes also end with the session in accounts
+            notifications.unsubscribe()
         # Without its row the session has ended for this browser, even if accounts is down.
         with suppress(ServiceError, *OUTAGES):
             accounts.log_out(read_tokens(secret, session).refresh)

@@ -6,6 +6,7 @@ from django.db import models
 from django.db.models import Q
 
 from accounts.models.users import User
+from common.ids import parse_id
 
 MAX_APP_NAME_LENGTH = 60
 
@@ -78,3 +79,8 @@ class Grant(models.Model):
     def family(self) -> str:
         """Of the access tokens with which a gateway acts for the app."""
         return f"grant{self.id}"
+
+    @staticmethod
+    def find_id_of(family: str) -> int | None:
+        """None for the family of a log-in."""
+        return parse_id(family.removeprefix("grant")) if family.startswith("grant") else None

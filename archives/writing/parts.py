@@ -35,6 +35,7 @@ PARTS = (
     Part("tweets", "muted_chats", "Muted chats"),
     Part("accounts", "apps", "Apps that may use your account"),
     Part("accounts", "app_settings", "Settings for apps"),
+    Part("notifications", "push_devices", "Devices that get push notifications"),
     Part("moderation", "reports", "Reports that you sent"),
     Part("moderation", "moderation", "Moderators' actions and your appeals"),
     Part("media", "media", "Pictures and videos"),

@@ -102,6 +102,15 @@ NOTIFICATION_LAG = Histogram(
     "Seconds from a tweet's creation until those whom it concerns are notified",
     buckets=_LAG,
 )
+PUSHES = Counter("microblog_pushes_total", "Attempts to push a notification", ["result"])
+PUSH_LAG = Histogram(
+    "microblog_push_lag_seconds",
+    "Seconds from a notification until a push service has accepted it",
+    buckets=_LAG,
+)
+LINK_FETCHES = Counter(
+    "microblog_link_fetches_total", "Links whose page was wanted for a preview", ["result"]
+)
 
 LIVE_CONNECTIONS = Gauge(
     "microblog_live_connections",

@@ -25,3 +25,9 @@ def is_invisible(text: str) -> bool:
 def breaks_line(text: str) -> bool:
     """Whether the text would break the line that shows it, or reverse its direction."""
     return _NOT_IN_A_LINE.search(text) is not None
+
+
+def to_line(text: str) -> str:
+    """Makes one line of a stranger's text. It is empty if nothing in it is visible."""
+    line = " ".join(_NOT_IN_A_LINE.sub("", " ".join(text.split())).split())
+    return "" if is_invisible(line) else line

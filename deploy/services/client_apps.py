@@ -28,8 +28,8 @@ def download_toot() -> None:
         (made / file.name.removesuffix(".tar.gz")).rename(made / "source")
 
 
-def download_megalodon() -> None:
-    with unpacking.making(programs.get_folder("megalodon")) as made:
+def download_from_npm(package: str) -> None:
+    with unpacking.making(programs.get_folder(package)) as made:
         for name in ("package.json", "package-lock.json"):
-            shutil.copy(_PINNED / name, made)
+            shutil.copy(_PINNED / package / name, made)
         install_log.run(programs.get("npm"), "ci", "--ignore-scripts", "--prefix", made)

@@ -49,6 +49,7 @@ _MEGABYTES = {
     "patroni": 50,
     "toot": 30,
     "megalodon": 30,
+    "http_ece": 1,
 }
 
 
@@ -105,8 +106,8 @@ def _plan(names: Sequence[str], apt: packages.Apt) -> list[Step]:
             rabbitmq4.download()
         elif name == "toot":
             client_apps.download_toot()
-        elif name == "megalodon":
-            client_apps.download_megalodon()
+        elif name in programs.FROM_NPM:
+            client_apps.download_from_npm(name)
         elif name == "patroni":
             patroni.download(apt.fetch(name))
         else:

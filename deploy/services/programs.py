@@ -48,8 +48,10 @@ DOWNLOADS = {
     "rabbitmq4": ("rabbitmq4", "epmd4"),
     "toot": ("toot",),
     "megalodon": ("megalodon",),
+    "http_ece": ("http_ece",),
 }
-CLIENTS = ("toot", "megalodon")
+FROM_NPM = ("megalodon", "http_ece")
+CLIENTS = ("toot", *FROM_NPM)
 FROM_CONDA = ("seaweedfs", "rabbitmq4")
 DOWNLOAD_OF = {name: download for download, names in DOWNLOADS.items() for name in names}
 
@@ -88,7 +90,7 @@ def describe_missing(name: str) -> str:
     if name == "patroni":
         return "patroni is missing: `make hosts` downloads it"
     if name in CLIENTS:
-        needs = ", and needs Node.js with npm" if name == "megalodon" else ""
+        needs = ", and needs Node.js with npm" if name in FROM_NPM else ""
         return f"{name} is missing: `make test-clients` downloads it{needs}"
     if name in _ONLY_FOR_HOSTS:
         command = "`make hosts`"

@@ -1,4 +1,4 @@
-"""The calls of an export: a user's own rows in accounts, tweets, media and moderation."""
+"""The calls of an export: a user's own rows in each service."""
 
 from collections.abc import Iterable
 from typing import Any, TypeAlias
@@ -7,7 +7,7 @@ import orjson
 
 from common.http.pagination import Page
 from common.ids import parse_id
-from grpc_services.clients import accounts, media, moderation, tweets
+from grpc_services.clients import accounts, media, moderation, notifications, tweets
 from grpc_services.clients.calls import call, call_batches
 from grpc_services.generated.media_service_pb2 import GetAttachmentsReq
 from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
@@ -16,7 +16,13 @@ from grpc_services.generated.user_service_pb2 import CheckPasswordReq
 # A line of the archive. The service that owns the row decides its fields.
 Row: TypeAlias = dict[str, Any]
 
-_CLIENTS = {"accounts": accounts, "tweets": tweets, "media": media, "moderation": moderation}
+_CLIENTS = {
+    "accounts": accounts,
+    "tweets": tweets,
+    "media": media,
+    "moderation": moderation,
+    "notifications": notifications,
+}
 
 
 def check_password(*, user_id: int, password: str, address: str) -> None:

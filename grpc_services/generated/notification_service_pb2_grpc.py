@@ -4,6 +4,7 @@ import grpc
 import warnings
 
 from grpc_services.generated import notification_service_pb2 as grpc__services_dot_generated_dot_notification__service__pb2
+from grpc_services.generated import own_data_pb2 as grpc__services_dot_generated_dot_own__data__pb2
 
 GRPC_GENERATED_VERSION = '1.85.1'
 GRPC_VERSION = grpc.__version__
@@ -50,6 +51,11 @@ class NotificationStub:
                 request_serializer=grpc__services_dot_generated_dot_notification__service__pb2.FindAddressedReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_notification__service__pb2.FindAddressedRes.FromString,
                 _registered_method=True)
+        self.GetOwnData = channel.unary_unary(
+                '/notification_service.Notification/GetOwnData',
+                request_serializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataRes.FromString,
+                _registered_method=True)
 
 
 class NotificationServicer:
@@ -78,6 +84,13 @@ class NotificationServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetOwnData(self, request, context):
+        """A page of a section of a user's export.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
 
 def add_NotificationServicer_to_server(servicer, server):
     rpc_method_handlers = {
@@ -95,6 +108,11 @@ def add_NotificationServicer_to_server(servicer, server):
                     servicer.FindAddressed,
                     request_deserializer=grpc__services_dot_generated_dot_notification__service__pb2.FindAddressedReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_notification__service__pb2.FindAddressedRes.SerializeToString,
+            ),
+            'GetOwnData': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetOwnData,
+                    request_deserializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataRes.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -179,6 +197,33 @@ class Notification:
             '/notification_service.Notification/FindAddressed',
             grpc__services_dot_generated_dot_notification__service__pb2.FindAddressedReq.SerializeToString,
             grpc__services_dot_generated_dot_notification__service__pb2.FindAddressedRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetOwnData(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/notification_service.Notification/GetOwnData',
+            grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.SerializeToString,
+            grpc__services_dot_generated_dot_own__data__pb2.OwnDataRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -6,6 +6,7 @@ isort:skip_file
 from collections import abc as _abc
 from grpc import aio as _aio
 from grpc_services.generated import notification_service_pb2 as _notification_service_pb2
+from grpc_services.generated import own_data_pb2 as _own_data_pb2
 import abc as _abc_1
 import grpc as _grpc
 import sys
@@ -41,6 +42,8 @@ class NotificationStub:
     """
     FindAddressed: _grpc.UnaryUnaryMultiCallable[_notification_service_pb2.FindAddressedReq, _notification_service_pb2.FindAddressedRes]
     """Those of the users who have a notification of a tweet that addresses them; 1,000 at most."""
+    GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
+    """A page of a section of a user's export."""
 
 @_typing.type_check_only
 class NotificationAsyncStub(NotificationStub):
@@ -55,6 +58,8 @@ class NotificationAsyncStub(NotificationStub):
     """
     FindAddressed: _aio.UnaryUnaryMultiCallable[_notification_service_pb2.FindAddressedReq, _notification_service_pb2.FindAddressedRes]  # type: ignore[assignment]
     """Those of the users who have a notification of a tweet that addresses them; 1,000 at most."""
+    GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
+    """A page of a section of a user's export."""
 
 class NotificationServicer(metaclass=_abc_1.ABCMeta):
     """Reads what users are notified of. Ids are decimal strings."""
@@ -84,5 +89,13 @@ class NotificationServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_notification_service_pb2.FindAddressedRes, _abc.Awaitable[_notification_service_pb2.FindAddressedRes]]:
         """Those of the users who have a notification of a tweet that addresses them; 1,000 at most."""
+
+    @_abc_1.abstractmethod
+    def GetOwnData(
+        self,
+        request: _own_data_pb2.OwnDataReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_own_data_pb2.OwnDataRes, _abc.Awaitable[_own_data_pb2.OwnDataRes]]:
+        """A page of a section of a user's export."""
 
 def add_NotificationServicer_to_server(servicer: NotificationServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

@@ -136,6 +136,11 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetSiteIdReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetSiteIdRes.FromString,
                 _registered_method=True)
+        self.GetLinks = channel.unary_unary(
+                '/tweet_service.Tweet/GetLinks',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetLinksReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetLinksRes.FromString,
+                _registered_method=True)
         self.GetTweetsByMedia = channel.unary_unary(
                 '/tweet_service.Tweet/GetTweetsByMedia',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsByMediaReq.SerializeToString,
@@ -293,6 +298,13 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetLinks(self, request, context):
+        """The links of these tweets that should have a preview; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def GetTweetsByMedia(self, request, context):
         """The tweets that have these pictures; 1,000 ids at most.
         """
@@ -402,6 +414,11 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.GetSiteId,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetSiteIdReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetSiteIdRes.SerializeToString,
+            ),
+            'GetLinks': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetLinks,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetLinksReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetLinksRes.SerializeToString,
             ),
             'GetTweetsByMedia': grpc.unary_unary_rpc_method_handler(
                     servicer.GetTweetsByMedia,
@@ -950,6 +967,33 @@ class Tweet:
             '/tweet_service.Tweet/GetSiteId',
             grpc__services_dot_generated_dot_tweet__service__pb2.GetSiteIdReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.GetSiteIdRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetLinks(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/GetLinks',
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetLinksReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetLinksRes.FromString,
             options,
             channel_credentials,
             insecure,

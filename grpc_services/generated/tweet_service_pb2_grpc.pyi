@@ -86,6 +86,8 @@ class TweetStub:
     """Those among some uploads that a draft has; 1,000 ids at most."""
     GetSiteId: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetSiteIdReq, _tweet_service_pb2.GetSiteIdRes]
     """The site id of tweets' database, which the search index must carry."""
+    GetLinks: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetLinksReq, _tweet_service_pb2.GetLinksRes]
+    """The links of these tweets that should have a preview; 1,000 ids at most."""
     GetTweetsByMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]
     """The tweets that have these pictures; 1,000 ids at most."""
 
@@ -146,6 +148,8 @@ class TweetAsyncStub(TweetStub):
     """Those among some uploads that a draft has; 1,000 ids at most."""
     GetSiteId: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetSiteIdReq, _tweet_service_pb2.GetSiteIdRes]  # type: ignore[assignment]
     """The site id of tweets' database, which the search index must carry."""
+    GetLinks: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetLinksReq, _tweet_service_pb2.GetLinksRes]  # type: ignore[assignment]
+    """The links of these tweets that should have a preview; 1,000 ids at most."""
     GetTweetsByMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]  # type: ignore[assignment]
     """The tweets that have these pictures; 1,000 ids at most."""
 
@@ -323,6 +327,14 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetSiteIdRes, _abc.Awaitable[_tweet_service_pb2.GetSiteIdRes]]:
         """The site id of tweets' database, which the search index must carry."""
+
+    @_abc_1.abstractmethod
+    def GetLinks(
+        self,
+        request: _tweet_service_pb2.GetLinksReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.GetLinksRes, _abc.Awaitable[_tweet_service_pb2.GetLinksRes]]:
+        """The links of these tweets that should have a preview; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def GetTweetsByMedia(

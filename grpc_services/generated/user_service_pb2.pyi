@@ -924,6 +924,51 @@ class ImportPreferencesRes(_message.Message):
 Global___ImportPreferencesRes: _TypeAlias = ImportPreferencesRes  # noqa: Y015
 
 @_typing.final
+class SessionStruct(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    EPOCH_FIELD_NUMBER: _builtins.int
+    FAMILY_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    epoch: _builtins.int
+    family: _builtins.str
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        epoch: _builtins.int = ...,
+        family: _builtins.str = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["epoch", b"epoch", "family", b"family", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___SessionStruct: _TypeAlias = SessionStruct  # noqa: Y015
+
+@_typing.final
+class SessionsStruct(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    SESSIONS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def sessions(self) -> _containers.RepeatedCompositeFieldContainer[Global___SessionStruct]: ...
+    def __init__(
+        self,
+        *,
+        sessions: _abc.Iterable[Global___SessionStruct] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["sessions", b"sessions"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___SessionsStruct: _TypeAlias = SessionsStruct  # noqa: Y015
+
+@_typing.final
 class FindDeletedReq(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 

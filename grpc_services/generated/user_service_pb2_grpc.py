@@ -117,6 +117,11 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindDeletedReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.FindDeletedRes.FromString,
                 _registered_method=True)
+        self.FindEndedSessions = channel.unary_unary(
+                '/user_service.User/FindEndedSessions',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.SessionsStruct.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.SessionsStruct.FromString,
+                _registered_method=True)
         self.FindHidden = channel.unary_unary(
                 '/user_service.User/FindHidden',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindHiddenReq.SerializeToString,
@@ -296,6 +301,13 @@ class UserServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def FindEndedSessions(self, request, context):
+        """Those of the sessions and apps' tokens that were ended or revoked; 1,000 at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def FindHidden(self, request, context):
         """The users who are suspended or have no account, and the time of the reading.
         """
@@ -461,6 +473,11 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.FindDeleted,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.FindDeletedReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindDeletedRes.SerializeToString,
+            ),
+            'FindEndedSessions': grpc.unary_unary_rpc_method_handler(
+                    servicer.FindEndedSessions,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.SessionsStruct.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.SessionsStruct.SerializeToString,
             ),
             'FindHidden': grpc.unary_unary_rpc_method_handler(
                     servicer.FindHidden,
@@ -957,6 +974,33 @@ class User:
             '/user_service.User/FindDeleted',
             grpc__services_dot_generated_dot_user__service__pb2.FindDeletedReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.FindDeletedRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def FindEndedSessions(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/FindEndedSessions',
+            grpc__services_dot_generated_dot_user__service__pb2.SessionsStruct.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.SessionsStruct.FromString,
             options,
             channel_credentials,
             insecure,

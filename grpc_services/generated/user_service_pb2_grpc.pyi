@@ -69,6 +69,8 @@ class UserStub:
     """Likewise makes lists, mutes words and follows hashtags. Those that exist stay as they are."""
     FindDeleted: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindDeletedReq, _user_service_pb2.FindDeletedRes]
     """The users who have no account. A suspended user has one."""
+    FindEndedSessions: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.SessionsStruct, _user_service_pb2.SessionsStruct]
+    """Those of the sessions and apps' tokens that were ended or revoked; 1,000 at most."""
     FindHidden: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]
     """The users who are suspended or have no account, and the time of the reading."""
     GetStandings: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetStandingsReq, _user_service_pb2.GetStandingsRes]
@@ -133,6 +135,8 @@ class UserAsyncStub(UserStub):
     """Likewise makes lists, mutes words and follows hashtags. Those that exist stay as they are."""
     FindDeleted: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindDeletedReq, _user_service_pb2.FindDeletedRes]  # type: ignore[assignment]
     """The users who have no account. A suspended user has one."""
+    FindEndedSessions: _aio.UnaryUnaryMultiCallable[_user_service_pb2.SessionsStruct, _user_service_pb2.SessionsStruct]  # type: ignore[assignment]
+    """Those of the sessions and apps' tokens that were ended or revoked; 1,000 at most."""
     FindHidden: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]  # type: ignore[assignment]
     """The users who are suspended or have no account, and the time of the reading."""
     GetStandings: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetStandingsReq, _user_service_pb2.GetStandingsRes]  # type: ignore[assignment]
@@ -290,6 +294,14 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.FindDeletedRes, _abc.Awaitable[_user_service_pb2.FindDeletedRes]]:
         """The users who have no account. A suspended user has one."""
+
+    @_abc_1.abstractmethod
+    def FindEndedSessions(
+        self,
+        request: _user_service_pb2.SessionsStruct,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.SessionsStruct, _abc.Awaitable[_user_service_pb2.SessionsStruct]]:
+        """Those of the sessions and apps' tokens that were ended or revoked; 1,000 at most."""
 
     @_abc_1.abstractmethod
     def FindHidden(

@@ -3,22 +3,11 @@
 from collections.abc import Mapping
 from typing import NotRequired, TypedDict
 
+from grpc_services.words import MASTODON_TYPES
 from hydration.shapes import Json
 from mastodon_api.entities.accounts import Account, show_account
 from mastodon_api.entities.statuses import Status, status_id
 
-# Mastodon's type for each of our kinds. Only our pages show the other kinds.
-TYPES = {
-    "mention": "mention",
-    "reply": "mention",
-    "quote": "quote",
-    "like": "favourite",
-    "repost": "reblog",
-    "follow": "follow",
-    "follow_request": "follow_request",
-    "edited": "update",
-    "poll": "poll",
-}
 # Our kind for each type whose notifications form groups.
 GROUPED_KINDS = {"favourite": "like", "reblog": "repost", "follow": "follow"}
 
@@ -54,7 +43,7 @@ def show_notification(item: Json, statuses: Mapping[str, Status], site: str) -> 
     """`statuses` are by the ids of their tweets."""
     shown: Notification = {
         "id": item["id"],
-        "type": TYPES[item["kind"]],
+        "type": MASTODON_TYPES[item["kind"]],
         "created_at": item["created_at"],
         "group_key": _key_of(item, is_grouped=True),
         "account": show_account(item["actors"][0], site),
@@ -68,7 +57,7 @@ def show_group(item: Json, *, is_grouped: bool) -> NotificationGroup:
     shown: NotificationGroup = {
         "group_key": _key_of(item, is_grouped=is_grouped),
         "notifications_count": item["count"],
-        "type": TYPES[item["kind"]],
+        "type": MASTODON_TYPES[item["kind"]],
         "most_recent_notification_id": int(item["id"]),
         # Apps page on from this id. A whole group has the place of its newest notification, so
         # the id of its oldest would skip other groups.
@@ -83,7 +72,7 @@ def show_group(item: Json, *, is_grouped: bool) -> NotificationGroup:
 
 
 def _key_of(item: Json, *, is_grouped: bool) -> str:
-    type = TYPES[item["kind"]]
+    type = MASTODON_TYPES[item["kind"]]
     if is_grouped and type in GROUPED_KINDS:
         return f"{type}-{status_id(item['tweet']['id'] if item['tweet'] else '0')}"
     return f"ungrouped-{item['id']}"

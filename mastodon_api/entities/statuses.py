@@ -10,6 +10,7 @@ from grpc_services.words import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
 from hydration.shapes import Json
 from mastodon_api.entities import html
 from mastodon_api.entities.accounts import VISIBILITIES, Account, Empty, Visibility
+from mastodon_api.entities.cards import PreviewCard, show_card
 from mastodon_api.entities.filters import Filter, FilterResult, show_results
 from mastodon_api.entities.media import MediaAttachment, show_attachment
 
@@ -80,7 +81,7 @@ class Status(TypedDict):
     mentions: list[Mention]
     tags: list[StatusTag]
     emojis: Empty
-    card: None
+    card: PreviewCard | None
     poll: Poll | None
     quote: Quote | None
     quote_approval: QuoteApproval
@@ -199,7 +200,7 @@ def _show_tweet(tweet: Json, setting: Setting) -> Status:
             for one in entities["hashtags"]
         ],
         "emojis": [],
-        "card": None,
+        "card": (preview := tweet.get("link_preview")) and show_card(preview, setting.site),
         "poll": tweet["poll"] and show_poll(tweet, viewer_id),
         "quote": tweet["quote_of"] and _show_quote(tweet, setting),
         "quote_approval": {

@@ -15,6 +15,7 @@ from mastodon_api.views import (
     polls,
     posting,
     profile,
+    push,
     relations,
     reports,
     scheduled,

@@ -5,12 +5,12 @@ from typing import Literal, TypedDict
 
 from common.errors import no_such
 from common.ids import parse_id
+from grpc_services.words import MASTODON_TYPES
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, show_account
 from mastodon_api.entities.notifications import (
     GROUPED_KINDS,
-    TYPES,
     GroupedNotifications,
     Notification,
     show_group,
@@ -101,10 +101,10 @@ def show_notifications(viewer: Viewer, items: Sequence[Json]) -> list[Notificati
 def _read_kinds(call: Call) -> str:
     """Empty if no kind is left. An operation would take that for all kinds."""
     call.require_user()
-    types = set(call.params.texts("types") or TYPES.values()) - set(
+    types = set(call.params.texts("types") or MASTODON_TYPES.values()) - set(
         call.params.texts("exclude_types")
     )
-    return ",".join(kind for kind, type in TYPES.items() if type in types)
+    return ",".join(kind for kind, type in MASTODON_TYPES.items() if type in types)
 
 
 def _read_grouped(call: Call) -> _Flag:
@@ -135,7 +135,7 @@ def _count(call: Call, grouped: _Flag) -> Count:
 
 def _get_item(id: str) -> Json:
     item: Json = notifications.get_notification(id)["notification"]
-    if item["kind"] not in TYPES:
+    if item["kind"] not in MASTODON_TYPES:
         raise no_such("notification")
     return item
 

@@ -3,19 +3,21 @@
 Only child processes import the decoders (`child.py`), so a bad file cannot end a server.
 """
 
-from .pool import encode_video, make_preview, process, stop_idle_decoders
-from .results import CONTENT_TYPES, Busy, Crop, Interrupted, Pending, Processed, Refused
+from .pool import encode_video, make_preview, process, read_page, stop_idle_decoders
+from .results import CONTENT_TYPES, Busy, Crop, Interrupted, Page, Pending, Processed, Refused
 
 __all__ = [
     "CONTENT_TYPES",
     "Busy",
     "Crop",
     "Interrupted",
+    "Page",
     "Pending",
     "Processed",
     "Refused",
     "encode_video",
     "make_preview",
     "process",
+    "read_page",
     "stop_idle_decoders",
 ]

@@ -41,6 +41,8 @@ def _answer(job: dict[str, Any]) -> dict[str, Any]:
     try:
         if job["task"] == "encode":
             return asdict(_encode(source, folder))
+        if job["task"] == "page":
+            return {"page": _read_page(source, folder, job["charset"])}
         if job["task"] == "preview":
             return {"preview": _preview(source, folder)}
         return asdict(_process(source, folder, job["purpose"], job["crop"]))
@@ -107,6 +109,15 @@ def _preview(source: Path, folder: Path) -> Path:
     from . import videos
 
     return videos.describe("video", source, folder).preview
+
+
+def _read_page(source: Path, folder: Path, charset: str) -> Path:
+    """The result is a file, because it may be too long for an answer."""
+    from . import pages
+
+    result = folder / "page.json"
+    result.write_text(json.dumps(asdict(pages.read(source, charset))))
+    return result
 
 
 def _require_ffmpeg() -> None:

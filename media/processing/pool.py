@@ -15,7 +15,7 @@ from typing import Any
 
 from common import media_limits as limits
 
-from .results import Busy, Crop, Interrupted, Pending, Processed, Refused
+from .results import Busy, Crop, Interrupted, Page, Pending, Processed, Refused
 
 logger = logging.getLogger(__name__)
 
@@ -28,6 +28,8 @@ _HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1"}
 OWN_SHARE = 0.8
 # A child that the kernel killed is the file's fault if it had grown to this many kilobytes.
 _OWN_KILOBYTES = 300_000
+# A real page takes some milliseconds. Other previews wait while a contrived one is parsed.
+_PAGE_SECONDS = 2
 _TOO_BUSY = "the server is too busy to process the file; try again in a moment"
 
 
@@ -54,6 +56,13 @@ def make_preview(source: Path, folder: Path) -> Path:
     answer = _run_quick_job({"task": "preview"}, source, folder)
     _raise_failure(answer)
     return folder / Path(answer["preview"]).name
+
+
+def read_page(source: Path, folder: Path, *, charset: str) -> Page:
+    """Read an HTML page for a link preview. Raises Refused or Busy."""
+    answer = _run_quick_job({"task": "page", "charset": charset}, source, folder, _PAGE_SECONDS)
+    _raise_failure(answer)
+    return Page(**json.loads((folder / Path(answer["page"]).name).read_text()))
 
 
 def stop_idle_decoders() -> None:
@@ -140,13 +149,15 @@ class _Decoder:
             timer.cancel()
 
 
-def _run_quick_job(job: dict[str, Any], source: Path, folder: Path) -> dict[str, Any]:
+def _run_quick_job(
+    job: dict[str, Any], source: Path, folder: Path, seconds: float | None = None
+) -> dict[str, Any]:
     if not _slots.acquire(timeout=limits.DECODER_WAIT_SECONDS):
         raise Busy("too many pictures are being processed; try again in a moment")
     try:
         decoder = _take_decoder()
         try:
-            answer = decoder.run(job, source, folder, limits.DECODER_IMAGE_SECONDS)
+            answer = decoder.run(job, source, folder, seconds or limits.DECODER_IMAGE_SECONDS)
         except BaseException:
             decoder.close()
             raise

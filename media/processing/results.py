@@ -46,3 +46,13 @@ class Processed:
     height: int
     blurhash: str
     duration: float | None = None  # seconds
+
+
+@dataclass(frozen=True)
+class Page:
+    """The texts are single lines. Each value is empty if the page has none."""
+
+    title: str
+    description: str
+    image: str  # a URL, maybe a relative one
+    base: str  # the URL that the page names as the base of relative ones

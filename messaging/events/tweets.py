@@ -140,6 +140,32 @@ class MediaChanged(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class LinkChanged(Event):
+    """The link of a tweet that should have a preview came, changed or went."""
+
+    routing_key = "tweet.link_changed"
+    tweet_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class LinkPreviewed(Event):
+    routing_key = "link.previewed"
+    tweet_id: int
+    preview: str  # see `grpc_services.link_previews`
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class PreviewChanged(Event):
+    """A tweet got or lost its link preview. That is no edit."""
+
+    routing_key = "tweet.preview_changed"
+    tweet_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class DraftFailed(Event):
     """A scheduled draft was refused at its time."""
 

@@ -12,4 +12,10 @@ from notifications.services.slicing import (
     refresh_caused,
     refresh_filtered,
 )
+from notifications.services.subscriptions import (
+    change_subscription,
+    check_subscriptions,
+    subscribe,
+    unsubscribe,
+)
 from notifications.services.writing import refresh

@@ -16,7 +16,7 @@ from messaging.events import EditSliced, FilteringSliced, NotificationsSliced, P
 from messaging.outbox import publish_alone
 from notifications import selectors
 from notifications.expected import ABOUT_TWEETS, BATCH, Key
-from notifications.models import Group, Inbox, Notification, ReadChat
+from notifications.models import Group, Inbox, Notification, ReadChat, Subscription
 from notifications.selectors import Row
 from notifications.services.writing import Changes, refresh
 
@@ -67,6 +67,7 @@ def delete_received(user_id: int) -> None:
     groups = Group.objects.filter(user_id=user_id).order_by("kind", "-newest_id")
     with atomic("notifications"):
         changes = Changes([user_id])
+        Subscription.objects.filter(user_id=user_id).delete()
         group_ids = list(groups.values_list("id", flat=True)[:SLICE])
         rows = Notification.objects.filter(group_id__in=group_ids).order_by("group_id", "actor_id")
         found = list(rows.values_list("id", "group_id", "user_id", "state")[:SLICE])

@@ -13,6 +13,7 @@ from notifications.announcing import announce
 from notifications.expected import BATCH, GroupKey, Key, find_expected, find_muted
 from notifications.models import Group, Inbox, Notification, State
 from notifications.selectors import Row, find_groups, find_rows, read_in_chats
+from notifications.services.push_queue import Devices, find_devices, queue_pushes
 
 # -1 stands for a null `chat_id`, because PostgreSQL finds no type for a column of nulls.
 _INSERT = """
@@ -42,25 +43,31 @@ FROM change WHERE notifications_inbox.user_id = change.user_id
 """
 
 
-def refresh(keys: Iterable[Key], *, dropped: Collection[Key] = ()) -> None:
+def refresh(keys: Iterable[Key], *, dropped: Collection[Key] = (), is_repair: bool = False) -> None:
     """Creates, changes and deletes the notifications with these keys, as the services say now.
 
     It asks them again after each write. So a change that the first answer lacked is in the next
     one, or its own event is handled after the write and finds the rows. `dropped` are not shown
-    even so.
+    even so. A repair pushes nothing to devices.
     """
     by_recipient = sorted(dict.fromkeys(keys), key=lambda key: key.user_id)
     for batch in batched(by_recipient, BATCH):
         silenced = {*find_muted(batch), *dropped}
+        devices = Devices() if is_repair else find_devices(batch)
         written = None
         while (expected := find_expected(batch)) != written:
             silent = dict.fromkeys(silenced & expected.states.keys(), State.DROPPED)
-            _write(batch, expected.states | silent, expected.chat_ids)
+            _write(batch, expected.states | silent, expected.chat_ids, devices)
             written = expected
         announce(batch)
 
 
-def _write(keys: Collection[Key], states: Mapping[Key, State], chat_ids: Mapping[Key, int]) -> None:
+def _write(
+    keys: Collection[Key],
+    states: Mapping[Key, State],
+    chat_ids: Mapping[Key, int],
+    devices: Devices,
+) -> None:
     """Gives each notification its state, and deletes those without one. Dropped ones stay so."""
     create_inboxes({key.user_id for key in states})
     with atomic("notifications"):
@@ -75,6 +82,7 @@ def _write(keys: Collection[Key], states: Mapping[Key, State], chat_ids: Mapping
         changes.file(existing, chat_ids)
         changes.mark_read_in_chats(key for key in wanted if chat_ids.get(key))
         changes.save()
+        queue_pushes(changes.new_ids, chat_ids, devices)
 
 
 def create_inboxes(user_ids: Collection[int]) -> None:
@@ -93,6 +101,7 @@ class Changes:
 
     def __init__(self, user_ids: Collection[int]) -> None:
         self.inboxes = Inbox.objects.lock(user_ids)
+        self.new_ids: dict[Key, int] = {}  # of the inserted notifications that are shown
         self._shown: Counter[int] = Counter()  # how many more are shown, by group
 
     def insert(
@@ -124,6 +133,8 @@ class Changes:
                 if id in inserted:
                     row = Row(id, groups[key.group], key.user_id, left.pop(key))
                     self._count(row, row.state == State.SHOWN)
+                    if row.state == State.SHOWN:
+                        self.new_ids[key] = id
             found = find_rows(left, groups)
             existing |= found
             left = {key: state for key, state in left.items() if key not in found}

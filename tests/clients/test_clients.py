@@ -1,5 +1,6 @@
 """Clients that others wrote for Mastodon work with this server, unmodified."""
 
+import json
 import re
 import shutil
 import subprocess
@@ -9,9 +10,13 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
+from cryptography.hazmat.primitives.asymmetric import ec
 
 from deploy.local import ports
+from notifications.models import Subscription
+from notifications.push.sealing import Sealer
 from tests.support.programs import environment_with, need
+from tests.support.push import ENDPOINT, Device
 from tests.support.serving import QUICK, start
 
 pytestmark = [pytest.mark.long, pytest.mark.demo]
@@ -76,3 +81,23 @@ def test_megalodon_reads_writes_and_streams(tmp_path: Path) -> None:
 
     print(f"\nmegalodon: {output.splitlines()[-1]}")  # noqa: T201
     assert status == 0, output
+
+
+@pytest.mark.parametrize("is_standard", [False, True])
+def test_another_implementation_decrypts_a_push(tmp_path: Path, is_standard: bool) -> None:
+    device, payload = Device(ENDPOINT), '{"title": "Grüße 👋"}'
+    subscription = Subscription(endpoint=ENDPOINT, is_standard=is_standard, **device.keys)
+    sealer = Sealer(ec.generate_private_key(ec.SECP256R1()))
+
+    body, headers = sealer.seal(payload.encode(), subscription, notification_id=1)
+
+    push = {
+        "body": body.hex(),
+        "privateKey": f"{device.key.private_numbers().private_value:064x}",
+        "authSecret": device.keys["auth"],
+        "version": headers["Content-Encoding"],
+        **dict(re.findall(r"\b(salt|dh)=([\w-]+)", " ".join(headers.values()))),
+    }
+    command = [need("node"), Path(__file__).with_name("decrypt.cjs"), json.dumps(push)]
+    modules = need("http_ece") / "node_modules"
+    assert run(command, tmp_path, NODE_PATH=str(modules)) == (0, payload)

@@ -39,6 +39,7 @@ from tweets.operations.marks import (
     mute_thread,
     pin,
     remove_bookmark,
+    remove_link_preview,
     repost,
     undo_repost,
     unlike,

@@ -1,4 +1,4 @@
-"""Likes, reposts, bookmarks, pins and muted threads."""
+"""Likes, reposts, bookmarks, pins, muted threads, and removed link previews."""
 
 from collections.abc import Callable
 from typing import Any, Unpack
@@ -122,6 +122,21 @@ def mute_thread(caller: SignedIn, tweet_id: str) -> bytes:
 def unmute_thread(caller: SignedIn, tweet_id: str) -> bytes:
     """Unmute a thread."""
     return _act(services.unmute_thread, "thread unmuted", caller, tweet_id)
+
+
+@operation(
+    "DELETE /tweet/{tweet_id}/link-preview",
+    scope="write",
+    response=shapes.TweetAnswer,
+    errors=[403],
+    response_example=examples.one("link preview removed"),
+)
+def remove_link_preview(caller: SignedIn, tweet_id: str) -> bytes:
+    """Remove the link preview of one's tweet.
+
+    The link stays. The tweet gets no preview again, also after an edit.
+    """
+    return _act(services.remove_own_preview, "link preview removed", caller, tweet_id)
 
 
 def _act(

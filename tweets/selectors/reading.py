@@ -9,7 +9,7 @@ from django.db import connections
 
 from common.db import alias, execute_with_values
 from common.errors import no_such
-from grpc_services import recipients
+from grpc_services import link_previews, recipients
 from grpc_services.clients import media, polls
 from grpc_services.clients.tweets import Marked, Marks
 from grpc_services.clients.tweets import Tweet as TweetRecord
@@ -180,6 +180,7 @@ def _row(selected: Sequence[Any], repost_of_id: int | None, viewer_id: int | Non
             values[name] = values[name].replace(tzinfo=UTC)  # SQLite omits it
     values["media"] = media.load(values["media"])
     values["poll"] = polls.load(values["poll"])
+    values["link_preview"] = link_previews.load(values["link_preview"])
     values["addressed_ids"] = recipients.load(values.pop("recipients"))
     entities = entities_of(values["content"], load_mentions(values.pop("mentions")))
     tweet = TweetRecord(**values, entities=entities, entry_id=values["id"], reposted_by_id=None)

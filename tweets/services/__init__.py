@@ -27,6 +27,12 @@ from tweets.services.deletion import (
 )
 from tweets.services.editing import edit_tweet
 from tweets.services.likes import like, unlike
+from tweets.services.link_previews import (
+    announce_links,
+    remove_own_preview,
+    remove_previews,
+    store_previews,
+)
 from tweets.services.marks import (
     bookmark,
     mute_thread,

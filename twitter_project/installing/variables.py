@@ -46,6 +46,7 @@ def ask(questions: Questions) -> dict[str, str]:
         "ALLOWED_HOSTS": domain,
         "SITE_NAME": questions.ask("--site-name", "Name of the site", _check_name, domain),
         "REGISTRATION": "closed",
+        "LINK_PREVIEWS": "on",
         **_ask_for_mail(questions, domain),
         "NUM_PROXIES": "1",
         "PROXY_HEADERS": "forwarded",

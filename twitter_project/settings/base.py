@@ -12,6 +12,7 @@ from .grpc import *
 from .http import *
 from .messaging import *
 from .observability import *
+from .outgoing import *
 from .redis import *
 from .search import *
 from .security import *

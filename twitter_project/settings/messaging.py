@@ -62,7 +62,10 @@ PRUNES: dict[str, list[str]] = {
 # The relay calls these every few seconds, each in a thread of its own.
 PERIODIC: dict[str, list[str]] = {
     "moderation": ["moderation.services.enforcing.enforce_due_actions"],
-    "notifications": ["notifications.services.file_in_chats"],
+    "notifications": [
+        "notifications.services.file_in_chats",
+        "notifications.services.check_subscriptions",
+    ],
     "accounts": [
         "accounts.services.restore_revocations",
         "accounts.services.accept_open_requests",

@@ -12,7 +12,7 @@ from common.batches import batched
 from grpc_services.clients import accounts
 from grpc_services.clients import media as client
 from media import files, selectors
-from media.models import Media, State
+from media.models import NOBODY, Media, State
 from media.services import changes, claims, pruning, remaking
 from media.services.changes import BATCH
 from tweets.models import Tweet
@@ -102,9 +102,9 @@ def _holders() -> list[QuerySet[Any]]:
 
 
 def _compare_rows(rows: Collection[Media]) -> list[Finding]:
-    owners = {one.user_id for one in rows}
-    if not owners:
+    if not rows:
         return []
+    owners = {one.user_id for one in rows} - {NOBODY}
     deleted, hidden = accounts.find_deleted(owners), accounts.find_hidden(owners).user_ids
     uses = selectors.find_uses(rows)
     findings = []

@@ -4,6 +4,7 @@ The counters of recipients and groups are compared with the rows.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from itertools import chain
 from typing import cast
 
 from common.batches import batched
@@ -22,7 +23,7 @@ def find() -> Iterator[Checked]:
         yield Checked(len(keys), _compare(keys))
     for keys in audit.iter_recent():
         yield Checked(0, _compare(keys))
-    for user_ids in audit.iter_inboxes():
+    for user_ids in chain(audit.iter_inboxes(), audit.iter_subscribers()):
         yield Checked(0, _compare_inboxes(user_ids))
 
 
@@ -34,7 +35,7 @@ def recheck(findings: Sequence[Finding]) -> list[Finding]:
 
 
 def repair(findings: Sequence[Finding]) -> None:
-    services.refresh(_keys(findings))
+    services.refresh(_keys(findings), is_repair=True)
     for finding in findings:
         if finding.problem == _MISCOUNTED:
             audit.recount(finding.id)

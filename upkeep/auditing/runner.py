@@ -16,6 +16,7 @@ from upkeep.auditing import (
     deletions,
     derived,
     index,
+    link_previews,
     media,
     moderation,
     notifications,
@@ -40,6 +41,7 @@ CHECKS: tuple[Check, ...] = (
     chats.CHECK,
     notifications.CHECK,
     media.CHECK,
+    link_previews.CHECK,  # after media, whose repair may remove a picture
     archives.CHECK,
     timelines.CHECK,
     index.CHECK,

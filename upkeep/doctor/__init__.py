@@ -16,6 +16,7 @@ from upkeep.doctor.findings import Finding
 from upkeep.doctor.hosts import check_processes, check_queue_members
 from upkeep.doctor.live import check_live
 from upkeep.doctor.mail import check_mail
+from upkeep.doctor.outgoing import check_link_previews, check_push
 from upkeep.doctor.pairing import check_pairing
 from upkeep.doctor.rabbitmq import check_rabbitmq
 from upkeep.doctor.redis import check_redis
@@ -40,6 +41,8 @@ def run_checks() -> Iterator[Finding]:
         "hosts": check_processes,
         "server": check_server,
         "mail": check_mail,
+        "push": check_push,
+        "link previews": check_link_previews,
         "restore": check_restore,
         "secrets": check_secrets,
         "settings": check_settings,

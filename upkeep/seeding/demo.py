@@ -128,7 +128,7 @@ def refuse_known_admin() -> None:
 
 def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
     """One transaction for each database. It also removes what interrupted runs have left."""
-    from upkeep.seeding import demo_pictures  # imports Pillow, which later starts do not need
+    from upkeep.seeding import demo_links, demo_pictures  # they load Pillow; later starts do not
 
     people, threads = read()
     _refuse_taken(people)
@@ -146,6 +146,8 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
 
     task = progress.add_task("demo data", total=6)
     pictures, contents = demo_pictures.attach(users, tweets)
+    links = demo_links.attach(tweets)
+    contents |= links.contents
     user_ids = [user.id for user in users.values()]
     with journal.recorded(user_ids, contents) as earlier_ids, atomic("accounts"):
         for key, content in contents.items():
@@ -168,6 +170,7 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
             progress.advance(task)
             with atomic("media"), atomic("notifications"), atomic("moderation"):
                 Media.objects.bulk_create(pictures)
+                demo_links.save(links)
                 times = _notifications(follows, posts, likes, reposts)
                 add_notifications(times, tweets, draw, unread=_UNREAD)
                 add_reports(users, tweets, now, draw)

@@ -84,7 +84,7 @@ def attach(
         if isinstance(holder, Tweet):
             row.user_id, row.visibility = holder.user_id, holder.visibility
         rows.append(row)
-        contents.update(_encode(image, row))
+        contents.update(encode(image, row))
         return attachment_of(row)
 
     for name, looks in _PORTRAITS.items():
@@ -99,7 +99,7 @@ def attach(
     return rows, contents
 
 
-def _encode(image: Image.Image, row: Media) -> dict[str, bytes]:
+def encode(image: Image.Image, row: Media) -> dict[str, bytes]:
     """Completes the row. Returns its files by key."""
     with files.work_folder() as folder:
         result = images.write(image, folder, is_drawing=True)

@@ -58,6 +58,8 @@ guest  app    owner  other
 
 # For every user.
 401    401    200    200
+    POST   /api/v1/push/subscription                               push
+    DELETE /api/v1/push/subscription                               push
     GET    /api/v1/accounts/verify_credentials                     profile
     GET    /api/v1/announcements                                   read
     GET    /api/v1/preferences                                     read:accounts
@@ -164,6 +166,11 @@ guest  app    owner  other
     GET    /api/v2/notifications/<key>                             read:notifications
     POST   /api/v1/notifications/<id>/dismiss                      write:notifications
     POST   /api/v2/notifications/<key>/dismiss                     write:notifications
+
+# Each token has a subscription of its own, and these have none.
+401    401    404    404
+    GET    /api/v1/push/subscription                               push
+    PUT    /api/v1/push/subscription                               push
 
 401    401    200    403
     PUT    /api/v1/statuses/<id>                                   write:statuses

@@ -13,6 +13,7 @@ from notifications.expected import Key
 from notifications.services import refresh
 from tests.support.drafts import later
 from tests.support.factories import PASSWORD, FollowFactory, UserFactory
+from tests.support.push import ENDPOINT, Device
 from tests.support.third_party import REDIRECT_URI, AppClient, app_of, check, register_app
 from tests.unit.mastodon_api.conftest import picture, upload
 
@@ -114,6 +115,7 @@ class Scenario:
             "PUT v2/filters/keywords": {"keyword": "hail"},
             "POST markers": {"home": {"last_read_id": self.ids["statuses"]}},
             "GET markers": {"timeline": ["home", "notifications"]},
+            "POST push/subscription": {"subscription": Device(ENDPOINT).subscription},
             "POST reports": {"account_id": friend_id},
         }
 

@@ -227,6 +227,7 @@ user_service.User/GetListMemberIds     UNAUTHENTICATED  none   NOT_FOUND NOT_FOU
 user_service.User/ImportRelations      UNAUTHENTICATED  none   none   none       none
 user_service.User/ImportPreferences    UNAUTHENTICATED  none   none   none       none
 user_service.User/FindDeleted          UNAUTHENTICATED  none   none   none       none
+user_service.User/FindEndedSessions    UNAUTHENTICATED  none   none   none       none
 user_service.User/GetStandings         UNAUTHENTICATED  found  found  found      found
 user_service.User/AlertModerators      UNAUTHENTICATED  none   none   none       none
 user_service.User/Restrict             UNAUTHENTICATED  none   none   none       none
@@ -272,6 +273,7 @@ media_service.Media/RemoveMedia        UNAUTHENTICATED  none   none   none      
 media_service.Media/GetFileKeys        UNAUTHENTICATED  found  found  found      found
 media_service.Media/GetAttachments                 UNAUTHENTICATED found found found found
 notification_service.Notification/FindAddressed    UNAUTHENTICATED none none none none
+notification_service.Notification/GetOwnData       UNAUTHENTICATED none none none none
 notification_service.Notification/GetUnread        UNAUTHENTICATED found none none none
 notification_service.Notification/ShowNotifications UNAUTHENTICATED none none none none
 """

@@ -99,7 +99,7 @@ def _ask(
     }
     ids |= {"viewer_id": ids["user_id"], "user_ids": [ids["user_id"]]}
     ids |= {"author_ids": ids["user_ids"]}
-    ids["part"] = "following" if service == "accounts" else service
+    ids["part"] = {"accounts": "following", "notifications": "push_devices"}.get(service, service)
     ids |= {"count_only": True, "password": PASSWORD}
     ids["increments"] = [{"user_id": ids["user_id"], "idempotency_key": role}]
     ids |= {"viewer_ids": ids["user_ids"], "kind": "like"}

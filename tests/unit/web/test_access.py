@@ -20,6 +20,7 @@ OPEN = {
     "@<username:name>/<tweet:tweet_id>/history", "@<username:name>/<tweet:tweet_id>/likes",
     "@<username:name>/<tweet:tweet_id>/reposts", "@<username:name>/media",
     "avatars/<int:user_id>.png", "avatars/<int:user_id>/banner.png",
+    "about/manifest.json", "about/offline", "sw.js",
 }  # fmt: skip
 ROUTES = [str(route.pattern) for route in urls.urlpatterns]
 

@@ -11,7 +11,7 @@ import { startThreads } from "./threads.js";
 import { startTimes } from "./times.js";
 import { toast } from "./toast.js";
 
-const parts = [startAfresh, startRestoring, startTimes, startMarks, startAutosaves, startDialog, startForms, startMenus, startPlaces, startThreads, startGalleries, startOnDemand, startKeys, startLive];
+const parts = [startAfresh, startRestoring, startTimes, startMarks, startAutosaves, startDialog, startForms, startMenus, startPlaces, startThreads, startGalleries, startOnDemand, startKeys, startLive, startPush];
 
 for (const start of parts) {
   try {
@@ -33,6 +33,14 @@ function startOnDemand() {
   document.addEventListener("change", ({ target }) => {
     if (target.closest("[data-purpose]")) import("./crop.js").then(({ changePicture }) => changePicture(target));
   });
+}
+
+function startPush() {
+  if (localStorage.getItem("push") || matchMedia("(display-mode: standalone)").matches) usePush("keepAlive");
+}
+
+function usePush(name) {
+  import("./push.js").then((push) => push[name]()).catch((error) => console.warn("push is off:", error));
 }
 
 // Menus are <details>: they close on Escape, and when something else is clicked or focused.
@@ -74,6 +82,7 @@ function startMenus() {
 function startAfresh() {
   if (/(^|; )left=/.test(document.cookie)) {
     document.cookie = "left=; path=/; max-age=0";
+    if (localStorage.getItem("push")) usePush("forget");
     localStorage.clear();
     sessionStorage.clear();
     localStorage.setItem("left", String(Date.now()));

@@ -129,8 +129,11 @@ export const handlers = {
     if (repost) hide(repost, "This repost was undone.");
     waiting.remove(id);
   },
-  counts({ id, num_likes, num_replies, num_reposts, num_quotes, poll }) {
+  counts({ id, num_likes, num_replies, num_reposts, num_quotes, poll, link_preview }) {
     if (poll) import("./polls.js").then(({ showPoll }) => showPoll(id, poll));
+    if ([...tweets(id)].some((tweet) => tweet.querySelector(".link-preview")?.getAttribute("href") !== link_preview?.url)) {
+      import("./link_previews.js").then(({ showPreview }) => showPreview(id, link_preview));
+    }
     for (const link of document.querySelectorAll(`[data-stats="${id}"] a`)) {
       const { word } = link.dataset;
       const number = { like: num_likes, repost: num_reposts, quote: num_quotes }[word];

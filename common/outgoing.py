@@ -1,0 +1,189 @@
+"""The only code that requests URLs which users choose. Only workers use it.
+
+The guard sees each IP address just before the connection to it. So a name cannot resolve to a
+public address for the check, and to a private one for the request. Requests carry no cookies and no
+credentials, and use no proxy.
+"""
+
+import asyncio
+import socket
+import ssl
+import threading
+from collections.abc import Callable, Coroutine, Mapping, Sequence
+from concurrent.futures import Future, ThreadPoolExecutor
+from fnmatch import fnmatchcase
+from pathlib import Path
+from typing import Any, NamedTuple, TypeVar
+
+import aiohttp
+from aiohttp.http import HttpProcessingError
+from yarl import URL
+
+from common import public_addresses
+
+T = TypeVar("T")
+
+SECONDS = 10.0  # for the whole exchange
+MAX_REDIRECTS = 5
+_REDIRECTS = (301, 302, 303, 307, 308)
+_CHUNK_BYTES = 65_536
+# A look-up of a name blocks a thread, also after its request has timed out.
+_LOOKUP_THREADS = 128
+
+
+class Refused(Exception):
+    """The URL must not be requested, and no connection was made."""
+
+
+class Failed(Exception):
+    """No response came in time. The message leaves out the URL, which may be a secret."""
+
+
+class Response(NamedTuple):
+    status: int
+    headers: Mapping[str, str]  # their names match in any case
+
+
+class Download(NamedTuple):
+    url: str  # after redirects, in ASCII
+    charset: str  # of the header Content-Type, or empty
+    is_cut: bool
+
+
+class _Denied(OSError):
+    """An `OSError`, so that aiohttp tries the host's next address."""
+
+
+class Client:
+    """Runs many requests at once in its own thread. Its futures raise `Refused` or `Failed`."""
+
+    def __init__(
+        self,
+        *,
+        may_connect: Callable[[str, int], bool] = public_addresses.may_connect,
+        seconds: float = SECONDS,
+    ) -> None:
+        self._may_connect, self._seconds = may_connect, seconds
+        self._loop = asyncio.new_event_loop()
+        self._loop.set_default_executor(ThreadPoolExecutor(_LOOKUP_THREADS, "lookup"))
+        self._thread = threading.Thread(target=self._loop.run_forever, name="outgoing", daemon=True)
+        self._thread.start()
+        self._session = asyncio.run_coroutine_threadsafe(self._open(), self._loop).result()
+
+    def post(self, url: str, body: bytes, headers: Mapping[str, str]) -> Future[Response]:
+        """Follows no redirect, and never reads the response's body."""
+        return self._submit(self._post(url, body, headers))
+
+    def download(
+        self, url: str, file: Path, *, types: Sequence[str], max_bytes: int, user_agent: str
+    ) -> Future[Download]:
+        """Writes the body of a GET to the file, and cuts it at `max_bytes` after decompression.
+
+        It fails unless the status is 200, and the media type matches one of `types`, such as
+        `image/*`.
+        """
+        headers = {"Accept": ", ".join(types), "Accept-Encoding": "gzip", "User-Agent": user_agent}
+        return self._submit(self._download(url, file, headers, types, max_bytes))
+
+    def close(self) -> None:
+        """Abandons the requests in progress."""
+        asyncio.run_coroutine_threadsafe(self._close(), self._loop).result()
+        self._loop.call_soon_threadsafe(self._loop.stop)
+        self._thread.join()
+        self._loop.close()
+
+    async def _open(self) -> aiohttp.ClientSession:
+        connector = aiohttp.TCPConnector(
+            socket_factory=self._make_socket,
+            ssl=ssl.create_default_context(),
+            limit=0,  # callers limit their requests, so that none waits here within its deadline
+        )
+        return aiohttp.ClientSession(
+            connector=connector,
+            cookie_jar=aiohttp.DummyCookieJar(),
+            timeout=aiohttp.ClientTimeout(),  # `_guard` has the deadline
+            trust_env=False,
+        )
+
+    async def _close(self) -> None:
+        requests = asyncio.all_tasks() - {asyncio.current_task()}
+        for request in requests:
+            request.cancel()
+        await asyncio.gather(*requests, return_exceptions=True)
+        await self._session.close()
+
+    def _make_socket(self, info: tuple[Any, ...]) -> socket.socket:
+        family, kind, protocol, _, (ip, port, *_) = info
+        try:
+            is_allowed = self._may_connect(ip, port)
+        except ValueError:  # such as 0x7f.1, which only the system would read as an address
+            is_allowed = False
+        if not is_allowed:
+            raise _Denied("the address is not public")
+        return socket.socket(family, kind, protocol)
+
+    def _submit(self, exchange: Coroutine[Any, Any, T]) -> Future[T]:
+        return asyncio.run_coroutine_threadsafe(self._guard(exchange), self._loop)
+
+    async def _guard(self, exchange: Coroutine[Any, Any, T]) -> T:
+        try:
+            async with asyncio.timeout(self._seconds):
+                return await exchange
+        except aiohttp.ClientSSLError:
+            raise Failed("its certificate is not valid") from None
+        except ValueError:
+            raise Refused("the URL is not valid") from None
+        except (aiohttp.ClientError, HttpProcessingError, OSError) as error:
+            if isinstance(error.__cause__, _Denied):
+                raise Refused("its address or port is not public") from None
+            raise Failed(type(error).__name__) from None
+
+    async def _post(self, url: str, body: bytes, headers: Mapping[str, str]) -> Response:
+        async with self._session.post(
+            _check(URL(url, encoded=True)),
+            data=body,
+            headers=headers,
+            allow_redirects=False,
+            auto_decompress=False,
+        ) as response:
+            return Response(response.status, response.headers)
+
+    async def _download(
+        self,
+        text: str,
+        file: Path,
+        headers: Mapping[str, str],
+        types: Sequence[str],
+        max_bytes: int,
+    ) -> Download:
+        url = URL(text)
+        for _ in range(1 + MAX_REDIRECTS):
+            request = self._session.get(_check(url), headers=headers, allow_redirects=False)
+            async with request as response:
+                if response.status in _REDIRECTS and "Location" in response.headers:
+                    url = url.join(URL(response.headers["Location"]))
+                    continue
+                if response.status != 200:
+                    raise Failed(f"status {response.status}")
+                if not any(fnmatchcase(response.content_type, type) for type in types):
+                    raise Failed("it has another media type")
+                is_cut = await _save(response, file, max_bytes)
+                return Download(str(url), response.charset or "", is_cut)
+        raise Failed("too many redirects")
+
+
+async def _save(response: aiohttp.ClientResponse, file: Path, max_bytes: int) -> bool:
+    """Returns whether the body was longer."""
+    with file.open("wb") as saved:
+        async for chunk in response.content.iter_chunked(_CHUNK_BYTES):
+            room = max_bytes - saved.tell()
+            saved.write(chunk[:room])
+            if len(chunk) > room:
+                return True
+    return False
+
+
+def _check(url: URL) -> URL:
+    if url.scheme not in ("http", "https") or "@" in url.raw_authority:
+        raise Refused("the URL has credentials, or is not one of the web")
+    return url

@@ -1,0 +1,28 @@
+"""Asks tweets for the links that get a preview: see `grpc_services.link_previews`."""
+
+from collections.abc import Collection
+from typing import NamedTuple
+
+from grpc_services.clients import tweets
+from grpc_services.clients.calls import call_batches
+from grpc_services.generated import tweet_service_pb2 as pb
+
+
+class Link(NamedTuple):
+    user_id: int  # the tweet's author
+    url: str
+
+
+def get_links(tweet_ids: Collection[int]) -> dict[int, Link]:
+    """By tweet, without the tweets that are deleted or should have no preview."""
+    responses = call_batches(
+        tweets.stub().GetLinks,
+        lambda ids: pb.GetLinksReq(tweet_ids=map(str, ids)),
+        tweet_ids,
+        tweets.SERVICE,
+    )
+    return {
+        int(link.tweet_id): Link(int(link.user_id), link.url)
+        for response in responses
+        for link in response.links
+    }

@@ -1,0 +1,38 @@
+"""Asks accounts whether sessions still last, without their tokens."""
+
+from collections.abc import Collection, Iterable
+from typing import NamedTuple
+
+from common.ids import parse_id
+from grpc_services.clients import accounts
+from grpc_services.clients.calls import call_batches
+from grpc_services.generated import user_service_pb2 as pb
+
+
+class Session(NamedTuple):
+    """A log-in or an app's grant, as its access tokens name it."""
+
+    user_id: int
+    epoch: int
+    family: str
+
+
+def find_ended(sessions: Collection[Session]) -> set[Session]:
+    """Accounts remembers a log-out only for the lifetime of a refresh token."""
+    responses = call_batches(
+        accounts.stub().FindEndedSessions, to_proto, sessions, accounts.SERVICE
+    )
+    return {session for response in responses for session in from_proto(response)}
+
+
+def to_proto(sessions: Iterable[Session]) -> pb.SessionsStruct:
+    return pb.SessionsStruct(
+        sessions=[
+            pb.SessionStruct(user_id=str(user_id), epoch=epoch, family=family)
+            for user_id, epoch, family in sessions
+        ]
+    )
+
+
+def from_proto(message: pb.SessionsStruct) -> list[Session]:
+    return [Session(parse_id(one.user_id) or 0, one.epoch, one.family) for one in message.sessions]

@@ -1,0 +1,40 @@
+"""The preview of a tweet's link. Media makes it, and the tweet keeps a copy.
+
+1. Tweets publishes `tweet.link_changed` after a post or an edit.
+2. Media asks for the link (`clients.links`), fetches its page, and publishes `link.previewed`.
+3. Tweets stores the copy if the tweet still has that link, and publishes `tweet.preview_changed`.
+"""
+
+from dataclasses import dataclass, fields
+
+import orjson
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LinkPreview:
+    """Stored copies lack later fields: those need a default."""
+
+    url: str  # as it was posted, with a scheme
+    host: str  # after redirects, in ASCII
+    title: str
+    description: str = ""
+    image_url: str | None = None  # a path on this site
+    width: int = 0
+    height: int = 0
+    blurhash: str = ""
+
+
+_FIELDS = frozenset(field.name for field in fields(LinkPreview))
+
+
+def dump(preview: LinkPreview | None) -> str:
+    """For a text column or a protobuf string; empty for None."""
+    return orjson.dumps(preview).decode() if preview else ""
+
+
+def load(stored: str | None) -> LinkPreview | None:
+    """Ignores the fields of newer versions."""
+    if not stored:
+        return None
+    values = orjson.loads(stored)
+    return LinkPreview(**{name: values[name] for name in _FIELDS & values.keys()})

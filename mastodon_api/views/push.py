@@ -1,0 +1,81 @@
+"""The Web Push subscription of an app's token."""
+
+from typing import TypedDict, get_args
+
+from grpc_services.words import MASTODON_TYPES, PushPolicy
+from hydration.shapes import Json
+from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.views.apps import get_push_key
+from notifications import operations as notifications
+
+_TYPES = MASTODON_TYPES | {"message": "mention"}
+# Apps fail on a response that lacks an alert. This site has no such notifications.
+_OTHER_TYPES = ("status", "quoted_update", "admin.sign_up", "admin.report")
+_POLICIES: dict[str, PushPolicy] = {name: name for name in get_args(PushPolicy)}
+
+
+class WebPushSubscription(TypedDict):
+    id: int
+    endpoint: str
+    standard: bool
+    server_key: str
+    policy: str
+    alerts: dict[str, bool]
+
+
+@endpoint("POST /api/v1/push/subscription", scope="push")
+def subscribe(call: Call) -> WebPushSubscription:
+    call.require_user()
+    device = call.params.part("subscription")
+    response = notifications.subscribe(
+        endpoint=device.required("endpoint"),
+        p256dh=device.part("keys").required("p256dh"),
+        auth=device.part("keys").required("auth"),
+        is_standard=bool(device.flag("standard")),
+        kinds=_read_kinds(call),
+        policy=_read_policy(call),
+        site=call.site,
+        app_token=call.token,
+    )
+    return _show(response)
+
+
+@endpoint("GET /api/v1/push/subscription", scope="push")
+def get(call: Call) -> WebPushSubscription:
+    return _show(notifications.get_subscription())
+
+
+@endpoint("PUT /api/v1/push/subscription", scope="push")
+def change(call: Call) -> WebPushSubscription:
+    """As on Mastodon, an alert that the request does not name is turned off."""
+    call.require_user()
+    return _show(notifications.change_subscription(_read_kinds(call), _read_policy(call)))
+
+
+@endpoint("DELETE /api/v1/push/subscription", scope="push")
+def unsubscribe(call: Call) -> None:
+    notifications.unsubscribe()
+
+
+def _read_kinds(call: Call) -> list[str]:
+    alerts = call.params.part("data").part("alerts")
+    return [kind for kind, type in _TYPES.items() if alerts.flag(type)]
+
+
+def _read_policy(call: Call) -> PushPolicy:
+    """Some apps send it within `data`, and others beside it."""
+    within = call.params.part("data").option("policy", _POLICIES)
+    return within or call.params.option("policy", _POLICIES) or "all"
+
+
+def _show(response: Json) -> WebPushSubscription:
+    subscription = response["subscription"]
+    chosen = {_TYPES.get(kind) for kind in subscription["kinds"]}
+    return {
+        "id": subscription["id"],
+        "endpoint": subscription["endpoint"],
+        "standard": subscription["is_standard"],
+        "server_key": get_push_key(),
+        "policy": subscription["policy"],
+        "alerts": {type: type in chosen for type in (*_TYPES.values(), *_OTHER_TYPES)},
+    }

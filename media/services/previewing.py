@@ -1,0 +1,32 @@
+"""The worker's periodic job that fetches the pages of link previews."""
+
+from functools import cache
+from typing import TYPE_CHECKING
+
+from django.db.models import QuerySet
+
+from media.models import LinkPreview
+from messaging import periodic
+
+if TYPE_CHECKING:
+    from media.services.link_fetcher import Fetcher
+
+
+def _unfinished() -> QuerySet[LinkPreview]:
+    return LinkPreview.objects.filter(due_at__isnull=False).order_by("due_at")
+
+
+@periodic.punctual
+@periodic.when(lambda now: _unfinished())
+def fetch_previews() -> None:
+    if _unfinished().exists():
+        _fetcher().run()
+
+
+@cache
+def _fetcher() -> "Fetcher":
+    """Imported late, because aiohttp would slow the start of a site that fetches nothing."""
+    from common.outgoing import Client
+    from media.services.link_fetcher import Fetcher
+
+    return Fetcher(Client())

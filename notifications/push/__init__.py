@@ -1,0 +1,1 @@
+"""Web Push, apart from its writes, which are in `notifications.services`."""

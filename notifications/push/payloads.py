@@ -1,0 +1,89 @@
+"""The text that a device shows for a notification. A payload has less than 2,500 bytes."""
+
+import orjson
+from django.conf import settings
+
+from grpc_services.words import MASTODON_TYPES
+from hydration.shapes import Json
+from notifications.models import ADDRESSED, Subscription
+
+MAX_BODY_LENGTH = 140
+
+_TITLES = {
+    "mention": "{name} mentioned you",
+    "reply": "{name} replied to you",
+    "quote": "{name} quoted you",
+    "message": "{name} sent you a message",
+    "like": "{name} liked your tweet",
+    "repost": "{name} reposted your tweet",
+    "follow": "{name} followed you",
+    "follow_request": "{name} asks to follow you",
+    "follow_accepted": "{name} accepted your request to follow",
+    "edited": "{name} edited a tweet",
+    "poll": "A poll has ended",
+    "draft_failed": "Your scheduled tweet was not posted",
+    "moderation": "Moderators made a decision that concerns you",
+    "report": "Moderators have handled your report",
+}
+_PAGES = {
+    "follow_request": "/requests",
+    "draft_failed": "/drafts",
+    "moderation": "/settings/moderation",
+    "report": "/settings/reports",
+}
+
+
+def kind_of(notification: Json) -> str:
+    """One of `PUSH_KINDS`, for a notification as the API shows it."""
+    if notification["kind"] in ADDRESSED and notification["tweet"].get("conversation_id"):
+        return "message"
+    return str(notification.get("about") or notification["kind"])
+
+
+def site_of(subscription: Subscription) -> str:
+    return settings.SITE_URL or subscription.site
+
+
+def for_browser(notification: Json, subscription: Subscription) -> bytes:
+    """`web/service_worker.js` reads it."""
+    own = {"id": notification["id"], "url": _find_page(notification)}
+    return orjson.dumps(own | _describe(notification, subscription))
+
+
+def for_app(notification: Json, subscription: Subscription, token: str) -> bytes:
+    own = {
+        "access_token": token,
+        "notification_id": int(notification["id"]),
+        "notification_type": MASTODON_TYPES[notification["kind"]],
+        "preferred_locale": "en",
+    }
+    return orjson.dumps(own | _describe(notification, subscription))
+
+
+def _describe(notification: Json, subscription: Subscription) -> Json:
+    actor = notification["actors"][0]
+    name = actor["display_name"] or actor["username"]
+    body = _preview(notification["tweet"]) if notification["tweet"] else ""
+    return {
+        "icon": site_of(subscription) + (actor["avatar_url"] or f"/avatars/{actor['id']}.png"),
+        "title": _TITLES[kind_of(notification)].format(name=name),
+        "body": body if len(body) <= MAX_BODY_LENGTH else f"{body[: MAX_BODY_LENGTH - 1]}…",
+    }
+
+
+def _preview(tweet: Json) -> str:
+    """A lock screen cannot fold a text, so it gets only what the pages show before a press."""
+    if tweet.get("filtered"):
+        return ""
+    if tweet["content_warning"]:
+        return f"Content warning: {tweet['content_warning']}"
+    if tweet["sensitive"] and not tweet.get("media"):
+        return "Content warning: Sensitive"
+    return str(tweet["content"])
+
+
+def _find_page(notification: Json) -> str:
+    if tweet := notification["tweet"]:
+        chat_id = tweet.get("conversation_id")
+        return f"/messages/{chat_id}" if chat_id else f"/t/{tweet['id']}"
+    return _PAGES.get(kind_of(notification)) or f"/@{notification['actors'][0]['username']}"

@@ -1,0 +1,54 @@
+"""Reads of push subscriptions."""
+
+from collections.abc import Collection
+from datetime import timedelta
+
+from django.conf import settings
+from django.utils import timezone
+
+from common.errors import no_such
+from grpc_services.clients import sessions
+from grpc_services.clients.own_data import Row
+from grpc_services.clients.sessions import Session
+from grpc_services.own_data import Source, each
+from notifications.models import Subscription
+
+# Pages renew their subscription. One that is not renewed ends a day before its session expires,
+# which is also when accounts would forget a log-out.
+BROWSER_LIFETIME: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"] - timedelta(days=1)
+
+
+def get_subscription(session: Session) -> Subscription:
+    own = Subscription.objects.filter(user_id=session.user_id, family=session.family)
+    subscription = own.first() if settings.PUSH else None
+    if subscription is None:
+        raise no_such("push subscription")
+    return subscription
+
+
+def find_ended_ids(subscriptions: Collection[Subscription]) -> set[int]:
+    """Those whose session has ended, by what accounts says now."""
+    of_id = {one.id: Session(one.user_id, one.epoch, one.family) for one in subscriptions}
+    ended = sessions.find_ended(set(of_id.values()))
+    expired_before = timezone.now() - BROWSER_LIFETIME
+    return {
+        one.id
+        for one in subscriptions
+        if of_id[one.id] in ended or (not one.app_token and one.renewed_at < expired_before)
+    }
+
+
+def _show_own(subscription: Subscription) -> Row:
+    """Without the endpoint and the keys, which are the device's secrets."""
+    return {
+        "device": "app" if subscription.app_token else "browser",
+        "push_service": subscription.host,
+        "kinds": subscription.kinds.split(),
+        "policy": subscription.policy,
+        "renewed_at": subscription.renewed_at,
+    }
+
+
+OWN_DATA = {
+    "push_devices": Source(lambda id: Subscription.objects.filter(user_id=id), each(_show_own)),
+}

@@ -1,0 +1,132 @@
+"""The table of waiting pushes. A worker leases a push, and deletes it once it has a result."""
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Set
+from datetime import timedelta
+from typing import NamedTuple
+
+from django.conf import settings
+from django.utils import timezone
+
+from common.db import execute_with_values
+from common.leasing import lease
+from grpc_services.clients import accounts
+from grpc_services.clients.accounts import Pair, Relation
+from notifications.expected import Key
+from notifications.models import Push, Subscription
+
+LEASE = timedelta(seconds=30)
+# The waits after failed attempts. The push is dropped if the attempt after the last one fails.
+RETRIES = tuple(timedelta(minutes=minutes) for minutes in (0.25, 1, 5, 30, 120))
+# Of one worker, so that devices and services that hang leave room for others.
+MOST_RUNNING = {"subscription_id": 4, "user_id": 16, "host": 200}
+
+# The kinds that push once a minute for each group, and for so many groups a minute at most.
+_GROUPED = ("like", "repost", "follow")
+_GROUP_SECONDS = 60
+_MAX_GROUPS = 30
+
+_POLICIES = """
+WITH asked (user_id) AS ({rows})
+SELECT user_id, policy FROM asked JOIN notifications_subscription USING (user_id)
+"""
+
+
+class Devices(NamedTuple):
+    """The facts from before a transaction that decide which of its notifications are pushed."""
+
+    user_ids: Set[int] = frozenset()  # the recipients who have a subscription
+    relations: Mapping[Pair, Relation] = {}  # of those whose policy needs them
+
+
+def find_devices(keys: Collection[Key]) -> Devices:
+    if not keys or not settings.PUSH:
+        return Devices()
+    rows = execute_with_values("notifications", _POLICIES, {(key.user_id,) for key in keys})
+    choosy = {user_id for user_id, policy in rows if policy in ("followed", "follower")}
+    pairs = {key.people for key in keys if key.user_id in choosy}
+    return Devices(
+        {user_id for user_id, _ in rows},
+        accounts.find_relations(pairs, facts=("following", "followed_by")),
+    )
+
+
+def queue_pushes(new: Mapping[Key, int], chat_ids: Mapping[Key, int], devices: Devices) -> None:
+    """In the transaction that has locked the inboxes and inserted these notifications."""
+    user_ids = devices.user_ids & {key.user_id for key in new}
+    if not user_ids:
+        return
+    of_user = defaultdict(list)
+    for subscription in Subscription.objects.filter(user_id__in=user_ids):
+        of_user[subscription.user_id].append(subscription)
+
+    now = timezone.now()
+    pushes, changed = [], {}
+    for key, id in new.items():
+        kind = "message" if chat_ids.get(key) else key.kind
+        for subscription in of_user[key.user_id]:
+            if not _wants(subscription, kind, key, devices.relations.get(key.people)):
+                continue
+            if kind in _GROUPED:
+                if not _begin_minute(subscription, f"{kind} {key.subject_id}", now.timestamp()):
+                    continue
+                changed[subscription.id] = subscription
+            pushes.append(
+                Push(
+                    user_id=key.user_id,
+                    subscription_id=subscription.id,
+                    notification_id=id,
+                    host=subscription.host,
+                    due_at=now,
+                )
+            )
+    Subscription.objects.bulk_update(changed.values(), ["pushed_groups"], batch_size=100)
+    Push.objects.bulk_create(pushes, batch_size=1000)
+
+
+def _wants(subscription: Subscription, kind: str, key: Key, relation: Relation | None) -> bool:
+    if kind not in subscription.kinds.split() or subscription.policy == "none":
+        return False
+    if subscription.policy == "all" or key.actor_id == key.user_id:
+        return True
+    if relation is None:
+        return False
+    return relation.following if subscription.policy == "followed" else relation.followed_by
+
+
+def _begin_minute(subscription: Subscription, group: str, now: float) -> bool:
+    """False if the group had a push in the last minute."""
+    recent = {
+        name: at for name, at in subscription.pushed_groups.items() if at > now - _GROUP_SECONDS
+    }
+    if group in recent or len(recent) >= _MAX_GROUPS:
+        return False
+    subscription.pushed_groups = recent | {group: now}
+    return True
+
+
+def lease_pushes(limit: int, *, running: Collection[Push] = ()) -> list[Push]:
+    return lease(
+        Push.objects.all(),
+        service="notifications",
+        limit=limit,
+        lasts=LEASE,
+        running=running,
+        most_of=MOST_RUNNING,
+    )
+
+
+def delete_pushes(pushes: Collection[Push]) -> None:
+    if pushes:
+        Push.objects.filter(id__in=[push.id for push in pushes]).delete()
+
+
+def retry_push(push: Push, *, not_before: timedelta = timedelta()) -> bool:
+    """False if the push has had all of its attempts."""
+    if push.num_failures >= len(RETRIES):
+        return False
+    wait = min(max(RETRIES[push.num_failures], not_before), RETRIES[-1])
+    Push.objects.filter(id=push.id).update(
+        due_at=timezone.now() + wait, num_failures=push.num_failures + 1
+    )
+    return True

@@ -1,0 +1,156 @@
+"""Sends the waiting pushes, many at once. A push service that hangs delays only its own."""
+
+import logging
+import time
+from collections.abc import Iterator, Sequence
+from concurrent.futures import Future, wait
+from datetime import timedelta
+from typing import NamedTuple
+
+import orjson
+from django.conf import settings
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from common import outgoing
+from common.ids import created_at
+from common.observability.metrics import PUSH_LAG, PUSHES
+from hydration.shapes import Json
+from notifications.models import Push, Subscription
+from notifications.pages import show_to_recipients
+from notifications.push import app_tokens, payloads
+from notifications.push.sealing import TTL, Sealer
+from notifications.push.selectors import find_ended_ids
+from notifications.services.push_keys import get_private_key
+from notifications.services.push_queue import delete_pushes, lease_pushes, retry_push
+
+log = logging.getLogger(__name__)
+
+BATCH = 100
+MAX_REQUESTS = 500  # at once
+_RUN_SECONDS = 5.0  # after which a busy sender returns, so that its process can stop
+_WAIT_SECONDS = 0.05  # for responses, before it looks for new pushes
+_GONE = (404, 410)
+_TEMPORARY = (408, 429)
+
+
+class _Request(NamedTuple):
+    push: Push
+    subscription: Subscription
+
+
+class Sender:
+    """One thread calls `run` again and again. Requests go on between the calls."""
+
+    def __init__(self, client: outgoing.Client) -> None:
+        self._client = client
+        self._sealer = Sealer(get_private_key())
+        self._requests: dict[Future[outgoing.Response], _Request] = {}
+
+    @property
+    def is_idle(self) -> bool:
+        return not self._requests
+
+    def run(self) -> None:
+        """Returns when no push is due and no response has come."""
+        until = time.monotonic() + _RUN_SECONDS
+        while time.monotonic() < until:
+            leased = self._lease()
+            self._start(leased)
+            done = wait(self._requests, timeout=0 if leased else _WAIT_SECONDS).done
+            self._finish({future: self._requests.pop(future) for future in done})
+            if not leased and not done:
+                return
+
+    def _lease(self) -> list[Push]:
+        running = [request.push for request in self._requests.values()]
+        return lease_pushes(min(BATCH, MAX_REQUESTS - len(running)), running=running)
+
+    def _start(self, pushes: Sequence[Push]) -> None:
+        started = set()
+        for request, payload in _prepare(pushes) if pushes and settings.PUSH else ():
+            push, subscription = request
+            body, headers = self._sealer.seal(
+                payload, subscription, notification_id=push.notification_id
+            )
+            self._requests[self._client.post(subscription.endpoint, body, headers)] = request
+            started.add(push.id)
+        if skipped := [push for push in pushes if push.id not in started]:
+            delete_pushes(skipped)
+            PUSHES.labels("skipped").inc(len(skipped))
+
+    def _finish(self, done: dict[Future[outgoing.Response], _Request]) -> None:
+        results = [
+            (request.push, _store_result(request, future)) for future, request in done.items()
+        ]
+        delete_pushes([push for push, result in results if result != "retried"])
+        for _, result in results:
+            PUSHES.labels(result).inc()
+
+
+def _prepare(pushes: Sequence[Push]) -> Iterator[tuple[_Request, bytes]]:
+    """Reads each notification as its recipient would now. Leaves out those that are no news."""
+    subscriptions = Subscription.objects.in_bulk({push.subscription_id for push in pushes})
+    ended_ids = find_ended_ids(subscriptions.values())
+    shown = show_to_recipients({push.notification_id for push in pushes})
+    too_old = timezone.now() - TTL
+    for push in pushes:
+        subscription = subscriptions.get(push.subscription_id)
+        notification = orjson.loads(shown.get(push.notification_id, b"null"))
+        if subscription is None or subscription.id in ended_ids or notification is None:
+            continue
+        if notification["read"] or created_at(push.notification_id) < too_old:
+            continue
+        if payload := _write_payload(notification, subscription):
+            yield _Request(push, subscription), payload
+        else:
+            ended_ids.add(subscription.id)
+    if ended_ids:
+        Subscription.objects.filter(id__in=ended_ids).delete()
+
+
+def _write_payload(notification: Json, subscription: Subscription) -> bytes | None:
+    """None if the app's token is lost. The app subscribes again when it finds no subscription."""
+    if not subscription.app_token:
+        return payloads.for_browser(notification, subscription)
+    token = app_tokens.decrypt(subscription.app_token)
+    return payloads.for_app(notification, subscription, token) if token else None
+
+
+def _store_result(request: _Request, future: Future[outgoing.Response]) -> str:
+    """Stores what follows from the response. Returns the result, as the metric names it."""
+    push, subscription = request
+    try:
+        status, headers = future.result()
+    except outgoing.Refused as error:
+        log.warning("a push to %s was not sent: %s", subscription.host, error)
+        return "blocked"
+    except outgoing.Failed as error:
+        return _retry(push, str(error))
+
+    if status in _GONE:
+        _unchanged(subscription).delete()
+        return "gone"
+    if status in _TEMPORARY or status >= 500:
+        return _retry(push, f"status {status}", headers.get("Retry-After", ""))
+    refusal = 0 if 200 <= status < 300 else status
+    if refusal != subscription.refusal:
+        _unchanged(subscription).update(refusal=refusal)
+    if refusal:
+        log.warning("%s refused a push with status %s", subscription.host, status)
+        return "refused"
+    PUSH_LAG.observe(max(time.time() - created_at(push.notification_id).timestamp(), 0.0))
+    return "sent"
+
+
+def _retry(push: Push, reason: str, retry_after: str = "") -> str:
+    seconds = int(retry_after) if retry_after.isdecimal() and len(retry_after) < 10 else 0
+    if retry_push(push, not_before=timedelta(seconds=seconds)):
+        return "retried"
+    log.warning("a push to %s failed at each attempt: %s", push.host, reason)
+    return "failed"
+
+
+def _unchanged(subscription: Subscription) -> QuerySet[Subscription]:
+    """A response says nothing about an endpoint that has replaced the requested one."""
+    return Subscription.objects.filter(id=subscription.id, endpoint=subscription.endpoint)

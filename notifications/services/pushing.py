@@ -1,0 +1,27 @@
+"""The worker's periodic job that sends pushes."""
+
+from functools import cache
+from typing import TYPE_CHECKING
+
+from messaging import periodic
+from notifications.models import Push
+
+if TYPE_CHECKING:
+    from notifications.services.push_sender import Sender
+
+
+@periodic.punctual
+@periodic.when(lambda now: Push.objects.order_by("due_at"))
+def send_pushes() -> None:
+    """A push keeps its row until its result is stored, so an empty table means no work."""
+    if Push.objects.exists():
+        _sender().run()
+
+
+@cache
+def _sender() -> "Sender":
+    """Imported late, because aiohttp would slow the start of a site that has no subscriptions."""
+    from common.outgoing import Client
+    from notifications.services.push_sender import Sender
+
+    return Sender(Client())

@@ -1,0 +1,92 @@
+"""Devices subscribe to a recipient's notifications. Each session has one subscription at most."""
+
+from collections.abc import Collection
+from datetime import timedelta
+
+from django.conf import settings
+from django.db import IntegrityError
+from django.utils import timezone
+
+from common.db import atomic
+from common.errors import Conflict, NotFound, no_such
+from grpc_services.clients.sessions import Session
+from grpc_services.words import PushPolicy
+from messaging import periodic
+from notifications.models import Inbox, Subscription
+from notifications.push import app_tokens
+from notifications.push.selectors import find_ended_ids, get_subscription
+from notifications.services.writing import create_inboxes
+
+MAX_SUBSCRIPTIONS = 20  # of a user; a further one replaces the one that was renewed longest ago
+_CHECKED_EVERY = timedelta(days=1)
+_BATCH = 500
+
+
+def subscribe(
+    session: Session,
+    *,
+    endpoint: str,
+    p256dh: str,
+    auth: str,
+    is_standard: bool,
+    kinds: Collection[str],
+    policy: PushPolicy,
+    site: str,
+    app_token: str | None = None,
+) -> Subscription:
+    """Replaces the session's subscription, and any other that has this endpoint."""
+    if not settings.PUSH:
+        raise NotFound("this site sends no push notifications")
+    create_inboxes([session.user_id])
+    now = timezone.now()
+    values = {
+        "epoch": session.epoch,
+        "endpoint": endpoint,
+        "p256dh": p256dh,
+        "auth": auth,
+        "is_standard": is_standard,
+        "kinds": " ".join(sorted(set(kinds))),
+        "policy": policy,
+        "site": site,
+        "app_token": app_tokens.encrypt(app_token) if app_token else "",
+        "renewed_at": now,
+        "check_at": now + _CHECKED_EVERY,
+    }
+    key = {"user_id": session.user_id, "family": session.family}
+    try:
+        with atomic("notifications"):
+            if not Inbox.objects.lock([session.user_id]):
+                raise no_such("account")
+            Subscription.objects.filter(endpoint=endpoint).exclude(**key).delete()
+            subscription, _ = Subscription.objects.update_or_create(
+                defaults=values, user_id=session.user_id, family=session.family
+            )
+            own = Subscription.objects.filter(user_id=session.user_id).order_by("-renewed_at")
+            surplus = list(own.values_list("id", flat=True)[MAX_SUBSCRIPTIONS:])
+            Subscription.objects.filter(id__in=surplus).delete()
+    except IntegrityError:
+        raise Conflict("endpoint: another account has just subscribed with it; try again") from None
+    return subscription
+
+
+def change_subscription(
+    session: Session, *, kinds: Collection[str], policy: PushPolicy
+) -> Subscription:
+    own = Subscription.objects.filter(user_id=session.user_id, family=session.family)
+    own.update(kinds=" ".join(sorted(set(kinds))), policy=policy)
+    return get_subscription(session)
+
+
+def unsubscribe(session: Session) -> None:
+    """Idempotent."""
+    Subscription.objects.filter(user_id=session.user_id, family=session.family).delete()
+
+
+@periodic.when(lambda now: Subscription.objects.filter(check_at__lte=now).order_by("check_at"))
+def check_subscriptions() -> None:
+    """Deletes those of ended sessions. The sender does that, too, but some devices get no push."""
+    now = timezone.now()
+    due = Subscription.objects.filter(check_at__lte=now)
+    if batch := list(due.order_by("check_at")[:_BATCH]):
+        due.filter(id__in=find_ended_ids(batch)).delete()
+        due.filter(id__in=[one.id for one in batch]).update(check_at=now + _CHECKED_EVERY)

@@ -1,0 +1,100 @@
+"""Web servers on the loopback interface, which stand for the sites that users name."""
+
+import ssl
+import threading
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from email.message import Message
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from typing import Any, NamedTuple
+
+from tests.support.certificates import Authority
+
+
+class Received(NamedTuple):
+    path: str
+    headers: Message
+    body: bytes
+
+
+class Exchange(BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+    server: "Site"
+
+    def do_GET(self) -> None:
+        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        self.server.received.append(Received(self.path, self.headers, body))
+        self.server.routes.get(self.path, self.server.otherwise)(self)
+
+    do_POST = do_GET
+
+    def log_message(self, *args: Any) -> None:
+        pass
+
+
+Route = Callable[[Exchange], None]
+
+
+def respond(status: int, body: bytes = b"", headers: Mapping[str, str] | None = None) -> Route:
+    def route(exchange: Exchange) -> None:
+        exchange.send_response(status)
+        for name, value in {"Content-Length": str(len(body)), **(headers or {})}.items():
+            exchange.send_header(name, value)
+        exchange.end_headers()
+        exchange.wfile.write(body)
+
+    return route
+
+
+def hang(exchange: Exchange) -> None:
+    exchange.server.closing.wait()
+
+
+def repeat(beginning: bytes, chunk: bytes, *, pause: float = 0.0) -> Route:
+    """Sends the bytes as they are, and the chunk without an end."""
+
+    def route(exchange: Exchange) -> None:
+        exchange.wfile.write(beginning)
+        while not exchange.server.closing.wait(pause):
+            exchange.wfile.write(chunk)
+
+    return route
+
+
+class Site(ThreadingHTTPServer):
+    """With an authority, it speaks HTTPS."""
+
+    request_queue_size = 256
+
+    def __init__(self, authority: Authority | None = None) -> None:
+        super().__init__(("127.0.0.1", 0), Exchange)
+        self.url = f"{'https' if authority else 'http'}://127.0.0.1:{self.server_port}"
+        self.routes: dict[str, Route] = {}
+        self.otherwise = respond(201)
+        self.received: list[Received] = []
+        self.num_connections = 0
+        self.closing = threading.Event()
+        self._tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER) if authority else None
+        if self._tls:
+            self._tls.load_cert_chain(*authority.issue("site"))
+
+    def is_at(self, ip: str, port: int) -> bool:
+        """The guard that allows only this site."""
+        return (ip, port) == self.server_address
+
+    def finish_request(self, request: Any, client_address: Any) -> None:
+        self.num_connections += 1
+        with (
+            suppress(OSError),  # the client has left
+            self._tls.wrap_socket(request, server_side=True) if self._tls else request as own,
+        ):
+            super().finish_request(own, client_address)
+
+    def __enter__(self) -> "Site":
+        threading.Thread(target=self.serve_forever, args=[0.01], daemon=True).start()
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.closing.set()
+        self.shutdown()
+        self.server_close()

@@ -1,0 +1,92 @@
+"""Devices that subscribe to pushes, and a push service on the loopback interface."""
+
+import secrets
+from collections.abc import Callable, Iterator
+from contextlib import closing
+from ipaddress import ip_network
+from pathlib import Path
+from typing import Any
+
+import http_ece
+import orjson
+import pytest
+from cryptography.hazmat.primitives.asymmetric import ec
+from pytest_django import Settings
+
+from common.outgoing import Client
+from deploy.local.conditions import wait_until
+from notifications.push.keys import from_text, to_point, to_text
+from notifications.services.push_sender import Sender
+from tests.support.certificates import Authority
+from tests.support.loopback_sites import Received, Site
+
+# For tests that send no push.
+ENDPOINT = "https://push.invalid/device"
+
+
+class Device:
+    def __init__(self, endpoint: str) -> None:
+        self.endpoint = endpoint
+        self.key, self.secret = ec.generate_private_key(ec.SECP256R1()), secrets.token_bytes(16)
+        self.keys = {
+            "p256dh": to_text(to_point(self.key.public_key())),
+            "auth": to_text(self.secret),
+        }
+        self.subscription = {"endpoint": endpoint, "keys": self.keys}
+
+    def decrypt(self, request: Received) -> dict[str, Any]:
+        encoding, sent = request.headers["Content-Encoding"], {}
+        if encoding == "aesgcm":
+            sent["salt"] = from_text(request.headers["Encryption"].removeprefix("salt="))
+            sent["dh"] = from_text(request.headers["Crypto-Key"].split(";")[0].removeprefix("dh="))
+        return orjson.loads(
+            http_ece.decrypt(
+                request.body,
+                private_key=self.key,
+                auth_secret=self.secret,
+                version=encoding,
+                **sent,
+            )
+        )
+
+
+class PushService:
+    def __init__(self, site: Site, make_sender: Callable[[], Sender], drain: Callable[[], None]):
+        self.site, self.make_sender, self.sender, self._drain = (
+            site,
+            make_sender,
+            make_sender(),
+            drain,
+        )
+
+    def add_device(self) -> Device:
+        return Device(f"{self.site.url}/{secrets.token_hex(8)}")
+
+    def path_of(self, device: Device) -> str:
+        return device.endpoint.removeprefix(self.site.url)
+
+    def send(self) -> None:
+        """Handles all events, and sends the pushes that are due."""
+        self._drain()
+        wait_until(lambda: self.sender.run() or self.sender.is_idle)
+
+    def read(self, device: Device) -> list[dict[str, Any]]:
+        """The payloads that the device has been sent so far."""
+        own = (one for one in self.site.received if one.path == self.path_of(device))
+        return [device.decrypt(request) for request in own]
+
+    def titles(self, device: Device) -> list[str]:
+        self.send()
+        return sorted(payload["title"] for payload in self.read(device))
+
+
+@pytest.fixture
+def push_service(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, settings: Settings, drain: Callable[[], None]
+) -> Iterator[PushService]:
+    """Its sender can connect to nothing else."""
+    authority = Authority(tmp_path)
+    monkeypatch.setenv("SSL_CERT_FILE", authority.file)
+    settings.OUTGOING_ALLOW = [ip_network("127.0.0.1")]
+    with Site(authority) as site, closing(Client(may_connect=site.is_at)) as client:
+        yield PushService(site, lambda: Sender(client), drain)

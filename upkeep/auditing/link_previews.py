@@ -1,0 +1,66 @@
+"""Link previews: each tweet's copy equals its row, and each use has its link."""
+
+from collections.abc import Collection, Iterator, Sequence
+
+from common.batches import batched
+from grpc_services import link_previews
+from grpc_services.link_previews import LinkPreview
+from media.models import LinkUse
+from media.selectors import show_previews
+from media.services.links import refresh_links
+from tweets.links import get_links
+from tweets.models import Tweet
+from tweets.services import store_previews
+from upkeep.auditing.checks import Check, Checked, Finding, pages
+
+PAGE = 200
+
+
+def find() -> Iterator[Checked]:
+    for uses in pages(LinkUse.objects.only("id"), PAGE):
+        yield Checked(len(uses), _compare([use.id for use in uses]))
+    for tweets in pages(Tweet.objects.exclude(link_preview="").only("id"), PAGE):
+        ids = {tweet.id for tweet in tweets}
+        yield Checked(0, _compare(ids - LinkUse.objects.in_bulk(ids).keys()))
+
+
+def recheck(findings: Sequence[Finding]) -> list[Finding]:
+    return [found for ids in batched(_ids_of(findings), PAGE) for found in _compare(ids)]
+
+
+def repair(findings: Sequence[Finding]) -> None:
+    for ids in batched(_ids_of(findings), PAGE):
+        refresh_links(ids)
+        store_previews({**dict.fromkeys(ids), **_find_expected(ids)})
+
+
+def _ids_of(findings: Sequence[Finding]) -> list[int]:
+    return sorted({finding.id for finding in findings})
+
+
+def _find_expected(ids: Collection[int]) -> dict[int, LinkPreview]:
+    return show_previews(list(LinkUse.objects.filter(id__in=ids).select_related("preview")))
+
+
+def _compare(ids: Collection[int]) -> list[Finding]:
+    links, expected = get_links(ids), _find_expected(ids)
+    used = dict(LinkUse.objects.filter(id__in=ids).values_list("id", "url"))
+    copies = dict(Tweet.objects.filter(id__in=ids).values_list("id", "link_preview"))
+    findings = []
+    for id in ids:
+        if id in used and (id not in links or links[id].url != used[id]):
+            findings.append(Finding(f"tweet {id}", "no longer has the link of its preview", id))
+        elif link_previews.load(copies.get(id)) != expected.get(id):
+            findings.append(Finding(f"tweet {id}", "has a wrong copy of its link preview", id))
+    return findings
+
+
+CHECK = Check(
+    name="link_previews",
+    unit="links",
+    count=LinkUse.objects.count,
+    find=find,
+    recheck=recheck,
+    repair=repair,
+    waits_for=lambda _: ["media", "tweets"],
+)

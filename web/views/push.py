@@ -1,0 +1,113 @@
+"""The push notifications of this browser. Its scripts get the endpoint and the keys."""
+
+from collections.abc import Container
+from typing import NamedTuple
+
+from django.conf import settings
+from django.contrib import messages
+from django.http import HttpResponse
+from django.shortcuts import redirect
+
+from common.errors import Invalid, Malformed, NotFound
+from hydration.shapes import Json
+from notifications import operations as notifications
+from web.pages import signed_in, submit
+from web.visitors import Request
+
+_PAGE = "/settings/notifications"
+
+
+class _Choice(NamedTuple):
+    words: str
+    kinds: tuple[str, ...]
+    is_default: bool = True
+
+
+_CHOICES = {
+    "messages": _Choice("Direct messages", ("message",)),
+    "mentions": _Choice("Mentions, replies and quotes", ("mention", "reply", "quote")),
+    "follows": _Choice(
+        "New followers and follow requests", ("follow", "follow_request", "follow_accepted")
+    ),
+    "likes": _Choice("Likes", ("like",), is_default=False),
+    "reposts": _Choice("Reposts", ("repost",), is_default=False),
+    "polls": _Choice("Polls that have ended", ("poll",), is_default=False),
+    "edits": _Choice(
+        "Edits of tweets that you reposted or answered", ("edited",), is_default=False
+    ),
+    "account": _Choice(
+        "Moderators' decisions, and scheduled tweets that failed",
+        ("moderation", "report", "draft_failed"),
+    ),
+}
+
+
+@signed_in
+def choose(request: Request) -> HttpResponse:
+    subscription = _find_subscription()
+
+    def save() -> HttpResponse:
+        if "off" in request.POST:
+            notifications.unsubscribe()
+            messages.success(request, "Push notifications are off.")
+        elif request.POST.get("endpoint"):
+            _subscribe(request)
+            messages.success(request, "Push notifications are on.")
+        elif subscription:
+            notifications.change_subscription(_kinds_of(request.POST.getlist("choice")))
+            messages.success(request, "Your choice is saved.")
+        else:
+            raise Invalid("push notifications are off on this device: turn them on first")
+        return redirect(_PAGE)
+
+    if request.method == "POST":
+        chosen = request.POST.getlist("choice")
+    else:
+        chosen = [name for name, choice in _CHOICES.items() if _is_chosen(choice, subscription)]
+    return submit(
+        request,
+        "settings_notifications.html",
+        save,
+        is_offered=settings.PUSH,
+        is_on=subscription is not None,
+        choices=_CHOICES,
+        chosen=chosen,
+        key=notifications.get_push_key()["public_key"] if settings.PUSH else "",
+    )
+
+
+@signed_in
+def renew(request: Request) -> HttpResponse:
+    """Scripts call it about once a day. A subscription that is not renewed ends."""
+    _subscribe(request)
+    return HttpResponse(status=204)
+
+
+def _subscribe(request: Request) -> None:
+    try:
+        notifications.subscribe(
+            endpoint=request.POST.get("endpoint", ""),
+            p256dh=request.POST.get("p256dh", ""),
+            auth=request.POST.get("auth", ""),
+            is_standard=True,
+            kinds=_kinds_of(request.POST.getlist("choice")),
+            site=request.build_absolute_uri("/").rstrip("/"),
+        )
+    except (Invalid, Malformed) as error:  # the form does not show these fields
+        raise Invalid(f"this browser's push service cannot be used ({error.message})") from None
+
+
+def _find_subscription() -> Json | None:
+    try:
+        subscription: Json = notifications.get_subscription()["subscription"]
+    except NotFound:
+        return None
+    return subscription
+
+
+def _is_chosen(choice: _Choice, subscription: Json | None) -> bool:
+    return choice.kinds[0] in subscription["kinds"] if subscription else choice.is_default
+
+
+def _kinds_of(names: Container[str]) -> list[str]:
+    return [kind for name, choice in _CHOICES.items() if name in names for kind in choice.kinds]
