@@ -48,7 +48,7 @@ SELECT d.*, other.u AS about_u,
        WHEN random() < .3 THEN 'topic' || floor(($N * .4) ^ random()) END AS tag,
   concat(CASE WHEN random() < .4 THEN 'the ' END, 'w', floor(5000 ^ random()), ' w', floor(5000 ^ random()),
     CASE WHEN d.i % ($T / 200) = 20 THEN ' coffee' END,
-    CASE WHEN random() < .2 THEN ' https://example.com' END) AS text
+    CASE WHEN random() < .2 THEN ' https://example.com/' || d.i END) AS text
 FROM drawn d LEFT JOIN (SELECT * FROM drawn WHERE i % 10 = 0) other ON other.i = d.about;
 ANALYZE entry;
 CREATE TEMP TABLE liked AS SELECT l.*, entry.u AS author FROM (
@@ -173,6 +173,26 @@ JOIN notifications_group g ON (g.user_id, g.kind, g.subject_id) = (n.user_id, n.
 INSERT INTO notifications_inbox (user_id, newest_id, read_up_to, num_unread)
 SELECT user_id, max(id), least(max(id), tid($T / 100 * 99)), count(*) FILTER (WHERE id > tid($T / 100 * 99))
     FROM notice GROUP BY 1;
+
+-- Every other person has a device, and some pushes wait for a retry. The key is an example of RFC 8291.
+INSERT INTO notifications_subscription (user_id, family, endpoint, p256dh, auth, is_standard, kinds, policy,
+  pushed_groups, renewed_at, check_at)
+SELECT uid(n), md5(n::text), 'https://push.invalid/' || n,
+  'BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4', repeat('A', 22), true,
+  'follow like mention message quote reply repost', 'all', '{}', now(), now() + '1 day'
+FROM generate_series(1, $N, 2) n;
+INSERT INTO notifications_push (subscription_id, notification_id, user_id, host, due_at, num_failures)
+SELECT s.id, newest_id, user_id, 'push.invalid', now() + '1 day', 5
+FROM notifications_subscription s JOIN notifications_inbox USING (user_id) WHERE s.id % 10 = 0;
+
+-- Each public tweet with a link has a preview of its own. Preview 0 is fresh, and no tweet uses it yet.
+CREATE TEMP TABLE linking AS SELECT i, u, 'https://example.com/' || i AS url FROM entry
+WHERE text ~ '://' AND visibility = 'public' AND kind IN ('tweet', 'reply') AND NOT has_picture;
+INSERT INTO media_linkpreview (url, key, origin, user_id, asked_at, host, title)
+SELECT url, encode(sha256(url::bytea), 'hex'), 'example.com', uid(u), CASE i WHEN 0 THEN now() ELSE at(tid(i)) END,
+  'example.com', 'A page' FROM (SELECT * FROM linking UNION ALL VALUES (0, 3, 'https://example.com/0')) l ORDER BY i;
+INSERT INTO media_linkuse (id, url, preview_id) SELECT tid(i), url, id FROM linking JOIN media_linkpreview USING (url)
+    ORDER BY i;
 
 INSERT INTO moderation_case (id, username, waiting_since, num_reports, reasons)
 SELECT uid(n), name_of(n), CASE WHEN n = 1 THEN now() END, CASE WHEN n = 1 THEN $N / 10 ELSE 0 END, 'spam'

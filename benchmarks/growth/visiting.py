@@ -4,6 +4,7 @@ import json
 import sys
 import time
 from collections.abc import Callable, Iterator
+from datetime import timedelta
 from functools import cache, partial, reduce
 from importlib import import_module
 from pathlib import Path
@@ -16,6 +17,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.core.management import call_command
 from django.db import connection
 from django.test import Client
+from django.utils import timezone
 from django.utils.module_loading import import_string
 
 from accounts import mails, tokens
@@ -27,12 +29,14 @@ from benchmarks.growth import cases, filling
 from benchmarks.growth.cases import Case
 from common.db import execute
 from deploy.local import claims
+from media.models import LinkPreview
 from media.services.claims import confirm_claims
 from messaging import periodic, relay
 from messaging.broker import broker
 from messaging.pairing import storage
 from messaging.watches import watching
 from messaging.worker import workers
+from notifications.models import Push
 
 # Work under these caps grows until it reaches them. They are lowered here, so that both sites do.
 CAPS = {
@@ -66,6 +70,8 @@ _IN_SQL = {
     **{name: f"id FROM accounts_user WHERE username = '{name}'" for name in _NAMED},
     "asker": "max(user_id) FROM accounts_followrequest",
     "newest_client": "client_id FROM accounts_app ORDER BY id DESC LIMIT 1",
+    "device_key": "p256dh FROM notifications_subscription LIMIT 1",
+    "device_secret": "auth FROM notifications_subscription LIMIT 1",
     "warned": "name_of(26)",
     "warning": "tid(26)",
     "asking": "username FROM accounts_user WHERE id = (SELECT max(user_id)"
@@ -127,10 +133,18 @@ def _measure_all(names: _Names) -> Iterator[Cost]:
     yield from _measure_writes(writes[:first], names)
     for case in cases.list_reads():
         yield from _measure_read(case, names)
+    _check_that_no_request_is_due()
     for path in [*_list_periodic(), *(path for own in settings.PRUNES.values() for path in own)]:
         import_string(path)()  # the rows that are due grow with the site
         yield Cost(path, _count_buffers(partial(_run_idle, path)))
     yield from _measure_writes(writes[first + 1 :], names)
+
+
+def _check_that_no_request_is_due() -> None:
+    """Only the periodic jobs request other hosts, and they run once, before most of the writes."""
+    soon = timezone.now() + timedelta(hours=1)
+    if any(model.objects.filter(due_at__lt=soon).exists() for model in (Push, LinkPreview)):
+        sys.exit("a case before READS causes a push or a link preview: move it below that line")
 
 
 def _measure_read(case: Case, names: _Names) -> Iterator[Cost]:
@@ -192,7 +206,7 @@ def _api(person: str) -> Client:
 @cache
 def _app(person: str) -> Client:
     """`anybody` has the app's own token."""
-    scope = "read write"
+    scope = "read write push"
     app, _ = apps.register_app(name="Bench", website="", redirect_uris=["app://"], scope=scope)
     user = User.objects.filter(username=person).first()
     token = apps.create_grant(app=app, user=user, scope=scope)
