@@ -38,6 +38,7 @@ _MEGABYTES = {
     "pgbouncer": 10,
     "promtool": 100,
     "chromium": 540,
+    "whole-chromium": 650,
     "fonts": 20,
     "curl": 10,
     "openssl": 10,

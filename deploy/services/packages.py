@@ -28,6 +28,7 @@ _CHOICES = {
     "pgbouncer": ["pgbouncer"],
     "promtool": ["promtool", "prometheus"],
     "chromium": ["chromium-headless-shell chromium-common libatomic1"],  # the last for Playwright
+    "whole-chromium": ["chromium chromium-common"],
     "fonts": ["fontconfig-config fonts-dejavu-core fonts-noto-color-emoji"],
     "curl": ["curl"],
     "openssl": ["openssl"],
@@ -63,7 +64,7 @@ def is_offered(download: str) -> bool:
         return False
     release = programs.read_release()
     is_ubuntu = "ubuntu" in f"{release.get('ID')} {release.get('ID_LIKE')}"
-    return not (download == "chromium" and is_ubuntu)  # Ubuntu has only a snap
+    return not (download in programs.BROWSERS and is_ubuntu)  # Ubuntu has only a snap
 
 
 class Apt:

@@ -37,6 +37,7 @@ DOWNLOADS = {
     "pgbouncer": ("pgbouncer",),
     "promtool": ("promtool",),
     "chromium": ("chromium",),
+    "whole-chromium": ("whole-chromium",),
     "fonts": ("fonts",),
     "curl": ("curl",),
     "openssl": ("openssl",),
@@ -50,6 +51,8 @@ DOWNLOADS = {
     "megalodon": ("megalodon",),
     "http_ece": ("http_ece",),
 }
+# The first may be the headless shell, which shows no notifications.
+BROWSERS = ("chromium", "whole-chromium")
 FROM_NPM = ("megalodon", "http_ece")
 CLIENTS = ("toot", *FROM_NPM)
 FROM_CONDA = ("seaweedfs", "rabbitmq4")
@@ -78,9 +81,9 @@ def get(name: str) -> Path:
 def describe_missing(name: str) -> str:
     """One line that names the program and says how to get it."""
     command = "`python3 -m deploy.services install`"
-    if name == "chromium":
+    if name in BROWSERS:
         playwright = "`.venv/bin/playwright install chromium`"
-        return f"chromium is missing: run {playwright}, or on Debian {command}"
+        return f"{name} is missing: run {playwright}, or on Debian {command}"
     if name == "elasticsearch":
         return f"elasticsearch is missing: {command} builds it with a JDK and Maven"
     if name == "weed":
@@ -197,17 +200,21 @@ def _read_jdk_version(home: Path) -> int:
     return int(version[1]) if version else 0
 
 
-def _find_chromium(_: str) -> Path | None:
+def _find_chromium(name: str) -> Path | None:
     """Prefers the headless shell, which opens a page in a third of the whole browser's time."""
-    names = ("chromium-headless-shell", "chromium", "google-chrome", "google-chrome-stable")
+    names = ["chromium", "google-chrome", "google-chrome-stable"]
+    pattern = "chromium-*/*/chrome"
+    if name == "chromium":
+        names.insert(0, "chromium-headless-shell")
+        pattern = "chromium_headless_shell-*/*/*headless[-_]shell"
     # A snap cannot read the profile that Playwright writes to /tmp.
     found = [path for path in map(_find_on_path, names) if path and path.parts[1] != "snap"]
     caches = Path.home() / "Library/Caches" if sys.platform == "darwin" else get_cache().parent
     playwright = Path(os.environ.get("PLAYWRIGHT_BROWSERS_PATH") or caches / "ms-playwright")
-    found += _newest_first(playwright, "chromium_headless_shell-*/*/*headless[-_]shell")
+    found += _newest_first(playwright, pattern)
     found += [
-        Path(f"/Applications/{name}.app/Contents/MacOS/{name}")
-        for name in ("Chromium", "Google Chrome")
+        Path(f"/Applications/{app}.app/Contents/MacOS/{app}")
+        for app in ("Chromium", "Google Chrome")
     ]
     return _first(found)
 
@@ -227,6 +234,6 @@ _FINDERS: dict[str, Callable[[str], Path | None]] = {
     "elasticsearch": lambda _: _first([get_elasticsearch_home()]),
     "patroni": lambda _: None,  # only the cache's, because the system's may be too old
     **dict.fromkeys(CLIENTS, lambda name: _first([get_folder(name)])),
-    "chromium": _find_chromium,
+    **dict.fromkeys(BROWSERS, _find_chromium),
     "fonts": _find_fonts,
 }

@@ -26,7 +26,7 @@ _PROGRAM_FOLDERS = (
     *("usr/lib/postgresql/*/bin", "usr/lib/rabbitmq/bin", "usr/lib/jvm/*/bin", "usr/lib/chromium"),
     *("usr/sbin", "usr/bin", "bin", "usr/share/maven/bin"),
 )
-_FILE_NAMES = {"chromium": "chromium-headless-shell"}
+_FILE_NAMES = {"chromium": "chromium-headless-shell", "whole-chromium": "chromium"}
 
 
 @contextmanager

@@ -61,6 +61,15 @@ def browser(chromium: dict[str, Any], site: str) -> Iterator[Browser]:
         playwright.stop()
 
 
+@pytest.fixture
+def whole_browser(browser: Browser, chromium: dict[str, Any]) -> Iterator[Browser]:
+    """Unlike the headless shell, it shows notifications. It can reach only this machine."""
+    rules = "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"
+    own = {"executable_path": need("whole-chromium"), "args": [*_QUIET, rules]}
+    with browser.browser_type.launch(**chromium | own) as running:
+        yield running
+
+
 @pytest.fixture(scope="package")
 def demo(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterator[str]:
     """The address of `make run`, with its demo data."""
@@ -97,6 +106,8 @@ def open_browser(
     problems: list[str] = []
     has_demo = request.node.get_closest_marker("demo") is not None
     site = request.getfixturevalue("demo" if has_demo else "site")
+    if "whole_browser" in request.fixturenames:
+        browser = request.getfixturevalue("whole_browser")
 
     def open_browser(**options: object) -> Visitor:
         context = browser.new_context(**{"base_url": site, **options})

@@ -13,7 +13,7 @@ from playwright.sync_api import Page, expect
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
-from tests.support.accessibility import RULES, violations
+from tests.support.accessibility import RULES, examine
 from tests.support.app_session import fetch_token, register_app
 from tests.support.browsing import PASSWORD, Visitor
 from tests.support.serving import QUICK, start
@@ -96,27 +96,17 @@ def test_a_user_copies_the_code_and_later_removes_the_app(
 ) -> None:
     app, visitor = register_app(demo, OUT_OF_BAND), open_browser().register()
     page = visitor.page
-
-    def examine(name: str) -> None:
-        errors = list(visitor.problems)
-        for theme in RULES if pytestconfig.getoption("--full") else ["light"]:
-            page.emulate_media(color_scheme=theme)
-            for width in (390, 1280):
-                page.set_viewport_size({"width": width, "height": 740})
-                page.screenshot(path=shots / f"{name}-{theme}-{width}.png")
-                assert page.evaluate("document.documentElement.scrollWidth") <= width
-            assert violations(page, RULES[theme]) == []
-        visitor.problems[:] = errors  # the examination adds styles, which the page forbids
+    themes = list(RULES)[: 2 if pytestconfig.getoption("--full") else 1]
 
     page.goto(authorize_url(app))
-    examine("consent")
+    examine(visitor, shots / "consent", themes)
     page.get_by_role("button", name="Allow").click()
     code = page.locator("code").inner_text()
-    examine("consent-code")
+    examine(visitor, shots / "consent-code", themes)
     assert find_user(demo, app, f"code={code}") == visitor.username
 
     page.goto("/settings/apps")
-    examine("allowed-apps")
+    examine(visitor, shots / "allowed-apps", themes)
     page.get_by_role("button", name="Remove").click()
     expect(page.get_by_text("The app can no longer use your account.")).to_be_visible()
     expect(page.get_by_text("Chirper")).to_have_count(0)

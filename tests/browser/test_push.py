@@ -2,13 +2,14 @@
 
 import json
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 import pytest
 from playwright.sync_api import CDPSession, Page, Worker, expect
 
 from deploy.local.conditions import wait_until
-from tests.support.accessibility import RULES, violations
+from tests.support.accessibility import examine
 from tests.support.browsing import Visitor
 from tests.support.push import ENDPOINT, Device
 
@@ -20,9 +21,17 @@ PAGE = "/settings/notifications"
 SUPPLY_SUBSCRIPTION = """
 PushManager.prototype.subscribe = async () => ({ toJSON: () => (%s) });
 """
+# The headless shell says "denied", whatever was granted.
+GRANT = 'Object.defineProperty(Notification, "permission", { value: "granted" });'
 LIST_SHOWN = (
     "async () => (await registration.getNotifications()).map((one) => [one.title, one.body])"
 )
+# Chromium forgets a notification if it is asked for the list while it is about to show it.
+COUNT_SHOWN = """() => {
+    const show = registration.showNotification.bind(registration);
+    self.numShown = 0;
+    registration.showNotification = (...all) => show(...all).then(() => (self.numShown += 1));
+}"""
 CLICK = """async () => {
     const [notification] = await registration.getNotifications();
     const event = new NotificationEvent("notificationclick", { notification });
@@ -31,11 +40,11 @@ CLICK = """async () => {
 }"""
 
 
-def open_settings(open_browser: OpenBrowser, **options: Any) -> Visitor:
+def open_settings(open_browser: OpenBrowser, *, script: str = GRANT, **options: Any) -> Visitor:
     """Nobody notifies this visitor, so the site sends nothing to the endpoint."""
     visitor = open_browser(**options).register()
     subscription = Device(f"{ENDPOINT}/{visitor.username}").subscription
-    visitor.page.add_init_script(SUPPLY_SUBSCRIPTION % json.dumps(subscription))
+    visitor.page.add_init_script(script + SUPPLY_SUBSCRIPTION % json.dumps(subscription))
     visitor.page.goto(PAGE)
     return visitor
 
@@ -59,27 +68,31 @@ def find_registration(page: Page) -> tuple[CDPSession, str]:
     return session, found[0]["registrationId"]
 
 
-def test_a_push_is_shown_once_and_opens_its_tweet(open_browser: OpenBrowser) -> None:
-    visitor = open_settings(open_browser, permissions=["notifications"])
+@pytest.mark.long
+@pytest.mark.usefixtures("whole_browser")
+def test_a_push_is_shown_once_and_opens_its_tweet(open_browser: OpenBrowser, shots: Path) -> None:
+    visitor = open_settings(open_browser, script="", permissions=["notifications"])
     page, worker = visitor.page, turn_on(visitor.page)
-    assert violations(page, RULES["light"]) == []
+    examine(visitor, shots / "push")
     path = visitor.post("The first snow").locator("a.when").get_attribute("href")
     session, registration_id = find_registration(page)
     origin = page.evaluate("location.origin")
+    worker.evaluate(COUNT_SHOWN)
 
-    def deliver(data: str) -> None:
+    def deliver(data: str) -> list[list[str]]:
+        before = worker.evaluate("numShown")
         message = {"origin": origin, "registrationId": registration_id, "data": data}
         session.send("ServiceWorker.deliverPushMessage", message)
+        wait_until(lambda: worker.evaluate("numShown") > before)
+        return worker.evaluate(LIST_SHOWN)
 
     for body in ("Tea?", "<b>Tea?</b>"):
-        deliver(json.dumps({"id": "1", "title": "Bob replied to you", "body": body, "url": path}))
-        shown = [["Bob replied to you", body]]
-        wait_until(lambda shown=shown: worker.evaluate(LIST_SHOWN) == shown)
+        push = {"id": "1", "title": "Bob replied to you", "body": body, "url": path}
+        assert deliver(json.dumps(push)) == [["Bob replied to you", body]]
     worker.evaluate(CLICK)
     page.wait_for_url(path)
 
-    deliver("unreadable")
-    wait_until(lambda: worker.evaluate(LIST_SHOWN) == [["You have a new notification", ""]])
+    assert deliver("unreadable") == [["You have a new notification", ""]]
     page.goto("/settings")
     page.get_by_role("main").get_by_role("button", name="Log out").click()
     wait_until(lambda: worker.evaluate(LIST_SHOWN) == [])
@@ -104,7 +117,7 @@ def test_pages_renew_a_lost_subscription_until_it_is_turned_off(open_browser: Op
 
 
 def test_a_refused_permission_is_explained(open_browser: OpenBrowser) -> None:
-    page = open_settings(open_browser).page
+    page = open_settings(open_browser, script="").page
     page.context.grant_permissions([])
 
     page.get_by_role("button", name="Turn on").click()

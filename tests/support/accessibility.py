@@ -1,12 +1,18 @@
 """Examines the open page with axe-core."""
 
+from collections.abc import Iterable
+from pathlib import Path
 from typing import Literal
 
 from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import Page
 
+from tests.support.browsing import Visitor
+
+Theme = Literal["light", "dark"]
+
 # Both themes have the same markup, so the second is examined for its colours alone.
-RULES: dict[Literal["light", "dark"], list[str]] = {
+RULES: dict[Theme, list[str]] = {
     "light": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
     "dark": ["color-contrast", "link-in-text-block"],
 }
@@ -23,3 +29,16 @@ def violations(page: Page, rules: list[str]) -> list[str]:
     if not page.evaluate("'axe' in window"):
         page.evaluate(AXE_SCRIPT)
     return page.evaluate(_VIOLATIONS, rules)
+
+
+def examine(visitor: Visitor, shot: Path, themes: Iterable[Theme] = RULES) -> None:
+    """Asserts that the page fits a phone and has no violations. Saves screenshots of it."""
+    page, errors = visitor.page, list(visitor.problems)
+    for theme in themes:
+        page.emulate_media(color_scheme=theme)
+        for width in (390, 1280):
+            page.set_viewport_size({"width": width, "height": 740})
+            page.screenshot(path=f"{shot}-{theme}-{width}.png")
+            assert page.evaluate("document.documentElement.scrollWidth") <= width
+        assert violations(page, RULES[theme]) == []
+    visitor.problems[:] = errors  # the examination adds styles, which the page forbids

@@ -146,7 +146,8 @@ def test_the_usual_guard_refuses_this_machine(site: Site) -> None:
 
 
 @pytest.mark.parametrize(
-    "beginning", ["http://user:secret@", "http://user@", "ftp://", "ws://", ""]
+    "beginning",
+    ["http://user:secret@", "http://user@", "ftp://", "ws://", ""],  # pragma: allowlist secret
 )
 def test_other_urls_are_refused(client: Client, site: Site, beginning: str) -> None:
     with pytest.raises(Refused):

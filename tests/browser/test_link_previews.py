@@ -1,0 +1,87 @@
+"""Link previews in Chromium. The linked site is a server of the test."""
+
+import threading
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.support.accessibility import examine
+from tests.support.browsing import Visitor
+from tests.support.loopback_sites import Exchange, Site, respond
+from tests.support.serving import QUICK, start
+from upkeep.seeding.drawings import landscape
+
+pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
+
+OpenBrowser = Callable[..., Visitor]
+TITLE = "<b>Snow</b> & ice"
+PAGE = b"""<meta property="og:title" content="&lt;b&gt;Snow&lt;/b&gt; &amp; ice">
+<meta property="og:image" content="snow.png">"""
+ONLY_LOOPBACK = {"OUTGOING_ALLOW": "127.0.0.1/32", "LINK_PREVIEWS": "on"}
+
+
+@pytest.fixture
+def linked(tmp_path: Path) -> Iterator[tuple[Site, threading.Event]]:
+    """Its page waits for the event."""
+    may_answer = threading.Event()
+
+    def page(exchange: Exchange) -> None:
+        may_answer.wait()
+        respond(200, PAGE, {"Content-Type": "text/html"})(exchange)
+
+    landscape("day", size=(640, 336)).save(picture := tmp_path / "snow.png")
+    with Site() as site:
+        site.routes["/page"] = page
+        site.routes["/snow.png"] = respond(200, picture.read_bytes(), {"Content-Type": "image/png"})
+        yield site, may_answer
+        may_answer.set()
+
+
+def test_a_preview_arrives_on_open_pages_and_moves_nothing(
+    open_browser: OpenBrowser, linked: tuple[Site, threading.Event], tmp_path: Path
+) -> None:
+    site, may_answer = linked
+    with start("serve", tmp_path, "--no-seed", **QUICK, **ONLY_LOOPBACK) as server:
+        author = open_browser(base_url=server.address).register()
+        for number in range(6):
+            author.post(f"Older tweet {number}")
+        own = author.post(f"Look: {site.url}/page")
+        reader = open_browser(base_url=server.address, viewport={"width": 390, "height": 400})
+        page = reader.register().page
+        page.goto(f"/@{author.username}")
+        tweet = reader.tweet("Look:")
+        tweet.scroll_into_view_if_needed()
+
+        with page.expect_response(f"**/t/{tweet.get_attribute('data-id')}"):
+            may_answer.set()
+
+        expect(own.locator(".link-preview b")).to_have_text(TITLE)
+        expect(tweet.locator(".link-preview")).to_have_count(0)  # while the reader sees the tweet
+        top = reader.tweet("Older tweet 3").evaluate(
+            "(older) => { older.scrollIntoView({ behavior: 'instant' });"
+            " return older.getBoundingClientRect().top }"
+        )
+        expect(tweet.locator(".link-preview b")).to_have_text(TITLE)
+        assert reader.tweet("Older tweet 3").bounding_box()["y"] == pytest.approx(top, abs=1)
+        expect(own.locator(".link-preview img")).to_have_js_property("naturalWidth", 640)
+        assert [request.path for request in site.received] == ["/page", "/snow.png"]
+
+        own.get_by_label("More").click()
+        own.get_by_role("button", name="Remove link preview").click()
+        expect(own.locator(".link-preview")).to_have_count(0)
+        expect(tweet.locator(".link-preview")).to_have_count(0)
+        for visitor in (author, reader):
+            visitor.page.close()  # before their streams break
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("word", ["Timetables", "feeder", "idempotency"])
+def test_the_previews_of_the_demo_fit(open_browser: OpenBrowser, shots: Path, word: str) -> None:
+    visitor = open_browser().register()
+    visitor.page.goto(f"/search?q={word}")
+
+    visitor.page.locator(".link-preview").scroll_into_view_if_needed()
+
+    examine(visitor, shots / f"link-preview-{word.lower()}")
