@@ -35,7 +35,7 @@ CHECKS = check-format check-lint check-types check-imports check-migrations chec
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' Makefile
 
-run: .venv/base ## serve everything in one process without servers (PORT=8000; LIVELY=1 keeps the demo's people talking)
+run: .venv/base ## serve everything in one process without servers (PORT=8000; LIVELY=1 keeps the demo's people talking; LINK_PREVIEWS=on fetches linked pages)
 	@exec $(BIN)/python manage.py serve --port $(PORT)
 
 test: .venv/dev ## start the four servers, run the tests, stop the servers (FULL=1 runs the long ones too; COVERAGE=1)

@@ -25,6 +25,11 @@ data:
   S3_BUCKET: ""
   S3_ENDPOINT_URL: "" # empty for Amazon's
   S3_REGION: ""
+  # See docs/operations/outgoing.md. In an upgrade, turn previews on only when no old pod is left.
+  PUSH: "on"
+  LINK_PREVIEWS: "off"
+  OUTGOING_ALLOW: ""
+  OUTGOING_DENY: "" # the cluster's networks, if they have public addresses
 ---
 # For processes that call other services.
 apiVersion: v1
@@ -76,7 +81,8 @@ spec:
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
 ---
-# Denies all traffic except what the policies below allow.
+# Denies all incoming traffic except what the policies below allow. If you also restrict outgoing
+# traffic, let notifications-worker reach the internet on port 443, and media-worker on 80 and 443.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: closed, namespace: microblog}

@@ -6,9 +6,11 @@ The four servers' variables stay, because they may name test servers: see `claim
 import os
 import re
 
-# With these, a run would call that site's services, delete its files or send mail through it.
+# With these, a run would call that site's services, delete its files, send mail through it, or
+# request the links in its own tweets.
 _OF_A_SITE = re.compile(
     r"\w+_GRPC|S3_\w+|MEDIA_DIR|DATA_DIR|EMAIL_URL|OTEL_EXPORTER_OTLP_ENDPOINT|SERVICES"
+    r"|LINK_PREVIEWS|OUTGOING_\w+"
 )
 
 

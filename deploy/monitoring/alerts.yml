@@ -242,3 +242,37 @@ groups:
         annotations:
           summary: "a moderator's action is not applied after {{ $value | humanizeDuration }}"
           runbook: docs/runbooks.md#moderationstuck
+
+      # Any user can subscribe with a service that refuses or hangs, so these three wake nobody.
+      - alert: PushesRefused
+        expr: |
+          sum(increase(microblog_pushes_total{result="refused"}[1h]))
+            / sum(increase(microblog_pushes_total{result=~"sent|refused"}[1h])) > 0.2
+          and sum(increase(microblog_pushes_total{result="refused"}[1h])) >= 5
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the pushes are refused: check the clock and SITE_URL"
+          runbook: docs/runbooks.md#pushesrefused
+
+      - alert: PushesFail
+        expr: |
+          sum(increase(microblog_pushes_total{result=~"retried|failed|blocked"}[1h]))
+            / sum(increase(microblog_pushes_total{result!="skipped"}[1h])) > 0.5
+          and sum(increase(microblog_pushes_total{result=~"retried|failed|blocked"}[1h])) >= 10
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the attempts to push fail"
+          runbook: docs/runbooks.md#pushesfail
+
+      - alert: PushesLate
+        expr: |
+          histogram_quantile(0.95, sum by (le) (
+            rate(microblog_push_lag_seconds_bucket[5m])
+          )) > 60
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "one push in twenty is accepted only after {{ $value | humanizeDuration }}"
+          runbook: docs/runbooks.md#pusheslate

@@ -396,3 +396,106 @@ tests:
             exp_annotations:
               summary: a moderator's action is not applied after 10m 0s
               runbook: docs/runbooks.md#moderationstuck
+
+  - name: a wrong clock makes push services refuse every push
+    interval: 1m
+    input_series:
+      - { series: 'microblog_pushes_total{result="refused"}', values: "0+1x80" }
+    alert_rule_test:
+      - alertname: PushesRefused
+        eval_time: 75m
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: "100% of the pushes are refused: check the clock and SITE_URL"
+              runbook: docs/runbooks.md#pushesrefused
+      - alertname: PushesFail
+        eval_time: 75m
+        exp_alerts: []
+
+  - name: one push service refuses its pushes
+    interval: 1m
+    input_series:
+      - { series: 'microblog_pushes_total{result="sent"}', values: "0+3x80" }
+      - { series: 'microblog_pushes_total{result="refused"}', values: "0+1x80" }
+    alert_rule_test:
+      - alertname: PushesRefused
+        eval_time: 75m
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: "25% of the pushes are refused: check the clock and SITE_URL"
+              runbook: docs/runbooks.md#pushesrefused
+
+  - name: most attempts to push fail
+    interval: 1m
+    input_series:
+      - { series: 'microblog_pushes_total{result="sent"}', values: "0+2x80" }
+      - { series: 'microblog_pushes_total{result="retried"}', values: "0+4x80" }
+      - { series: 'microblog_pushes_total{result="failed"}', values: "0+1x80" }
+      - { series: 'microblog_pushes_total{result="blocked"}', values: "0+1x80" }
+      - { series: 'microblog_pushes_total{result="skipped"}', values: "0+50x80" }
+    alert_rule_test:
+      - alertname: PushesFail
+        eval_time: 75m
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: "75% of the attempts to push fail"
+              runbook: docs/runbooks.md#pushesfail
+      - alertname: PushesRefused
+        eval_time: 75m
+        exp_alerts: []
+
+  - name: slightly fewer pushes are refused or fail
+    interval: 1m
+    input_series:
+      - { series: 'microblog_pushes_total{result="sent"}', values: "0+81x80" }
+      - { series: 'microblog_pushes_total{result="refused"}', values: "0+19x80" }
+      - { series: 'microblog_pushes_total{result="retried"}', values: "0+99x80" }
+    alert_rule_test:
+      - alertname: PushesRefused
+        eval_time: 75m
+        exp_alerts: []
+      - alertname: PushesFail
+        eval_time: 75m
+        exp_alerts: []
+
+  - name: one device of a quiet site has a broken push service
+    interval: 1m
+    input_series:
+      - { series: 'microblog_pushes_total{result="refused"}', values: "0x40 4x40" }
+      - { series: 'microblog_pushes_total{result="retried"}', values: "0x40 9x40" }
+    alert_rule_test:
+      - alertname: PushesRefused
+        eval_time: 75m
+        exp_alerts: []
+      - alertname: PushesFail
+        eval_time: 75m
+        exp_alerts: []
+
+  - name: pushes are accepted late
+    interval: 1m
+    input_series:
+      - { series: 'microblog_push_lag_seconds_bucket{le="60.0"}', values: "0+93x80" }
+      - { series: 'microblog_push_lag_seconds_bucket{le="300.0"}', values: "0+100x80" }
+      - { series: 'microblog_push_lag_seconds_bucket{le="+Inf"}', values: "0+100x80" }
+    alert_rule_test:
+      - alertname: PushesLate
+        eval_time: 75m
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: "one push in twenty is accepted only after 2m 8s"
+              runbook: docs/runbooks.md#pusheslate
+
+  - name: few pushes are accepted late
+    interval: 1m
+    input_series:
+      - { series: 'microblog_push_lag_seconds_bucket{le="60.0"}', values: "0+96x80" }
+      - { series: 'microblog_push_lag_seconds_bucket{le="300.0"}', values: "0+100x80" }
+      - { series: 'microblog_push_lag_seconds_bucket{le="+Inf"}', values: "0+100x80" }
+    alert_rule_test:
+      - alertname: PushesLate
+        eval_time: 75m
+        exp_alerts: []
