@@ -14,6 +14,8 @@ import pytest
 from deploy.services.servers import PASSWORD, USER, Ports, list_servers
 from tests.chaos.deployment import Deployment, as_part, free_ports, is_ready, wait_for_all
 from tests.chaos.faults import Targets
+from tests.chaos.outside import Outside
+from tests.support.certificates import Authority
 from tests.support.own_postgres import postgres_url
 from tests.support.parts import server_part
 from tests.support.programs import need
@@ -38,7 +40,13 @@ def chaos(request: pytest.FixtureRequest) -> Chaos:
 
 
 @pytest.fixture(scope="session")
-def deployment(request: pytest.FixtureRequest) -> Iterator[Deployment]:
+def outside(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Outside]:
+    with Outside(Authority(tmp_path_factory.mktemp("outside"))) as running:
+        yield running
+
+
+@pytest.fixture(scope="session")
+def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Deployment]:
     for name in ("postgres", "redis-server", "rabbitmq-server", "epmd", "java", "elasticsearch"):
         need(name)
     with ExitStack() as stack:
@@ -84,6 +92,7 @@ def deployment(request: pytest.FixtureRequest) -> Iterator[Deployment]:
             "TWEETS_GRPC_LISTEN": f"127.0.0.1:{tweets}",
             "DATA_DIR": str(folder),
             "MEDIA_DIR": str(folder / "test_media"),
+            **outside.environment,
         }
         webs = [f"http://127.0.0.1:{port}" for port in (first, second)]
         processes = [

@@ -17,6 +17,7 @@ from upkeep.seeding.rows import PASSWORD
 
 _PAUSE_SECONDS = (0.02, 0.2)
 _ATTEMPTS = 50
+_LINKS = 50  # of one person, which stays below the hourly limit of fetches
 _RENEW_SECONDS = 600  # an access token lasts 15 minutes
 _EXPECTED = (200, 204, 400, 404)  # 400: following oneself
 _OTHER_PASSWORD = f"{PASSWORD}-2"
@@ -55,12 +56,14 @@ class Person(threading.Thread):
         *,
         word: str,
         seed: int,
+        linked_site: str = "",
     ) -> None:
         super().__init__(name=name, daemon=True)
         self.ledger = Ledger()
         self._text = f"{word} {number} number"  # a counter follows
         self._site, self._webs = site, site.webs
         self._stop_event = stop
+        self._links = [f"{linked_site}/{number}/{page}" for page in range(_LINKS) if linked_site]
         self._draw = random.Random(seed * 1000 + number)
         self._client = httpx.Client(timeout=25)
         self._seen: list[str] = []  # ids of tweets
@@ -119,10 +122,13 @@ class Person(threading.Thread):
         if self._others and self._draw.random() < 0.3:
             name = self._draw.choice(self._others)[1]
             text += f" @{name}"
-        self.ledger.tried.add(text)
-        body: dict[str, Any] = {"content": text}
+        body: dict[str, Any] = {}
         if self._draw.random() < 0.15 and (picture := self._upload()):
             body["media_ids"] = [picture]
+        elif self._links and self._draw.random() < 0.1:
+            text += f" {self._draw.choice(self._links)}"
+        body["content"] = text
+        self.ledger.tried.add(text)
         headers, attempts = {}, 1
         if self._draw.random() < 0.5:
             headers, attempts = {"Idempotency-Key": text}, _ATTEMPTS

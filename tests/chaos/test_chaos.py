@@ -22,6 +22,7 @@ from tests.chaos.ledgers import (
 )
 from tests.chaos.load import Person
 from tests.chaos.newcomers import Newcomers
+from tests.chaos.outside import Outside
 from tests.chaos.people import SHORT_NODES, in_flight, seed_people
 from tests.chaos.site import START_SECONDS
 from tests.chaos.verdict import STORED, find_wrong_writes, wait_for_rest
@@ -39,7 +40,7 @@ QUIET_SECONDS = 30.0
 
 
 def test_no_acknowledged_write_is_lost_or_doubled(
-    deployment: Deployment, chaos: Chaos, capsys: pytest.CaptureFixture[str]
+    deployment: Deployment, outside: Outside, chaos: Chaos, capsys: pytest.CaptureFixture[str]
 ) -> None:
     draw = random.Random(chaos.seed)
     say(capsys, f"chaos: seed {chaos.seed}, {chaos.seconds:.0f} s")
@@ -48,7 +49,9 @@ def test_no_acknowledged_write_is_lost_or_doubled(
 
     stop = threading.Event()
     people = [
-        Person(number, name, deployment, stop, word="Chaos", seed=chaos.seed)
+        Person(
+            number, name, deployment, stop, word="Chaos", seed=chaos.seed, linked_site=outside.url
+        )
         for number, name in enumerate(draw.sample(names, PEOPLE))
     ]
     ended: list[str] = []
@@ -56,6 +59,8 @@ def test_no_acknowledged_write_is_lost_or_doubled(
         person.meet(people[number - 1].name)  # in the whole graph, none of them may be friends
         ended += person.end_sessions()
         person.sign_in()
+        outside.subscribe(deployment.webs[0], person.name)
+    for person in people:
         person.start()
     newcomers = [Newcomers(deployment, stop, seed=chaos.seed + n) for n in range(NEWCOMERS)]
     for load in newcomers:
@@ -86,6 +91,8 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     lost, twice, checked = compare_tweets(deployment, ledgers)
     wrongly_notified, mentions = compare_notifications(deployment, ledgers)
     wrong_pictures, pictures = compare_pictures(deployment, ledgers)
+    wrong_pushes, pushes = outside.compare_pushes(ledgers)
+    wrong_previews, previews = outside.compare_previews(deployment)
     wrong_switches, switches = compare_switches(deployment, people)
     wrong_writes = [
         line
@@ -102,7 +109,9 @@ def test_no_acknowledged_write_is_lost_or_doubled(
         f"{answers.total()} requests {dict(answers.most_common())}, {checked} tweets checked, "
         f"{len(lost)} lost, {len(twice)} twice, drained after {drained_after:.1f} s",
     )
-    say(capsys, f"chaos: also checked {dict(written)}")
+    say(
+        capsys, f"chaos: also checked {pushes} pushes, {previews} link previews and {dict(written)}"
+    )
     accepted = [
         web
         for web in deployment.webs
@@ -114,6 +123,8 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     assert twice == []
     assert wrongly_notified == []
     assert wrong_pictures == []
+    assert wrong_pushes == []
+    assert wrong_previews == []
     assert wrong_switches == []
     assert wrong_writes == []
     assert unexpected == []
@@ -131,7 +142,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     # the load was large enough
     assert checked > 20
     assert mentions > 5
-    assert pictures > 0
+    assert min(pictures, pushes, previews) > 0
     assert switches > 5
     assert written.keys() == STORED.keys()
     assert answers["200"] > 100

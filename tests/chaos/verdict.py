@@ -34,11 +34,13 @@ SELECT 'poll', tweet_id FROM tweets_openpoll
 UNION ALL SELECT 'draft', id FROM tweets_draft WHERE due_at IS NOT NULL
 UNION ALL SELECT 'action', id FROM moderation_action WHERE due_at IS NOT NULL
 UNION ALL SELECT kind, id FROM archives_job WHERE state IN ('waiting', 'running')
+UNION ALL SELECT 'push', id FROM notifications_push
+UNION ALL SELECT 'preview', id FROM media_linkpreview WHERE due_at IS NOT NULL
 """
 
 
 def wait_for_rest(site: Site) -> None:
-    """Waits for polls, scheduled tweets, actions and jobs, and then for their events."""
+    """Waits for all work that is due in a table, and then for their events."""
     wait_until(lambda: not site.query(_DUE), START_SECONDS, poll_seconds=0.2)
     wait_until(lambda: not in_flight(site), START_SECONDS, poll_seconds=0.2)
 

@@ -22,7 +22,9 @@ class Exchange(BaseHTTPRequestHandler):
     server: "Site"
 
     def do_GET(self) -> None:
-        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        body = self.rfile.read(length := int(self.headers.get("Content-Length", 0)))
+        if len(body) < length:
+            raise ConnectionError("the client has left")
         self.server.received.append(Received(self.path, self.headers, body))
         self.server.routes.get(self.path, self.server.otherwise)(self)
 

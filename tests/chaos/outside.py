@@ -1,0 +1,69 @@
+"""A loopback server that stands for the push services and the linked sites."""
+
+import httpx
+
+from tests.chaos.load import Ledger
+from tests.chaos.site import Site
+from tests.support import loopback_sites
+from tests.support.certificates import Authority
+from tests.support.loopback_sites import Exchange, respond
+from tests.support.push import Device
+from upkeep.seeding.rows import PASSWORD
+
+_SLOW_SECONDS = 0.3  # so that a killed worker often has requests in progress
+_TITLE = "A page outside"
+
+
+class Outside(loopback_sites.Site):
+    def __init__(self, authority: Authority) -> None:
+        super().__init__(authority)
+        self.otherwise = _answer
+        self.environment = {
+            "LINK_PREVIEWS": "on",
+            "OUTGOING_ALLOW": "127.0.0.1/32",
+            "SSL_CERT_FILE": authority.file,
+        }
+        self._devices: dict[str, Device] = {}
+
+    def subscribe(self, web: str, name: str) -> None:
+        """As the user's browser, to mentions and replies."""
+        device = self._devices[name] = Device(f"{self.url}/push/{name}")
+        form = {"endpoint": device.endpoint, "choice": "mentions", **device.keys}
+        with httpx.Client(base_url=web, timeout=25) as browser:
+            browser.post("/login", data={"email": f"{name}@example.com", "password": PASSWORD})
+            assert browser.post("/settings/notifications/renew", data=form).status_code == 204
+
+    def compare_pushes(self, ledgers: list[Ledger]) -> tuple[list[str], int]:
+        """Mentions without a push or with two different ones, and the number of those checked."""
+        tags: dict[tuple[str, str], set[str]] = {}  # a device shows one push for each tag
+        for request in self.received:
+            if device := self._devices.get(name := request.path.removeprefix("/push/")):
+                push = device.decrypt(request)
+                tags.setdefault((name, push["url"]), set()).add(push["id"])
+        expected = [
+            (name, f"/t/{id}")
+            for ledger in ledgers
+            for id, name in ledger.mentioned.items()
+            if name in self._devices and id not in ledger.deletions_tried
+        ]
+        wrong = [f"{key}: {tags.get(key)}" for key in expected if len(tags.get(key, ())) != 1]
+        return wrong, len(expected)
+
+    def compare_previews(self, site: Site) -> tuple[list[str], int]:
+        """Tweets without their preview, and the number of those checked.
+
+        A fetch may fail if its worker is paused beyond the deadline, or is killed again and again.
+        """
+        failed = {
+            url for (url,) in site.query("SELECT url FROM media_linkpreview WHERE title = ''")
+        }
+        rows = site.query(
+            f"SELECT content, link_preview FROM tweets_tweet WHERE content LIKE '% {self.url}/%'"
+        )
+        checked = [(text, copy) for text, copy in rows if text.split()[-1] not in failed]
+        return [text for text, copy in checked if _TITLE not in (copy or "")], len(checked)
+
+
+def _answer(exchange: Exchange) -> None:
+    exchange.server.closing.wait(_SLOW_SECONDS)
+    respond(200, f"<title>{_TITLE}</title>".encode(), {"Content-Type": "text/html"})(exchange)
