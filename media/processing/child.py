@@ -63,7 +63,7 @@ def _process(source: Path, folder: Path, purpose: str, crop: Crop | None) -> Pro
     format = formats.detect(source)
     profile_size = limits.PROFILE_SIZES.get(purpose)
     if format in formats.VIDEOS:
-        if profile_size:
+        if profile_size or purpose == "link":
             raise Refused("must be a picture, not a video")
         _check_bytes(source, limits.MAX_VIDEO_BYTES, "a video")
         _require_ffmpeg()
@@ -72,6 +72,8 @@ def _process(source: Path, folder: Path, purpose: str, crop: Crop | None) -> Pro
         video_checks.check(source)
         return Pending("video")
 
+    if purpose == "link":
+        return images.convert_for_link(source, format, folder)
     if not profile_size and _is_animation(source, format):
         _require_ffmpeg()
         from . import animations

@@ -10,12 +10,13 @@ from common import media_limits as limits
 
 from .colours import in_srgb
 from .opening import in_plain_mode, open_image
-from .results import Crop, Processed
+from .results import Crop, Processed, Refused
 
 Size = tuple[int, int]
 
 QUALITY = 85
 _BLURHASH_SIDE = 24  # its encoder is pure Python
+_SMALLEST_LINK_SIDE = 50  # smaller pictures are icons or counters
 # The longest sides that the formats allow.
 _JPEG_SIDE = 65_500
 _WEBP_SIDE = 16_383
@@ -43,6 +44,23 @@ def convert(
     if image.mode == "RGBA":
         image = image.convert("RGBa").convert("RGBA")  # erased pixels may still hold their colours
     return write(image, folder, is_drawing=format in ("png", "gif", "bmp"))
+
+
+def convert_for_link(source: Path, format: str, folder: Path) -> Processed:
+    """Makes only the size of a preview. It refuses a picture that takes much memory to decode."""
+    image, colours, turn = open_image(source, format)
+    size = fitted(image.size, limits.PREVIEW_SIDE)
+    if min(size) < _SMALLEST_LINK_SIDE:
+        raise Refused("is too small or too narrow")
+    if format == "jpeg" and "progressive" not in image.info:  # a progressive one is held in full
+        image.draft(None, size)
+    if image.width * image.height > limits.MAX_LINK_MEGAPIXELS * 1_000_000:
+        raise Refused(f"has more than {limits.MAX_LINK_MEGAPIXELS} megapixels")
+
+    image = in_plain_mode(image).resize(size, Image.Resampling.LANCZOS)
+    if turn is not None:
+        image = image.transpose(turn)
+    return write(in_srgb(image, colours), folder, is_drawing=format in ("png", "gif", "bmp"))
 
 
 def write(image: Image.Image, folder: Path, *, is_drawing: bool) -> Processed:

@@ -1,6 +1,7 @@
 """Reads the title, the description and the picture's URL of a stranger's HTML page."""
 
 import re
+from collections.abc import Iterator
 from pathlib import Path
 
 import webencodings
@@ -15,6 +16,21 @@ MAX_DESCRIPTION_LENGTH = 300
 _MAX_URL_LENGTH = 2000
 _CHARSET = re.compile(r"""charset\s*=\s*["']?([\w.:-]+)""", re.IGNORECASE)
 
+_MAX_TAG_LENGTH = 20_000
+_MAX_EXCERPT_LENGTH = 100_000
+# A comment, or a start tag and its name. Each also ends with the text, so the search is linear.
+_TAG = re.compile(
+    r"<!(?=--).*?(?:--!?>|\Z)"
+    r"""|<([a-z][^\s/>]*)(?:[^>=]+|=\s*(?:"[^"]*"?|'[^']*'?)?)*+>?""",
+    re.IGNORECASE | re.DOTALL | re.ASCII,
+)
+_USEFUL_META = re.compile("title|description|image|charset", re.IGNORECASE)
+# The tags within these elements do not describe the page. An SVG may have a title, too.
+_END_TAGS = {
+    name: re.compile(rf"</{name}[\s/>]|\Z", re.IGNORECASE | re.ASCII)
+    for name in ("title", "script", "style", "textarea", "template", "svg")
+}
+
 
 def read(source: Path, charset: str) -> Page:
     """`charset` is that of the HTTP header, or empty."""
@@ -25,8 +41,7 @@ def read(source: Path, charset: str) -> Page:
         for name in filter(None, map(meta.attributes.get, ("property", "name"))):
             if content:
                 tags.setdefault(name.strip().lower(), content)
-    # An SVG in the page may have a title, too.
-    element = document.css_first("title:not(svg title)")
+    element = document.css_first("title")
     titles = [tags.get("og:title"), tags.get("twitter:title"), element.text() if element else None]
     descriptions = [tags.get(f"{prefix}description") for prefix in ("og:", "twitter:", "")]
     images = (
@@ -50,10 +65,37 @@ def _parse(data: bytes, charset: str) -> LexborHTMLParser:
     """A byte order mark decides the charset, or else the header, a meta tag, or UTF-8."""
     named = webencodings.lookup(charset)
     text, _ = webencodings.decode(data, named or webencodings.UTF8)
-    document = LexborHTMLParser(text)
+    document = _parse_excerpt(text)
     if named is None and (declared := _find_declared(document)):
-        return LexborHTMLParser(webencodings.decode(data, declared)[0])
+        return _parse_excerpt(webencodings.decode(data, declared)[0])
     return document
+
+
+def _parse_excerpt(text: str) -> LexborHTMLParser:
+    """The tree of a whole page takes 20 times its size, and that of a contrived one gigabytes."""
+    excerpt = ""
+    for element in _find_elements(text):
+        if len(excerpt) + len(element) > _MAX_EXCERPT_LENGTH:
+            break
+        excerpt += element
+    return LexborHTMLParser(excerpt)
+
+
+def _find_elements(text: str) -> Iterator[str]:
+    """The source of each element that `read` may need."""
+    position = 0
+    while tag := _TAG.search(text, position):
+        name, position = (tag[1] or "").lower(), tag.end()
+        if name in _END_TAGS and not (name == "svg" and tag[0].endswith("/>")):
+            end = _END_TAGS[name].search(text, position)
+            assert end is not None  # it also matches the end of the text
+            if name == "title":
+                yield f"<title>{text[position : end.start()][:_MAX_TAG_LENGTH]}</title>"
+            position = end.end()
+        elif len(tag[0]) <= _MAX_TAG_LENGTH and (
+            name == "base" or (name == "meta" and _USEFUL_META.search(tag[0]))
+        ):
+            yield tag[0]
 
 
 def _find_declared(document: LexborHTMLParser) -> webencodings.Encoding | None:

@@ -38,7 +38,7 @@ def process(
 ) -> Processed | Pending:
     """Convert an image into files in `folder`, or check a video. Raises Refused or Busy.
 
-    An avatar or a header is always an image, and only these two use `crop`.
+    Only a tweet's file may be a video or an animation. Only avatars and headers use `crop`.
     """
     answer = _run_quick_job({"task": "process", "purpose": purpose, "crop": crop}, source, folder)
     return Pending(**answer) if answer.keys() == {"kind"} else _result(answer, folder)

@@ -4,7 +4,7 @@ import logging
 import time
 from collections.abc import Generator
 from concurrent.futures import Future, wait
-from dataclasses import replace
+from contextlib import suppress
 from datetime import timedelta
 from pathlib import Path
 from typing import NamedTuple, TypeAlias
@@ -38,7 +38,6 @@ _WAIT_SECONDS = 0.05  # for downloads, before it looks for new previews
 _PAGES = ("text/html", "application/xhtml+xml")
 # Some storages name no type for a picture. The decoder tells it from the content.
 _PICTURES = ("image/*", "application/octet-stream", "binary/octet-stream")
-_SMALLEST_SIDE = 50  # smaller pictures are icons or counters
 
 # The steps of a fetch. They yield each download, and go on when it is done.
 _Steps: TypeAlias = Generator[Future[outgoing.Download], None, None]
@@ -124,7 +123,9 @@ class Fetcher:
             preview.title, preview.description = page.title, page.description
 
             if page.image:
-                picture_url = urljoin(urljoin(url, page.base), page.image)
+                with suppress(ValueError):  # browsers ignore an invalid base, too
+                    url = urljoin(url, page.base)
+                picture_url = urljoin(url, page.image)
                 yield (download := self._download(picture_url, file, _PICTURES, MAX_PICTURE_BYTES))
                 if not download.result().is_cut:
                     preview.picture_id = _store_picture(file, folder)
@@ -132,6 +133,10 @@ class Fetcher:
             log.info("the preview of %s is missing or has no picture: %s", preview.origin, error)
         except ValueError:
             log.info("the page at %s names an invalid URL for its picture", preview.origin)
+        except (processing.Busy, Unavailable) as error:
+            if preview.attempts < MAX_ATTEMPTS:
+                raise
+            log.warning("the last attempt at the preview of %s failed: %s", preview.origin, error)
 
     def _download(
         self, url: str, file: Path, types: tuple[str, ...], max_bytes: int
@@ -143,13 +148,9 @@ class Fetcher:
         )
 
 
-def _store_picture(source: Path, folder: Path) -> int | None:
-    """Keeps only the size of an upload's preview. None for a video, an animation or an icon."""
-    result = processing.process(source, folder)
-    if isinstance(result, processing.Pending) or min(result.width, result.height) < _SMALLEST_SIDE:
-        return None
-    scale = min(1, media_limits.PREVIEW_SIDE / max(result.width, result.height))
-    width, height = (max(1, round(side * scale)) for side in (result.width, result.height))
+def _store_picture(source: Path, folder: Path) -> int:
+    result = processing.process(source, folder, purpose=LINK)
+    assert isinstance(result, processing.Processed)
     picture = Media.objects.create(
         id=new_id(),
         user_id=NOBODY,
@@ -157,6 +158,5 @@ def _store_picture(source: Path, folder: Path) -> int | None:
         state=State.PROCESSING,
         unused_since=timezone.now(),
     )
-    small = replace(result, file=result.preview, width=width, height=height)
-    in_progress(picture).update(**store(picture, small))
+    in_progress(picture).update(**store(picture, result))
     return picture.id

@@ -31,7 +31,11 @@ MAX_FETCHES = 60  # that one user's tweets cause in an hour
 
 
 def refresh_links(tweet_ids: Collection[int]) -> None:
-    """Asks again after writing, because another worker may have written a newer answer before."""
+    """Asks again after writing, because another worker may have written a newer answer before.
+
+    Also publishes the previews of unchanged links: a tweet loses its copy in an edit, and the next
+    edit may restore the link before this runs.
+    """
     written = None
     while (links := get_links(tweet_ids)) != written:
         uses = LinkUse.objects.in_bulk(tweet_ids)
@@ -39,6 +43,9 @@ def refresh_links(tweet_ids: Collection[int]) -> None:
         release_links(uses.keys() - kept)
         for id in sorted(links.keys() - kept) if settings.LINK_PREVIEWS else ():
             _add_use(id, links[id])
+        if kept:
+            with atomic("media"):
+                _publish(list(LinkUse.objects.filter(id__in=kept).select_related("preview")))
         written = links
 
 
