@@ -67,7 +67,10 @@ def with_attachments(text: str, pictures: Iterable[Mapping[str, Any]]) -> str:
 
 def _text_of(tweet: Tweet) -> str:
     options = tweet.poll.options if tweet.poll else ()
-    return _join(_lines(tweet.content_warning, tweet.content, options))
+    lines = _lines(tweet.content_warning, tweet.content, options)
+    if preview := tweet.link_preview:
+        lines.append(f"Link preview ({preview.host}): {preview.title}")
+    return _join(lines)
 
 
 def is_by(tweet: Tweet, author_id: int) -> bool:
