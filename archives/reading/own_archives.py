@@ -67,6 +67,7 @@ NOT_IMPORTED = {
     "muted_word_groups": "the groups of muted words",
     "apps": "allowed apps",
     "app_settings": "settings for apps",
+    "push_devices": "devices for push notifications",
 }
 _OF_PROFILE = ("display_name", "bio", "website", "location", "fields", "avatar", "header", "locked")
 _KEY = re.compile("[a-z0-9:+]{1,40}")

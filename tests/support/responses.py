@@ -5,7 +5,12 @@ from typing import Any
 from rest_framework import serializers
 
 from common.db import aliases
-from hydration.shapes import AttachmentSerializer, PollSerializer, ProfileFieldSerializer
+from hydration.shapes import (
+    AttachmentSerializer,
+    LinkPreviewSerializer,
+    PollSerializer,
+    ProfileFieldSerializer,
+)
 from messaging.models import OutboxEvent
 
 
@@ -26,7 +31,7 @@ def assert_shaped(value: Any, shape: Any) -> None:
         for item in value:
             assert_shaped(item, shape.child)
         return
-    if value is None and isinstance(shape, PollSerializer):
+    if value is None and isinstance(shape, PollSerializer | LinkPreviewSerializer):
         return
     assert isinstance(shape, serializers.Serializer)
     assert set(value) <= set(shape.fields)

@@ -1,9 +1,11 @@
 """Push notifications and link previews. It reads their tables, and requests nothing."""
 
 from collections.abc import Iterator
+from contextlib import suppress
 from datetime import timedelta
 
 from django.conf import settings
+from django.db import Error
 from django.utils import timezone
 
 from media.models import LinkPreview
@@ -19,6 +21,17 @@ def check_push() -> Iterator[Finding]:
     if not settings.PUSH:
         yield Finding("push", "is turned off")
         return
+    with suppress(Error):  # the check of the database reports it
+        yield from _check_pushes()
+
+
+def check_link_previews() -> Iterator[Finding]:
+    yield Finding("link previews", "are on" if settings.LINK_PREVIEWS else "are off")
+    with suppress(Error):
+        yield from _check_fetches()
+
+
+def _check_pushes() -> Iterator[Finding]:
     yield Finding("push", f"{Subscription.objects.count()} devices are subscribed")
 
     if num_late := Push.objects.filter(due_at__lt=timezone.now() - _LATE).count():
@@ -39,9 +52,8 @@ def check_push() -> Iterator[Finding]:
         yield Finding("push", text, remedy, is_warning=True)
 
 
-def check_link_previews() -> Iterator[Finding]:
+def _check_fetches() -> Iterator[Finding]:
     part = "link previews"
-    yield Finding(part, "are on" if settings.LINK_PREVIEWS else "are off")
     if num_late := LinkPreview.objects.filter(due_at__lt=timezone.now() - _LATE).count():
         text = f"{num_late} have been due for over five minutes"
         yield Finding(part, text, f"start the site, or {PROGRAM} run_media_worker")

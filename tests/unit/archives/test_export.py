@@ -27,9 +27,11 @@ from common.media_limits import MEGABYTE
 from media import selectors as of_media
 from moderation import selectors as of_moderation
 from moderation.models import Action, Case
+from notifications.push import selectors as of_notifications
 from operations.declaring import operations_of
 from tests.support.factories import FollowFactory, TweetFactory
 from tests.support.jobs import export, make_export, run_jobs, start_export
+from tests.support.push import ENDPOINT, Device
 from tests.support.third_party import app_of
 from tests.support.uploads import make_picture, post_picture, tiny_image
 from tweets.models import Tweet
@@ -86,6 +88,7 @@ def use_everything(owner: APIClient, alice: User, bob: User, bobs: APIClient) ->
     app.post("featured_tags", name="snow")
     app.post("/api/v2/filters", title=MARKUP, context=["home"])
     app.patch("accounts/update_credentials", source={"language": "de"})
+    app_of(alice, "push").post("push/subscription", subscription=Device(ENDPOINT).subscription)
 
 
 def test_it_has_everything_as_text_and_nothing_of_others(
@@ -122,6 +125,7 @@ def test_it_asks_for_every_part_that_a_service_has() -> None:
         *of_tweets.OWN_DATA,
         *of_media.OWN_DATA,
         *of_moderation.OWN_DATA,
+        *of_notifications.OWN_DATA,
     }
     assert offered == {"profile", *(part.name for part in PARTS)}
 

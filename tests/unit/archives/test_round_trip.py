@@ -48,6 +48,7 @@ EXPORTED = {
     "tweets.ThreadMute": ["muted_threads"],
     "tweets.ChatMute": ["muted_chats"],
     "media.Media": ["media"],
+    "notifications.Subscription": ["push_devices"],
     "moderation.Report": ["reports"],
     "moderation.Action": ["moderation"],
 }
@@ -56,7 +57,7 @@ LEFT_OUT = {
     "follows from exported rows": [
         *("accounts.TweetCount", "accounts.Restriction", "tweets.Gap", "tweets.TweetTag"),
         *("tweets.TweetMedia", "tweets.OpenPoll", "tweets.SensitiveMark", "tweets.ChatTweet"),
-        *("tweets.AddressedDraft", "tweets.DraftMedia"),
+        *("tweets.AddressedDraft", "tweets.DraftMedia", "media.LinkPreview", "media.LinkUse"),
         *("notifications.Group", "notifications.Notification"),
     ],
     "only says how far the user has read": [
@@ -74,7 +75,7 @@ LEFT_OUT = {
     ],
     "is work in progress": [
         *("accounts.QueuedMail", "tweets.IdempotencyKey", "tweets.Recount", "tweets.Completion"),
-        *("accounts.Alert", "archives.Job", "archives.Problem"),
+        *("accounts.Alert", "archives.Job", "archives.Problem", "notifications.Push"),
         *("messaging.OutboxEvent", "messaging.QueuedMessage", "messaging.RefusedMessage"),
     ],
     "is for moderators, and would reveal who has reported": [

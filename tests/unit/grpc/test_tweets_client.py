@@ -8,6 +8,7 @@ import pytest
 
 from accounts.models import User
 from common.ids import MAX_ID, new_id
+from grpc_services import link_previews
 from grpc_services.clients import media, polls, tweets
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.polls import Poll
@@ -63,9 +64,11 @@ def test_get_tweets_returns_every_field(alice: User, bob: User) -> None:
     }  # fmt: skip
     poll = Poll(options=("yes", "no"), votes=(0, 1), expires_at=when)
     image = Attachment(id=16, kind="image", url="/a.jpg", preview_url="/b.jpg", width=4, height=3)
+    preview = link_previews.LinkPreview(url="https://example.com", host="example.com", title="A")
     mention = Mention(user_id=alice.id, username="alice", start=0, end=6)
     tweet = TweetFactory.create(
         **columns,
+        link_preview=link_previews.dump(preview),
         poll=polls.dump(poll),
         media=media.dump([image]),
         mentions=dump_mentions([mention]),
@@ -79,7 +82,7 @@ def test_get_tweets_returns_every_field(alice: User, bob: User) -> None:
     expected = columns | {
         "id": tweet.id, "entry_id": entry.id, "reposted_by_id": bob.id, "parent_deleted": True,
         "liked": True, "reposted": True, "bookmarked": True, "pinned": True, "muted": True,
-        "poll": poll, "choices": (1,), "media": (image,),
+        "poll": poll, "choices": (1,), "media": (image,), "link_preview": preview,
         "entities": Entities(
             mentions=(mention,),
             hashtags=(Hashtag(tag="kůň", start=7, end=11),),

@@ -89,6 +89,7 @@ GET     /tweet                                              401     200    200  
 POST    /tweet                                              401     200    200    401        200
 GET     /tweet/<tweet_id>                                   200     200    200    401        200
 PATCH   /tweet/<tweet_id>                                   401     200    403    401        403
+DELETE  /tweet/<tweet_id>/link-preview                      401     200    403    401        403
 DELETE  /tweet/<tweet_id>                                   401     200    403    401        403
 POST    /tweet/<tweet_id>/reply                             401     200    200    401        200
 POST    /tweet/<tweet_id>/vote                              401     403    200    401        200
@@ -196,6 +197,7 @@ DELETE  /tweet/<tweet_id>/like                              401     401    200  
 POST    /tweet/<tweet_id>/repost                            401     401    404    401        404
 DELETE  /tweet/<tweet_id>/repost                            401     401    200    401        200
 PATCH   /tweet/<tweet_id>                                   401     401    404    401        404
+DELETE  /tweet/<tweet_id>/link-preview                      401     401    404    401        404
 POST    /tweet/<tweet_id>/bookmark                          401     401    404    401        404
 DELETE  /tweet/<tweet_id>/bookmark                          401     401    200    401        200
 POST    /tweet/<tweet_id>/pin                               401     401    404    401        404
@@ -257,6 +259,7 @@ tweet_service.Tweet/FindUndone         UNAUTHENTICATED  none   found  found     
 tweet_service.Tweet/FindFailedDrafts   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindDraftedMedia   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetTweetsByMedia   UNAUTHENTICATED  none   none   none       none
+tweet_service.Tweet/GetLinks           UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetVoterIds        UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetInvolvedIds     UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetSiteId          UNAUTHENTICATED  found  found  found      found

@@ -45,6 +45,7 @@ def test_a_new_site_is_closed_and_has_only_the_secrets_that_it_needs() -> None:
         "ALLOWED_HOSTS": "example.com",
         "SITE_NAME": "example.com",
         "REGISTRATION": "closed",
+        "LINK_PREVIEWS": "on",
         "EMAIL_URL": f"smtp+tls://dora%40example.com:{encoded}@mail.example.com",
         "EMAIL_FROM": "microblog@example.com",
         "NUM_PROXIES": "1",

@@ -114,6 +114,7 @@ puf! pu!-     pu--      pu--     pu!!      pu!!  pu!!   ----    ----     ----   
 pufm !!!-     !!--      !!--     !!!!      !!!!  !!!!   ----    ----     ----      401
     PATCH  /tweet/<tweet_id>
     DELETE /tweet/<tweet_id>
+    DELETE /tweet/<tweet_id>/link-preview
     POST   /tweet/<tweet_id>/pin
 
 # RPCs answer services with facts, to which these apply the rule.

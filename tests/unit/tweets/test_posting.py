@@ -76,6 +76,7 @@ def test_posting_responds_with_the_tweet(as_alice: APIClient, alice: User) -> No
             "sensitive": False,
             "media": [],
             "poll": None,
+            "link_preview": None,
             "language": "",
             "liked": False,
             "reposted": False,
