@@ -238,9 +238,9 @@ def test_a_relative_picture_is_found_from_the_last_url(
     assert linked_site.preview(author, url)["image_url"], linked_site.requested
 
 
-def blank(format: str, **options: bool) -> Route:
-    """A small file of six megapixels."""
-    content = media_samples.encoded(Image.new("L", (3000, 2000)), format, **options)
+def blank(format: str, megapixels: int = 6, **options: bool) -> Route:
+    """A small file with many pixels."""
+    content = media_samples.encoded(Image.new("L", (megapixels * 500, 2000)), format, **options)
     return respond(200, content, JPEG)
 
 
@@ -251,6 +251,7 @@ BAD_PICTURES = {
     "SVG": lambda: respond(200, b"<svg><script/></svg>", {"Content-Type": "image/svg+xml"}),
     "too long": lambda: respond(200, media_samples.photo() + bytes(MAX_PICTURE_BYTES), JPEG),
     "too many pixels": lambda: blank("PNG"),
+    "a large WebP": lambda: blank("WEBP", 3),
     "too many progressive pixels": lambda: blank("JPEG", progressive=True),
     "a strip": lambda: picture((60, 2000)),
     "an icon": lambda: picture((32, 32)),
