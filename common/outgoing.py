@@ -165,11 +165,20 @@ class Client:
                     continue
                 if response.status != 200:
                     raise Failed(f"status {response.status}")
-                if not any(fnmatchcase(response.content_type, type) for type in types):
+                media_type, charset = _read_type(response)
+                if not any(fnmatchcase(media_type, type) for type in types):
                     raise Failed("it has another media type")
                 is_cut = await _save(response, file, max_bytes)
-                return Download(str(url), response.charset or "", is_cut)
+                return Download(str(url), charset, is_cut)
         raise Failed("too many redirects")
+
+
+def _read_type(response: aiohttp.ClientResponse) -> tuple[str, str]:
+    """The media type and the charset. Python's parser raises various errors for a broken header."""
+    try:
+        return response.content_type, response.charset or ""
+    except Exception:
+        raise Failed("its Content-Type is not valid") from None
 
 
 async def _save(response: aiohttp.ClientResponse, file: Path, max_bytes: int) -> bool:

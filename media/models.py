@@ -129,7 +129,7 @@ class LinkPreview(models.Model):
     id = models.BigAutoField(primary_key=True)
     # without a fragment
     url = models.TextField()
-    # SHA-256 of the URL. It becomes null when a newer fetch replaces this one for new tweets.
+    # SHA-256 of the URL. It becomes null when new tweets must not use this fetch any more.
     key = models.CharField(max_length=64, null=True, unique=True)  # noqa: DJ001
     # the URL's host and port, and the user whose tweet caused the fetch, for the limits
     origin = models.TextField()

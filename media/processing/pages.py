@@ -28,7 +28,7 @@ _USEFUL_META = re.compile("title|description|image|charset", re.IGNORECASE)
 # The tags within these elements do not describe the page. An SVG may have a title, too.
 _END_TAGS = {
     name: re.compile(rf"</{name}[\s/>]|\Z", re.IGNORECASE | re.ASCII)
-    for name in ("title", "script", "style", "textarea", "template", "svg")
+    for name in ("title", "script", "style", "noscript", "textarea", "template", "svg")
 }
 
 

@@ -56,7 +56,18 @@ def release_links(tweet_ids: Collection[int]) -> None:
             locked = LinkPreview.objects.filter(id__in=preview_ids).order_by("id")
             ids = list(locked.select_for_update().values_list("id", flat=True))
             uses.filter(preview_id__in=ids).delete()
-            LinkPreview.objects.filter(id__in=ids).update(released_at=timezone.now())
+            released = LinkPreview.objects.filter(id__in=ids)
+            released.update(released_at=timezone.now())
+            _withdraw(released.filter(uses=None))
+
+
+def _withdraw(unused: QuerySet[LinkPreview]) -> None:
+    """Cancels waiting fetches, and removes pictures. The rows still count for the hourly limit."""
+    rows = list(unused.exclude(due_at=None, picture_id=None).values_list("id", "picture_id"))
+    remove(Media.objects.filter(id__in=[picture_id for _, picture_id in rows if picture_id]))
+    LinkPreview.objects.filter(id__in=[id for id, _ in rows]).update(
+        key=None, due_at=None, picture_id=None
+    )
 
 
 def forget_users(user_ids: Collection[int]) -> None:

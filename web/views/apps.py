@@ -28,7 +28,7 @@ _WHOLE_SCOPES = {
     "read": "Read everything that you can see, including your direct messages",
     "write": "Post, send messages, and change your profile and everything else in your name",
     "follow": "See and change whom you follow, block and mute",
-    "push": "Receive your notifications",
+    "push": "Receive your notifications, with the beginning of each tweet or direct message",
 }
 
 

@@ -64,6 +64,8 @@ FAILURES = {
     "status": respond(404, TITLED, {"Content-Type": "text/html"}),
     "media type": html(TITLED, "application/pdf"),
     "no media type": respond(200, TITLED),
+    "broken media type": html(TITLED, "text/html; a*"),
+    "nested media type": html(TITLED, "text/html; " + "(" * 3000),
     "no title": html("<meta name=description content=Hello>"),
     "title after the cut": html(b" " * MAX_PAGE_BYTES + TITLED),
     "no HTTP": lambda exchange: exchange.wfile.write(b"hello\r\n\r\n"),

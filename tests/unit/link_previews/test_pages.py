@@ -72,6 +72,7 @@ TITLES = {
     "in a script": (f"<script>write('{OG_TITLE}')</SCRIPT><title>Plain</title>", "Plain"),
     "in a comment": (f"<!-- > {OG_TITLE} --><!--><title>Plain</title>", "Plain"),
     "in an attribute": (f"<a data-html='<br>{OG_TITLE}'><title>Plain</title>", "Plain"),
+    "without scripts": ("<noscript><title>No</title></noscript><title>Plain</title>", "Plain"),
     "of an SVG": ("<svg><title>Icon</title></svg><svg/><title>Plain</title>", "Plain"),
     "cut in a tag": ('<title>Plain</title><meta property="og:title" content="Gra', "Plain"),
     "no tags": ("only words", ""),

@@ -96,20 +96,37 @@ def prune_after(**delta: float) -> None:
     prune_media()
 
 
-def test_a_preview_is_pruned_a_week_after_its_last_tweet(
+def test_the_picture_goes_with_its_last_tweet_and_the_row_a_week_later(
     linked_site: LinkedSite, author: Person
 ) -> None:
-    tweet_id = linked_site.post(author, linked_site.serve_with_picture())
-    image_url = card_of(tweet_id, author)["image_url"]
+    url = linked_site.serve_with_picture()
+    first_id, second_id = (linked_site.post(author, url) for _ in range(2))
+    image_url = card_of(first_id, author)["image_url"]
+    author.delete(first_id)
+    linked_site.drain()
     prune_after(days=30)
-    author.delete(tweet_id)
+    assert loads(image_url)
+
+    author.delete(second_id)
     linked_site.drain()
 
-    prune_after(days=6)
-    assert loads(image_url)
-    prune_after(days=1)
-
+    assert not loads(image_url)
+    prune_after(days=7)
     assert (LinkPreview.objects.count(), Media.objects.count(), stored_keys()) == (0, 0, set())
+
+
+@pytest.mark.parametrize("path", ["", "/link-preview"])
+def test_a_link_that_is_taken_back_in_time_is_not_requested(
+    linked_site: LinkedSite, author: Person, path: str
+) -> None:
+    tweet_id = author.post(linked_site.url)
+    linked_site.drain()
+
+    author.client.delete(f"/tweet/{tweet_id}{path}")
+    linked_site.fetch()
+
+    assert linked_site.requested == []
+    assert linked_site.preview(author)
 
 
 def test_a_failure_is_pruned_too(linked_site: LinkedSite, author: Person) -> None:
