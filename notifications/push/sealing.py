@@ -5,7 +5,6 @@ import time
 from datetime import timedelta
 from functools import lru_cache
 from hashlib import sha256
-from urllib.parse import urlsplit
 
 import http_ece
 import jwt
@@ -42,7 +41,8 @@ class Sealer:
             auth_secret=from_text(subscription.auth),
             version=encoding,
         )
-        origin = "https://" + urlsplit(subscription.endpoint).netloc.lower().removesuffix(":443")
+        authority = subscription.endpoint.partition("?")[0].split("/")[2]  # `urlsplit` is slow
+        origin = "https://" + authority.lower().removesuffix(":443")
         token = self._sign(origin, site_of(subscription), int(time.time()) // _HOUR)
         headers = {
             "Content-Type": "application/octet-stream",

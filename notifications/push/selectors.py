@@ -26,6 +26,11 @@ def get_subscription(session: Session) -> Subscription:
     return subscription
 
 
+def find_subscriptions(ids: Collection[int]) -> dict[int, Subscription]:
+    """By id, with only the fields that sending a push needs."""
+    return Subscription.objects.defer("kinds", "policy", "pushed_groups", "check_at").in_bulk(ids)
+
+
 def find_ended_ids(subscriptions: Collection[Subscription]) -> set[int]:
     """Those whose session has ended, by what accounts says now."""
     of_id = {one.id: Session(one.user_id, one.epoch, one.family) for one in subscriptions}

@@ -6,9 +6,11 @@ from datetime import timedelta
 from typing import NamedTuple
 
 from django.conf import settings
+from django.db import connections
 from django.utils import timezone
 
-from common.db import execute_with_values
+from common.batches import batched
+from common.db import alias, execute_with_values
 from common.leasing import lease
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Pair, Relation
@@ -30,6 +32,15 @@ _POLICIES = """
 WITH asked (user_id) AS ({rows})
 SELECT user_id, policy FROM asked JOIN notifications_subscription USING (user_id)
 """
+# Written by hand, because `bulk_create` takes several times as long.
+_INSERT = """
+WITH new (user_id, subscription_id, notification_id, host, due_at) AS ({rows})
+INSERT INTO notifications_push
+    (user_id, subscription_id, notification_id, host, due_at, num_failures)
+SELECT *, 0 FROM new
+"""
+_INSERT_BATCH = 1000
+_DELETE = "DELETE FROM notifications_push WHERE id IN ({rows})"
 
 
 class Devices(NamedTuple):
@@ -61,6 +72,7 @@ def queue_pushes(new: Mapping[Key, int], chat_ids: Mapping[Key, int], devices: D
         of_user[subscription.user_id].append(subscription)
 
     now = timezone.now()
+    due_at = connections[alias("notifications")].ops.adapt_datetimefield_value(now)
     pushes, changed = [], {}
     for key, id in new.items():
         kind = "message" if chat_ids.get(key) else key.kind
@@ -71,17 +83,10 @@ def queue_pushes(new: Mapping[Key, int], chat_ids: Mapping[Key, int], devices: D
                 if not _begin_minute(subscription, f"{kind} {key.subject_id}", now.timestamp()):
                     continue
                 changed[subscription.id] = subscription
-            pushes.append(
-                Push(
-                    user_id=key.user_id,
-                    subscription_id=subscription.id,
-                    notification_id=id,
-                    host=subscription.host,
-                    due_at=now,
-                )
-            )
+            pushes.append((key.user_id, subscription.id, id, subscription.host, due_at))
     Subscription.objects.bulk_update(changed.values(), ["pushed_groups"], batch_size=100)
-    Push.objects.bulk_create(pushes, batch_size=1000)
+    for batch in batched(pushes, _INSERT_BATCH):
+        execute_with_values("notifications", _INSERT, batch)
 
 
 def _wants(subscription: Subscription, kind: str, key: Key, relation: Relation | None) -> bool:
@@ -117,8 +122,7 @@ def lease_pushes(limit: int, *, running: Collection[Push] = ()) -> list[Push]:
 
 
 def delete_pushes(pushes: Collection[Push]) -> None:
-    if pushes:
-        Push.objects.filter(id__in=[push.id for push in pushes]).delete()
+    execute_with_values("notifications", _DELETE, [(push.id,) for push in pushes])
 
 
 def retry_push(push: Push, *, not_before: timedelta = timedelta()) -> bool:

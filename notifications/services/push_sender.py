@@ -2,6 +2,7 @@
 
 import logging
 import time
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from concurrent.futures import Future, wait
 from datetime import timedelta
@@ -20,16 +21,19 @@ from notifications.models import Push, Subscription
 from notifications.pages import show_to_recipients
 from notifications.push import app_tokens, payloads
 from notifications.push.sealing import TTL, Sealer
-from notifications.push.selectors import find_ended_ids
+from notifications.push.selectors import find_ended_ids, find_subscriptions
 from notifications.services.push_keys import get_private_key
 from notifications.services.push_queue import delete_pushes, lease_pushes, retry_push
 
 log = logging.getLogger(__name__)
 
-BATCH = 100
+BATCH = 200
 MAX_REQUESTS = 500  # at once
 _RUN_SECONDS = 5.0  # after which a busy sender returns, so that its process can stop
 _WAIT_SECONDS = 0.05  # for responses, before it looks for new pushes
+# For each request that it has just started. Without this wait, the next lease would find most of a
+# host's places taken, and small batches cost more for each push.
+_WAIT_SECONDS_EACH = 0.001
 _GONE = (404, 410)
 _TEMPORARY = (408, 429)
 
@@ -56,8 +60,10 @@ class Sender:
         until = time.monotonic() + _RUN_SECONDS
         while time.monotonic() < until:
             leased = self._lease()
-            self._start(leased)
-            done = wait(self._requests, timeout=0 if leased else _WAIT_SECONDS).done
+            started = self._start(leased)
+            seconds = _WAIT_SECONDS + _WAIT_SECONDS_EACH * len(started)
+            wait(started if leased else self._requests, timeout=seconds)
+            done = [future for future in self._requests if future.done()]
             self._finish({future: self._requests.pop(future) for future in done})
             if not leased and not done:
                 return
@@ -66,31 +72,36 @@ class Sender:
         running = [request.push for request in self._requests.values()]
         return lease_pushes(min(BATCH, MAX_REQUESTS - len(running)), running=running)
 
-    def _start(self, pushes: Sequence[Push]) -> None:
-        started = set()
-        for request, payload in _prepare(pushes) if pushes and settings.PUSH else ():
-            push, subscription = request
-            body, headers = self._sealer.seal(
-                payload, subscription, notification_id=push.notification_id
-            )
-            self._requests[self._client.post(subscription.endpoint, body, headers)] = request
-            started.add(push.id)
-        if skipped := [push for push in pushes if push.id not in started]:
+    def _start(self, pushes: Sequence[Push]) -> list[Future[outgoing.Response]]:
+        """Finishes each step for all pushes, so the client's thread seldom competes for the GIL."""
+        prepared = list(_prepare(pushes)) if pushes and settings.PUSH else []
+        sealed = [
+            self._sealer.seal(payload, subscription, notification_id=push.notification_id)
+            for (push, subscription), payload in prepared
+        ]
+        started = {
+            self._client.post(request.subscription.endpoint, body, headers): request
+            for (request, _), (body, headers) in zip(prepared, sealed, strict=True)
+        }
+        self._requests |= started
+        started_ids = {request.push.id for request in started.values()}
+        if skipped := [push for push in pushes if push.id not in started_ids]:
             delete_pushes(skipped)
             PUSHES.labels("skipped").inc(len(skipped))
+        return list(started)
 
     def _finish(self, done: dict[Future[outgoing.Response], _Request]) -> None:
         results = [
             (request.push, _store_result(request, future)) for future, request in done.items()
         ]
         delete_pushes([push for push, result in results if result != "retried"])
-        for _, result in results:
-            PUSHES.labels(result).inc()
+        for result, count in Counter(result for _, result in results).items():
+            PUSHES.labels(result).inc(count)
 
 
 def _prepare(pushes: Sequence[Push]) -> Iterator[tuple[_Request, bytes]]:
     """Reads each notification as its recipient would now. Leaves out those that are no news."""
-    subscriptions = Subscription.objects.in_bulk({push.subscription_id for push in pushes})
+    subscriptions = find_subscriptions({push.subscription_id for push in pushes})
     ended_ids = find_ended_ids(subscriptions.values())
     shown = show_to_recipients({push.notification_id for push in pushes})
     too_old = timezone.now() - TTL
