@@ -186,9 +186,9 @@ class Testbed:
         wait_for_relay(process)
         return process
 
-    def worker(self, service: str) -> Process:
+    def worker(self, service: str, **environment: str) -> Process:
         """It calls the services over gRPC."""
-        process = self._start_in_scope(f"run_{service}_worker", **self.network)
+        process = self._start_in_scope(f"run_{service}_worker", **self.network, **environment)
         wait_for_worker(process, service)
         return process
 

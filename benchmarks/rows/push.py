@@ -1,0 +1,155 @@
+"""Pushes a second, from the queue to a push service on the loopback interface."""
+
+import asyncio
+import os
+import secrets
+import ssl
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import closing
+from dataclasses import replace
+from typing import NamedTuple
+from unittest.mock import patch
+
+import aiohttp
+import http_ece
+from cryptography.hazmat.primitives.asymmetric import ec
+from yarl import URL
+
+from benchmarks import push_server
+from benchmarks.cpu import read_trees
+from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.push_server import PushServer
+from benchmarks.samples import CheckFailed, Sample, wait_until
+from benchmarks.server_pids import POSTGRES, REDIS
+from benchmarks.subscribers import Subscribers
+from benchmarks.testbed import Testbed
+from common.db import atomic, execute
+from common.outgoing import Client
+from notifications.models import Push, Subscription
+from notifications.push.keys import from_text, to_point, to_text
+from notifications.push.sealing import Sealer
+from notifications.services.push_keys import get_private_key
+from notifications.services.push_queue import find_devices, queue_pushes
+from notifications.services.push_sender import Sender
+
+DEVICES = 2000
+_AT_ONCE = 100  # requests of the limit
+_PAYLOAD = b"x" * 290  # the mean size of ours
+_SIZE_TOLERANCE = 0.1
+
+
+class _Target(NamedTuple):
+    """The limit has all this ready, also the signed token in the headers."""
+
+    url: URL
+    key: bytes
+    secret: bytes
+    headers: dict[str, str]
+
+
+def prepare(testbed: Testbed) -> Comparison:
+    server = testbed.enter(push_server.serving())
+    subscribers = Subscribers.make("pushed", [f"{server.urls[0]}/{n}" for n in range(DEVICES)])
+    testbed.defer(subscribers.unsubscribe)
+    execute("notifications", "ANALYZE", [])  # autovacuum would do it during the measurement
+    with patch.dict(os.environ, SSL_CERT_FILE=str(server.pem_file)):  # noqa: TID251 OpenSSL reads it
+        sender = Sender(testbed.enter(closing(Client(may_connect=server.is_at))))
+    sizes: dict[Callable[[], None], int] = {}
+
+    def send() -> None:
+        new = subscribers.notification_ids
+        found = find_devices(new)
+        with atomic("notifications"):
+            queue_pushes(new, {}, found)
+        wait_until(is_sent, problem="the pushes were not sent")
+
+    def is_sent() -> bool:
+        sender.run()
+        return not Push.objects.exists()
+
+    def rate(work: Callable[[], None]) -> Sample:
+        """The server's CPU time is left out, because it would bring the ratio closer to 1."""
+        before, server_seconds = server.count(), _read_cpu(server)
+        watch = testbed.start_watch(POSTGRES, REDIS, here=True)
+        work()
+        sample = watch.stop(DEVICES)
+        server_micros = (_read_cpu(server) - server_seconds) / DEVICES * 1e6
+        after = server.count()
+        if after.pushes - before.pushes != DEVICES:
+            raise CheckFailed("the server did not get one push for each device")
+        sizes[work] = after.body_bytes - before.body_bytes
+        cost = sample.cost and replace(sample.cost, micros=sample.cost.micros - server_micros)
+        return replace(sample, cost=cost)
+
+    def check() -> None:
+        if abs(sizes[send_bare] / sizes[send] - 1) > _SIZE_TOLERANCE:
+            raise CheckFailed(f"the limit sent {sizes[send_bare]} bytes, and we {sizes[send]}")
+
+    send_bare = _prepare_limit(testbed, server, subscribers.subscriptions)
+    return Comparison(ours=lambda: rate(send), limit=lambda: rate(send_bare), check=check)
+
+
+def _read_cpu(server: PushServer) -> float:
+    return read_trees({"server": server.pid})["server"]
+
+
+def _prepare_limit(
+    testbed: Testbed, server: PushServer, subscriptions: Sequence[Subscription]
+) -> Callable[[], None]:
+    """One thread encrypts and sends, over connections that stay open."""
+    sealer = Sealer(get_private_key())
+    targets = [
+        _Target(
+            URL(one.endpoint),
+            from_text(one.p256dh),
+            from_text(one.auth),
+            sealer.seal(_PAYLOAD, one, notification_id=one.id)[1],
+        )
+        for one in subscriptions
+    ]
+
+    async def open_session() -> aiohttp.ClientSession:
+        tls = ssl.create_default_context(cafile=server.pem_file)
+        connector = aiohttp.TCPConnector(ssl=tls, limit=0)
+        return aiohttp.ClientSession(connector=connector, cookie_jar=aiohttp.DummyCookieJar())
+
+    async def send_all() -> None:
+        left = iter(targets)
+        await asyncio.gather(*(_send_each(session, left) for _ in range(_AT_ONCE)))
+
+    loop = testbed.enter(closing(asyncio.new_event_loop()))
+    session = loop.run_until_complete(open_session())
+    testbed.defer(lambda: loop.run_until_complete(session.close()))
+    return lambda: loop.run_until_complete(send_all())
+
+
+async def _send_each(session: aiohttp.ClientSession, targets: Iterator[_Target]) -> None:
+    for url, device_key, secret, headers in targets:
+        key, salt = ec.generate_private_key(ec.SECP256R1()), secrets.token_bytes(16)
+        encoding = headers["Content-Encoding"]
+        body = http_ece.encrypt(
+            _PAYLOAD,
+            salt=salt,
+            private_key=key,
+            dh=device_key,
+            auth_secret=secret,
+            version=encoding,
+        )
+        if encoding == "aesgcm":
+            site_key = headers["Crypto-Key"].partition(";")[2]
+            headers["Encryption"] = f"salt={to_text(salt)}"
+            headers["Crypto-Key"] = f"dh={to_text(to_point(key.public_key()))};{site_key}"
+        async with session.post(url, data=body, headers=headers):
+            pass
+
+
+ROW = Row(
+    name="push",
+    quantity="notifications of replies through the queue and the sender to a loopback server",
+    limit="bare encryption and aiohttp",
+    unit="pushes/s",
+    sense=Sense.SHARE,
+    gate=0.50,
+    goal=0.80,
+    prepare=prepare,
+)

@@ -1,0 +1,171 @@
+"""The time from posting a reply until its push is at a server on the loopback interface."""
+
+import itertools
+import json
+import random
+import statistics
+import time
+from collections.abc import Callable
+
+from django.utils import timezone
+
+from accounts.models import User
+from benchmarks import push_server
+from benchmarks.datasets import token
+from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.http_load import bearer, request
+from benchmarks.push_server import HANGING, HOST, PushServer
+from benchmarks.samples import CheckFailed, Sample, wait_until
+from benchmarks.subscribers import REPLY, Subscribers
+from benchmarks.testbed import Testbed
+from media import handlers as media
+from media.models import LinkPreview
+from media.services.link_fetcher import MOST_RUNNING
+from messaging.broker import broker
+from messaging.models import OutboxEvent
+from messaging.watches import PUNCTUAL_SECONDS
+from notifications import handlers as notifications
+from notifications.models import Push
+from notifications.services.push_queue import RETRIES
+from tweets.models import Tweet
+
+REPLIES = 20  # in a round
+NUM_HANGING = 100  # endpoints, and as many pages
+_POLL_SECONDS = 0.02  # the server records the time of arrival, so polling adds nothing to it
+
+
+def prepare_quiet(testbed: Testbed) -> Comparison:
+    server = testbed.enter(push_server.serving())
+    reply = _start_replying(testbed, server, "quiet")
+    return Comparison(ours=lambda: _p95(reply))
+
+
+def prepare_hanging(testbed: Testbed) -> Comparison:
+    """The endpoints that hang have the same host as the one that responds."""
+    # The fetcher limits the requests to one port.
+    server = testbed.enter(push_server.serving(NUM_HANGING // MOST_RUNNING["origin"]))
+    endpoints = [f"{server.urls[0]}{HANGING}{number}" for number in range(NUM_HANGING)]
+    subscribers = Subscribers.make("hanging", endpoints)
+    testbed.defer(subscribers.unsubscribe)
+    testbed.defer(LinkPreview.objects.all().delete)
+    reply = _start_replying(testbed, server, "bystanding")
+    # Only this worker has previews turned on. So no link in a tweet of another row is fetched.
+    testbed.worker("media", LINK_PREVIEWS="on", **_environment_for(server))
+
+    def all_hang() -> bool:
+        _replace_ended_requests(server, subscribers)
+        counts = server.count()
+        return min(counts.hanging_pushes, counts.hanging_pages) >= NUM_HANGING
+
+    def reply_while_all_hang() -> float:
+        wait_until(all_hang, problem="too few requests hung", poll_seconds=_POLL_SECONDS)
+        return reply()
+
+    return Comparison(ours=lambda: _p95(reply_while_all_hang))
+
+
+def _start_replying(testbed: Testbed, server: PushServer, name: str) -> Callable[[], float]:
+    """The function posts a reply, and returns the milliseconds until the server has its push."""
+    subscribers = Subscribers.make(name, [f"{server.urls[0]}/device"])
+    testbed.defer(subscribers.unsubscribe)
+    [key] = subscribers.notification_ids
+    post = request(
+        "POST",
+        f"/tweet/{Tweet.objects.get(user_id=key.user_id).id}/reply",
+        headers=bearer(token(User.objects.get(id=key.actor_id))),
+        body=json.dumps({"content": REPLY}).encode(),
+    )
+    address, _ = testbed.web(testbed.network)
+    testbed.relay()
+    _drop_earlier_events()
+    testbed.worker("notifications", **_environment_for(server))
+    connection = testbed.connect(address)
+
+    def reply() -> float:
+        time.sleep(random.uniform(0, PUNCTUAL_SECONDS))  # so replies meet every part of a tick
+        expected, begun = server.count().pushes + 1, time.monotonic()
+        connection.ask_for_json(post)
+        wait_until(
+            lambda: server.count().pushes >= expected,
+            problem="the reply was not pushed",
+            poll_seconds=_POLL_SECONDS,
+        )
+        counts = server.count()
+        if counts.pushes != expected:
+            raise CheckFailed("a reply was pushed twice")
+        return (counts.last_at - begun) * 1000
+
+    return reply
+
+
+def _drop_earlier_events() -> None:
+    """Other rows leave events in the queues of the workers that they do not start."""
+    wait_until(lambda: not OutboxEvent.objects.pending().exists(), problem="the relay lags")
+    for worker in (notifications.WORKER, media.WORKER):
+        broker().purge(worker.queue)
+    broker().close()  # an idle connection misses heartbeats
+
+
+def _environment_for(server: PushServer) -> dict[str, str]:
+    return {"OUTGOING_ALLOW": HOST, "SSL_CERT_FILE": str(server.pem_file)}
+
+
+def _replace_ended_requests(server: PushServer, subscribers: Subscribers) -> None:
+    """A request ends after ten seconds. Each push is at its last attempt, so none piles up."""
+    now = timezone.now()
+    pushing = set(Push.objects.values_list("subscription_id", flat=True))
+    Push.objects.bulk_create(
+        Push(
+            subscription_id=one.id,
+            notification_id=id,
+            user_id=one.user_id,
+            host=HOST,
+            due_at=now,
+            num_failures=len(RETRIES),
+        )
+        for one, id in zip(
+            subscribers.subscriptions, subscribers.notification_ids.values(), strict=True
+        )
+        if one.id not in pushing
+    )
+    fetching = set(LinkPreview.objects.exclude(due_at=None).values_list("user_id", flat=True))
+    LinkPreview.objects.bulk_create(
+        LinkPreview(
+            url=f"https://{HOST}:{port}{HANGING}{one.id}",
+            origin=f"{HOST}:{port}",
+            user_id=one.user_id,
+            asked_at=now,
+            due_at=now,
+        )
+        for one, port in zip(subscribers.subscriptions, itertools.cycle(server.ports))
+        if one.user_id not in fetching
+    )
+
+
+def _p95(reply: Callable[[], float]) -> Sample:
+    delays = [reply() for _ in range(REPLIES)]
+    return Sample(statistics.quantiles(delays, n=20, method="inclusive")[-1])
+
+
+ROWS = [
+    Row(
+        name="push_delay",
+        quantity="reply → its push at a loopback server, p95",
+        unit="ms",
+        sense=Sense.WITHIN,
+        gate=2000,
+        goal=500,
+        prepare=prepare_quiet,
+        rounds=3,
+    ),
+    Row(
+        name="push_hanging",
+        quantity="reply → its push, p95, while 100 other endpoints and 100 linked pages hang",
+        unit="ms",
+        sense=Sense.WITHIN,
+        gate=3000,
+        goal=500,
+        prepare=prepare_hanging,
+        rounds=3,
+    ),
+]
