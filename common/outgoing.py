@@ -9,7 +9,7 @@ import asyncio
 import socket
 import ssl
 import threading
-from collections.abc import Callable, Coroutine, Mapping, Sequence
+from collections.abc import Callable, Coroutine, Iterable, Mapping, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from fnmatch import fnmatchcase
 from pathlib import Path
@@ -37,6 +37,12 @@ class Refused(Exception):
 
 class Failed(Exception):
     """No response came in time. The message leaves out the URL, which may be a secret."""
+
+
+class Post(NamedTuple):
+    url: str
+    body: bytes
+    headers: Mapping[str, str]
 
 
 class Response(NamedTuple):
@@ -70,9 +76,9 @@ class Client:
         self._thread.start()
         self._session = asyncio.run_coroutine_threadsafe(self._open(), self._loop).result()
 
-    def post(self, url: str, body: bytes, headers: Mapping[str, str]) -> Future[Response]:
-        """Follows no redirect, and never reads the response's body."""
-        return self._submit(self._post(url, body, headers))
+    def post_all(self, posts: Iterable[Post]) -> list[Future[Response]]:
+        """Follows no redirect, and never reads a response's body."""
+        return self._submit([self._post(*post) for post in posts])
 
     def download(
         self, url: str, file: Path, *, types: Sequence[str], max_bytes: int, user_agent: str
@@ -83,7 +89,7 @@ class Client:
         `image/*`.
         """
         headers = {"Accept": ", ".join(types), "Accept-Encoding": "gzip", "User-Agent": user_agent}
-        return self._submit(self._download(url, file, headers, types, max_bytes))
+        return self._submit([self._download(url, file, headers, types, max_bytes)])[0]
 
     def close(self) -> None:
         """Abandons the requests in progress."""
@@ -122,8 +128,22 @@ class Client:
             raise _Denied("the address is not public")
         return socket.socket(family, kind, protocol)
 
-    def _submit(self, exchange: Coroutine[Any, Any, T]) -> Future[T]:
-        return asyncio.run_coroutine_threadsafe(self._guard(exchange), self._loop)
+    def _submit(self, exchanges: Sequence[Coroutine[Any, Any, T]]) -> list[Future[T]]:
+        """Wakes the thread once for all of them."""
+        futures: list[Future[T]] = [Future() for _ in exchanges]
+
+        async def run_all() -> None:
+            await asyncio.gather(*map(self._settle, futures, exchanges))
+
+        if exchanges:
+            asyncio.run_coroutine_threadsafe(run_all(), self._loop)
+        return futures
+
+    async def _settle(self, future: Future[T], exchange: Coroutine[Any, Any, T]) -> None:
+        try:
+            future.set_result(await self._guard(exchange))
+        except Exception as error:
+            future.set_exception(error)
 
     async def _guard(self, exchange: Coroutine[Any, Any, T]) -> T:
         try:

@@ -15,6 +15,7 @@ from hydration.people import show_people, show_people_to
 from hydration.read import load
 from hydration.shapes import Json
 from notifications import selectors
+from notifications.models import ADDRESSED
 from notifications.selectors import Item
 
 _MOST = 300  # items in one query
@@ -44,10 +45,11 @@ def show_page(page: Page[bytes]) -> bytes:
     )
 
 
-def show_to_recipients(ids: Collection[int]) -> dict[int, bytes]:
+def show_to_recipients(ids: Collection[int], *, is_brief: bool = False) -> dict[int, bytes]:
     """The JSON of these notifications, without those that their recipients may not see.
 
-    The number of calls does not grow with the recipients.
+    The number of calls does not grow with the recipients. With `is_brief`, an actor who wrote the
+    tweet has only the fields of an author, which saves reading the profile.
     """
     received = selectors.find_received(ids)
     readers: dict[int, set[int]] = {}  # by tweet
@@ -56,7 +58,9 @@ def show_to_recipients(ids: Collection[int]) -> dict[int, bytes]:
             readers.setdefault(item.tweet_id, set()).add(user_id)
     tweets = load_for_viewers(readers)
     filters = find_filters(tweets)
-    people = show_people_to({(user_id, id) for user_id, item in received for id in item.actor_ids})
+    by_author = ADDRESSED if is_brief else ()
+    others = [(user_id, item) for user_id, item in received if item.kind not in by_author]
+    people = show_people_to({(user_id, id) for user_id, item in others for id in item.actor_ids})
     read_up_to = selectors.find_read_up_to({user_id for user_id, _ in received})
     shown = {}
     for user_id, item in received:
@@ -64,6 +68,8 @@ def show_to_recipients(ids: Collection[int]) -> dict[int, bytes]:
         if tweet and user_id in filters:
             tweet = filters[user_id].fold(tweet, "notifications")
         actors = [people[user_id, id] for id in item.actor_ids if (user_id, id) in people]
+        if tweet and tweet.is_visible and item.kind in by_author:
+            actors = [orjson.loads(tweet.json)["author"]]
         if json := _show_item(item, actors, tweet, read_up_to.get(user_id, 0)):
             shown[item.id] = json
     return shown

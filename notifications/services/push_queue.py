@@ -24,7 +24,7 @@ RETRIES = tuple(timedelta(minutes=minutes) for minutes in (0.25, 1, 5, 30, 120))
 MOST_RUNNING = {"subscription_id": 4, "user_id": 16, "host": 200}
 
 # The kinds that push once a minute for each group, and for so many groups a minute at most.
-_GROUPED = ("like", "repost", "follow")
+_GROUPED = ("like", "repost", "follow", "follow_request")
 _GROUP_SECONDS = 60
 _MAX_GROUPS = 30
 
@@ -68,7 +68,8 @@ def queue_pushes(new: Mapping[Key, int], chat_ids: Mapping[Key, int], devices: D
     if not user_ids:
         return
     of_user = defaultdict(list)
-    for subscription in Subscription.objects.filter(user_id__in=user_ids):
+    fields = ("user_id", "endpoint", "kinds", "policy", "pushed_groups")
+    for subscription in Subscription.objects.filter(user_id__in=user_ids).only(*fields):
         of_user[subscription.user_id].append(subscription)
 
     now = timezone.now()

@@ -3,7 +3,7 @@
 import logging
 import time
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import Future, wait
 from datetime import timedelta
 from typing import NamedTuple
@@ -16,6 +16,7 @@ from django.utils import timezone
 from common import outgoing
 from common.ids import created_at
 from common.observability.metrics import PUSH_LAG, PUSHES
+from grpc_services.clients.tweets import ThreadMute, find_thread_mutes
 from hydration.shapes import Json
 from notifications.models import Push, Subscription
 from notifications.pages import show_to_recipients
@@ -34,6 +35,7 @@ _WAIT_SECONDS = 0.05  # for responses, before it looks for new pushes
 # For each request that it has just started. Without this wait, the next lease would find most of a
 # host's places taken, and small batches cost more for each push.
 _WAIT_SECONDS_EACH = 0.001
+_WAITED = timedelta(seconds=5)  # a younger push had its mutes checked when it was queued
 _GONE = (404, 410)
 _TEMPORARY = (408, 429)
 
@@ -75,14 +77,15 @@ class Sender:
     def _start(self, pushes: Sequence[Push]) -> list[Future[outgoing.Response]]:
         """Finishes each step for all pushes, so the client's thread seldom competes for the GIL."""
         prepared = list(_prepare(pushes)) if pushes and settings.PUSH else []
-        sealed = [
-            self._sealer.seal(payload, subscription, notification_id=push.notification_id)
+        posts = [
+            outgoing.Post(
+                subscription.endpoint,
+                *self._sealer.seal(payload, subscription, notification_id=push.notification_id),
+            )
             for (push, subscription), payload in prepared
         ]
-        started = {
-            self._client.post(request.subscription.endpoint, body, headers): request
-            for (request, _), (body, headers) in zip(prepared, sealed, strict=True)
-        }
+        requests = (request for request, _ in prepared)
+        started = dict(zip(self._client.post_all(posts), requests, strict=True))
         self._requests |= started
         started_ids = {request.push.id for request in started.values()}
         if skipped := [push for push in pushes if push.id not in started_ids]:
@@ -103,14 +106,16 @@ def _prepare(pushes: Sequence[Push]) -> Iterator[tuple[_Request, bytes]]:
     """Reads each notification as its recipient would now. Leaves out those that are no news."""
     subscriptions = find_subscriptions({push.subscription_id for push in pushes})
     ended_ids = find_ended_ids(subscriptions.values())
-    shown = show_to_recipients({push.notification_id for push in pushes})
+    found = show_to_recipients({push.notification_id for push in pushes}, is_brief=True)
+    shown = {id: orjson.loads(json) for id, json in found.items()}
+    muted = _find_muted(pushes, shown)
     too_old = timezone.now() - TTL
     for push in pushes:
         subscription = subscriptions.get(push.subscription_id)
-        notification = orjson.loads(shown.get(push.notification_id, b"null"))
+        notification = shown.get(push.notification_id)
         if subscription is None or subscription.id in ended_ids or notification is None:
             continue
-        if notification["read"] or created_at(push.notification_id) < too_old:
+        if notification["read"] or push.id in muted or created_at(push.notification_id) < too_old:
             continue
         if payload := _write_payload(notification, subscription):
             yield _Request(push, subscription), payload
@@ -118,6 +123,19 @@ def _prepare(pushes: Sequence[Push]) -> Iterator[tuple[_Request, bytes]]:
             ended_ids.add(subscription.id)
     if ended_ids:
         Subscription.objects.filter(id__in=ended_ids).delete()
+
+
+def _find_muted(pushes: Sequence[Push], shown: Mapping[int, Json]) -> set[int]:
+    """The ids of the pushes whose thread or chat was muted while they waited."""
+    waited_since = timezone.now() - _WAITED
+    pairs = {
+        push.id: ThreadMute(int(tweet["id"]), push.user_id)
+        for push in pushes
+        if push.num_failures or push.due_at < waited_since
+        if (tweet := shown.get(push.notification_id, {}).get("tweet"))
+    }
+    muted = find_thread_mutes(set(pairs.values()))
+    return {id for id, pair in pairs.items() if pair in muted}
 
 
 def _write_payload(notification: Json, subscription: Subscription) -> bytes | None:

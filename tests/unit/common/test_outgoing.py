@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from pytest_django import Settings
 
-from common.outgoing import Client, Failed, Refused, Response
+from common.outgoing import Client, Failed, Post, Refused, Response
 from common.public_addresses import is_public, may_connect
 from tests.support.certificates import Authority
 from tests.support.loopback_sites import Route, Site, hang, repeat, respond
@@ -118,7 +118,7 @@ def client(site: Site) -> Iterator[Client]:
 
 
 def post(client: Client, url: str) -> Response:
-    return client.post(url, b"hello", {}).result()
+    return client.post_all([Post(url, b"hello", {})])[0].result()
 
 
 def test_a_request_is_sent_as_it_is_written(client: Client, site: Site) -> None:

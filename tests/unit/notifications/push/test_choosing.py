@@ -1,68 +1,24 @@
-"""Which notifications reach a browser as pushes, and what the responses of its service cause."""
+"""Which notifications reach a browser as pushes, and until when."""
 
-from collections.abc import Callable
-from datetime import timedelta
 from typing import Any
 
 import orjson
 import pytest
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
 
 from accounts import services as accounts
 from accounts.models import User
-from deploy.local.conditions import wait_until
-from grpc_services.clients import own_data
 from notifications import services
 from notifications.models import Group, Inbox, Notification, Push, Subscription
 from notifications.push.selectors import BROWSER_LIFETIME
-from notifications.services.push_queue import MOST_RUNNING, RETRIES, lease_pushes
 from tests.support.factories import PASSWORD, UserFactory
-from tests.support.loopback_sites import hang, respond
 from tests.support.push import Device, PushService
 from tests.support.third_party import AppClient, app_of
+from tests.unit.notifications.push.conftest import MENTIONED, PAGE, Drain, subscribe
 from tests.unit.web.conftest import Visit
-from upkeep.doctor.outgoing import check_push
-
-PAGE = "/settings/notifications"
-EVERYTHING = ["messages", "mentions", "follows", "likes", "reposts", "polls", "edits", "account"]
-MENTIONED = "Bob mentioned you"
-
-Drain = Callable[[], None]
-
-
-def subscribe(browser: Client, device: Device, choices: list[str] = EVERYTHING) -> Device:
-    response = browser.post(PAGE, {"endpoint": device.endpoint, "choice": choices, **device.keys})
-    assert response.status_code == 302, response.content
-    return device
-
-
-def make_due() -> None:
-    Push.objects.update(due_at=timezone.now())
-
-
-@pytest.fixture
-def browser(alice: User, visit: Visit) -> Client:
-    return visit(alice)
-
-
-@pytest.fixture
-def device(browser: Client, push_service: PushService) -> Device:
-    """Alice's browser."""
-    return subscribe(browser, push_service.add_device())
-
-
-@pytest.fixture
-def alices(alice: User) -> AppClient:
-    return app_of(alice)
-
-
-@pytest.fixture
-def bobs(bob: User) -> AppClient:
-    accounts.update_profile(user_id=bob.id, display_name="Bob")
-    return app_of(bob)
 
 
 def test_each_kind_leads_to_its_page(
@@ -161,6 +117,38 @@ def test_a_muted_chat_is_not_pushed(
     bobs.post("statuses", status="@alice Or coffee?", visibility="direct")
 
     assert len(push_service.titles(device)) == 1
+
+
+@pytest.mark.parametrize("waited", [{"num_failures": 1}, {"due_at": "2026-01-01T00:00Z"}])
+def test_muting_a_chat_stops_a_push_that_waits(
+    alices: AppClient,
+    bobs: AppClient,
+    browser: Client,
+    device: Device,
+    push_service: PushService,
+    drain: Drain,
+    waited: dict[str, Any],
+) -> None:
+    bobs.post("statuses", status="@alice Tea?", visibility="direct")
+    bobs.post("statuses", status="@alice Coffee?")
+    drain()
+    Push.objects.update(**waited)
+
+    browser.post(f"/messages/{alices.get('conversations')[0]['id']}/mute")
+
+    assert push_service.titles(device) == [MENTIONED]
+
+
+def test_repeated_follow_requests_push_once_a_minute(
+    alice: User, bobs: AppClient, device: Device, push_service: PushService
+) -> None:
+    accounts.update_profile(user_id=alice.id, locked=True)
+
+    for action in ("follow", "unfollow", "follow"):
+        bobs.post(f"accounts/{alice.id}/{action}")
+        push_service.send()
+
+    assert push_service.titles(device) == ["Bob asks to follow you"]
 
 
 @pytest.mark.parametrize("change", ["read", "deleted", "turned off"])
@@ -288,127 +276,3 @@ def test_a_browser_must_renew_its_subscription_and_an_app_need_not(
     left = Subscription.objects.filter(check_at__gt=timezone.now())
     assert {one.endpoint for one in left} == {device.endpoint, phone.endpoint}
     assert Subscription.objects.count() == 2
-
-
-@pytest.mark.parametrize(
-    ("status", "num_subscriptions", "num_pushes"),
-    [
-        (201, 1, 0),
-        (404, 0, 0),
-        (410, 0, 0),
-        (408, 1, 1),
-        (429, 1, 1),
-        (503, 1, 1),
-        (403, 1, 0),
-        (302, 1, 0),
-    ],
-)
-def test_the_status_decides_what_remains(
-    bobs: AppClient,
-    device: Device,
-    push_service: PushService,
-    status: int,
-    num_subscriptions: int,
-    num_pushes: int,
-) -> None:
-    push_service.site.otherwise = respond(status, headers={"Location": device.endpoint})
-    bobs.post("statuses", status="@alice Tea?")
-
-    assert push_service.titles(device) == [MENTIONED]
-    assert (Subscription.objects.count(), Push.objects.count()) == (num_subscriptions, num_pushes)
-
-
-def test_a_push_is_retried_five_times_under_one_topic(
-    bobs: AppClient, device: Device, push_service: PushService
-) -> None:
-    push_service.site.otherwise = respond(429, headers={"retry-after": "200"})
-    bobs.post("statuses", status="@alice Tea?")
-    push_service.send()
-    assert Push.objects.get().due_at > timezone.now() + timedelta(seconds=100)
-
-    for _ in RETRIES:
-        make_due()
-        push_service.send()
-
-    topics = [request.headers["Topic"] for request in push_service.site.received]
-    assert (len(topics), len(set(topics)), Push.objects.count()) == (6, 1, 0)
-
-
-def test_the_push_of_a_dead_worker_is_sent_after_its_lease(
-    bobs: AppClient, device: Device, push_service: PushService, drain: Drain
-) -> None:
-    bobs.post("statuses", status="@alice Tea?")
-    drain()
-    assert len(lease_pushes(10)) == 1
-    assert push_service.titles(device) == []
-
-    make_due()
-
-    assert push_service.titles(device) == [MENTIONED]
-
-
-def test_a_device_that_hangs_delays_no_other(
-    alice: User,
-    bobs: AppClient,
-    visit: Visit,
-    device: Device,
-    push_service: PushService,
-    drain: Drain,
-) -> None:
-    push_service.site.routes[push_service.path_of(device)] = hang
-    phone = subscribe(visit(alice), push_service.add_device())
-    for number in range(10):
-        bobs.post("statuses", status=f"@alice {number}")
-    drain()
-
-    wait_until(lambda: push_service.sender.run() or len(push_service.read(phone)) == 10)
-
-    assert len(push_service.read(device)) <= MOST_RUNNING["subscription_id"]
-
-
-def test_doctor_names_a_refusal_until_a_push_is_accepted(
-    bobs: AppClient, device: Device, push_service: PushService
-) -> None:
-    warnings = []
-    for status in (401, 201):
-        push_service.site.otherwise = respond(status)
-        bobs.post("statuses", status=f"@alice {status}")
-        push_service.send()
-        warnings.append([finding.text for finding in check_push() if finding.remedy])
-
-    refused = "the last push to 1 devices was refused, for example by 127.0.0.1 with status 401"
-    assert warnings == [[refused], []]
-
-
-def test_doctor_names_pushes_that_nobody_sends(
-    bobs: AppClient, device: Device, drain: Drain
-) -> None:
-    bobs.post("statuses", status="@alice Tea?")
-    drain()
-    assert not any(finding.is_problem for finding in check_push())
-
-    Push.objects.update(due_at=timezone.now() - timedelta(minutes=6))
-
-    assert any(finding.is_problem for finding in check_push())
-
-
-def test_the_export_has_the_device_without_its_secrets(alice: User, device: Device) -> None:
-    [row] = own_data.get_page("notifications", "push_devices", user_id=alice.id).items
-
-    assert (row["device"], row["push_service"]) == ("browser", "127.0.0.1")
-    assert not {device.endpoint, *device.keys.values()} & set(map(str, row.values()))
-
-
-def test_audit_finds_the_subscription_that_an_older_worker_left(
-    browser: Client, device: Device, drain: Drain
-) -> None:
-    left = Subscription.objects.get()
-    browser.post("/settings/delete", {"password": PASSWORD})
-    drain()
-    left.save(force_insert=True)
-
-    with pytest.raises(CommandError, match="difference"):
-        call_command("audit", "--only=notifications", wait=0)
-    call_command("audit", "--only=notifications", repair=True, wait=0)
-
-    assert Subscription.objects.count() == 0
