@@ -174,11 +174,12 @@ INSERT INTO notifications_inbox (user_id, newest_id, read_up_to, num_unread)
 SELECT user_id, max(id), least(max(id), tid($T / 100 * 99)), count(*) FILTER (WHERE id > tid($T / 100 * 99))
     FROM notice GROUP BY 1;
 
--- Every other person has a device, and some pushes wait for a retry. The key is an example of RFC 8291.
+-- Every other person has a device, and some pushes wait for a retry.
 INSERT INTO notifications_subscription (user_id, family, endpoint, p256dh, auth, is_standard, kinds, policy,
   pushed_groups, renewed_at, check_at)
 SELECT uid(n), md5(n::text), 'https://push.invalid/' || n,
-  'BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4', repeat('A', 22), true,
+  'BB_U04vbnCJVS5CZdYK6HC9X1-CLDfyzUuVOYu4rkZQx9zlqhxGlcaZhGiDVKXD2C4CwPVvWoEG-TeUdjZklmdY', -- pragma: allowlist secret
+  repeat('A', 22), true,
   'follow like mention message quote reply repost', 'all', '{}', now(), now() + '1 day'
 FROM generate_series(1, $N, 2) n;
 INSERT INTO notifications_push (subscription_id, notification_id, user_id, host, due_at, num_failures)
