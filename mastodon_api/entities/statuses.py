@@ -29,7 +29,7 @@ class StatusTag(TypedDict):
 
 class PollOption(TypedDict):
     title: str
-    votes_count: int | None  # null until the viewer may see the results
+    votes_count: int | None  # 0 or null until the viewer may see the results
 
 
 class Poll(TypedDict):
@@ -148,6 +148,8 @@ def show_status(tweet: Json, setting: Setting) -> Status:
 def show_poll(tweet: Json, viewer_id: str | None) -> Poll:
     poll = tweet["poll"]
     votes = [option["num_votes"] for option in poll["options"]]
+    # Mastodon has null only with `hide_totals`, and toot crashes on it.
+    secret = None if poll["hide_totals"] else 0
     shown: Poll = {
         "id": tweet["id"],
         "expires_at": poll["expires_at"],
@@ -156,8 +158,8 @@ def show_poll(tweet: Json, viewer_id: str | None) -> Poll:
         "votes_count": poll["num_voters"] if None in votes else sum(votes),
         "voters_count": poll["num_voters"],
         "options": [
-            PollOption(title=option["text"], votes_count=option["num_votes"])
-            for option in poll["options"]
+            PollOption(title=option["text"], votes_count=secret if count is None else count)
+            for option, count in zip(poll["options"], votes, strict=True)
         ],
         "emojis": [],
     }

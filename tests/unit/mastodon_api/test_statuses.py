@@ -13,7 +13,8 @@ from accounts import services
 from accounts.models import User
 from mastodon_api.showing import forget_accounts
 from tests.support.drafts import later
-from tests.support.third_party import AppClient
+from tests.support.factories import UserFactory
+from tests.support.third_party import AppClient, app_of
 from tests.unit.mastodon_api.conftest import Drain, upload
 from tweets.models import Tweet
 
@@ -132,6 +133,16 @@ def test_a_message_from_the_pages_keeps_its_recipients(
 
     assert [mention["acct"] for mention in edited["mentions"]] == ["bob"]
     assert alices.delete(f"statuses/{id}")["text"] == "@bob Never tell carol"
+
+
+def test_a_poll_shows_zeros_until_one_has_voted(alices: AppClient, bobs: AppClient) -> None:
+    status = alices.post("statuses", status="Which?", poll=POLL | {"hide_totals": False})
+    path = f"polls/{status['poll']['id']}"
+
+    polls = [bobs.post(f"{path}/votes", choices=[1]), app_of(UserFactory.create()).get(path)]
+
+    counts = [[option["votes_count"] for option in poll["options"]] for poll in polls]
+    assert counts == [[0, 1], [0, 0]]
 
 
 def test_an_edit_with_the_same_poll_keeps_its_votes_and_its_end(
