@@ -4,7 +4,7 @@ from contextlib import closing
 import pytest
 
 from benchmarks.push_server import HANGING, PushServer, serving
-from common.outgoing import Client
+from common.outgoing import Client, Post
 from deploy.local.conditions import wait_until
 
 
@@ -17,7 +17,7 @@ def server(monkeypatch: pytest.MonkeyPatch) -> Iterator[PushServer]:
 
 def test_it_counts_the_pushes_that_it_accepts(server: PushServer) -> None:
     with closing(Client(may_connect=server.is_at)) as client:
-        response = client.post(f"{server.urls[0]}/device", b"snow", {}).result()
+        response = client.post_all([Post(f"{server.urls[0]}/device", b"snow", {})])[0].result()
 
     counts = server.count()
     assert (response.status, counts.pushes, counts.body_bytes) == (201, 1, 4)
@@ -25,7 +25,7 @@ def test_it_counts_the_pushes_that_it_accepts(server: PushServer) -> None:
 
 def test_a_request_hangs_until_its_client_leaves(server: PushServer) -> None:
     with closing(Client(may_connect=server.is_at)) as client:
-        client.post(f"{server.urls[0]}{HANGING}device", b"snow", {})
+        client.post_all([Post(f"{server.urls[0]}{HANGING}device", b"snow", {})])
         wait_until(lambda: server.count().hanging_pushes == 1)
 
     wait_until(lambda: server.count().hanging_pushes == 0)

@@ -22,12 +22,14 @@ from pika import BasicProperties
 from common.errors import Unavailable
 from common.ids import MAX_ID
 from deploy.local.conditions import wait_until
+from grpc_services import link_previews
 from messaging.broker import broker, dead_queue
 from messaging.codec import encode
 from messaging.events import (
     EVENTS,
     Event,
     FanOutSliced,
+    LinkPreviewed,
     NotificationsSliced,
     StaffActed,
     TweetDeleted,
@@ -186,6 +188,11 @@ def readable(draw: Callable[..., Any]) -> Event:
     if event is StaffActed:  # the log stores both texts; one that is too long for it is poison
         values["moderator"] = draw(st.from_regex(r"[a-z_]{1,30}", fullmatch=True))
         values["kind"] = draw(st.sampled_from(["suspend", "restore", "remove", "remove_media"]))
+    if event is LinkPreviewed:  # any other text is poison
+        preview = link_previews.LinkPreview(
+            url="https://a.invalid", host="a", title=values["preview"]
+        )
+        values["preview"] = link_previews.dump(preview)
     return event(**values)
 
 
