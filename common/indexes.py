@@ -67,8 +67,11 @@ class RemoveIndexOnline(RemoveIndexIfExists):
 
 
 def _names(connection: BaseDatabaseWrapper, table: str) -> set[str]:
-    """Of the table's indexes and constraints."""
+    """Of the table's indexes. On PostgreSQL, also of its constraints."""
     with connection.cursor() as cursor:
+        if connection.vendor == "sqlite":  # Django would parse the table's SQL, which is slow
+            cursor.execute("SELECT name FROM pragma_index_list(%s)", [table])
+            return {name for (name,) in cursor.fetchall()}
         return set(connection.introspection.get_constraints(cursor, table))
 
 

@@ -12,6 +12,7 @@ import threading
 from collections.abc import Callable, Coroutine, Iterable, Mapping, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from fnmatch import fnmatchcase
+from functools import lru_cache
 from pathlib import Path
 from typing import Any, NamedTuple, TypeVar
 
@@ -101,7 +102,7 @@ class Client:
     async def _open(self) -> aiohttp.ClientSession:
         connector = aiohttp.TCPConnector(
             socket_factory=self._make_socket,
-            ssl=ssl.create_default_context(),
+            ssl=_load_authorities(ssl.get_default_verify_paths()),
             limit=0,  # callers limit their requests, so that none waits here within its deadline
         )
         return aiohttp.ClientSession(
@@ -216,3 +217,9 @@ def _check(url: URL) -> URL:
     if url.scheme not in ("http", "https") or "@" in url.raw_authority:
         raise Refused("the URL has credentials, or is not one of the web")
     return url
+
+
+@lru_cache(1)
+def _load_authorities(paths: ssl.DefaultVerifyPaths) -> ssl.SSLContext:
+    """Memoized by the paths that OpenSSL reads, because the system's certificates take 40 ms."""
+    return ssl.create_default_context()

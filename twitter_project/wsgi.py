@@ -36,7 +36,8 @@ request_finished.disconnect(reset_urlconf)
 
 _ = get_resolver().url_patterns  # imports the views, which the first request would wait for
 if "search" in settings.SERVICES:
-    import_string(settings.SEARCH_INDEX["BACKEND"])  # which the first search would wait for
+    with quick_start.hidden("aiohttp", "httpx", "requests"):  # Elasticsearch's other transports
+        import_string(settings.SEARCH_INDEX["BACKEND"])  # which the first search would wait for
 # Objects loaded here live as long as the process: exempt them from garbage collection.
 gc.collect()
 gc.freeze()
