@@ -31,6 +31,8 @@ _PAUSE = (2.0, 7.0)  # seconds, between two actions
 _NEWEST = 25  # tweets and newcomers that people look at
 _CHOICE = re.compile(r"\[([^]]+)\]")
 
+_Action = Callable[[str, random.Random], None]
+
 log = logging.getLogger(__name__)
 
 
@@ -44,16 +46,18 @@ def start() -> None:
 def _run(stop: threading.Event) -> None:
     draw = random.Random()  # noqa: S311 a demo
     tokens: dict[str, str] = {}
+    action: _Action | None = _post  # so that a visitor soon sees that the site is lively
     while not stop.wait(draw.uniform(*_PAUSE)):
         close_old_connections()
         try:
-            act_once(draw, tokens)
+            act_once(draw, tokens, action)
+            action = None
         except (ServiceError, *OUTAGES) as error:
             log.debug("an action of the live demo failed: %s", error)
 
 
-def act_once(draw: random.Random, tokens: dict[str, str]) -> None:
-    """Somebody does something. `tokens` keeps the access tokens of the people by name.
+def act_once(draw: random.Random, tokens: dict[str, str], action: _Action | None = None) -> None:
+    """Somebody does the action, or a random one. `tokens` keeps their access tokens by name.
 
     Only people whose log-in works act: failed log-ins would count against this machine's address.
     """
@@ -65,7 +69,8 @@ def act_once(draw: random.Random, tokens: dict[str, str]) -> None:
         with acting(token=None, address=_ADDRESS):
             session = accounts.log_in(email=demo.email_of(name), password=demo.PASSWORD)
         tokens[name] = session["token"]
-    [action] = draw.choices([*_ACTIONS], weights=[*_ACTIONS.values()])
+    if action is None:
+        [action] = draw.choices([*_ACTIONS], weights=[*_ACTIONS.values()])
     try:
         with acting(token=tokens[name], address=_ADDRESS):
             action(name, draw)
@@ -103,7 +108,7 @@ def _welcome(name: str, draw: random.Random) -> None:
 
 
 # How often each happens beside the others.
-_ACTIONS: Mapping[Callable[[str, random.Random], None], int] = {
+_ACTIONS: Mapping[_Action, int] = {
     _post: 5,
     _answer: 4,
     _like: 8,
