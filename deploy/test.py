@@ -9,7 +9,7 @@ import os
 import signal
 import subprocess
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import ExitStack, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -26,6 +26,7 @@ PYTEST = [
 ]
 COVERAGE = [sys.executable, "-m", "coverage"]
 REAL, EMBEDDED = "on the real servers", "on embedded backends"
+ON_EMBEDDED = "embedded or demo"  # the markers of the short run's tests on embedded backends
 
 
 def main() -> int:
@@ -35,7 +36,7 @@ def main() -> int:
         with ExitStack() as stack:
             problem = None if arguments.no_services else _start_servers(stack, arguments.full)
             runs = plan(is_full=arguments.full, has_servers=problem is None)
-            results = test(runs, has_coverage=arguments.coverage)
+            results = test(runs, has_coverage=arguments.coverage, stop_servers=stack.close)
     except Interrupted as error:
         return error.exit_status
     except (DeployError, OSError) as error:
@@ -86,7 +87,7 @@ def plan(*, is_full: bool, has_servers: bool) -> dict[str, list[str]]:
     real = ["--ds", "settings.test", *full, *_ignore("boundaries", "clients", "released")]
     if not is_full:
         real += _ignore("browser", "chaos")
-        embedded += [*_ignore("chaos", "e2e", "integration", "stack"), "-m", "embedded or demo"]
+        embedded += [*_ignore("chaos", "e2e", "integration", "stack"), "-m", ON_EMBEDDED]
     return {REAL: real, EMBEDDED: embedded}
 
 
@@ -95,7 +96,9 @@ def _ignore(*folders: str) -> list[str]:
     return [f"--ignore=tests/{folder}" for folder in folders]
 
 
-def test(runs: dict[str, list[str]], *, has_coverage: bool) -> dict[str, Results]:
+def test(
+    runs: dict[str, list[str]], *, has_coverage: bool, stop_servers: Callable[[], None]
+) -> dict[str, Results]:
     results = {}
     with TemporaryDirectory() as folder:
         for number, (name, arguments) in enumerate(runs.items()):
@@ -105,21 +108,29 @@ def test(runs: dict[str, list[str]], *, has_coverage: bool) -> dict[str, Results
             if has_coverage:
                 command += ["--cov", "--cov-report="]
                 environment["COVERAGE_FILE"] = f"{folder}/.coverage.{number}"
-            results[name] = Results.read(file, status=run(command, **environment))
+            status = run(command, environment, meanwhile=stop_servers if name == EMBEDDED else None)
+            results[name] = Results.read(file, status=status)
         if has_coverage:
             run([*COVERAGE, "combine", "--quiet", folder])
             run([*COVERAGE, "report"])
     return results
 
 
-def run(command: Sequence[str], **environment: str) -> int:
+def run(
+    command: Sequence[str],
+    environment: Mapping[str, str] | None = None,
+    *,
+    meanwhile: Callable[[], None] | None = None,
+) -> int:
     """Runs the command in its own session, so that an interrupt reaches it once, from here."""
     # Tests start hundreds of processes. Without byte code each would compile the project again.
-    environment = {**os.environ, "PYTHONDONTWRITEBYTECODE": "", **environment}
+    environment = {**os.environ, "PYTHONDONTWRITEBYTECODE": "", **(environment or {})}
     process = subprocess.Popen(command, cwd=ROOT, env=environment, start_new_session=True)
     try:
+        if meanwhile:
+            meanwhile()
         return process.wait()
-    except Interrupted:
+    except BaseException:
         while process.poll() is None:
             with suppress(Interrupted, ProcessLookupError):  # the next interrupt is passed on, too
                 os.killpg(process.pid, signal.SIGINT)

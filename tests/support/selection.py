@@ -1,16 +1,30 @@
 """A pytest plugin that leaves out the tests that a run can't or shouldn't run, and says so."""
 
 from collections import Counter
+from pathlib import Path
 from typing import Any
 
 import pytest
 from django.conf import settings
 
+from deploy.test import ON_EMBEDDED
 from tests.support.choice_of_parts import REAL_MARKS
+
+_UNIT = Path(__file__).resolve().parents[1] / "unit"
 
 NEED_SERVERS = "the real servers (`make services`, --ds settings.test)"
 # How many tests were left out, by what they need.
 LEFT_OUT = pytest.StashKey[dict[str, int]]()
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Few unit tests have the markers of `ON_EMBEDDED`, and each worker would import them all."""
+    is_unit_file = collection_path.is_relative_to(_UNIT) and collection_path.match("test_*.py")
+    if is_unit_file and config.getoption("markexpr") == ON_EMBEDDED:
+        source = collection_path.read_text()
+        if "mark.embedded" not in source and "mark.demo" not in source:
+            return True
+    return None
 
 
 @pytest.hookimpl(trylast=True)  # after -k and -m, so that the report counts only what they select
