@@ -2,6 +2,7 @@
 
 import gc
 import logging
+import shutil
 from collections.abc import Callable, Iterator
 from functools import cache
 from typing import Any
@@ -10,7 +11,7 @@ import httpx
 import hypothesis
 import pytest
 from django.conf import settings
-from django.db import connections
+from django.db import connection, connections
 from django.test.utils import setup_databases
 from pytest_django import Settings
 from rest_framework.test import APIClient
@@ -26,10 +27,11 @@ from deploy.local import claims
 from messaging.broker import broker, dead_queue
 from messaging.models import SiteId
 from messaging.pairing import databases, storage
-from messaging.relay import relay_all
-from messaging.worker import Worker, workers
-from tests.support.demo_data import demo_data  # noqa: F401 fixture
+from messaging.worker import workers
+from tests.support import draining
+from tests.support.demo_data import demo_data, empty_data  # noqa: F401 fixtures
 from tests.support.factories import UserFactory
+from tests.support.races import kept_connections  # noqa: F401 fixture
 from tests.support.redis_cluster import redis_cluster  # noqa: F401 fixture, started on demand
 from tests.support.redis_server import own_redis  # noqa: F401 fixture
 from tests.support.s3 import s3, s3_endpoint  # noqa: F401 fixtures
@@ -126,8 +128,13 @@ def pytest_runtest_setup() -> None:
 
 
 @pytest.fixture(scope="session")
-def django_db_setup(django_test_environment: None, django_db_blocker: Any) -> Iterator[None]:
+def django_db_setup(
+    django_test_environment: None, django_db_blocker: Any, request: pytest.FixtureRequest
+) -> Iterator[None]:
     """The test database, shared by the tests and every process they start."""
+    if connection.vendor == "sqlite" and hasattr(request.config, "workerinput"):
+        migrated = request.getfixturevalue("empty_data") / "db.sqlite3"
+        shutil.copy(migrated, connection.settings_dict["NAME"])
     with django_db_blocker.unblock():
         setup_databases(verbosity=0, interactive=False, keepdb=True)
         # The folder var/test_media outlives test databases, and tests leave documents behind.
@@ -178,16 +185,7 @@ def sign_in() -> Callable[[User], APIClient]:
 @pytest.fixture
 def drain(empty_queues: None) -> Callable[[], None]:
     """Runs the relay and the workers until no event is left."""
-
-    def drain() -> None:
-        while relay_all(broker()) + sum(map(run_once, workers().values())):
-            pass
-
-    def run_once(worker: Worker) -> int:
-        # RabbitMQ writes each read and purge to the queue's log. Asking for the depth is cheaper.
-        return broker().depth(worker.queue) and broker().run_once(worker)
-
-    return drain
+    return draining.drain
 
 
 @pytest.fixture(scope="session")

@@ -1,15 +1,33 @@
-from collections.abc import Iterator
+import json
+from collections.abc import Callable, Iterator
 from pathlib import Path
+from subprocess import PIPE, Popen
 
 import pytest
 
-from tests.support.serving import Server, start
+from tests.support.commands import ROOT, make_command
+from tests.support.serving import QUICK_BCRYPT, Server, start
+
+# Imports production's settings with these variables. Returns "started", or the error's first line.
+StartProduction = Callable[[dict[str, str]], str]
+
+
+@pytest.fixture(scope="module")
+def start_production() -> Iterator[StartProduction]:
+    command = make_command("-m", "tests.boundaries.production")
+    with Popen(command, cwd=ROOT, stdin=PIPE, stdout=PIPE, text=True) as process:
+
+        def start_production(environment: dict[str, str]) -> str:
+            print(json.dumps(environment), file=process.stdin, flush=True)
+            return process.stdout.readline().strip()
+
+        yield start_production
 
 
 @pytest.fixture(scope="session")
 def served(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterator[Server]:
     """The server of `make run`, once it has printed how to try it."""
-    server = start("serve", tmp_path_factory.mktemp("served"), copy_of=demo_data)
+    server = start("serve", tmp_path_factory.mktemp("served"), copy_of=demo_data, **QUICK_BCRYPT)
     try:
         server.process.wait_until(lambda: server.process.find_in_log(r"(curl .+)\n"))
         yield server

@@ -8,6 +8,7 @@ from django.apps import apps
 from django.core.management import CommandError, call_command, get_commands
 from pytest_django import Settings
 
+from tests.boundaries.conftest import StartProduction
 from tests.support.commands import run, run_each
 
 SERVICES = {
@@ -57,45 +58,23 @@ def test_no_relation_joins_two_services() -> None:
     assert joined == set()
 
 
-# Imports the settings in each environment of a JSON list and prints each result.
-_IMPORT_EACH = """
-import json, os, runpy, sys
-for environment in json.load(sys.stdin):
-    os.environ.update(environment)
-    try:
-        runpy.run_module("twitter_project.settings.prod")
-        print("started")
-    except Exception as error:
-        print(str(error).splitlines()[0])
-    for name in environment:
-        del os.environ[name]
-"""
+@pytest.mark.parametrize("name", PRODUCTION)
+def test_production_needs_each_of_its_secrets_and_servers(
+    name: str, start_production: StartProduction
+) -> None:
+    assert name in start_production(PRODUCTION | {name: ""})
+    assert name in start_production(without(name))
 
 
-def test_production_needs_each_of_its_secrets_and_servers() -> None:
-    incomplete = [
-        {**PRODUCTION, name: "", "MISSING": name} if is_empty else without(name) | {"MISSING": name}
-        for name in PRODUCTION
-        for is_empty in (True, False)
-    ]
-
-    answer = run("-c", _IMPORT_EACH, stdin=json.dumps(incomplete))
-
-    ends = answer.stdout.splitlines()
-    assert len(ends) == len(incomplete), answer.stderr
-    for environment, end in zip(incomplete, ends, strict=True):
-        assert environment["MISSING"] in end
-
-
-def test_a_service_starts_with_the_settings_that_it_needs() -> None:
+def test_a_service_starts_with_the_settings_that_it_needs(
+    start_production: StartProduction,
+) -> None:
     unsigning = without("JWT_SIGNING_KEY") | {"SERVICES": "tweets,feed,search"}
     without_index = without("ELASTICSEARCH_URL") | {"SERVICES": "accounts,tweets,feed"}
     alone = {**PRODUCTION, "RABBITMQ_URL": "", "ELASTICSEARCH_URL": "", "SINGLE_PROCESS": "on"}
 
     for environment in (PRODUCTION, unsigning, without_index, alone):
-        answer = run("-c", "import twitter_project.settings.prod", environment=environment)
-
-        assert answer.returncode == 0, answer.stderr
+        assert start_production(environment) == "started"
 
 
 LOCAL_GRPC = {"USERS_GRPC": "127.0.0.1:50051", "TWEETS_GRPC": "dns:///localhost:50052"}
@@ -117,11 +96,9 @@ CERTIFICATES = {f"GRPC_TLS_{name}": "/some/file.pem" for name in ("CA", "CERTIFI
     ids=str,
 )
 def test_production_needs_credentials_for_grpc_beyond_loopback(
-    environment: dict[str, str], end: str
+    environment: dict[str, str], end: str, start_production: StartProduction
 ) -> None:
-    answer = run("-c", _IMPORT_EACH, stdin=json.dumps([PRODUCTION | environment]))
-
-    assert end in answer.stdout, answer.stderr
+    assert end in start_production(PRODUCTION | environment)
 
 
 @pytest.mark.parametrize(

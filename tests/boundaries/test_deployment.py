@@ -14,6 +14,7 @@ from django.conf import settings
 from django.utils.module_loading import import_string
 
 from messaging.worker import workers
+from tests.boundaries.conftest import StartProduction
 from tests.boundaries.test_boundaries import PRODUCTION
 from tests.boundaries.test_compose import read_our_services
 from tests.support.commands import ROOT, run
@@ -162,7 +163,9 @@ def selects(policy: dict[str, Any], labels: dict[str, str]) -> bool:
 
 
 @pytest.mark.parametrize("workload", WORKLOADS, ids=lambda doc: doc["metadata"]["name"])
-def test_a_pod_gets_only_the_secrets_that_it_needs_to_start(workload: dict[str, Any]) -> None:
+def test_a_pod_gets_only_the_secrets_that_it_needs_to_start(
+    workload: dict[str, Any], start_production: StartProduction
+) -> None:
     name = workload["metadata"]["name"]
     [container] = workload["spec"]["template"]["spec"]["containers"]
     environment: dict[str, str] = {}
@@ -177,9 +180,7 @@ def test_a_pod_gets_only_the_secrets_that_it_needs_to_start(workload: dict[str, 
             environment[variable["name"]] = SECRET[variable["name"]]
     assert taken == SECRETS[name]
 
-    answer = run("-c", "import twitter_project.settings.prod", environment=environment)
-
-    assert answer.returncode == 0, answer.stderr
+    assert start_production(environment) == "started"
 
 
 def test_the_image_and_its_build_context_have_every_package() -> None:

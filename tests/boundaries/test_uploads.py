@@ -25,7 +25,7 @@ from tests.support.archive_samples import x_file, x_tweet
 from tests.support.commands import ROOT
 from tests.support.factories import RegistrationFactory
 from tests.support.programs import need_proc
-from tests.support.serving import EMBEDDED, Server, start
+from tests.support.serving import EMBEDDED, QUICK, Server, start
 from tests.support.uploading import (
     AFTER_FILE,
     BEFORE_FILE,
@@ -41,9 +41,9 @@ Headers = dict[str, str]
 
 
 @pytest.fixture(scope="module")
-def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    server = start("serve", tmp_path_factory.mktemp("uploads"), "--no-seed", RATE_LIMITS="false")
-    with server:
+def server(tmp_path_factory: pytest.TempPathFactory, empty_data: Path) -> Iterator[Server]:
+    folder = tmp_path_factory.mktemp("uploads")
+    with start("serve", folder, "--no-seed", copy_of=empty_data, **QUICK) as server:
         yield server
 
 

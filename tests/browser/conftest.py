@@ -21,8 +21,12 @@ WAIT_MILLISECONDS = 30_000
 expect.set_options(timeout=WAIT_MILLISECONDS)
 
 SHOTS = ROOT / "var" / "screenshots"
-# Threads in place of two more processes take a tenth less CPU.
-_LEAN = ["--in-process-gpu", "--enable-features=NetworkServiceInProcess2"]
+# Threads in place of two more processes take a tenth less CPU. So does keeping a tab's frame and
+# compositor from one page to the next.
+_LEAN = [
+    "--in-process-gpu",
+    "--enable-features=NetworkServiceInProcess2,RenderDocument:level/crashed-frame",
+]
 # Chromium's own calls to its maker's servers.
 _QUIET = ["--disable-background-networking", "--disable-quic", "--disable-sync", "--disable-gpu"]
 

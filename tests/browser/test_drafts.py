@@ -25,7 +25,7 @@ def check_page(page: Page) -> None:
 
 @pytest.mark.parametrize("has_scripts", [True, False])
 def test_a_thread_is_written_and_posted(open_browser: Open, has_scripts: bool) -> None:
-    page = open_browser(viewport=PHONE, java_script_enabled=has_scripts).sign_up().page
+    page = open_browser(viewport=PHONE, java_script_enabled=has_scripts).register().page
     page.goto("/home")
     expect(page.get_by_role("button", name="Add to thread")).to_be_hidden()
     page.get_by_label("What is happening?").fill("First")
@@ -47,7 +47,7 @@ def test_a_thread_is_written_and_posted(open_browser: Open, has_scripts: bool) -
 
 @pytest.mark.parametrize("place", ["main", "dialog"])
 def test_keys_typed_while_a_part_is_added_are_kept(open_browser: Open, place: str) -> None:
-    page = open_browser(viewport=PHONE).sign_up().page
+    page = open_browser(viewport=PHONE).register().page
     page.goto("/home")
     if place == "dialog":
         page.locator(".side .compose").click()
@@ -68,7 +68,7 @@ def test_keys_typed_while_a_part_is_added_are_kept(open_browser: Open, place: st
 
 
 def test_a_draft_waits_for_its_picture_and_is_scheduled_in_local_time(open_browser: Open) -> None:
-    page = open_browser(timezone_id="Asia/Kolkata", locale="en-GB").sign_up().page
+    page = open_browser(timezone_id="Asia/Kolkata", locale="en-GB").register().explore().page
     held: list[Route] = []
     page.route(UPLOADS, lambda route: held.append(route))
     page.locator(".side .compose").click()

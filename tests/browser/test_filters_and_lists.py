@@ -18,7 +18,7 @@ def expect_accessible(visitor: Visitor) -> None:
 
 
 def test_a_word_is_muted_from_a_tweets_menu(open_browser: Callable[..., Visitor]) -> None:
-    visitor = open_browser().sign_up()
+    visitor = open_browser().register()
     page = visitor.page
     page.goto("/tags/bread")
     card = page.locator("article.tweet").first
@@ -48,7 +48,7 @@ def test_a_word_is_muted_from_a_tweets_menu(open_browser: Callable[..., Visitor]
 def test_a_list_is_filled_by_search_and_from_a_profile(
     open_browser: Callable[..., Visitor],
 ) -> None:
-    visitor = open_browser().sign_up()
+    visitor = open_browser().register().explore()
     page = visitor.page
 
     page.get_by_role("link", name="Lists").click()

@@ -33,7 +33,7 @@ def test_from_sign_up_to_a_reply_that_notifies(open_browser: OpenBrowser) -> Non
 
 
 def test_everything_important_works_without_scripts(open_browser: OpenBrowser) -> None:
-    alice = open_browser().sign_up()
+    alice = open_browser().register()
     alice.post("Read me without scripts")
     bob = open_browser(java_script_enabled=False).sign_up()
 
@@ -116,7 +116,7 @@ def test_what_was_typed_outlives_the_session(open_browser: OpenBrowser) -> None:
 
 
 def test_a_log_out_leaves_nothing_in_the_browser(open_browser: OpenBrowser) -> None:
-    alice = open_browser().sign_up()
+    alice = open_browser().register()
     alice.post("For my followers")
     page = alice.page
     page.get_by_label("What is happening?").fill("A secret thought")
@@ -219,7 +219,7 @@ def test_the_keyboard_is_enough(open_browser: OpenBrowser) -> None:
 @pytest.mark.demo
 def test_a_tweet_is_posted_from_any_page(open_browser: OpenBrowser) -> None:
     """It appears only in lists that it belongs to."""
-    page = open_browser().log_in("alice").page
+    page = open_browser().become("alice").page
     for address in ("/settings", "/bookmarks", "/@bob"):
         page.goto(address)
         page.keyboard.press("n")
@@ -234,7 +234,7 @@ def test_a_tweet_is_posted_from_any_page(open_browser: OpenBrowser) -> None:
 
 @pytest.mark.demo
 def test_the_composers_own_page_leads_to_the_tweet(open_browser: OpenBrowser) -> None:
-    page = open_browser().log_in("alice").page
+    page = open_browser().become("alice").page
     page.goto("/compose")
 
     page.get_by_label("What is happening?").fill("Written on a page of its own")
@@ -244,7 +244,7 @@ def test_the_composers_own_page_leads_to_the_tweet(open_browser: OpenBrowser) ->
 
 
 def test_a_draft_keeps_its_audience(open_browser: OpenBrowser) -> None:
-    page = open_browser().sign_up().page
+    page = open_browser().register().explore().page
     text, audience = (page.get_by_role("dialog").get_by_label(label) for label in ("What", "Who"))
     page.keyboard.press("n")
     text.fill("For few")
@@ -262,7 +262,7 @@ def test_a_draft_keeps_its_audience(open_browser: OpenBrowser) -> None:
 
 @pytest.mark.demo
 def test_a_thread_opens_at_its_tweet_and_leads_back(open_browser: OpenBrowser) -> None:
-    page = open_browser(viewport={"width": 390, "height": 700}).log_in("alice").page
+    page = open_browser(viewport={"width": 390, "height": 700}).become("alice").page
     page.goto("/notifications?kinds=reply")
     answer = page.locator(".said .content").first
     text = answer.inner_text()

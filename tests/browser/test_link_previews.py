@@ -40,10 +40,15 @@ def linked(tmp_path: Path) -> Iterator[tuple[Site, threading.Event]]:
 
 
 def test_a_preview_arrives_on_open_pages_and_moves_nothing(
-    open_browser: OpenBrowser, linked: tuple[Site, threading.Event], tmp_path: Path
+    open_browser: OpenBrowser,
+    linked: tuple[Site, threading.Event],
+    tmp_path: Path,
+    empty_data: Path,
 ) -> None:
     site, may_answer = linked
-    with start("serve", tmp_path, "--no-seed", **QUICK, **ONLY_LOOPBACK) as server:
+    with start(
+        "serve", tmp_path, "--no-seed", copy_of=empty_data, **QUICK, **ONLY_LOOPBACK
+    ) as server:
         author = open_browser(base_url=server.address).register()
         for number in range(6):
             author.post(f"Older tweet {number}")

@@ -71,7 +71,7 @@ def test_everything_is_in_reach_on_a_phone(open_browser: Open) -> None:
     for name in ("Microblog", "Create account"):
         expect(page.get_by_role("link", name=name)).to_be_in_viewport()
 
-    visitor.log_in("alice").page.goto("/tags/bread")
+    visitor.become("alice").page.goto("/tags/bread")
     page.evaluate("scrollTo(0, document.body.scrollHeight)")
     [bar], [post] = (edges(page.locator(name), "top") for name in (".side", ".side .compose"))
     assert max(edges(page.locator(".actions"), "bottom")) <= bar <= post

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from axe_playwright_python.base import AXE_SCRIPT
 
 from tests.support.accessibility import RULES, violations
 from tests.support.browsing import Visitor
@@ -54,11 +55,12 @@ def test_pages_are_accessible(
     is_full = pytestconfig.getoption("--full")
     paths = OPEN_TO_ALL
     if is_signed_in:
-        visitor.log_in("alice")
+        visitor.become("alice")
         page.goto("/@alice")
         thread = page.locator("article.tweet a.when").first.get_attribute("href")
         id = str(thread).rpartition("/")[2]
         paths = [path.format(thread=thread, id=id) for path in SIGNED_IN]
+    page.add_init_script(AXE_SCRIPT)  # Chromium then compiles it once for all pages
     for path in paths:
         page.goto(path)
         errors = list(visitor.problems)
@@ -82,7 +84,7 @@ def test_pages_are_accessible(
 def test_menus_fit_on_a_phone(open_browser: Callable[..., Visitor]) -> None:
     menus = {"/home": "Repost or quote", "/explore": "More", "/@bob": "More about"}
     width = 360
-    page = open_browser(viewport={"width": width, "height": 740}).log_in("alice").page
+    page = open_browser(viewport={"width": width, "height": 740}).become("alice").page
 
     for address, label in menus.items():
         page.goto(address)

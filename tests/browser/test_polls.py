@@ -18,7 +18,7 @@ LIVE = 30_000  # milliseconds
 def test_a_vote_shows_results_and_reaches_the_author(
     open_browser: OpenBrowser, has_scripts: bool, is_multiple: bool
 ) -> None:
-    alice, bob = open_browser().sign_up(), open_browser(java_script_enabled=has_scripts).sign_up()
+    alice, bob = open_browser().register(), open_browser(java_script_enabled=has_scripts).register()
     alice.page.goto("/home")
     form = alice.page.locator("form.composer")
     form.locator("[name=content]").fill("What do you drink?")

@@ -23,7 +23,7 @@ def choose(tweet: Locator, action: str) -> Locator:
 
 
 def test_forms_about_a_tweet_leave_the_page_and_its_history(open_browser: OpenBrowser) -> None:
-    alice = open_browser(viewport={"width": 1280, "height": 400}).sign_up()
+    alice = open_browser(viewport={"width": 1280, "height": 400}).register().explore()
     page, tweet = alice.page, alice.post("Teh bread")
     tweet.get_by_role("button", name="Bookmark").click()
     expect(tweet.get_by_text("Choose a folder")).to_be_attached()
@@ -46,7 +46,7 @@ def test_forms_about_a_tweet_leave_the_page_and_its_history(open_browser: OpenBr
 
 
 def test_the_dialog_opens_before_its_form_and_back_closes_it(open_browser: OpenBrowser) -> None:
-    page = open_browser().sign_up().page
+    page = open_browser().register().explore().page
     held: list[Route] = []
     page.route("**/compose", held.append)
     dialog = page.get_by_role("dialog")
@@ -111,7 +111,7 @@ def test_people_are_unfollowed_with_undo_and_blocked_in_place(open_browser: Open
 
 
 def test_the_whole_row_of_a_notification_is_a_link(open_browser: OpenBrowser) -> None:
-    alice, bob = open_browser().sign_up(), open_browser().sign_up()
+    alice, bob = open_browser().register().explore(), open_browser().register().explore()
     bob.page.goto(f"/@{alice.username}")
     bob.page.get_by_role("button", name=f"Follow @{alice.username}").click()
     alice.page.locator("#unread").click()

@@ -25,7 +25,7 @@ def say(visitor: Visitor, text: str, parent_id: str = "", **fields: str) -> str:
 
 
 def test_a_conversation_grows_in_place(open_browser: Callable[..., Visitor]) -> None:
-    alice, bob = open_browser().sign_up(), open_browser().sign_up()
+    alice, bob = open_browser().register().explore(), open_browser().register().explore()
     root = say(alice, "first part")
     middle = say(alice, "second part", root)
     say(alice, "third part", middle)
@@ -52,7 +52,7 @@ def test_a_conversation_grows_in_place(open_browser: Callable[..., Visitor]) -> 
 
 
 def test_keys_work_in_any_layout_and_name_the_text(open_browser: Callable[..., Visitor]) -> None:
-    alice = open_browser(viewport={"width": 700, "height": 900}).sign_up()
+    alice = open_browser(viewport={"width": 700, "height": 900}).register().explore()
     root = say(alice, "a film")
     say(alice, "the butler", root, content_warning="the ending")
     page = alice.page
@@ -75,7 +75,7 @@ def test_keys_work_in_any_layout_and_name_the_text(open_browser: Callable[..., V
 def test_a_phone_shows_what_is_answered_and_the_answer(
     open_browser: Callable[..., Visitor],
 ) -> None:
-    alice = open_browser(viewport={"width": 360, "height": 640}).sign_up()
+    alice = open_browser(viewport={"width": 360, "height": 640}).register().explore()
     question = say(alice, "a question", say(alice, "a film"))
     page = alice.page
     page.goto(f"/t/{question}")

@@ -27,7 +27,7 @@ def post(visitor: Visitor, *colours: str, sensitive: bool = False) -> None:
 def test_pictures_load_in_place_and_open_in_the_viewer(
     open_browser: Callable[..., Visitor],
 ) -> None:
-    alice = open_browser().sign_up()
+    alice = open_browser().register()
     page, held = alice.page, list[Route]()
     post(alice, "red", "green", "blue", sensitive=True)
     post(alice, "teal")

@@ -35,7 +35,18 @@ class Visitor:
         self.page.get_by_label("Password").fill(PASSWORD)
         self.page.get_by_role("main").get_by_role("button", name="Create account").click()
         self.page.wait_for_url("/welcome")
+        return self.explore()
+
+    def explore(self) -> "Visitor":
         self.page.goto("/explore")  # keys work when the scripts have started
+        return self
+
+    def become(self, username: str) -> "Visitor":
+        """Sends the form of `log_in` for one of the demo's people, without loading a page."""
+        self.username = username
+        form = {"email": f"{username}@example.com", "password": "password"}
+        response = self.page.request.post("/login", form=form, max_redirects=0)
+        assert response.headers.get("location") == "/home", response.text()
         return self
 
     def log_in(self, username: str, password: str = "password") -> "Visitor":

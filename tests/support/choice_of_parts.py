@@ -20,10 +20,11 @@ REAL_MARKS = frozenset({"real", "integration", "e2e"})
 _TESTS = Path(__file__).resolve().parents[1]
 _REAL_FOLDERS = [_TESTS / name for name in ("integration", "e2e", "stack")]
 
+quick_start.put_off_collection()  # before pytest imports the other plugins
+
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) -> None:
-    quick_start.put_off_collection()
     options = early_config.known_args_namespace
     if options.ds or os.environ.get("DJANGO_SETTINGS_MODULE"):  # noqa: TID251 pytest-django's
         return

@@ -16,16 +16,26 @@ _UNSET = [
     "NOTIFICATIONS_GRPC", "MEDIA_GRPC", "SERVICES", "MEDIA_DIR", "ELASTICSEARCH_INDEX",
     "PYTEST_XDIST_WORKER",
 ]  # fmt: skip
+# As in manage.py.
+_QUICK_START = "from twitter_project import quick_start; quick_start.put_off_collection()\n"
+
+
+def make_command(
+    *arguments: str, environment: Mapping[str, str] = MappingProxyType({})
+) -> list[str]:
+    unset = [word for name in _UNSET for word in ("-u", name)]
+    settings = [f"{name}={value}" for name, value in environment.items()]
+    return ["env", *unset, *settings, sys.executable, *arguments]
 
 
 def run(
     *command: str, environment: Mapping[str, str] = MappingProxyType({}), stdin: str = ""
 ) -> "subprocess.CompletedProcess[str]":
     """Runs Python with these arguments."""
-    unset = [word for name in _UNSET for word in ("-u", name)]
-    settings = [f"{name}={value}" for name, value in environment.items()]
+    if command[0] == "-c":
+        command = ("-c", _QUICK_START + command[1], *command[2:])
     return subprocess.run(
-        ["env", *unset, *settings, sys.executable, *command],
+        make_command(*command, environment=environment),
         cwd=ROOT, input=stdin, capture_output=True, text=True, timeout=60, check=False,
     )  # fmt: skip
 

@@ -1,29 +1,50 @@
-"""The data folder of a first `make run`. Tests copy it: a copy starts in a third of the time."""
+"""Data folders of `make run`. Tests copy them: a copy starts in a third of the time."""
 
 import fcntl
 import sqlite3
+from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
 
 import pytest
 
-from tests.support.serving import start
+from tests.support.commands import run
+from tests.support.serving import QUICK, start
+
+
+@pytest.fixture(scope="session")
+def empty_data(tmp_path_factory: pytest.TempPathFactory, worker_id: str) -> Path:
+    """A migrated database without accounts."""
+    return _make_once("empty_data", _migrate, tmp_path_factory, worker_id)
 
 
 @pytest.fixture(scope="session")
 def demo_data(tmp_path_factory: pytest.TempPathFactory, worker_id: str) -> Path:
-    """Made once a run, by the first worker of pytest-xdist that asks for it."""
-    base = tmp_path_factory.getbasetemp()
-    shared = (base if worker_id == "master" else base.parent) / "demo_data"
+    """The data of a first start, after the workers have handled its events."""
+    return _make_once("demo_data", _serve_until_idle, tmp_path_factory, worker_id)
+
+
+def _make_once(
+    name: str, make: Callable[[Path], Path], folders: pytest.TempPathFactory, worker_id: str
+) -> Path:
+    """The first worker of pytest-xdist that asks for the folder makes it for the whole run."""
+    base = folders.getbasetemp()
+    shared = (base if worker_id == "master" else base.parent) / name
     with shared.with_suffix(".lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not shared.exists():
-            _serve_until_idle(tmp_path_factory.mktemp("first_start")).rename(shared)
+            make(folders.mktemp("first_start")).rename(shared)
     return shared
 
 
+def _migrate(folder: Path) -> Path:
+    migration = run("manage.py", "migrate_databases", environment={"DATA_DIR": str(folder)})
+    assert migration.returncode == 0, migration.stderr
+    return folder
+
+
 def _serve_until_idle(folder: Path) -> Path:
-    server = start("serve", folder)
+    server = start("serve", folder, **QUICK)
     try:
         server.wait_until_it_answers()
         with closing(sqlite3.connect(server.data / "db.sqlite3", timeout=20)) as database:

@@ -8,22 +8,27 @@ from xdist.scheduler import LoadScopeScheduling
 _GUIDE = "the guide's tests"
 # The tests of such a folder share processes, so one worker runs them all. Others go by the file.
 _TOGETHER = {"stack": "tests/stack/", "chaos": "tests/chaos/", "integration": _GUIDE, "e2e": _GUIDE}
-# Slow tests start first, so that all workers end at about the same time.
+# Each of these files holds some sixty of PostgreSQL's 200 connections, so they run in turn.
+_RACES = "races.py"
+# Slow tests start first, so that all workers end at about the same time. The other files follow by
+# their number of tests, so a file of few but slow tests belongs here.
 _SLOWEST = (
-    *("tests/chaos/", "tests/stack/", "/test_properties.py", "/test_any_order.py", "/test_fuzz.py"),
-    *(
-        "/test_message_model.py",
-        "/test_growth.py",
-        "tests/browser/",
-        "tests/boundaries/",
-        "tests/formats/",
-    ),
-)
+    "tests/chaos/", "tests/stack/",
+    "/test_metrics.py",  # reads the metrics of its worker, which grow with every test
+    "/test_properties.py", "/test_any_order.py", "/test_fuzz.py",
+    "/test_message_model.py", "/test_growth.py", "browser/test_pages.py", "/test_contract.py",
+    "/test_installed.py", "tests/formats/", _RACES, "/test_visibility", "/test_permissions.py",
+    "/test_own_text.py", "/test_private_messages.py", "/test_set_aside.py", "/test_keepalive.py",
+    "/test_results.py", "/test_commands.py", "/test_restore.py", "tests/browser/",
+    "tests/boundaries/",
+)  # fmt: skip
 
 
 class Scheduling(LoadScopeScheduling):
     def _split_scope(self, nodeid: str) -> str:
         file = nodeid.partition("::")[0]
+        if file.endswith(f"_{_RACES}"):
+            return _RACES
         return _TOGETHER.get(file.removeprefix("tests/").partition("/")[0], file)
 
     def _assign_work_unit(self, node: Any) -> None:

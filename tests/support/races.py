@@ -1,30 +1,63 @@
 """Concurrent calls, each in a thread and on a connection of its own."""
 
-from collections.abc import Callable, Sequence
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Callable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor, wait
+from contextlib import closing
 from threading import Barrier
 from typing import Any
 
+import pytest
 from django.db import connections
 
 from common.errors import ServiceError
 
 
+class _Racers:
+    """Threads that keep their connections to the database from one race to the next."""
+
+    def __init__(self) -> None:
+        self._threads: list[ThreadPoolExecutor] = []
+
+    def run(self, jobs: Sequence[Callable[[], Any]]) -> list[Any]:
+        self._threads += [ThreadPoolExecutor(1) for _ in jobs[len(self._threads) :]]
+        barrier = Barrier(len(jobs))
+
+        def run(job: Callable[[], Any]) -> Any:
+            barrier.wait()
+            try:
+                return job()
+            except ServiceError as error:
+                return error
+
+        futures = [
+            thread.submit(run, job) for thread, job in zip(self._threads, jobs, strict=False)
+        ]
+        wait(futures)  # also after a job has failed
+        return [future.result() for future in futures]
+
+    def close(self) -> None:
+        for thread in self._threads:
+            thread.submit(connections.close_all).result()
+            thread.shutdown()
+
+
+_kept: list[_Racers] = []
+
+
+@pytest.fixture(scope="module")
+def kept_connections() -> Iterator[None]:
+    """The races of a file share their connections. To open one costs more than most jobs."""
+    _kept.append(_Racers())
+    yield
+    _kept.pop().close()
+
+
 def at_once(jobs: Sequence[Callable[[], Any]]) -> list[Any]:
     """Starts all jobs at the same moment. Returns what each returned or raised, in their order."""
-    barrier = Barrier(len(jobs))
-
-    def run(job: Callable[[], Any]) -> Any:
-        barrier.wait()
-        try:
-            return job()
-        except ServiceError as error:
-            return error
-        finally:
-            connections.close_all()
-
-    with ThreadPoolExecutor(len(jobs)) as pool:
-        return list(pool.map(run, jobs))
+    if _kept:
+        return _kept[-1].run(jobs)
+    with closing(_Racers()) as racers:
+        return racers.run(jobs)
 
 
 def kinds(outcomes: list[Any]) -> list[str]:

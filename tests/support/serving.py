@@ -18,8 +18,9 @@ EMBEDDED = {
     **dict.fromkeys(["NOTIFICATIONS_GRPC", "MEDIA_GRPC", "MEDIA_DIR", "S3_BUCKET"], ""),
     "MONITOR_LISTEN": "127.0.0.1:0",
 }
-# For tests that register many people: no rate limits, and bcrypt at its smallest cost.
-QUICK = {"RATE_LIMITS": "false", "DJANGO_SETTINGS_MODULE": "tests.support.quick_settings"}
+QUICK_BCRYPT = {"DJANGO_SETTINGS_MODULE": "tests.support.quick_settings"}
+# For tests that register many people.
+QUICK = {"RATE_LIMITS": "false", **QUICK_BCRYPT}
 
 
 @dataclass(frozen=True)

@@ -1,6 +1,7 @@
 """A third-party app, which calls Mastodon's API. It checks the types of every response."""
 
 import re
+from functools import cache
 from types import NoneType, UnionType
 from typing import Any, Literal, Union, get_args, get_origin, get_type_hints, is_typeddict
 from urllib.parse import urlencode
@@ -18,6 +19,8 @@ REDIRECT_URI = "myapp://callback"
 _TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z")
 _URLS = {"url", "uri", "avatar", "avatar_static", "header", "header_static", "preview_url"}
 _STATUS_IDS = {"in_reply_to_id", "status_id", "quoted_status_id"}
+
+_get_hints = cache(get_type_hints)
 
 
 class AppClient:
@@ -92,7 +95,7 @@ def check(response: Any) -> Any:
         return response
     route = "/" + response.resolver_match.route.removesuffix("/")
     function = DECLARED[route][response.request["REQUEST_METHOD"]].function
-    kind = get_type_hints(getattr(function, "func", function))["return"]
+    kind = _get_hints(getattr(function, "func", function))["return"]
     problem = find_problem(response.json(), dict[str, None] if kind is NoneType else kind, route)
     assert problem is None, problem
     return response
@@ -120,7 +123,7 @@ def find_problem(value: Any, kind: Any, where: str) -> str | None:
 
 
 def _find_in_object(value: dict[str, Any], kind: Any, where: str) -> str | None:
-    hints = get_type_hints(kind)
+    hints = _get_hints(kind)
     if odd := (kind.__required_keys__ - value.keys()) | (value.keys() - hints.keys()):
         return f"{where}: {kind.__name__} lacks or has too many of {sorted(odd)}"
     for name, item in value.items():

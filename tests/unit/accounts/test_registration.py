@@ -13,7 +13,7 @@ from messaging.models import OutboxEvent
 from tests.support.responses import assert_refused, published
 from tests.support.sessions import hello
 
-pytestmark = [pytest.mark.embedded, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 ALICE = {"email": "alice@example.com", "username": "alice", "password": "pass123"}
 

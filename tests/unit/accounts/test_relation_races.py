@@ -14,7 +14,11 @@ from tests.support.follows import assert_counters_equal_rows
 from tests.support.races import at_once, kinds
 from tests.support.responses import published
 
-pytestmark = [pytest.mark.real, pytest.mark.django_db(transaction=True)]
+pytestmark = [
+    pytest.mark.real,
+    pytest.mark.django_db(transaction=True),
+    pytest.mark.usefixtures("kept_connections"),
+]
 
 
 def follows(follower: User, following: User) -> Callable[[], Any]:

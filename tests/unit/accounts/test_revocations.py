@@ -13,6 +13,7 @@ from accounts.models import Revocation, SpentRefresh, User
 from common.db import alias, atomic
 from common.http.revocation import KEY, of_user, revocations
 from common.redis.client import redis_client
+from deploy.local import claims
 from tests.support.responses import assert_refused
 from tests.support.sessions import hello, log_in, log_out, refresh
 
@@ -68,7 +69,7 @@ def test_ended_sessions_end_again_after_redis_lost_its_data(
     session, others = log_in(api).json(), log_in(api, "bob@example.com").json()
     end(alice, session)
     assert not is_accepted(session)
-    redis_client().flushdb()
+    claims.empty_redis(redis_client())
     assert is_accepted(session)
 
     services.restore_revocations()

@@ -18,6 +18,7 @@ from common.redis.buckets import (
     token_buckets,
 )
 from common.redis.client import redis_client
+from deploy.local import claims
 from deploy.local.claims import MARK
 
 pytestmark = pytest.mark.embedded
@@ -152,7 +153,7 @@ def test_buckets_in_redis_and_in_a_process_answer_the_same(changes: Changes) -> 
     token_buckets.reset(local_for=3600.0)
     expected = answers()
     token_buckets.reset()
-    redis_client().flushdb()
+    claims.empty_redis(redis_client())
     assert answers() == expected
 
 

@@ -7,6 +7,7 @@ import pytest
 from accounts import services as accounts_services
 from accounts.models import User
 from common.redis.client import redis_client
+from deploy.local import claims
 from deploy.local.claims import MARK
 from feed import reads
 from grpc_services.clients import accounts, tweets
@@ -212,7 +213,7 @@ def test_an_original_stays_visible_after_its_repost_is_deleted(writer, follower,
 
 def test_every_cached_key_expires_even_if_its_reader_died(follower, tweet, monkeypatch):
     """The reader took leases and died before it cached anything."""
-    redis_client().flushdb()
+    claims.empty_redis(redis_client())
 
     def die(*_: object, **__: object) -> None:
         raise KeyboardInterrupt
@@ -226,7 +227,7 @@ def test_every_cached_key_expires_even_if_its_reader_died(follower, tweet, monke
 
 
 def test_keys_of_entries_that_do_not_exist_expire(follower):
-    redis_client().flushdb()
+    claims.empty_redis(redis_client())
     assert load([12345], viewer_id=follower.id) == []
     assert lifetimes().keys() == {tweet_key(12345), marks_key(follower.id)}
     assert all(seconds > 0 for seconds in lifetimes().values())

@@ -4,6 +4,7 @@ import pytest
 
 from common.ids import created_at, new_ids
 from common.redis.client import redis_client
+from deploy.local import claims
 from feed import keys, pages, reads, timeline, writes
 from feed.serializers import MAX_OFFSET
 from hydration.assembly import HydratedTweet
@@ -191,7 +192,7 @@ class TestPages:
     ):
         tweets = [writer.post() for _ in range(3)][::-1]
         deliver_all()
-        redis_client().flushdb()
+        claims.empty_redis(redis_client())
         assert follower.feed_ids() == tweets
 
     def test_a_value_of_another_type_is_replaced(self, writer):

@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 
 from accounts.models import User
 from common.redis.client import redis_client
+from deploy.local import claims
 from live.handlers import WORKER
 from messaging.worker import Delivery
 from tests.support.examples import scaled_examples
@@ -120,7 +121,7 @@ class LiveScenario(Scenario):
         self.reader.connect()
 
     def empty_redis(self) -> None:
-        redis_client().flushdb()
+        claims.empty_redis(redis_client())
 
     def deliver(self, deliveries: list[Delivery]) -> None:
         super().deliver(deliveries)

@@ -9,6 +9,7 @@ from accounts.models import User
 from common.live import keys, presence
 from common.live.log import DELETED, EDITED, HOME, TICK, Record, append
 from common.redis.client import redis_client
+from deploy.local import claims
 from deploy.local.conditions import wait_until
 from live import reader
 from live.reader import Batch
@@ -128,7 +129,7 @@ def test_clients_load_their_pages_when_redis_was_emptied(
 ) -> None:
     connected = Client(process, bob)
     before = connected.next()["id"]
-    redis_client().flushdb()
+    claims.empty_redis(redis_client())
 
     assert connected.next()["event"] == "reset"
     returned = Client(process, bob, resume=before)

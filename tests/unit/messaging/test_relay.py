@@ -25,8 +25,6 @@ from tests.support.channels import CLOSED_PORT
 from tests.support.publishing import USING, publish_all
 from tests.support.relays import relay_running
 
-pytestmark = pytest.mark.embedded
-
 
 @pytest.fixture
 def relaying(transactional_db, monkeypatch, empty_queues):

@@ -82,7 +82,6 @@ def test_the_author_cannot_edit_a_mark_away_and_keeps_their_own(author, reporter
     assert Tweet.objects.get(sensitive=True).id == own
 
 
-@pytest.mark.embedded
 def test_a_limited_account_reaches_followers_and_visitors_only(
     author, reporter, reader, tweet, desk, drain, django_capture_on_commit_callbacks
 ):

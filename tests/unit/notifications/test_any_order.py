@@ -15,6 +15,7 @@ from accounts.models import Block, Follow, FollowRequest, Mute, User
 from common.errors import NotFound, ServiceError
 from common.http.revocation import revocations
 from common.redis.client import redis_client
+from deploy.local import claims
 from messaging.models import OutboxEvent
 from notifications import services
 from notifications.handlers import WORKER as NOTIFICATIONS
@@ -61,7 +62,7 @@ class Scenario:
     """Four people and what they do."""
 
     def __init__(self) -> None:
-        redis_client().flushdb()
+        claims.empty_redis(redis_client())
         revocations.forget()
         for model in (
             *(Notification, Group, Inbox, OutboxEvent, Like, Tweet),

@@ -19,6 +19,7 @@ from accounts import tokens
 from accounts.models import TweetCount, User
 from common.http.revocation import revocations
 from common.redis.client import redis_client
+from deploy.local import claims
 from hydration.read import load
 from messaging.models import OutboxEvent
 from search.handlers import WORKER as SEARCH
@@ -57,7 +58,7 @@ class Scenario:
     """Three people, their actions, and the messages that these publish."""
 
     def __init__(self) -> None:
-        redis_client().flushdb()
+        claims.empty_redis(redis_client())
         revocations.forget()
         index().clear()
         for model in (OutboxEvent, Like, Tweet, TweetCount, User):

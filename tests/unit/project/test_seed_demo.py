@@ -22,8 +22,6 @@ from tweets.length import check_content
 from tweets.models import Like, Tweet
 from upkeep.seeding import demo, seed_graph
 
-pytestmark = pytest.mark.embedded
-
 
 @pytest.fixture
 def _demo(db: None) -> None:

@@ -38,8 +38,6 @@ from tests.support.proxy import Proxy
 from tests.support.search import INDEX, Write, document, found_ids
 from tweets.events import tweet_created
 
-pytestmark = pytest.mark.embedded
-
 # Handles events. Returns the tags of those that become dead letters.
 Handle = Callable[..., set[int]]
 

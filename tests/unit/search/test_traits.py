@@ -24,8 +24,6 @@ from tests.support.uploads import make_picture
 from tweets.events import tweet_created
 from tweets.services.backfill import backfill_tweets
 
-pytestmark = pytest.mark.embedded
-
 Count = Callable[[str], int]
 
 

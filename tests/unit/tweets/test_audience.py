@@ -7,6 +7,7 @@ from rest_framework.test import APIClient
 
 from accounts.models import User
 from common.redis.client import redis_client
+from deploy.local import claims
 from tests.support.responses import assert_refused
 from tests.support.tweets import write
 from tweets.models import Tweet
@@ -52,7 +53,7 @@ def test_a_reply_is_not_wider_than_its_parent(
     tweet = write(bob, visibility=parent)
     assert visibility(as_bob.post(f"/tweet/{tweet.id}/reply", {"content": "hi"})) == reply
     User.objects.update(locked=True)
-    redis_client().flushdb()
+    claims.empty_redis(redis_client())
     answer = as_bob.post(f"/tweet/{tweet.id}/reply", {"content": "hi"})
     assert visibility(answer) == reply_of_locked
 

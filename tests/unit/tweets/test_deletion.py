@@ -24,8 +24,6 @@ from tweets import handlers, selectors, services
 from tweets.models import Like, Tweet
 from tweets.services import deletion
 
-pytestmark = pytest.mark.embedded
-
 
 def events_of(routing_key: str) -> list[Any]:
     events = OutboxEvent.objects.using(alias("tweets")).filter(routing_key=routing_key)

@@ -11,6 +11,7 @@ from accounts import services as accounts_services
 from accounts.models import Block, User
 from common.ids import new_id
 from common.redis.client import redis_client
+from deploy.local import claims
 from tests.support.factories import UserFactory
 from tests.support.public_data import read_conformance
 from tests.support.responses import assert_refused
@@ -109,7 +110,7 @@ def test_a_mention_of_a_deleted_account_is_text(as_alice: APIClient, bob: User) 
     as_alice.patch(f"/tweet/{tweet['id']}", {"content": "@bob hi"})
     accounts_services.delete_user(user_id=bob.id)
     UserFactory.create(username="bob")  # as when names could be taken over
-    redis_client().flushdb()
+    claims.empty_redis(redis_client())
 
     answer = as_alice.get(f"/tweet/{tweet['id']}").json()["tweet"]
     versions = as_alice.get(f"/tweet/{tweet['id']}/history").json()["versions"]

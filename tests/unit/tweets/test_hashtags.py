@@ -21,8 +21,6 @@ from tweets import services, trends
 from tweets.models import TweetTag
 from tweets.trends import Trend
 
-pytestmark = pytest.mark.embedded
-
 
 def tagged(client: APIClient, tag: str, **query: Any) -> list[str]:
     """The contents of the tweets with the hashtag."""

@@ -15,8 +15,6 @@ from tests.support.tweets import tick
 from tweets import services
 from tweets.models import Like, Tweet
 
-pytestmark = pytest.mark.embedded
-
 # The counter, the viewer's field, and the events of doing and undoing it.
 KINDS = {
     "like": ("num_likes", "liked", "tweet.liked", "tweet.unliked"),

@@ -14,8 +14,6 @@ from tests.support.tweets import write
 from tweets import selectors, services
 from tweets.models import Bookmark, Pin, ThreadMute, Tweet
 
-pytestmark = pytest.mark.embedded
-
 
 def bookmark(client: APIClient, tweet: Tweet, **body: str) -> Any:
     return client.post(f"/tweet/{tweet.id}/bookmark", body or None)

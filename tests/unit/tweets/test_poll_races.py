@@ -23,7 +23,11 @@ from tests.support.timelines import Person
 from tweets import services
 from tweets.models import OpenPoll, Vote
 
-pytestmark = [pytest.mark.real, pytest.mark.django_db(transaction=True)]
+pytestmark = [
+    pytest.mark.real,
+    pytest.mark.django_db(transaction=True),
+    pytest.mark.usefixtures("kept_connections"),
+]
 
 
 @pytest.mark.parametrize(

@@ -12,8 +12,6 @@ from tests.support.responses import assert_refused
 from tweets import selectors, services
 from tweets.models import Tweet
 
-pytestmark = pytest.mark.embedded
-
 
 def quote(client: APIClient, tweet_id: int, **fields: str) -> Any:
     """The response to a quote of the tweet."""

@@ -19,7 +19,11 @@ from tweets import selectors, services
 from tweets.models import IdempotencyKey, Like, Pin, Tweet, TweetTag, TweetVersion
 from tweets.selectors import listings
 
-pytestmark = [pytest.mark.real, pytest.mark.django_db(transaction=True)]
+pytestmark = [
+    pytest.mark.real,
+    pytest.mark.django_db(transaction=True),
+    pytest.mark.usefixtures("kept_connections"),
+]
 
 Job = Callable[[], Any]
 

@@ -12,6 +12,7 @@ from accounts.models import Block, User
 from common.ids import MAX_ID, created_at, first_id_at, new_id
 from common.postgresql.statements import Row
 from common.redis.client import redis_client
+from deploy.local import claims
 from messaging.events import TweetCreated
 from tests.support.factories import TweetFactory, UserFactory
 from tests.support.responses import assert_refused
@@ -19,8 +20,6 @@ from tests.support.tweets import tick, write
 from tweets import selectors, services
 from tweets.models import Tweet
 from tweets.services.counters import write_reply
-
-pytestmark = pytest.mark.embedded
 
 
 def ids(tweets: list[dict[str, Any]]) -> list[int]:
@@ -294,11 +293,11 @@ def test_the_number_of_queries_does_not_grow_with_a_thread_or_a_list(
             author = UserFactory.create()
             reply = write(author, parent_id=tweet.id)
             services.repost(tweet_id=reply.id, user_id=alice.id)
-        redis_client().flushdb()
+        claims.empty_redis(redis_client())
         # the tweet, replies by id and whole; twice people and their relations
         with django_assert_num_queries(9):
             assert as_bob.get(f"/tweet/{tweet.id}").status_code == 200
-        redis_client().flushdb()
+        claims.empty_redis(redis_client())
         # the author and the relation, pins, entries, tweets, originals, people, relations
         with django_assert_num_queries(11):
             assert as_bob.get(f"/users/{alice.id}/tweets").status_code == 200

@@ -6,6 +6,7 @@ from django.utils import timezone
 from accounts.models import Block, User
 from common.ids import new_id
 from common.redis.client import redis_client
+from deploy.local import claims
 from grpc_services.clients.accounts import Relation
 from grpc_services.clients.tweets import Mention
 from hydration.audit import find_stale, iter_cached
@@ -110,7 +111,7 @@ def test_a_mention_that_became_text_is_not_stale(scenario: Scenario) -> None:
     tweet = services.post_tweet(user_id=scenario.alice.id, content="@fay hello")
     mention = Mention(user_id=new_id(), username="fay", start=0, end=4)  # has no account
     Tweet.objects.filter(id=tweet.id).update(mentions=dump_mentions([mention]))
-    redis_client().flushdb()
+    claims.empty_redis(redis_client())
 
     [shown] = load([tweet.id], viewer_id=None)
 

@@ -9,8 +9,6 @@ from messaging.relay import relay_all
 from messaging.worker import workers
 from tests.support.audit import Audit, Scenario
 
-pytestmark = pytest.mark.embedded
-
 
 def test_a_dead_letter_is_found_and_returned_to_its_queue(scenario: Scenario, audit: Audit) -> None:
     worker = workers()["search"]

@@ -1,12 +1,8 @@
 """The audit's checks `hashtags` and `threads`."""
 
-import pytest
-
 from tests.support.audit import Audit, Scenario
 from tests.support.factories import TweetFactory
 from tweets.models import Tweet, TweetTag
-
-pytestmark = pytest.mark.embedded
 
 
 def test_hashtags_that_differ_from_the_content_are_found_and_repaired(

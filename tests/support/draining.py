@@ -1,0 +1,35 @@
+"""Runs the relay and the workers in the test's thread, with few requests to the broker."""
+
+from dataclasses import replace
+
+from common.db import aliases
+from messaging.broker import broker
+from messaging.models import OutboxEvent
+from messaging.relay import relay_all
+from messaging.worker import Worker, workers
+
+
+def drain() -> None:
+    """Returns when the outbox and every queue are empty."""
+    while True:
+        routing_keys = _list_pending()
+        relayed = relay_all(broker())
+        # Without new events it asks every queue, because tests and handlers also publish directly.
+        due = [
+            worker
+            for worker in workers().values()
+            if not routing_keys or not routing_keys.isdisjoint(worker.handlers)
+        ]
+        if not relayed + sum(map(_run_once, due)) and not routing_keys:
+            return
+
+
+def _list_pending() -> set[str]:
+    pending = OutboxEvent.objects.pending().values_list("routing_key", flat=True)
+    return {key for using in aliases() for key in pending.using(using)}
+
+
+def _run_once(worker: Worker) -> int:
+    """RabbitMQ writes each read to the queue's log, even that of an empty queue."""
+    depth = broker().depth(worker.queue)
+    return depth and broker().run_once(replace(worker, batch=min(depth, worker.batch)))
