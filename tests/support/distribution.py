@@ -15,12 +15,13 @@ _RACES = "races.py"
 _SLOWEST = (
     "tests/chaos/", "tests/stack/",
     "/test_metrics.py",  # reads the metrics of its worker, which grow with every test
-    "/test_properties.py", "/test_any_order.py", "/test_fuzz.py",
-    "/test_message_model.py", "/test_growth.py", "browser/test_pages.py", "/test_contract.py",
-    "/test_installed.py", "tests/formats/", _RACES, "/test_visibility", "/test_permissions.py",
-    "/test_own_text.py", "/test_private_messages.py", "/test_set_aside.py", "/test_keepalive.py",
-    "/test_results.py", "/test_commands.py", "/test_restore.py", "tests/browser/",
-    "tests/boundaries/",
+    # These mostly wait, so they run while the stack takes the CPU to start.
+    "/test_supervision.py", "/test_keepalive.py", "/test_set_aside.py",
+    "/test_properties.py", "/test_any_order.py", "/test_fuzz.py", "/test_message_model.py",
+    "/test_growth.py", "browser/test_pages.py", "/test_contract.py", "/test_installed.py",
+    "tests/formats/", _RACES, "/test_visibility", "/test_permissions.py", "/test_own_text.py",
+    "/test_private_messages.py", "/test_results.py", "/test_commands.py", "/test_restore.py",
+    "tests/browser/", "tests/boundaries/",
 )  # fmt: skip
 
 

@@ -30,11 +30,11 @@ _DATABASE_VARIABLES = {
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_xdist_auto_num_workers() -> int | None:
-    """More than there are cores, because tests wait for deadlines, and for real servers."""
+    """One more than there are cores, because tests wait. A further one would slow the others."""
     if "PYTEST_XDIST_AUTO_NUM_WORKERS" in os.environ:  # noqa: TID251 pytest-xdist reads it
         return None
     cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
-    return min((cores or 1) + (2 if settings.RABBITMQ_URL else 1), _count_possible_workers())
+    return min((cores or 1) + 1, _count_possible_workers())
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:
