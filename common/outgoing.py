@@ -102,7 +102,7 @@ class Client:
     async def _open(self) -> aiohttp.ClientSession:
         connector = aiohttp.TCPConnector(
             socket_factory=self._make_socket,
-            ssl=_load_authorities(ssl.get_default_verify_paths()),
+            ssl=_get_tls_context(ssl.get_default_verify_paths()),
             limit=0,  # callers limit their requests, so that none waits here within its deadline
         )
         return aiohttp.ClientSession(
@@ -220,6 +220,6 @@ def _check(url: URL) -> URL:
 
 
 @lru_cache(1)
-def _load_authorities(paths: ssl.DefaultVerifyPaths) -> ssl.SSLContext:
+def _get_tls_context(paths: ssl.DefaultVerifyPaths) -> ssl.SSLContext:
     """Memoized by the paths that OpenSSL reads, because the system's certificates take 40 ms."""
     return ssl.create_default_context()

@@ -99,6 +99,7 @@ def _ignore(*folders: str) -> list[str]:
 def test(
     runs: dict[str, list[str]], *, has_coverage: bool, stop_servers: Callable[[], None]
 ) -> dict[str, Results]:
+    """The run on embedded backends is the last, so the servers stop while it starts."""
     results = {}
     with TemporaryDirectory() as folder:
         for number, (name, arguments) in enumerate(runs.items()):
@@ -122,7 +123,10 @@ def run(
     *,
     meanwhile: Callable[[], None] | None = None,
 ) -> int:
-    """Runs the command in its own session, so that an interrupt reaches it once, from here."""
+    """Runs the command in its own session, so that an interrupt reaches it once, from here.
+
+    Calls `meanwhile` when the command has started.
+    """
     # Tests start hundreds of processes. Without byte code each would compile the project again.
     environment = {**os.environ, "PYTHONDONTWRITEBYTECODE": "", **(environment or {})}
     process = subprocess.Popen(command, cwd=ROOT, env=environment, start_new_session=True)

@@ -132,6 +132,7 @@ def django_db_setup(
     django_test_environment: None, django_db_blocker: Any, request: pytest.FixtureRequest
 ) -> Iterator[None]:
     """The test database, shared by the tests and every process they start."""
+    # Workers of pytest-xdist copy one migrated file. A serial run would gain nothing by it.
     if connection.vendor == "sqlite" and hasattr(request.config, "workerinput"):
         migrated = request.getfixturevalue("empty_data") / "db.sqlite3"
         shutil.copy(migrated, connection.settings_dict["NAME"])

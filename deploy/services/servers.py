@@ -74,7 +74,7 @@ def list_servers(
     """
     return [
         _epmd(data, at),
-        _rabbitmq(data, at, is_brief=is_brief),
+        _rabbitmq(data, at),
         _elasticsearch(data, at, is_brief=is_brief),
         _redis(data, at),
         _postgres(data, at, clone=clone),
@@ -94,7 +94,7 @@ def _epmd(data: Path, at: Ports) -> Server:
     )
 
 
-def _rabbitmq(data: Path, at: Ports, *, is_brief: bool) -> Server:
+def _rabbitmq(data: Path, at: Ports) -> Server:
     folder = data / "rabbitmq"
 
     def prepare() -> None:
@@ -113,8 +113,6 @@ def _rabbitmq(data: Path, at: Ports, *, is_brief: bool) -> Server:
             f"default_pass = {PASSWORD}\n"
             "vm_memory_high_watermark.relative = 0.8\n"
             "disk_free_limit.absolute = 10MB\n"
-            # No test reads the statistics of the management plugin.
-            f"management_agent.disable_metrics_collector = {str(is_brief).lower()}\n"
         )
 
     def is_ready() -> bool:

@@ -21,8 +21,8 @@ from tests.formats.writing_3 import import_from_x
 from tests.support.commands import run
 
 FORMATS = [1, 2, 3]
-# Format 1 goes through every migration that the later formats need.
-ON_SQLITE = [FORMATS[0], *(pytest.param(later, marks=pytest.mark.long) for later in FORMATS[1:])]
+# Format 1 goes through every migration that format 2 needs.
+ON_SQLITE = [1, pytest.param(2, marks=pytest.mark.long), 3]
 # Every new migration runs on the newest format, too.
 ON_POSTGRESQL = [*(pytest.param(old, marks=pytest.mark.long) for old in FORMATS[:-1]), FORMATS[-1]]
 

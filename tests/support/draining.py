@@ -18,9 +18,9 @@ def drain() -> None:
         due = [
             worker
             for worker in workers().values()
-            if not routing_keys or not routing_keys.isdisjoint(worker.handlers)
+            if not relayed or not routing_keys.isdisjoint(worker.handlers)
         ]
-        if not relayed + sum(map(_run_once, due)) and not routing_keys:
+        if not relayed + sum(map(_run_once, due)):
             return
 
 

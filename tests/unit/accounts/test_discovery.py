@@ -14,6 +14,8 @@ from tests.support.factories import FollowFactory, UserFactory
 from tests.support.races import at_once, kinds
 from tests.support.responses import assert_refused, assert_shaped, published
 
+pytestmark = pytest.mark.embedded
+
 SignIn = Callable[[User], APIClient]
 
 

@@ -13,6 +13,8 @@ from accounts.selectors.misspelt import look_up
 from tests.support.factories import FollowFactory, UserFactory
 from tests.support.responses import assert_refused, assert_shaped
 
+pytestmark = pytest.mark.embedded
+
 SignIn = Callable[[User], APIClient]
 
 

@@ -32,6 +32,7 @@ from tweets.services import post_tweet, remove_tweets
 Refresh = Callable[[], None]
 
 pytestmark = [
+    pytest.mark.embedded,
     pytest.mark.django_db(transaction=True),
     pytest.mark.usefixtures("empty_index"),
 ]

@@ -14,6 +14,8 @@ from tweets.models import ChatTweet, Tweet
 from tweets.recipients import chat_of, recipients_of
 from tweets.selectors import listings, profiles, timelines
 
+pytestmark = pytest.mark.embedded
+
 AUTHOR, READER, STRANGER = 11, 12, 13
 AUTHORS = [AUTHOR, READER, STRANGER, 14, 15]
 
