@@ -12,18 +12,15 @@ from typing import Any
 from urllib.parse import quote, urlsplit
 
 import pytest
-from django.db import connections
 from django.http import HttpRequest, HttpResponse
-from django.test import TransactionTestCase
 from django.test.client import ClientHandler
 
 from common.http.revocation import REFRESH_SECONDS, revocations
 
-_KEPT_TABLES = {"django_migrations", "django_content_type", "auth_permission"}
 # These fixtures change the tests' process, not the server.
 _IN_PROCESS_FIXTURES = {
     "settings", "monkeypatch", "caplog", "rates", "take_down", "accounts_down", "full",
-    "django_assert_num_queries", "django_assert_max_num_queries",
+    "own_redis", "django_assert_num_queries", "django_assert_max_num_queries",
 }  # fmt: skip
 
 
@@ -43,8 +40,6 @@ def pytest_configure(config: pytest.Config) -> None:
 
     ClientHandler.get_response = get_response  # type: ignore[method-assign, assignment]
     rest_framework.test.force_authenticate = send_token
-    # Django flushes with TRUNCATE, which waits for the server's transactions.
-    TransactionTestCase._fixture_teardown = empty_databases  # type: ignore[attr-defined]
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
@@ -93,6 +88,7 @@ def ask(connection: http.client.HTTPConnection, request: HttpRequest) -> HttpRes
     response = HttpResponse(answer.read(), status=answer.status)
     for name, value in answer.getheaders():
         response.headers[name] = value
+    response.url = response.get("Location")  # the test client follows redirects by it
     return response
 
 
@@ -105,12 +101,3 @@ def read_headers(environ: Mapping[str, str]) -> dict[str, str]:
     if environ.get("CONTENT_TYPE"):
         headers["Content-Type"] = environ["CONTENT_TYPE"]
     return headers
-
-
-def empty_databases(case: TransactionTestCase) -> None:
-    for connection in connections.all():
-        tables = (
-            set(connection.introspection.django_table_names(only_existing=False)) - _KEPT_TABLES
-        )
-        with connection.cursor() as cursor:
-            cursor.execute("".join(f'DELETE FROM "{table}";' for table in tables))

@@ -77,6 +77,7 @@ def test_invitations_end_with_their_moderators_account(api, moderator, settings,
     assert Invitation.objects.get() == anothers
 
 
+@pytest.mark.in_process  # over a network, the admin wants a CSRF token
 def test_a_refused_domain_cannot_register_or_become_an_address(api, alice, moderator):
     moderator.post("/admin/accounts/refuseddomain/add/", {"name": "bot@Spam.Example "})
     change = {"email": "alice@spam.example", "password": PASSWORD}

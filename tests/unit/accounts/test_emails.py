@@ -65,6 +65,7 @@ def test_a_confirmed_address_resets_the_password_and_cannot_be_released() -> Non
     assert reset(link_in(forget(DORA), "forgot")).status_code == 200
 
 
+@pytest.mark.in_process  # reads the mails of this process
 def test_the_reader_of_a_mistyped_address_gets_no_access(bob: User, sign_in: SignIn) -> None:
     register().post("/tweet", {"content": "mine"})
     link = link_in(deliver()[DORA])
@@ -75,6 +76,7 @@ def test_the_reader_of_a_mistyped_address_gets_no_access(bob: User, sign_in: Sig
     assert "/forgot?link" not in forget(DORA)
 
 
+@pytest.mark.in_process  # reads the mails of this process
 def test_an_older_account_still_resets_and_may_confirm(sign_in: SignIn) -> None:
     old = UserFactory.create(email=DORA, email_state=User._meta.get_field("email_state").db_default)
     assert "/forgot?link" in forget(DORA)
@@ -86,6 +88,7 @@ def test_an_older_account_still_resets_and_may_confirm(sign_in: SignIn) -> None:
     assert confirm(sign_in(old), link).status_code == 200
 
 
+@pytest.mark.in_process  # reads the mails of this process
 def test_the_owner_of_an_address_takes_it_back(api: APIClient) -> None:
     other = register("other")
     link = link_in(forget(DORA), "release")
@@ -116,6 +119,7 @@ def test_an_undeliverable_address_gets_no_mail_and_delays_none(name: str) -> Non
     assert not QueuedMail.objects.exists()
 
 
+@pytest.mark.in_process  # reads the mails of this process
 def test_a_change_tells_the_old_address_and_voids_its_links(
     api: APIClient, alice: User, sign_in: SignIn
 ) -> None:
@@ -136,6 +140,7 @@ def test_a_change_tells_the_old_address_and_voids_its_links(
 
 
 @pytest.mark.parametrize("stop", ["cancel", "another change", "new password"])
+@pytest.mark.in_process  # reads the mails of this process
 def test_a_stopped_change_cannot_be_confirmed(alice: User, sign_in: SignIn, stop: str) -> None:
     change(sign_in(alice))
     link = link_in(deliver()[NEW])
@@ -154,6 +159,7 @@ def test_a_stopped_change_cannot_be_confirmed(alice: User, sign_in: SignIn, stop
 @pytest.mark.parametrize(
     ("state", "status"), [("confirmed", 409), ("assumed", 409), ("unconfirmed", 200)]
 )
+@pytest.mark.in_process  # reads the mails of this process
 def test_only_its_reader_learns_that_an_address_is_taken(
     alice: User, sign_in: SignIn, state: str, status: int
 ) -> None:

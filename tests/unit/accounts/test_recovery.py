@@ -49,6 +49,7 @@ def age(how_long: timedelta) -> None:
     ResetRequest.objects.update(asked_at=then, try_at=then)
 
 
+@pytest.mark.in_process  # reads the mails of this process
 def test_the_mailed_link_sets_a_password_and_starts_a_session(api: APIClient, alice: User) -> None:
     assert forget(api, "ALICE@example.com").status_code == 204
     services.mail_links()
@@ -128,6 +129,7 @@ def test_nobody_learns_which_addresses_have_accounts(
     assert not ResetRequest.objects.exists()
 
 
+@pytest.mark.in_process  # reads the mails of this process
 def test_two_requests_at_once_send_one_mail(api: APIClient, alice: User) -> None:
     forget(api), forget(api)
 

@@ -39,6 +39,7 @@ def ask(api):
     return mail.outbox[0].body
 
 
+@pytest.mark.in_process  # reads the mails of this process
 def test_an_unused_account_gets_a_link_that_also_confirms_the_address(api, dora, bob):
     dora.follow(Person(bob))
 
@@ -48,6 +49,7 @@ def test_an_unused_account_gets_a_link_that_also_confirms_the_address(api, dora,
 
 
 @pytest.mark.parametrize("use", USES)
+@pytest.mark.in_process  # reads the mails of this process
 def test_a_used_account_is_sent_to_a_moderator_and_its_earlier_link_ends(
     api, dora, bob, drain, use
 ):
@@ -63,6 +65,7 @@ def test_a_used_account_is_sent_to_a_moderator_and_its_earlier_link_ends(
     assert choose(api, earlier).status_code == 422
 
 
+@pytest.mark.in_process  # reads the mails of this process
 def test_a_moderator_can_vouch_for_the_address(api, dora):
     dora.post()
 

@@ -128,6 +128,7 @@ class TestHashtags:
         deliver_all()
         expect_feed(outsider)
 
+    @pytest.mark.in_process  # counts queries
     def test_the_followers_are_read_once_for_a_batch(self, writer, outsider, carol_follows_cats):
         tweets = [writer.post(f"#cats #dogs{number % 3}") for number in range(6)]
         created = pending()

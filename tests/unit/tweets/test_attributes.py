@@ -144,6 +144,7 @@ def test_a_scheduled_tweet_has_them(as_alice: APIClient) -> None:
     assert own_tweets(as_alice) == [SAMPLES]
 
 
+@pytest.mark.in_process  # runs the jobs on the files of this process
 def test_they_are_exported_and_imported(
     as_alice: APIClient, as_bob: APIClient, tweet_id: str
 ) -> None:
@@ -160,12 +161,14 @@ def test_they_are_exported_and_imported(
     assert own_tweets(as_bob) == [SAMPLES]
 
 
+@pytest.mark.in_process  # runs the jobs on the files of this process
 def test_an_archive_without_them_gives_the_defaults(as_bob: APIClient) -> None:
     import_lines(as_bob, archived())
 
     assert own_tweets(as_bob) == [ATTRIBUTES]
 
 
+@pytest.mark.in_process  # runs the jobs on the files of this process
 def test_an_import_makes_texts_fit_their_columns(as_bob: APIClient) -> None:
     texts = {name: "\0" + "x" * 5000 for name, value in SAMPLES.items() if isinstance(value, str)}
 

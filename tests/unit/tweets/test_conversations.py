@@ -96,6 +96,7 @@ def test_the_first_tweet_is_above_a_deletion_of_an_earlier_version(
     assert [one and int(one["id"]) for one in read(api, last)["ancestors"]] == [tweet.id, None]
 
 
+@pytest.mark.in_process  # counts queries
 def test_queries_do_not_grow_with_the_conversation(
     api: APIClient, tweet: Tweet, alice: User, bob: User
 ) -> None:

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
+from django.test import TestCase
 from rest_framework.test import APIClient
 
 from accounts import services as accounts_services
@@ -13,6 +14,7 @@ from tests.support.factories import UserFactory
 from tests.support.responses import assert_refused, published
 from tests.support.tweets import write
 from tweets import services
+from tweets.entities import load_mentions
 from tweets.models import Tweet, TweetTag, TweetVersion
 
 
@@ -147,13 +149,15 @@ WORDS = {"walrus": 0, "penguin": 1}
 
 def test_an_edit_mentions_nobody_who_took_over_a_name(as_alice: APIClient, bob: User) -> None:
     tweet = as_alice.post("/tweet", {"content": "@bob 4711", "visibility": "mentioned"}).json()
-    accounts_services.delete_user(user_id=bob.id)
+    with TestCase.captureOnCommitCallbacks(execute=True):  # they invalidate the cache
+        accounts_services.delete_user(user_id=bob.id)
     UserFactory.create(username="bob")
 
     edited = as_alice.patch(f"/tweet/{tweet['tweet']['id']}", {"content": "@bob 4712"}).json()
 
-    [mention] = edited["tweet"]["entities"]["mentions"]
-    assert mention["user_id"] == str(bob.id)
+    assert edited["tweet"]["entities"]["mentions"] == []
+    [stored] = load_mentions(Tweet.objects.get().mentions)
+    assert stored.user_id == bob.id
 
 
 def test_an_edit_during_a_block_keeps_the_mention(

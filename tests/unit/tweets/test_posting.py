@@ -7,6 +7,7 @@ import pytest
 import redis
 from django.core.management import call_command
 from django.db import connections
+from django.test import TestCase
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 from rest_framework.test import APIClient
@@ -288,7 +289,9 @@ def test_a_repeated_quote_gets_the_first_response_after_any_change(
     elif change == "delete the quoted":
         services.delete_tweet(tweet_id=quoted.id, user_id=alice.id)
     else:
-        accounts_services.suspend(user_id=alice.id)
+        with TestCase.captureOnCommitCallbacks(execute=True):  # they invalidate the cache
+            accounts_services.suspend(user_id=alice.id)
+        first["entities"]["mentions"] = []  # no response links to a suspended account
 
     again = as_bob.post("/tweet", body, headers={HEADER: "k1"}).json()["tweet"]
 

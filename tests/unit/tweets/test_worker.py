@@ -10,6 +10,7 @@ from rest_framework.test import APIClient
 
 from accounts import services as accounts_services
 from accounts.models import TweetCount, User
+from common.db import aliases
 from common.errors import Unavailable
 from messaging.broker import broker, dead_queue
 from messaging.models import OutboxEvent
@@ -22,7 +23,9 @@ from tweets.models import Like, Tweet
 
 def deliveries() -> list[Delivery]:
     """All events so far that the worker is bound to, in order."""
-    events = OutboxEvent.objects.filter(routing_key__in=WORKER.bindings).order_by("id")
+    bound = OutboxEvent.objects.filter(routing_key__in=WORKER.bindings)
+    rows = [event for using in aliases() for event in bound.using(using)]
+    events = sorted(rows, key=lambda event: event.id)
     return [
         Delivery(
             tag=number,
