@@ -72,7 +72,8 @@ class Supervisor:
         through: Sequence[str] = (),
         options: Sequence[str] = (),
     ) -> subprocess.Popen[bytes]:
-        if len(os.fsencode(self._socket)) > _LONGEST_SOCKET_PATH:
+        # supervisord first binds the path with its pid at the end.
+        if len(os.fsencode(f"{self._socket}.{os.getpid()}")) > _LONGEST_SOCKET_PATH:
             raise DeployError(f"{self._socket} is too long for a socket: use a shorter path")
         self.logs.mkdir(exist_ok=True)
         self._write_programs(programs, environments)

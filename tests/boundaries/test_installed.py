@@ -16,7 +16,7 @@ from tests.support.serving import EMBEDDED, Server
 
 def uv(*arguments: object) -> None:
     """Takes packages from uv's cache without asking for newer ones; downloads if any is missing."""
-    command = [sys.executable, "-m", "uv", "--quiet", *map(str, arguments)]
+    command = [sys.executable, "-m", "uv", "--quiet", "--system-certs", *map(str, arguments)]
     for option in (["--offline"], []):
         done = subprocess.run(
             [*command, *option], cwd=ROOT, capture_output=True, text=True, check=False

@@ -85,6 +85,8 @@ def test_all_processes_but_the_relay_share_pgbouncers_connections(stack: Stack) 
         cursor.execute(
             "SELECT datname, client_port FROM pg_stat_activity"
             " WHERE datname LIKE 'stack_test%' AND backend_type = 'client backend'"
+            # The relay opens this one when a periodic function first writes an event.
+            " AND query <> 'NOTIFY outbox'"
         )
         connections = set(cursor.fetchall())
     with connect(port=PGBOUNCER_PORT, database="pgbouncer") as cursor:

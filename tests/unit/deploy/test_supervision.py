@@ -4,6 +4,7 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import pytest
 
@@ -35,10 +36,10 @@ def ends(tmp_path: Path) -> Path:
 
 
 @pytest.fixture
-def supervisor(tmp_path: Path) -> Supervisor:
-    folder = tmp_path / "my 100% ;#1"
-    folder.mkdir()
-    return Supervisor(folder)
+def supervisor() -> Iterator[Supervisor]:
+    """Not in `tmp_path`, which holds the user's name and can be too long for a socket."""
+    with TemporaryDirectory(prefix="my 100% ;#1") as folder:
+        yield Supervisor(Path(folder))
 
 
 @pytest.fixture
@@ -140,3 +141,10 @@ def test_a_supervisord_that_fails_is_an_error(supervisor: Supervisor) -> None:
 
     with pytest.raises(DeployError, match="supervisord ended with exit code 1"):
         supervisor.wait(supervisor.start(programs, {name: {} for name in _NAMES}))
+
+
+def test_a_socket_path_without_room_for_the_pid_is_refused() -> None:
+    socket = Path("/dev/null/".ljust(90, "x"), "supervisor.sock")  # 106 of 107 bytes
+
+    with pytest.raises(DeployError, match="too long for a socket"):
+        Supervisor(socket.parent).start([], {})
