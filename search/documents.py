@@ -1,5 +1,6 @@
 """The documents in Elasticsearch, and the connection of django-elasticsearch-dsl."""
 
+from copy import deepcopy
 from typing import Any
 
 from django.conf import settings
@@ -100,13 +101,17 @@ class TweetDocument(DslDocument):  # type: ignore[misc]  # the package has no ty
         return source
 
 
+# Made at import: `to_dict` adds keys to the fields as it reads them, which is not thread-safe.
+_DEFINITION: dict[str, Any] = TweetDocument._index.to_dict()
+
+
 def template() -> dict[str, Any]:
     """The index template. It applies to every index of these names, whoever creates it."""
     index = TweetDocument._index
     return {
         "index_patterns": [index._name, f"{index._name}-*"],
         "priority": 200,
-        "template": index.to_dict(),
+        "template": deepcopy(_DEFINITION),
     }
 
 
