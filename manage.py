@@ -14,7 +14,7 @@ def main() -> None:
     quick_start.import_without_extras()
     from twitter_project.command_line import run
 
-    run(sys.argv)
+    quick_start.call_on_large_stack(lambda: run(sys.argv))
 
 
 if __name__ == "__main__":

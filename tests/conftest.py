@@ -1,6 +1,5 @@
 """Fixtures for all tests: the database, three accounts, and a step that runs background work."""
 
-import gc
 import logging
 import shutil
 from collections.abc import Callable, Iterator
@@ -35,7 +34,6 @@ from tests.support.races import kept_connections  # noqa: F401 fixture
 from tests.support.redis_cluster import redis_cluster  # noqa: F401 fixture, started on demand
 from tests.support.redis_server import own_redis  # noqa: F401 fixture
 from tests.support.s3 import s3, s3_endpoint  # noqa: F401 fixtures
-from twitter_project import quick_start
 
 pytest_plugins = [
     f"tests.support.{name}" for name in ("distribution", "own_data", "selection", "reporting")
@@ -110,12 +108,6 @@ def pytest_report_header() -> str:
 def pytest_itemcollected(item: pytest.Item) -> None:
     if item.path.parent.name == "boundaries":  # their processes use embedded parts
         item.add_marker("embedded")
-
-
-def pytest_collection_finish() -> None:
-    """Modules and test items live as long as the run: exempts them from garbage collection."""
-    gc.freeze()
-    gc.set_threshold(quick_start.THRESHOLD)
 
 
 def pytest_sessionfinish() -> None:

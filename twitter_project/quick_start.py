@@ -3,13 +3,18 @@
 import atexit
 import gc
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from typing import TypeVar
+
+T = TypeVar("T")
 
 # An event for hundreds of sockets makes thousands of short-lived objects. At Python's threshold of
 # 700 they count as old, and cause full collections, which stop the process.
 THRESHOLD = 10_000
 _OBJECTS_OF_IMPORTS = 400_000
+# A frame of just over 128 kB gets a block of 256 kB. The rest holds about a thousand calls.
+_SLOTS_OF_LARGE_FRAME = 2**14
 
 
 def put_off_collection() -> None:
@@ -26,6 +31,21 @@ def put_off_collection() -> None:
     gc.set_threshold(_OBJECTS_OF_IMPORTS)
     gc.callbacks.append(resume)
     atexit.register(gc.freeze)
+
+
+def call_on_large_stack(function: Callable[[], T]) -> T:
+    """Calls the function with one block of memory for the frames of all its calls.
+
+    CPython keeps frames in blocks of 16 kB. It maps a new block whenever a call does not fit, and
+    unmaps it when that call returns. Deep code, such as imports, migrations and templates, crosses
+    such a border thousands of times a second.
+    """
+
+    def call() -> T:
+        return function()
+
+    call.__code__ = call.__code__.replace(co_stacksize=_SLOTS_OF_LARGE_FRAME)
+    return call()
 
 
 def import_without_extras() -> None:

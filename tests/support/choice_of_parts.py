@@ -12,15 +12,11 @@ from pathlib import Path
 import pytest
 from _pytest.mark.expression import Expression
 
-from twitter_project import quick_start
-
 # Tests with one of these marks need the real servers.
 REAL_MARKS = frozenset({"real", "integration", "e2e"})
 # Every test in these folders has such a mark.
 _TESTS = Path(__file__).resolve().parents[1]
 _REAL_FOLDERS = [_TESTS / name for name in ("integration", "e2e", "stack")]
-
-quick_start.put_off_collection()  # before pytest imports the other plugins
 
 
 @pytest.hookimpl(tryfirst=True)
