@@ -13,6 +13,7 @@ import pytest
 from django.conf import settings
 
 from deploy.stack import lifecycle
+from messaging import wakeup
 from tests.stack.conftest import NAME, PORT, REDIS_DB, Stack, command
 from tests.support.commands import ROOT, run
 from tests.support.conditions import eventually
@@ -83,12 +84,10 @@ def test_each_service_has_only_its_own_tables_in_its_database(stack: Stack) -> N
 def test_all_processes_but_the_relay_share_pgbouncers_connections(stack: Stack) -> None:
     with connect() as cursor:
         cursor.execute(
-            "SELECT datname, client_port FROM pg_stat_activity"
+            "SELECT datname, client_port, query FROM pg_stat_activity"
             " WHERE datname LIKE 'stack_test%' AND backend_type = 'client backend'"
-            # The relay opens this one when a periodic function first writes an event.
-            " AND query <> 'NOTIFY outbox'"
         )
-        connections = set(cursor.fetchall())
+        last_queries = {(database, port): query for database, port, query in cursor.fetchall()}
     with connect(port=PGBOUNCER_PORT, database="pgbouncer") as cursor:
         servers = ask_pgbouncer(cursor, "SHOW SERVERS")
         modes = {
@@ -96,9 +95,13 @@ def test_all_processes_but_the_relay_share_pgbouncers_connections(stack: Stack) 
         }
 
     pooled = {(server["database"], server["local_port"]) for server in servers}
-    databases = {database for database, _ in connections}
+    databases = {database for database, _ in last_queries}
+    unpooled = last_queries.keys() - pooled
+    # The relay opens such a connection when a periodic function first writes an event.
+    waking = {one for one in unpooled if last_queries[one] == f"NOTIFY {wakeup.CHANNEL}"}
+    assert len(waking) == len({database for database, _ in waking})
     # The relay's: one for each database, and one for each of its periodic functions.
-    direct = Counter(database for database, _ in connections - pooled)
+    direct = Counter(database for database, _ in unpooled - waking)
     assert direct.keys() == databases
     assert direct.total() == len(databases) + sum(map(len, settings.PERIODIC.values()))
     assert databases == {database for database, _ in pooled}

@@ -5,6 +5,8 @@ from dataclasses import dataclass
 
 from playwright.sync_api import Locator, Page, expect
 
+from accounts import demo
+
 PASSWORD = "pass1234"
 
 
@@ -44,15 +46,15 @@ class Visitor:
     def become(self, username: str) -> "Visitor":
         """Sends the form of `log_in` for one of the demo's people, without loading a page."""
         self.username = username
-        form = {"email": f"{username}@example.com", "password": "password"}
+        form = {"email": demo.email_of(username), "password": demo.PASSWORD}
         response = self.page.request.post("/login", form=form, max_redirects=0)
         assert response.headers.get("location") == "/home", response.text()
         return self
 
-    def log_in(self, username: str, password: str = "password") -> "Visitor":
+    def log_in(self, username: str, password: str = demo.PASSWORD) -> "Visitor":
         self.username = username
         self.page.goto("/login")
-        self.page.get_by_label("E-mail").fill(f"{username}@example.com")
+        self.page.get_by_label("E-mail").fill(demo.email_of(username))
         self.page.get_by_label("Password").fill(password)
         self.page.get_by_role("main").get_by_role("button", name="Log in").click()
         self.page.wait_for_url("/home")
