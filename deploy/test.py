@@ -32,18 +32,27 @@ ON_EMBEDDED = "embedded or demo"  # the markers of the short run's tests on embe
 def main() -> int:
     arguments = _parse_arguments()
     raise_on_interrupts()
+    stack, stop_errors = ExitStack(), []
+
+    def stop_servers() -> None:
+        """A server that does not stop fails the command, but only after the remaining tests."""
+        try:
+            stack.close()
+        except (DeployError, OSError) as error:
+            stop_errors.append(f"make test: {error}")
+
     try:
-        with ExitStack() as stack:
+        with stack:
             problem = None if arguments.no_services else _start_servers(stack, arguments.full)
             runs = plan(is_full=arguments.full, has_servers=problem is None)
-            results = test(runs, has_coverage=arguments.coverage, stop_servers=stack.close)
+            results = test(runs, has_coverage=arguments.coverage, stop_servers=stop_servers)
     except Interrupted as error:
         return error.exit_status
     except (DeployError, OSError) as error:
         print(f"make test: {error}", file=sys.stderr)
         return 1
-    print("", *summarise(results, without_servers=problem), sep="\n")
-    return 1 if any(run.failures for run in results.values()) else 0
+    print("", *stop_errors, *summarise(results, without_servers=problem), sep="\n")
+    return 1 if stop_errors or any(run.failures for run in results.values()) else 0
 
 
 def _parse_arguments() -> argparse.Namespace:
