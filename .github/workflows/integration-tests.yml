@@ -18,7 +18,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120 # twice the duration with the long tests
+    timeout-minutes: 150 # about twice the duration of the nightly run
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
@@ -31,3 +31,5 @@ jobs:
       - run: .ci/run
         env:
           FULL: ${{ github.event_name == 'schedule' && '1' || '' }}
+      - if: github.event_name == 'schedule'
+        run: make services && .venv/bin/pytest --api tests/stack/test_api.py
