@@ -14,8 +14,6 @@ DURATION ?= 30s
 
 PROTOC = PATH="$(CURDIR)/$(BIN):$$PATH" $(BIN)/python -m grpc_tools.protoc \
 	-Igrpc_services/generated=grpc_services/protos grpc_services/protos/*.proto
-# Without --use-pep517, the pip of Debian 12 warns about packages that have no wheel.
-INSTALL = $(BIN)/python -m pip install --quiet --disable-pip-version-check --use-pep517 --no-deps --require-hashes
 EXPORT = $(BIN)/python -m uv export --quiet --locked --no-header --no-emit-project
 CHAOS = $(BIN)/python -m pytest --ds settings.test_embedded -q -p no:cacheprovider --full --chaos-seed $(or $(SEED),1)
 CHAOS_OF_PROCESSES = $(BIN)/python -m deploy.services install \
@@ -156,10 +154,10 @@ profile: .venv/dev ## draw a flame graph (TARGET=feed, home, mastodon_home, post
 
 .venv/base: .venv/made requirements/base.txt
 	@echo "installing requirements/base.txt into .venv ..."
-	@$(INSTALL) -r requirements/base.txt
+	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements/base.txt
 	@touch $@
 
 .venv/dev: .venv/base requirements/dev.txt
 	@echo "installing requirements/dev.txt into .venv ..."
-	@$(INSTALL) -r requirements/dev.txt
+	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements/dev.txt
 	@touch $@
