@@ -32,27 +32,18 @@ ON_EMBEDDED = "embedded or demo"  # the markers of the short run's tests on embe
 def main() -> int:
     arguments = _parse_arguments()
     raise_on_interrupts()
-    stack, stop_errors = ExitStack(), []
-
-    def stop_servers() -> None:
-        """A server that does not stop fails the command, but only after the remaining tests."""
-        try:
-            stack.close()
-        except (DeployError, OSError) as error:
-            stop_errors.append(f"make test: {error}")
-
     try:
-        with stack:
+        with ExitStack() as stack:
             problem = None if arguments.no_services else _start_servers(stack, arguments.full)
             runs = plan(is_full=arguments.full, has_servers=problem is None)
-            results = test(runs, has_coverage=arguments.coverage, stop_servers=stop_servers)
+            results = test(runs, has_coverage=arguments.coverage, stop_servers=stack.close)
     except Interrupted as error:
         return error.exit_status
     except (DeployError, OSError) as error:
         print(f"make test: {error}", file=sys.stderr)
         return 1
-    print("", *stop_errors, *summarise(results, without_servers=problem), sep="\n")
-    return 1 if stop_errors or any(run.failures for run in results.values()) else 0
+    print("", *summarise(results, without_servers=problem), sep="\n")
+    return 1 if any(run.failures for run in results.values()) else 0
 
 
 def _parse_arguments() -> argparse.Namespace:
@@ -110,6 +101,13 @@ def test(
 ) -> dict[str, Results]:
     """The run on embedded backends is the last, so the servers stop while it starts."""
     results = {}
+
+    def try_to_stop() -> None:
+        try:
+            stop_servers()
+        except (DeployError, OSError) as error:  # the remaining tests need no server
+            results["to stop the servers"] = Results(failures=[str(error)])
+
     with TemporaryDirectory() as folder:
         for number, (name, arguments) in enumerate(runs.items()):
             print(f"\nTests {name}: pytest {' '.join(arguments)}", flush=True)
@@ -118,7 +116,7 @@ def test(
             if has_coverage:
                 command += ["--cov", "--cov-report="]
                 environment["COVERAGE_FILE"] = f"{folder}/.coverage.{number}"
-            status = run(command, environment, meanwhile=stop_servers if name == EMBEDDED else None)
+            status = run(command, environment, meanwhile=try_to_stop if name == EMBEDDED else None)
             results[name] = Results.read(file, status=status)
         if has_coverage:
             run([*COVERAGE, "combine", "--quiet", folder])

@@ -4,6 +4,8 @@ from pathlib import Path
 
 import pytest
 
+from deploy import test as make_test
+from deploy.local.errors import DeployError
 from deploy.results import Results, summarise
 from tests.support.commands import run
 from tests.support.reporting import LAST_LINES
@@ -67,5 +69,20 @@ def test_a_run_that_crashed_is_a_failure(tmp_path: Path) -> None:
 
     assert summarise(runs) == [
         "FAILED first: pytest ended with exit status -9: see above",
+        "0 passed, 1 failed, 0 skipped",
+    ]
+
+
+@pytest.mark.slow
+def test_a_server_that_does_not_stop_is_a_failure_after_the_last_run() -> None:
+    def stop_servers() -> None:
+        raise DeployError("redis does not stop")
+
+    plan = {make_test.EMBEDDED: ["--version"]}
+    runs = make_test.test(plan, has_coverage=False, stop_servers=stop_servers)
+
+    assert runs[make_test.EMBEDDED].failures == []
+    assert summarise(runs) == [
+        "FAILED to stop the servers: redis does not stop",
         "0 passed, 1 failed, 0 skipped",
     ]
