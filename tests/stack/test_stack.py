@@ -84,17 +84,18 @@ def test_each_service_has_only_its_own_tables_in_its_database(stack: Stack) -> N
 def test_all_processes_but_the_relay_share_pgbouncers_connections(stack: Stack) -> None:
     with connect() as cursor:
         cursor.execute(
-            "SELECT datname, client_port, query FROM pg_stat_activity"
+            "SELECT datname, pid, query FROM pg_stat_activity"
             " WHERE datname LIKE 'stack_test%' AND backend_type = 'client backend'"
         )
-        last_queries = {(database, port): query for database, port, query in cursor.fetchall()}
+        last_queries = {(database, pid): query for database, pid, query in cursor.fetchall()}
     with connect(port=PGBOUNCER_PORT, database="pgbouncer") as cursor:
         servers = ask_pgbouncer(cursor, "SHOW SERVERS")
         modes = {
             pool["database"]: pool["pool_mode"] for pool in ask_pgbouncer(cursor, "SHOW POOLS")
         }
 
-    pooled = {(server["database"], server["local_port"]) for server in servers}
+    # Ports would not match where Docker's proxy stands between PgBouncer and PostgreSQL.
+    pooled = {(server["database"], server["remote_pid"]) for server in servers}
     databases = {database for database, _ in last_queries}
     unpooled = last_queries.keys() - pooled
     # The relay opens such a connection when a periodic function first writes an event.

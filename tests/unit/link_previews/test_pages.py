@@ -2,7 +2,6 @@
 
 import codecs
 import re
-import sys
 from pathlib import Path
 
 import pytest
@@ -11,6 +10,7 @@ from common.media_limits import MEGABYTE
 from media import processing
 from media.processing import Page, pool
 from media.services.link_fetcher import MAX_PAGE_BYTES
+from tests.support.programs import need_proc
 
 RUSSIAN = "<title>Привет</title>"
 OG_TITLE = '<meta property="og:title" content="Graph">'
@@ -113,7 +113,6 @@ def read_megabytes(pid: int, name: str) -> float:
     return int(re.findall(rf"{name}:\s+(\d+) kB", status)[0]) / 1024
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
 @pytest.mark.parametrize(
     ("beginning", "repeated"),
     [
@@ -131,6 +130,7 @@ def read_megabytes(pid: int, name: str) -> float:
 def test_a_contrived_page_takes_little_memory(
     tmp_path: Path, beginning: str, repeated: str
 ) -> None:
+    need_proc()
     read(tmp_path, "")
     pid = pool._idle[-1].child.pid
     Path(f"/proc/{pid}/clear_refs").write_text("5")  # resets the peak
