@@ -31,5 +31,5 @@ jobs:
       - run: .ci/run
         env:
           FULL: ${{ github.event_name == 'schedule' && '1' || '' }}
-      - if: github.event_name == 'schedule'
+      - if: ${{ !cancelled() && github.event_name == 'schedule' }}
         run: make services && .venv/bin/pytest --api tests/stack/test_api.py
