@@ -2,6 +2,7 @@
 
 import logging
 import shutil
+import threading
 from collections.abc import Callable, Iterator
 from functools import cache
 from typing import Any
@@ -11,6 +12,8 @@ import hypothesis
 import pytest
 from django.conf import settings
 from django.db import connection, connections
+from django.db.backends.signals import connection_created
+from django.dispatch import receiver
 from django.test.utils import setup_databases
 from pytest_django import Settings
 from rest_framework.test import APIClient
@@ -27,7 +30,7 @@ from messaging.broker import broker, dead_queue
 from messaging.models import SiteId
 from messaging.pairing import databases, storage
 from messaging.worker import workers
-from tests.support import draining
+from tests.support import database_sessions, draining
 from tests.support.demo_data import demo_data, empty_data  # noqa: F401 fixtures
 from tests.support.factories import UserFactory
 from tests.support.races import kept_connections  # noqa: F401 fixture
@@ -119,6 +122,13 @@ def pytest_runtest_setup() -> None:
     deadlines.set_for_process(None)
 
 
+@receiver(connection_created)
+def _allow_late_wakeups(connection: Any, **_: Any) -> None:
+    """This thread may send its NOTIFY after a test, when pytest-django blocks the database."""
+    if threading.current_thread().name == "outbox-wakeup":
+        vars(connection)["ensure_connection"] = connection.ensure_connection  # it patches the class
+
+
 @pytest.fixture(scope="session")
 def django_db_setup(
     django_test_environment: None, django_db_blocker: Any, request: pytest.FixtureRequest
@@ -134,7 +144,8 @@ def django_db_setup(
         SiteId.objects.update(began_empty=False)
         databases.adopt()
         storage.adopt()
-    yield
+    with database_sessions.reset_between_tests():
+        yield
     with django_db_blocker.unblock():
         connections.close_all()
 

@@ -28,9 +28,10 @@ class Command(flush.Command):
         if append_only.TABLE in tables:
             tables.remove(append_only.TABLE)
             _empty_log(connection.alias)
-        connection.ops.execute_sql_flush(
-            [f"DELETE FROM {connection.ops.quote_name(table)}" for table in sorted(tables)]
-        )
+        deletes = [f"DELETE FROM {connection.ops.quote_name(table)}" for table in sorted(tables)]
+        if connection.vendor == "postgresql":  # it takes them all in one round trip
+            deletes = ["; ".join(deletes)]
+        connection.ops.execute_sql_flush(deletes)
 
 
 def _empty_log(using: str) -> None:

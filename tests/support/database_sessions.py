@@ -1,0 +1,48 @@
+"""Gives the next test a clean PostgreSQL session on the same connection, as a pooler does.
+
+Django reconnects after each test that commits. PostgreSQL then starts a process that reads the
+definitions of all tables again, which takes longer than most of these tests.
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+import pytest
+from django.db import Error, connections
+from django.db.backends.base.base import BaseDatabaseWrapper
+from django.test import TransactionTestCase
+
+
+@contextmanager
+def reset_between_tests() -> Iterator[None]:
+    """Keeps only connections like those that are open now, because tests also use proxies."""
+    usual = set(map(_get_dsn, connections.all())) - {None}
+
+    def reset_all(_: TransactionTestCase) -> bool:
+        for connection in connections.all(initialized_only=True):
+            if _get_dsn(connection) not in usual or not _reset(connection):
+                connection.close()
+        return False
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(TransactionTestCase, "_should_reload_connections", reset_all)
+        yield
+
+
+def _get_dsn(connection: BaseDatabaseWrapper) -> str | None:
+    """None for SQLite and for a closed connection."""
+    return getattr(connection.connection, "dsn", None)
+
+
+def _reset(connection: BaseDatabaseWrapper) -> bool:
+    """Returns whether the next test can use the connection."""
+    try:
+        with connection.cursor() as cursor:
+            cursor.execute("SELECT pg_listening_channels()")
+            if cursor.fetchall():  # the relay would believe that it still listens
+                return False
+            cursor.execute("DISCARD ALL")
+        connection.init_connection_state()
+    except Error:  # the test has broken the connection, or has left a transaction open
+        return False
+    return True
