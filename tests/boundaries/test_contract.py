@@ -15,6 +15,15 @@ from tests.support.commands import ROOT
 from tests.support.serving import QUICK, Server, start
 
 ALICE = {"email": "alice@example.com", "password": "password"}
+# Its command line, with the interpreter tuned as in manage.py.
+SCHEMATHESIS = f"""
+import sys
+sys.path.append({str(ROOT)!r})
+from twitter_project import quick_start
+quick_start.put_off_collection()
+from schemathesis.cli import schemathesis
+quick_start.call_on_large_stack(schemathesis)
+"""
 
 
 @pytest.fixture(scope="module")
@@ -45,7 +54,7 @@ def test_every_answer_is_as_described(
     # One worker: generating examples is not thread-safe on Python 3.11.
     answer = subprocess.run(
         [
-            *(sys.executable, "-m", "schemathesis.cli"),
+            *(sys.executable, "-c", SCHEMATHESIS),
             *("--config-file", str(ROOT / "tests/schemathesis.toml")),
             *("run", f"{unlimited.address}/schema", "--checks", "all"),
             *("--continue-on-failure", "--no-color", "--output-sanitize", "false", *options),
