@@ -1,6 +1,5 @@
 """A pytest plugin that decides which worker of pytest-xdist runs which tests, and when."""
 
-from functools import cache
 from typing import Any
 
 import pytest
@@ -11,24 +10,18 @@ _GUIDE = "the guide's tests"
 _TOGETHER = {"stack": "tests/stack/", "chaos": "tests/chaos/", "integration": _GUIDE, "e2e": _GUIDE}
 # Each of these files holds some sixty of PostgreSQL's 200 connections, so they run in turn.
 _RACES = "races.py"
-# Two are the longest of all. The third reads the metrics of its worker, which grow with every test.
-_FIRST = ("tests/chaos/", "tests/stack/", "/test_metrics.py")
 # Slow tests start first, so that all workers end at about the same time. The other files follow by
 # their number of tests, so a file of few but slow tests belongs here.
 _SLOWEST = (
-    *_FIRST,
+    "tests/chaos/", "tests/stack/",
+    "/test_metrics.py",  # reads the metrics of its worker, which grow with every test
+    # These mostly wait, so they run while the stack takes the CPU to start.
+    "/test_supervision.py", "/test_keepalive.py", "/test_set_aside.py",
     "/test_properties.py", "/test_any_order.py", "/test_fuzz.py", "/test_message_model.py",
     "/test_growth.py", "browser/test_pages.py", "/test_contract.py", "/test_installed.py",
-    "tests/formats/", _RACES, "/test_visibility", "/test_permissions.py",
+    "tests/formats/", _RACES, "/test_visibility", "/test_permissions.py", "/test_own_text.py",
     "/test_private_messages.py", "/test_results.py", "/test_commands.py", "/test_restore.py",
     "tests/browser/", "tests/boundaries/",
-)  # fmt: skip
-# These mostly wait, for timeouts or for a server. Two of them at once would leave a core idle, so
-# one worker takes them in turn while the others compute.
-_WAITING = (
-    "/test_supervision.py", "/test_keepalive.py", "/test_degradation.py", "/test_node_down.py",
-    "/test_several_hosts.py", "/test_hashtags.py", "/test_deadlines.py", "/test_former_primary.py",
-    "unit/live/", "unit/messaging/", "unit/search/",
 )  # fmt: skip
 
 
@@ -40,32 +33,14 @@ class Scheduling(LoadScopeScheduling):
         return _TOGETHER.get(file.removeprefix("tests/").partition("/")[0], file)
 
     def _assign_work_unit(self, node: Any) -> None:
-        is_another_waiting = any(
-            not all(done.values()) and _is_waiting(scope)
-            for other, scopes in self.assigned_work.items()
-            for scope, done in scopes.items()
-            if other is not node
-        )
-
         def rank(scope: str) -> int:
             if scope == _GUIDE:  # the first worker has the guide's database, queues and index
                 return -1 if node.gateway.id == "gw0" else len(_SLOWEST) + 1
-            if _is_waiting(scope):
-                return len(_SLOWEST) + 1 if is_another_waiting else len(_FIRST)
-            return _find_place(scope)
+            slow = (place for place, name in enumerate(_SLOWEST) if name in scope)
+            return next(slow, len(_SLOWEST))
 
         self.workqueue.move_to_end(min(self.workqueue, key=rank), last=False)
         super()._assign_work_unit(node)
-
-
-@cache
-def _find_place(scope: str) -> int:
-    return next((place for place, name in enumerate(_SLOWEST) if name in scope), len(_SLOWEST))
-
-
-@cache
-def _is_waiting(scope: str) -> bool:
-    return any(name in scope for name in _WAITING)
 
 
 def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> Scheduling:
