@@ -1,5 +1,6 @@
 """For any bytes, an RPC answers with an expected status and reveals no internals."""
 
+from collections.abc import Iterator
 from typing import Any
 
 import grpc
@@ -125,6 +126,32 @@ def test_a_number_above_all_ids_is_no_internal_error(alice: User) -> None:
                     failed.append(f"{name}: {field.name}")
 
     assert failed == []
+
+
+def test_a_nul_in_any_string_is_no_internal_error(alice: User) -> None:
+    """PostgreSQL refuses this character, and generated messages reach a nested field too rarely."""
+    failed = []
+    with acting(token=tokens.issue(alice).token, address="127.0.0.1"):
+        for name, (service, method) in METHODS.items():
+            handler = InProcessChannel(service).handlers[f"/{name}"]
+            made = message_factory.GetMessageClass(method.input_type)
+            for request in with_nul(method.input_type, usual=str(alice.id)):
+                status, _ = answer(handler, made(**request).SerializeToString(), name)
+                if status not in EXPECTED_STATUSES | STATUSES_OF_PEOPLE:
+                    failed.append(f"{name}: {request}")
+
+    assert not failed, "\n".join(failed)
+
+
+def with_nul(described: Any, *, usual: str) -> Iterator[dict[str, object]]:
+    """One message for each string at any depth. The strings beside it have the usual value."""
+    strings = {f.name: shaped(f, usual) for f in described.fields if f.type == f.TYPE_STRING}
+    for field in described.fields:
+        if field.name in strings:
+            yield strings | {field.name: shaped(field, "a\x00")}
+        elif field.message_type:
+            for inner in with_nul(field.message_type, usual=usual):
+                yield strings | {field.name: shaped(field, inner)}
 
 
 def shaped(field: FieldDescriptor, value: object) -> object:
