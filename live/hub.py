@@ -192,7 +192,10 @@ class Hub:
         self._window.clear()
         self._delivered = EventId(epoch, self._window.position)
         for subscriber in self._subscribers:
-            subscriber.put_now(_of_all_topics(RESET, subscriber, self._delivered))
+            if subscriber.is_held:  # the reset must follow the older events that it is about to get
+                self.reset(subscriber)
+            else:
+                subscriber.put_now(_of_all_topics(RESET, subscriber, self._delivered))
 
     def _match(self, logged: Sequence[Logged]) -> list[Matched]:
         matched = []

@@ -1,5 +1,6 @@
 """A client that returns gets what it missed, once and in order, or is asked to load its pages."""
 
+import asyncio
 import threading
 from collections.abc import Callable, Iterator
 
@@ -12,9 +13,11 @@ from common.redis.client import redis_client
 from deploy.local import claims
 from deploy.local.conditions import wait_until
 from live import reader
+from live.hub import hub
+from live.positions import START, parse_event_id
 from live.reader import Batch
-from live.subscriber import MAX_MISSED
-from tests.support.live import Client, Closed, LiveProcess, live_process
+from live.subscriber import MAX_MISSED, Subscriber
+from tests.support.live import SECONDS, Client, Closed, LiveProcess, live_process
 from tests.support.timelines import Person, deliver, deliver_again, deliver_all, pending
 
 pytestmark = pytest.mark.usefixtures("follower")
@@ -136,6 +139,27 @@ def test_clients_load_their_pages_when_redis_was_emptied(
     assert returned.next()["event"] == "reset"
     for client in (connected, returned):
         assert client.last_id != before
+
+
+def test_a_reset_does_not_overtake_the_events_that_a_client_missed(
+    process: LiveProcess, bob: User, post: Callable[..., list[int]]
+) -> None:
+    """The hub forgets at a reset what it has sent, so the tweet could follow the reset twice."""
+    client = Client(process, bob)
+    before = parse_event_id(client.next()["id"])
+    missed = post("one")
+    assert tweets(client, 1) == missed
+    emptied = Batch(epoch="another", records=[], floor=START, has_gap=False, is_last=True)
+
+    async def return_while_an_epoch_begins() -> list[str]:
+        [connected] = hub()._subscribers
+        returned = Subscriber(connected.session, connected.topics)
+        await asyncio.gather(hub().join(returned, before), hub()._take(emptied))
+        return [(await returned.next()).name for _ in range(3)]
+
+    names = asyncio.run_coroutine_threadsafe(return_while_an_epoch_begins(), process.loop)
+
+    assert names.result(SECONDS) == ["tweet", "subscribed", "reset"]
 
 
 @pytest.mark.parametrize("id", ["nonsense", "00000000-1-0", ""])
