@@ -1,11 +1,12 @@
 """For any bytes, an RPC answers with an expected status and reveals no internals."""
 
 from collections.abc import Iterator
+from math import inf, nan
 from typing import Any
 
 import grpc
 import pytest
-from django.db import connection
+from django.db import connection, transaction
 from google.protobuf import descriptor_pool, message_factory
 from google.protobuf.descriptor import FieldDescriptor, MethodDescriptor
 from google.protobuf.message import DecodeError, Message
@@ -101,57 +102,54 @@ def test_any_message_gets_an_expected_status(db: None, name: str) -> None:
     ask()
 
 
-GREATEST = {
-    FieldDescriptor.TYPE_STRING: "9" * 19,
-    FieldDescriptor.TYPE_INT64: 2**63 - 1,
-    FieldDescriptor.TYPE_SINT64: 2**63 - 1,
-    FieldDescriptor.TYPE_FIXED64: 2**64 - 1,
-    FieldDescriptor.TYPE_UINT64: 2**64 - 1,
+INTEGERS = {
+    FieldDescriptor.TYPE_INT32: (-(2**31), 2**31 - 1),
+    FieldDescriptor.TYPE_UINT32: (0, 2**32 - 1),
+    FieldDescriptor.TYPE_INT64: (-(2**63), 2**63 - 1),
+    FieldDescriptor.TYPE_SINT64: (-(2**63), 2**63 - 1),
+    FieldDescriptor.TYPE_FIXED64: (0, 2**64 - 1),
+    FieldDescriptor.TYPE_UINT64: (0, 2**64 - 1),
+}
+EXTREMES: dict[int, tuple[object, ...]] = {
+    **INTEGERS,
+    FieldDescriptor.TYPE_DOUBLE: (-inf, inf, nan),
+    FieldDescriptor.TYPE_STRING: ("9" * 19, "a\x00"),  # above all ids; refused by PostgreSQL
 }
 
 
-def test_a_number_above_all_ids_is_no_internal_error(alice: User) -> None:
-    """Each field in turn. The others have ids, so that the request reaches the database."""
+def test_an_extreme_value_in_any_field_is_no_internal_error(alice: User) -> None:
+    """Generated messages are too rarely valid in all fields but one."""
     failed = []
     with acting(token=tokens.issue(alice).token, address="127.0.0.1"):
         for name, (service, method) in METHODS.items():
             handler = InProcessChannel(service).handlers[f"/{name}"]
             made = message_factory.GetMessageClass(method.input_type)
-            numeric = [field for field in method.input_type.fields if field.type in GREATEST]
-            usual = {f.name: shaped(f, type(GREATEST[f.type])(alice.id)) for f in numeric}
-            for field in numeric:
-                request = made(**usual | {field.name: shaped(field, GREATEST[field.type])})
-                status, _ = answer(handler, request.SerializeToString(), name)
-                if status not in EXPECTED_STATUSES | STATUSES_OF_PEOPLE:
-                    failed.append(f"{name}: {field.name}")
-
-    assert failed == []
-
-
-def test_a_nul_in_any_string_is_no_internal_error(alice: User) -> None:
-    """PostgreSQL refuses this character, and generated messages reach a nested field too rarely."""
-    failed = []
-    with acting(token=tokens.issue(alice).token, address="127.0.0.1"):
-        for name, (service, method) in METHODS.items():
-            handler = InProcessChannel(service).handlers[f"/{name}"]
-            made = message_factory.GetMessageClass(method.input_type)
-            for request in with_nul(method.input_type, usual=str(alice.id)):
+            for request in with_one_extreme(method.input_type, user_id=alice.id):
+                before = transaction.savepoint()
                 status, _ = answer(handler, made(**request).SerializeToString(), name)
+                transaction.savepoint_rollback(before)  # each request finds the same rows
                 if status not in EXPECTED_STATUSES | STATUSES_OF_PEOPLE:
                     failed.append(f"{name}: {request}")
 
     assert not failed, "\n".join(failed)
 
 
-def with_nul(described: Any, *, usual: str) -> Iterator[dict[str, object]]:
-    """One message for each string at any depth. The strings beside it have the usual value."""
-    strings = {f.name: shaped(f, usual) for f in described.fields if f.type == f.TYPE_STRING}
+def with_one_extreme(described: Any, *, user_id: int) -> Iterator[dict[str, object]]:
+    """One message for each extreme value of each field, at any depth.
+
+    The other fields have usual values, so that the request reaches the database.
+    """
+    usual: dict[int, object] = {
+        **dict.fromkeys(INTEGERS, user_id),
+        FieldDescriptor.TYPE_INT32: 1,
+        FieldDescriptor.TYPE_UINT32: 1,
+        FieldDescriptor.TYPE_STRING: str(user_id),
+    }
+    others = {f.name: shaped(f, usual[f.type]) for f in described.fields if f.type in usual}
     for field in described.fields:
-        if field.name in strings:
-            yield strings | {field.name: shaped(field, "a\x00")}
-        elif field.message_type:
-            for inner in with_nul(field.message_type, usual=usual):
-                yield strings | {field.name: shaped(field, inner)}
+        inner = field.message_type and with_one_extreme(field.message_type, user_id=user_id)
+        for value in inner or EXTREMES.get(field.type, ()):
+            yield others | {field.name: shaped(field, value)}
 
 
 def shaped(field: FieldDescriptor, value: object) -> object:
