@@ -76,13 +76,14 @@ def _open(connection: NodeConnection) -> None:
 def _read(connection: NodeConnection, after: Position) -> Batch | None:
     """None if Redis was emptied."""
     connection.send(
-        pack("HMGET", keys.STATE, "epoch", "floor")
-        + pack(
+        pack(
             "XREAD", "COUNT", _MOST, "BLOCK", _BLOCK_MS,
             "STREAMS", keys.LOG, f"{after.ms}-{after.number}",
         )
+        # The state comes second, because an epoch may begin while `XREAD` waits.
+        + pack("HMGET", keys.STATE, "epoch", "floor")
     )  # fmt: skip
-    state, found = connection.receive(2)
+    found, state = connection.receive(2)
     for reply in (state, found):
         if isinstance(reply, Exception):
             raise reply

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from accounts.models import User
-from common.live import keys, presence
+from common.live import keys, log, presence
 from common.live.log import DELETED, EDITED, HOME, TICK, Record, append
 from common.redis.client import redis_client
 from deploy.local import claims
@@ -139,6 +139,18 @@ def test_clients_load_their_pages_when_redis_was_emptied(
     assert returned.next()["event"] == "reset"
     for client in (connected, returned):
         assert client.last_id != before
+
+
+def test_the_first_record_of_an_epoch_follows_its_reset(process: LiveProcess, bob: User) -> None:
+    """The server waits for records most of the time, so that is when an epoch begins."""
+    client = Client(process, bob)
+    client.next()
+
+    for id in range(20):  # an append can also come between two waits
+        deleted = Record(event=DELETED, subject_id=id, topics=(HOME,), user_ids=[bob.id])
+        log._append([deleted], is_new_epoch=True)
+
+        assert [client.next()["event"] for _ in range(2)] == ["reset", "tweet_deleted"]
 
 
 def test_a_reset_does_not_overtake_the_events_that_a_client_missed(
