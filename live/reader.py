@@ -74,21 +74,21 @@ def _open(connection: NodeConnection) -> None:
 
 
 def _read(connection: NodeConnection, after: Position) -> Batch | None:
-    """None if Redis was emptied."""
+    """None if the log must be opened again."""
     connection.send(
         pack(
             "XREAD", "COUNT", _MOST, "BLOCK", _BLOCK_MS,
             "STREAMS", keys.LOG, f"{after.ms}-{after.number}",
         )
         # The state comes second, because an epoch may begin while `XREAD` waits.
-        + pack("HMGET", keys.STATE, "epoch", "floor")
+        + pack("HMGET", keys.STATE, "run", "epoch", "floor")
     )  # fmt: skip
     found, state = connection.receive(2)
     for reply in (state, found):
         if isinstance(reply, Exception):
             raise reply
-    epoch, first = state
-    if epoch is None:
+    run, epoch, first = state
+    if run is None or epoch is None:  # after Redis was emptied, a writer sets only the epoch
         return None
     floor = START if first is None else Position.parse(first)
     entries = found[0][1] if found else []

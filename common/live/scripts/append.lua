@@ -4,7 +4,7 @@
 -- the fields of each record.
 local log, state = KEYS[1], KEYS[2]
 if not redis.call('SET', KEYS[3], '', 'NX', 'EX', ARGV[3]) then return 0 end -- sent again, and done
-if ARGV[2] == '1' then redis.call('DEL', state) end
+if ARGV[2] == '1' then redis.call('HDEL', state, 'epoch', 'floor') end -- open.lua needs 'run'
 redis.call('HSETNX', state, 'epoch', ARGV[1])
 for i = 6, #ARGV, 4 do
   redis.call('XADD', log, '*',
