@@ -192,7 +192,7 @@ class Hub:
         self._window.clear()
         self._delivered = EventId(epoch, self._window.position)
         for subscriber in self._subscribers:
-            if subscriber.is_held:  # the reset must follow the older events that it is about to get
+            if subscriber.is_held:  # send the reset after the events that `join` replays
                 self.reset(subscriber)
             else:
                 subscriber.put_now(_of_all_topics(RESET, subscriber, self._delivered))

@@ -124,9 +124,10 @@ def pytest_runtest_setup() -> None:
 
 @receiver(connection_created)
 def _allow_late_wakeups(connection: Any, **_: Any) -> None:
-    """This thread may send its NOTIFY after a test, when pytest-django blocks the database."""
+    """The outbox may send its NOTIFY after a test, when pytest-django blocks the database."""
     if threading.current_thread().name == "outbox-wakeup":
-        vars(connection)["ensure_connection"] = connection.ensure_connection  # it patches the class
+        # pytest-django patches the class, so keep the real method on the instance.
+        vars(connection)["ensure_connection"] = connection.ensure_connection
 
 
 @pytest.fixture(scope="session")

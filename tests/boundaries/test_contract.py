@@ -15,7 +15,7 @@ from tests.support.commands import ROOT
 from tests.support.serving import QUICK, Server, start
 
 ALICE = {"email": "alice@example.com", "password": "password"}
-# Its command line, with the interpreter tuned as in manage.py.
+# Runs the Schemathesis command, with the interpreter tuned as in manage.py.
 SCHEMATHESIS = f"""
 import sys
 sys.path.append({str(ROOT)!r})

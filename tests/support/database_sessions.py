@@ -15,14 +15,14 @@ from django.test import TransactionTestCase
 
 @contextmanager
 def reset_between_tests() -> Iterator[None]:
-    """Keeps only connections like those that are open now, because tests also use proxies."""
+    """Keeps a connection only if its DSN is in use now, because tests also connect to proxies."""
     usual = set(map(_get_dsn, connections.all())) - {None}
 
     def reset_all(_: TransactionTestCase) -> bool:
         for connection in connections.all(initialized_only=True):
             if _get_dsn(connection) not in usual or not _reset(connection):
                 connection.close()
-        return False
+        return False  # or Django would close the others, too
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(TransactionTestCase, "_should_reload_connections", reset_all)
