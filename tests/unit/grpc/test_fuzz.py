@@ -1,5 +1,6 @@
 """For any bytes, an RPC answers with an expected status and reveals no internals."""
 
+import re
 from collections.abc import Iterator
 from math import inf, nan
 from typing import Any
@@ -115,40 +116,60 @@ EXTREMES: dict[int, tuple[object, ...]] = {
     FieldDescriptor.TYPE_DOUBLE: (-inf, inf, nan),
     FieldDescriptor.TYPE_STRING: ("9" * 19, "a\x00"),  # above all ids; refused by PostgreSQL
 }
+OPTIONS = re.compile(r"(\w+): must be one of (.+)")
 
 
 def test_an_extreme_value_in_any_field_is_no_internal_error(alice: User) -> None:
     """Generated messages are too rarely valid in all fields but one."""
-    failed = []
+    usual = {
+        **dict.fromkeys(INTEGERS, alice.id),
+        FieldDescriptor.TYPE_INT32: 1,
+        FieldDescriptor.TYPE_UINT32: 1,
+        FieldDescriptor.TYPE_STRING: str(alice.id),
+        "delta": 1,
+        "email": "dave@example.com",
+        "language": "en",
+    }
+    TweetFactory.create(id=alice.id, user_id=alice.id)  # so the usual id names a tweet, too
+
     with acting(token=tokens.issue(alice).token, address="127.0.0.1"):
-        for name, (service, method) in METHODS.items():
-            handler = InProcessChannel(service).handlers[f"/{name}"]
-            made = message_factory.GetMessageClass(method.input_type)
-            for request in with_one_extreme(method.input_type, user_id=alice.id):
-                before = transaction.savepoint()
-                status, _ = answer(handler, made(**request).SerializeToString(), name)
-                transaction.savepoint_rollback(before)  # each request finds the same rows
-                if status not in EXPECTED_STATUSES | STATUSES_OF_PEOPLE:
-                    failed.append(f"{name}: {request}")
+        failed = [f"{name}: {request}" for name in METHODS for request in find_failing(name, usual)]
 
     assert not failed, "\n".join(failed)
 
 
-def with_one_extreme(described: Any, *, user_id: int) -> Iterator[dict[str, object]]:
+def find_failing(name: str, usual: dict[Any, object]) -> Iterator[dict[str, object]]:
+    """Sends the extreme values. If a refusal lists a field's options, does so again with each."""
+    service, method = METHODS[name]
+    handler = InProcessChannel(service).handlers[f"/{name}"]
+    made = message_factory.GetMessageClass(method.input_type)
+    options: dict[str, str] = {}
+    for request in with_one_extreme(method.input_type, usual):
+        before = transaction.savepoint()
+        status, details = answer(handler, made(**request).SerializeToString(), name)
+        transaction.savepoint_rollback(before)  # each request finds the same rows
+        if status not in EXPECTED_STATUSES | STATUSES_OF_PEOPLE:
+            yield request
+        elif (refusal := OPTIONS.fullmatch(details)) and refusal[1] not in usual:
+            options[refusal[1]] = refusal[2]
+    for field, listed in options.items():
+        for option in listed.split(", "):
+            yield from find_failing(name, usual | {field: option})
+
+
+def with_one_extreme(described: Any, usual: dict[Any, object]) -> Iterator[dict[str, object]]:
     """One message for each extreme value of each field, at any depth.
 
-    The other fields have usual values, so that the request reaches the database.
+    The fields beside it have the value that `usual` gives for their name, or else for their type.
     """
-    usual: dict[int, object] = {
-        **dict.fromkeys(INTEGERS, user_id),
-        FieldDescriptor.TYPE_INT32: 1,
-        FieldDescriptor.TYPE_UINT32: 1,
-        FieldDescriptor.TYPE_STRING: str(user_id),
+    others = {
+        field.name: shaped(field, usual.get(field.name, usual[field.type]))
+        for field in described.fields
+        if field.type in usual
     }
-    others = {f.name: shaped(f, usual[f.type]) for f in described.fields if f.type in usual}
     for field in described.fields:
-        inner = field.message_type and with_one_extreme(field.message_type, user_id=user_id)
-        for value in inner or EXTREMES.get(field.type, ()):
+        nested = field.message_type
+        for value in with_one_extreme(nested, usual) if nested else EXTREMES.get(field.type, ()):
             yield others | {field.name: shaped(field, value)}
 
 
