@@ -33,7 +33,8 @@ WORKERS = (TWEETS, NOTIFICATIONS)
 NAMES = ("alice", "bob", "carol", "dora")  # dora's account is locked
 person = st.integers(0, len(NAMES) - 1)
 which = st.integers(0, 9)
-chance = st.randoms(use_true_random=False)
+# Hypothesis draws only the seed, because the number of messages to shuffle can vary between runs.
+chance = st.randoms(use_true_random=True)
 
 # Those that end something are rarer, so that something is left.
 ACTIONS = (

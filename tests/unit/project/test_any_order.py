@@ -36,7 +36,8 @@ WORKERS = (TWEETS, SEARCH)
 PEOPLE = 3
 person = st.integers(0, PEOPLE - 1)
 which = st.integers(0, 20)
-chance = st.randoms(use_true_random=False)
+# Hypothesis draws only the seed, because the number of messages to shuffle can vary between runs.
+chance = st.randoms(use_true_random=True)
 
 # Users write more often than they delete.
 action = st.one_of(
