@@ -10,6 +10,7 @@ from threading import Barrier
 from django.db import connections
 from django.test import TestCase
 from django.utils import timezone
+from hypothesis import strategies as st
 
 from common.errors import Unavailable
 from messaging.models import OutboxEvent
@@ -18,6 +19,9 @@ from messaging.worker import Delivery, Worker
 # A message, and the worker of one of its queues.
 Message = tuple[Worker, Delivery]
 Batch = tuple[Worker, list[Delivery]]
+
+# Hypothesis draws only the seed, because the number of messages to shuffle can vary between runs.
+shufflers = st.randoms(use_true_random=True)
 
 
 def pending(*workers: Worker) -> list[Message]:

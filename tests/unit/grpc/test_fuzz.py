@@ -43,6 +43,14 @@ STATUSES_OF_PEOPLE = {
     grpc.StatusCode.ALREADY_EXISTS,
 }
 INTERNALS = ("Traceback", "SELECT", "INSERT", "sqlite", "psycopg", "django", ".py", "accounts_user")
+INTEGERS = {
+    FieldDescriptor.TYPE_INT32: (-(2**31), 2**31 - 1),
+    FieldDescriptor.TYPE_UINT32: (0, 2**32 - 1),
+    FieldDescriptor.TYPE_INT64: (-(2**63), 2**63 - 1),
+    FieldDescriptor.TYPE_SINT64: (-(2**63), 2**63 - 1),
+    FieldDescriptor.TYPE_FIXED64: (0, 2**64 - 1),
+    FieldDescriptor.TYPE_UINT64: (0, 2**64 - 1),
+}
 
 id_like = st.one_of(
     st.integers(-(2**70), 2**70).map(str),
@@ -55,12 +63,10 @@ def values(field: FieldDescriptor, known: dict[str, str]) -> st.SearchStrategy[A
     """Any value of the field's type, sometimes one that exists."""
     kinds: dict[int, st.SearchStrategy[Any]] = {
         FieldDescriptor.TYPE_STRING: st.one_of(st.sampled_from(sorted(known.values())), id_like),
-        FieldDescriptor.TYPE_INT32: st.integers(-(2**31), 2**31 - 1) | st.integers(0, 20),
-        FieldDescriptor.TYPE_UINT32: st.integers(0, 2**32 - 1) | st.integers(0, 20),
-        FieldDescriptor.TYPE_INT64: st.integers(-(2**63), 2**63 - 1),
-        FieldDescriptor.TYPE_SINT64: st.integers(-(2**63), 2**63 - 1) | st.integers(-3, 3),
-        FieldDescriptor.TYPE_FIXED64: st.integers(0, 2**64 - 1),
-        FieldDescriptor.TYPE_UINT64: st.integers(0, 2**64 - 1),
+        **{
+            kind: st.integers(lowest, highest) | st.integers(max(lowest, -3), 20)
+            for kind, (lowest, highest) in INTEGERS.items()
+        },
         FieldDescriptor.TYPE_BOOL: st.booleans(),
         FieldDescriptor.TYPE_DOUBLE: st.floats(),
     }
@@ -103,14 +109,6 @@ def test_any_message_gets_an_expected_status(db: None, name: str) -> None:
     ask()
 
 
-INTEGERS = {
-    FieldDescriptor.TYPE_INT32: (-(2**31), 2**31 - 1),
-    FieldDescriptor.TYPE_UINT32: (0, 2**32 - 1),
-    FieldDescriptor.TYPE_INT64: (-(2**63), 2**63 - 1),
-    FieldDescriptor.TYPE_SINT64: (-(2**63), 2**63 - 1),
-    FieldDescriptor.TYPE_FIXED64: (0, 2**64 - 1),
-    FieldDescriptor.TYPE_UINT64: (0, 2**64 - 1),
-}
 EXTREMES: dict[int, tuple[object, ...]] = {
     **INTEGERS,
     FieldDescriptor.TYPE_DOUBLE: (-inf, inf, nan),

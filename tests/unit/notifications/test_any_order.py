@@ -20,7 +20,7 @@ from messaging.models import OutboxEvent
 from notifications import services
 from notifications.handlers import WORKER as NOTIFICATIONS
 from notifications.models import Group, Inbox, Notification, State
-from tests.support.deliveries import Backlog
+from tests.support.deliveries import Backlog, shufflers
 from tests.support.examples import scaled_examples
 from tests.support.factories import UserFactory
 from tests.unit.notifications.facts import implied, stored
@@ -33,8 +33,6 @@ WORKERS = (TWEETS, NOTIFICATIONS)
 NAMES = ("alice", "bob", "carol", "dora")  # dora's account is locked
 person = st.integers(0, len(NAMES) - 1)
 which = st.integers(0, 9)
-# Hypothesis draws only the seed, because the number of messages to shuffle can vary between runs.
-chance = st.randoms(use_true_random=True)
 
 # Those that end something are rarer, so that something is left.
 ACTIONS = (
@@ -55,7 +53,7 @@ ACTIONS = (
     *("block", "mute", "suspend", "leave"),
 )
 action = st.tuples(st.sampled_from(ACTIONS), person, which)
-handling = st.tuples(st.just("handle_some"), chance)
+handling = st.tuples(st.just("handle_some"), shufflers)
 actions = st.lists(st.one_of(action, action, action, handling), min_size=10, max_size=40)
 
 
@@ -188,7 +186,7 @@ def expect_counters() -> None:
         assert inbox.num_unread == unread.count()
 
 
-@given(actions=actions, chance=chance)
+@given(actions=actions, chance=shufflers)
 @scaled_examples(0.3)
 def test_handling_in_any_order_ends_with_the_facts(
     db: None, actions: list[tuple[Any, ...]], chance: random.Random
@@ -203,7 +201,7 @@ def test_handling_in_any_order_ends_with_the_facts(
 
 
 @pytest.mark.django_db(transaction=True)
-@given(actions=actions, chances=st.tuples(chance, chance))
+@given(actions=actions, chances=st.tuples(shufflers, shufflers))
 # no shrinking: a race may not happen again
 @scaled_examples(0.2, phases=[Phase.reuse, Phase.generate])
 def test_two_workers_at_once_end_with_the_facts(

@@ -24,7 +24,7 @@ from hydration.read import load
 from messaging.models import OutboxEvent
 from search.handlers import WORKER as SEARCH
 from search.index import index
-from tests.support.deliveries import Backlog
+from tests.support.deliveries import Backlog, shufflers
 from tests.support.factories import UserFactory
 from tweets import services as tweets
 from tweets.handlers import WORKER as TWEETS
@@ -36,8 +36,6 @@ WORKERS = (TWEETS, SEARCH)
 PEOPLE = 3
 person = st.integers(0, PEOPLE - 1)
 which = st.integers(0, 20)
-# Hypothesis draws only the seed, because the number of messages to shuffle can vary between runs.
-chance = st.randoms(use_true_random=True)
 
 # Users write more often than they delete.
 action = st.one_of(
@@ -50,7 +48,7 @@ action = st.one_of(
     st.tuples(st.just("restore"), person),
     st.tuples(st.just("go"), person),
     st.tuples(st.just("write_late"), person, which),
-    st.tuples(st.just("handle_some"), chance),
+    st.tuples(st.just("handle_some"), shufflers),
 )
 actions = st.lists(action, min_size=4, max_size=25)
 
@@ -163,7 +161,7 @@ def expect_no_differences() -> None:
     assert published.count("tweet.reposted") - published.count("tweet.unreposted") == len(reposts)
 
 
-@given(actions=actions, chance=chance)
+@given(actions=actions, chance=shufflers)
 def test_handling_in_any_order_ends_without_differences(
     db: None, actions: list[tuple[Any, ...]], chance: random.Random
 ) -> None:
@@ -177,7 +175,7 @@ def test_handling_in_any_order_ends_without_differences(
 
 
 @pytest.mark.django_db(transaction=True)
-@given(actions=actions, chances=st.tuples(chance, chance))
+@given(actions=actions, chances=st.tuples(shufflers, shufflers))
 @hypothesis.settings(phases=[Phase.reuse, Phase.generate])  # a race may not recur in shrinking
 def test_two_workers_at_once_end_without_differences(
     actions: list[tuple[Any, ...]], chances: tuple[random.Random, random.Random]
