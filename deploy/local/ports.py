@@ -3,11 +3,18 @@
 from __future__ import annotations
 
 import socket
+import threading
+from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
+from deploy.local.errors import DeployError
+
 LOOPBACK = "127.0.0.1"
 LISTEN = "0A"  # a state in /proc/net/tcp
+BLOCK_SIZE = 100
+# These lie below the ephemeral ports, which the kernel may give to any process at any moment.
+_BLOCKS = range(20_000, 25_000, BLOCK_SIZE)
 
 
 def is_taken(port: int) -> bool:
@@ -21,11 +28,29 @@ def is_taken(port: int) -> bool:
     return False
 
 
+def _reserve_ports() -> Iterator[int]:
+    """A block of ports belongs to the process that has bound its first port."""
+    for first in _BLOCKS:
+        with socket.socket() as holder:
+            try:
+                holder.bind((LOOPBACK, first))
+            except OSError:
+                continue
+            holder.detach()  # keeps the port bound until this process ends
+        yield from range(first + 1, first + BLOCK_SIZE)
+
+
+_reserved = _reserve_ports()
+_lock = threading.Lock()
+
+
 def find_free() -> int:
-    with socket.socket() as probe:
-        probe.bind((LOOPBACK, 0))
-        port: int = probe.getsockname()[1]
-        return port
+    """Returns a port that no other caller, in any process, gets while this process runs."""
+    with _lock:
+        for port in _reserved:
+            if not is_taken(port):
+                return port
+    raise DeployError(f"no port from {_BLOCKS.start} to {_BLOCKS.stop - 1} is free")
 
 
 def accepts(port: int) -> bool:

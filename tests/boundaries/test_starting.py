@@ -54,7 +54,9 @@ def try_start(clone: Path, folder: Path) -> str:
 
 def sign_in(client: httpx.Client, name: str) -> dict[str, str]:
     body = {"email": f"{name}@example.com", "password": "password"}
-    return {"Authorization": f"Bearer {client.post('/users/login', json=body).json()['token']}"}
+    response = client.post("/users/login", json=body)
+    assert response.status_code == 200, response.text
+    return {"Authorization": f"Bearer {response.json()['token']}"}
 
 
 # Many threads use the embedded Redis first at the same time, and must see each other's keys.

@@ -11,8 +11,9 @@ from pathlib import Path
 
 import pytest
 
+from deploy.local import ports
 from deploy.services.servers import PASSWORD, USER, Ports, list_servers
-from tests.chaos.deployment import Deployment, as_part, free_ports, is_ready, wait_for_all
+from tests.chaos.deployment import Deployment, as_part, is_ready, wait_for_all
 from tests.chaos.faults import Targets
 from tests.chaos.outside import Outside
 from tests.support.certificates import Authority
@@ -54,7 +55,7 @@ def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Dep
         stack.callback(shutil.rmtree, folder, ignore_errors=True)
         folder.chmod(0o755)  # PostgreSQL's own user reads below it
         (folder / "log").mkdir()
-        at = Ports(*free_ports(8))
+        at = Ports(*(ports.find_free() for _ in range(8)))
         servers = list_servers(folder, clone=folder, at=at, is_brief=True)
         cluster = None
         if request.config.getoption("chaos_redis") == "cluster":
@@ -80,7 +81,7 @@ def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Dep
             redis_url = cluster.url
         for proxy in proxies.values():
             stack.callback(proxy.close)
-        users, tweets, first, second, standby_port = free_ports(5)
+        users, tweets, first, second, standby_port = (ports.find_free() for _ in range(5))
         environment = {
             "DATABASE_URL": postgres_url(proxies["postgres"].port, standby_port),
             "REDIS_URL": redis_url,

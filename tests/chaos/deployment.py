@@ -1,7 +1,6 @@
 """A running system: its addresses, its processes, and how tests inspect it."""
 
 import os
-import socket
 import subprocess
 import sys
 import time
@@ -57,27 +56,6 @@ def is_ready(web: str) -> bool:
     except httpx.TransportError:
         return False
     return answer.status_code == 200 and answer.json().get("status") == "ok"
-
-
-def free_ports(count: int) -> list[int]:
-    """Ports below the range that the system uses for outgoing connections."""
-    found: list[int] = []
-    for port in range(17_000, 32_000):
-        with socket.socket() as probe:
-            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-            try:
-                probe.bind(("127.0.0.1", port))
-            except OSError:
-                continue
-        if port not in _given:
-            found.append(port)
-            _given.add(port)
-        if len(found) == count:
-            return found
-    raise AssertionError("no free ports")
-
-
-_given: set[int] = set()
 
 
 def as_part(folder: Path, environment: dict[str, str], name: str, *arguments: str) -> Part:

@@ -34,10 +34,7 @@ def seaweedfs(tmp_path_factory: pytest.TempPathFactory) -> Iterator[int]:
         for part in ("s3", "master", "volume", "filer")
         for kind in ("", ".grpc")
     ]
-    free: set[int] = set()
-    while len(free) < len(listeners):
-        free.add(ports.find_free())
-    options = dict(zip(listeners, free, strict=True))
+    options = {listener: ports.find_free() for listener in listeners}
     command = [
         program,
         *list_options(ports.LOOPBACK),
