@@ -5,6 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from deploy.local import ports
 from tests.support.commands import run
+from twitter_project.management.commands import runserver
 
 COUNT = 250  # more than two blocks
 FIND_PORTS = f"from deploy.local import ports; print(*(ports.find_free() for _ in range({COUNT})))"
@@ -33,3 +34,10 @@ def test_a_port_on_which_another_program_listens_is_skipped() -> None:
 
     with socket.create_server((ports.LOOPBACK, port)):
         assert ports.find_free() != port
+
+
+def test_runserver_holds_the_port_that_it_announces() -> None:
+    server = runserver.Server((ports.LOOPBACK, 0))
+
+    with server.socket:
+        assert ports.is_taken(server.server_port)

@@ -18,16 +18,16 @@ class Server:
     """Replaces Django's `WSGIServer`. It runs in this process, where a debugger works."""
 
     def __init__(self, address: tuple[str, int], *_: Any, ipv6: bool = False) -> None:
-        self._address = address[0], find_free_port(*address[:2])
-        self._family = socket.AF_INET6 if ipv6 else socket.AF_INET
-        self.server_port = self._address[1]
+        find_free_port(*address[:2])  # its error says how to choose another port
+        family = socket.AF_INET6 if ipv6 else socket.AF_INET
+        self.socket = socket.create_server(address[:2], family=family)
+        self.server_port = self.socket.getsockname()[1]
 
     def set_app(self, application: Any) -> None:
         self._application = Handler(application, _THREADS)
 
     def serve_forever(self) -> None:
-        listener = socket.create_server(self._address, family=self._family)
-        asgi_server.run(self._application, [listener])
+        asgi_server.run(self._application, [self.socket])
 
 
 class Command(Runserver):
