@@ -3,7 +3,7 @@
 import logging
 import shutil
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from functools import cache
 from typing import Any
 
@@ -33,6 +33,7 @@ from messaging.worker import workers
 from tests.support import database_sessions, draining
 from tests.support.demo_data import demo_data, empty_data  # noqa: F401 fixtures
 from tests.support.factories import UserFactory
+from tests.support.fixture_types import Drain, Rates, SignIn
 from tests.support.races import kept_connections  # noqa: F401 fixture
 from tests.support.redis_cluster import redis_cluster  # noqa: F401 fixture, started on demand
 from tests.support.redis_server import own_redis  # noqa: F401 fixture
@@ -176,7 +177,7 @@ def carol(db: None) -> User:
 
 
 @pytest.fixture
-def sign_in() -> Callable[[User], APIClient]:
+def sign_in() -> SignIn:
     def sign_in(user: User) -> APIClient:
         """A client with the token that a log-in would issue."""
         client = APIClient()
@@ -188,7 +189,7 @@ def sign_in() -> Callable[[User], APIClient]:
 
 
 @pytest.fixture
-def drain(empty_queues: None) -> Callable[[], None]:
+def drain(empty_queues: None) -> Drain:
     """Runs the relay and the workers until no event is left."""
     return draining.drain
 
@@ -209,7 +210,7 @@ def empty_queues(db: None, _declared_queues: None) -> None:
 
 
 @pytest.fixture
-def rates(settings: Settings, empty_redis: None) -> Iterator[Callable[..., None]]:
+def rates(settings: Settings, empty_redis: None) -> Iterator[Rates]:
     """Sets rate limits, as in `rates(read="3/min")`; by default tests have none."""
 
     def limit(**rates: str) -> None:

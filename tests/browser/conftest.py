@@ -1,6 +1,6 @@
 """A real browser: Chromium, driven by Playwright."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, BrowserContext, Page, expect, sync_play
 from deploy.local.readiness import wait_for_worker
 from deploy.services import programs
 from tests.conftest import is_real
-from tests.support.browsing import Visitor
+from tests.support.browsing import OpenBrowser, Visitor
 from tests.support.commands import ROOT
 from tests.support.programs import environment_with, need
 from tests.support.serving import QUICK, start
@@ -102,9 +102,7 @@ def site(request: pytest.FixtureRequest) -> Iterator[str]:
 
 
 @pytest.fixture
-def open_browser(
-    browser: Browser, request: pytest.FixtureRequest
-) -> Iterator[Callable[..., Visitor]]:
+def open_browser(browser: Browser, request: pytest.FixtureRequest) -> Iterator[OpenBrowser]:
     """Opens a browser of its own for each visitor. A console error fails the test."""
     contexts: list[BrowserContext] = []
     problems: list[str] = []

@@ -1,7 +1,7 @@
 """Third-party apps log in through the browser, in each of the ways that they do it."""
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from threading import Thread
@@ -15,7 +15,7 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from tests.support.accessibility import RULES, examine
 from tests.support.app_session import fetch_token, register_app
-from tests.support.browsing import PASSWORD, Visitor
+from tests.support.browsing import PASSWORD, OpenBrowser
 from tests.support.serving import QUICK, start
 from tests.support.site_proxies import describe_installation, run_caddy
 from tests.support.third_party import authorize_url
@@ -23,7 +23,6 @@ from twitter_project.installing.system_files import render
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 
-OpenBrowser = Callable[..., Visitor]
 OUT_OF_BAND = "urn:ietf:wg:oauth:2.0:oob"
 
 

@@ -1,6 +1,5 @@
 """Chats between open pages."""
 
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
@@ -8,12 +7,11 @@ from playwright.sync_api import Locator, Page, Route, expect
 
 from tests.browser.test_uploading import HAND_OVER, choose
 from tests.support.accessibility import RULES, violations
-from tests.support.browsing import PASSWORD, Visitor
+from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
 from tests.support.form_files import stripes
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
-Open = Callable[..., Visitor]
 PHONE, DESKTOP = {"width": 390, "height": 800}, {"width": 1280, "height": 800}
 SEND = "**/messages/send"
 SET_HIDDEN = """value => {
@@ -61,7 +59,7 @@ def allow(visitor: Visitor, *errors: str) -> None:
     visitor.problems[:] = [one for one in visitor.problems if not any(map(one.count, errors))]
 
 
-def test_quick_messages_arrive_once_and_in_order(open_browser: Open) -> None:
+def test_quick_messages_arrive_once_and_in_order(open_browser: OpenBrowser) -> None:
     alice, bob = open_browser(viewport=PHONE).register(), open_browser().register()
     page, texts = alice.page, ["yes", "ok", "ok", "see you at noon then"]
     held: list[Route] = []
@@ -88,7 +86,7 @@ def test_quick_messages_arrive_once_and_in_order(open_browser: Open) -> None:
 @pytest.mark.long
 @pytest.mark.parametrize("viewport", [PHONE, DESKTOP], ids=["phone", "desktop"])
 def test_three_people_talk_over_a_slow_connection(
-    open_browser: Open, viewport: dict[str, int], shots: Path
+    open_browser: OpenBrowser, viewport: dict[str, int], shots: Path
 ) -> None:
     alice, bob = (open_browser(viewport=viewport).register() for _ in range(2))
     carol = open_browser(viewport=viewport, java_script_enabled=False).register()
@@ -152,7 +150,7 @@ def test_three_people_talk_over_a_slow_connection(
 
 
 @pytest.mark.long
-def test_pictures_join_the_text_and_each_place_keeps_its_own(open_browser: Open) -> None:
+def test_pictures_join_the_text_and_each_place_keeps_its_own(open_browser: OpenBrowser) -> None:
     alice, bob = open_browser().register(), open_browser().register()
     page, form = alice.page, alice.page.locator(".chat-box")
     page.goto("/home")
@@ -175,7 +173,7 @@ def test_pictures_join_the_text_and_each_place_keeps_its_own(open_browser: Open)
 
 
 @pytest.mark.long
-def test_a_hidden_tab_catches_up_and_its_menus_are_in_reach(open_browser: Open) -> None:
+def test_a_hidden_tab_catches_up_and_its_menus_are_in_reach(open_browser: OpenBrowser) -> None:
     alice, bob = open_browser(viewport=PHONE).register(), open_browser().register()
     page, texts = alice.page, [f"number {number}." for number in range(36)]
     send(bob, alice, texts[0])
@@ -199,7 +197,7 @@ def test_a_hidden_tab_catches_up_and_its_menus_are_in_reach(open_browser: Open) 
 
 
 @pytest.mark.long
-def test_likes_edits_and_deletions_show_on_both_pages(open_browser: Open) -> None:
+def test_likes_edits_and_deletions_show_on_both_pages(open_browser: OpenBrowser) -> None:
     alice, bob = open_browser().register(), open_browser().register()
     send(alice, bob, "Hello", "by the lake")
     alice.page.goto(url_of(bob))
@@ -224,7 +222,7 @@ def test_likes_edits_and_deletions_show_on_both_pages(open_browser: Open) -> Non
 
 
 @pytest.mark.long
-def test_refused_messages_wait_and_go_on_without_a_member(open_browser: Open) -> None:
+def test_refused_messages_wait_and_go_on_without_a_member(open_browser: OpenBrowser) -> None:
     alice, bob, carol = (open_browser().register() for _ in range(3))
     page, held = alice.page, list[Route]()
     page.goto(url_of(bob, carol))
@@ -251,7 +249,7 @@ def test_refused_messages_wait_and_go_on_without_a_member(open_browser: Open) ->
 
 
 @pytest.mark.long
-def test_a_message_outlives_its_session_and_arrives_once(open_browser: Open) -> None:
+def test_a_message_outlives_its_session_and_arrives_once(open_browser: OpenBrowser) -> None:
     alice, bob = open_browser().register(), open_browser().register()
     page = alice.page
     page.goto(url_of(bob))
@@ -269,7 +267,9 @@ def test_a_message_outlives_its_session_and_arrives_once(open_browser: Open) -> 
 
 
 @pytest.mark.long
-def test_a_muted_chat_shows_new_messages_without_moving_what_one_reads(open_browser: Open) -> None:
+def test_a_muted_chat_shows_new_messages_without_moving_what_one_reads(
+    open_browser: OpenBrowser,
+) -> None:
     alice = open_browser(viewport=PHONE, has_touch=True, is_mobile=True).register()
     bob, page = open_browser().register(), alice.page
     send(bob, alice, "first", *["long\n" * 8] * 6)

@@ -1,7 +1,6 @@
 """Threads, drafts and scheduled tweets in the composer."""
 
 import re
-from collections.abc import Callable
 from datetime import UTC, datetime
 
 import pytest
@@ -9,12 +8,11 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Page, Route, expect
 
 from tests.browser.test_uploading import AXE, UPLOADS, choose, press
-from tests.support.browsing import Visitor
+from tests.support.browsing import OpenBrowser
 from tests.support.uploading import noise
 
 pytestmark = [pytest.mark.browser, pytest.mark.long]
 
-Open = Callable[..., Visitor]
 PHONE = {"width": 360, "height": 740}
 
 
@@ -24,7 +22,7 @@ def check_page(page: Page) -> None:
 
 
 @pytest.mark.parametrize("has_scripts", [True, False])
-def test_a_thread_is_written_and_posted(open_browser: Open, has_scripts: bool) -> None:
+def test_a_thread_is_written_and_posted(open_browser: OpenBrowser, has_scripts: bool) -> None:
     page = open_browser(viewport=PHONE, java_script_enabled=has_scripts).register().page
     page.goto("/home")
     expect(page.get_by_role("button", name="Add to thread")).to_be_hidden()
@@ -46,7 +44,7 @@ def test_a_thread_is_written_and_posted(open_browser: Open, has_scripts: bool) -
 
 
 @pytest.mark.parametrize("place", ["main", "dialog"])
-def test_keys_typed_while_a_part_is_added_are_kept(open_browser: Open, place: str) -> None:
+def test_keys_typed_while_a_part_is_added_are_kept(open_browser: OpenBrowser, place: str) -> None:
     page = open_browser(viewport=PHONE).register().page
     page.goto("/home")
     if place == "dialog":
@@ -67,7 +65,9 @@ def test_keys_typed_while_a_part_is_added_are_kept(open_browser: Open, place: st
     expect(page.locator("main").get_by_label("What is happening?")).to_have_value("")
 
 
-def test_a_draft_waits_for_its_picture_and_is_scheduled_in_local_time(open_browser: Open) -> None:
+def test_a_draft_waits_for_its_picture_and_is_scheduled_in_local_time(
+    open_browser: OpenBrowser,
+) -> None:
     page = open_browser(timezone_id="Asia/Kolkata", locale="en-GB").register().explore().page
     held: list[Route] = []
     page.route(UPLOADS, lambda route: held.append(route))

@@ -1,12 +1,10 @@
 """A newcomer mutes a word and makes a list, by what the pages offer."""
 
-from collections.abc import Callable
-
 import pytest
 from playwright.sync_api import expect
 
 from tests.support.accessibility import RULES, violations
-from tests.support.browsing import Visitor
+from tests.support.browsing import OpenBrowser, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow, pytest.mark.long]
 
@@ -17,7 +15,7 @@ def expect_accessible(visitor: Visitor) -> None:
     visitor.problems[:] = errors  # the examination itself adds styles, which the page forbids
 
 
-def test_a_word_is_muted_from_a_tweets_menu(open_browser: Callable[..., Visitor]) -> None:
+def test_a_word_is_muted_from_a_tweets_menu(open_browser: OpenBrowser) -> None:
     visitor = open_browser().register()
     page = visitor.page
     page.goto("/tags/bread")
@@ -46,7 +44,7 @@ def test_a_word_is_muted_from_a_tweets_menu(open_browser: Callable[..., Visitor]
 
 
 def test_a_list_is_filled_by_search_and_from_a_profile(
-    open_browser: Callable[..., Visitor],
+    open_browser: OpenBrowser,
 ) -> None:
     visitor = open_browser().register().explore()
     page = visitor.page

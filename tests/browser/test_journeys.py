@@ -1,15 +1,11 @@
 """A newcomer's first steps, with and without scripts."""
 
-from collections.abc import Callable
-
 import pytest
 from playwright.sync_api import Route, expect
 
-from tests.support.browsing import Visitor
+from tests.support.browsing import OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
-
-OpenBrowser = Callable[..., Visitor]
 
 
 def test_from_sign_up_to_a_reply_that_notifies(open_browser: OpenBrowser) -> None:

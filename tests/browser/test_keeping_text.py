@@ -1,20 +1,17 @@
 """Typed text is never lost or sent unasked, and Post stays in sight."""
 
-from collections.abc import Callable
-
 import pytest
 from playwright.sync_api import Dialog, Locator, Page, expect
 
 from tests.browser.test_drafts import check_page
 from tests.browser.test_staying import choose as choose_action
 from tests.browser.test_uploading import choose, png, press, wait_until_ready
-from tests.support.browsing import PASSWORD, Visitor
+from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
 from tests.support.media_samples import animated_gif
 from tests.support.uploading import noise
 
 pytestmark = pytest.mark.browser
 
-Open = Callable[..., Visitor]
 PHONE = {"width": 390, "height": 800}
 IS_ON_TOP = """element => {
   const { x, y, width, height } = element.getBoundingClientRect();
@@ -23,7 +20,7 @@ IS_ON_TOP = """element => {
 
 
 @pytest.fixture
-def alice(open_browser: Open) -> Visitor:
+def alice(open_browser: OpenBrowser) -> Visitor:
     visitor = open_browser(viewport=PHONE).register()
     visitor.page.goto("/home")
     return visitor
@@ -81,7 +78,7 @@ def test_leaving_a_thread_saves_its_last_part(alice: Visitor, way: str) -> None:
 @pytest.mark.long
 @pytest.mark.parametrize("viewport", [PHONE, {"width": 1280, "height": 600}])
 @pytest.mark.parametrize("place", ["dialog", "/home", "/compose"])
-def test_post_is_always_in_sight(open_browser: Open, place: str, viewport: dict) -> None:
+def test_post_is_always_in_sight(open_browser: OpenBrowser, place: str, viewport: dict) -> None:
     page = open_browser(viewport=viewport).register().page
     page.goto("/home" if place == "dialog" else place)
     form = open_dialog(page) if place == "dialog" else page.locator("main .composer")
@@ -99,7 +96,7 @@ def test_post_is_always_in_sight(open_browser: Open, place: str, viewport: dict)
 
 
 @pytest.mark.long
-def test_an_edit_is_discarded_only_after_a_question(open_browser: Open) -> None:
+def test_an_edit_is_discarded_only_after_a_question(open_browser: OpenBrowser) -> None:
     alice = open_browser().register()
     page, questions = alice.page, []
 
@@ -141,7 +138,7 @@ def test_leaving_warns_while_a_tweet_waits_for_its_upload(alice: Visitor) -> Non
 
 @pytest.mark.long
 @pytest.mark.parametrize("mark", [".", "-"])
-def test_enter_after_a_mark_begins_a_line(open_browser: Open, mark: str) -> None:
+def test_enter_after_a_mark_begins_a_line(open_browser: OpenBrowser, mark: str) -> None:
     alice, bob = open_browser().register(), open_browser().register()
     page, typed = alice.page, f"Thanks @{bob.username[:-1]}{mark}"
     page.goto("/home")
@@ -159,7 +156,7 @@ def test_enter_after_a_mark_begins_a_line(open_browser: Open, mark: str) -> None
 
 
 @pytest.mark.long
-def test_the_shortcut_posts_no_untouched_reply(open_browser: Open) -> None:
+def test_the_shortcut_posts_no_untouched_reply(open_browser: OpenBrowser) -> None:
     alice, carol = open_browser().register(), open_browser().register()
     alice.post(f"Hi @{carol.username}").locator("a.when").click()
     page = alice.page
@@ -183,7 +180,7 @@ def test_the_shortcut_posts_no_untouched_reply(open_browser: Open) -> None:
     ],
 )
 def test_a_text_beside_a_picture_outlives_the_session(
-    open_browser: Open, address: str, label: str, file_field: str, button: str
+    open_browser: OpenBrowser, address: str, label: str, file_field: str, button: str
 ) -> None:
     alice = open_browser(java_script_enabled=False).register()
     page = alice.page
@@ -201,7 +198,7 @@ def test_a_text_beside_a_picture_outlives_the_session(
 
 
 @pytest.mark.long
-def test_a_scheduled_time_names_its_zone(open_browser: Open) -> None:
+def test_a_scheduled_time_names_its_zone(open_browser: OpenBrowser) -> None:
     page = open_browser(timezone_id="Europe/Berlin", locale="en-GB").register().page
     page.goto("/compose")
     page.get_by_label("What is happening?").fill("Good morning")

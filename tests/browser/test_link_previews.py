@@ -1,21 +1,20 @@
 """Link previews in Chromium. The linked site is a server of the test."""
 
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
 
 from tests.support.accessibility import examine
-from tests.support.browsing import Visitor
+from tests.support.browsing import OpenBrowser
 from tests.support.loopback_sites import Exchange, Site, respond
 from tests.support.serving import QUICK, start
 from upkeep.seeding.drawings import landscape
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 
-OpenBrowser = Callable[..., Visitor]
 TITLE = "<b>Snow</b> & ice"
 PAGE = b"""<meta property="og:title" content="&lt;b&gt;Snow&lt;/b&gt; &amp; ice">
 <meta property="og:image" content="snow.png">"""

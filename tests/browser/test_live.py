@@ -1,6 +1,5 @@
 """Pages that change while somebody looks at them."""
 
-from collections.abc import Callable
 from urllib.parse import urlsplit
 
 import pytest
@@ -10,12 +9,10 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.probes import answers
 from deploy.local.processes import Process, Processes
-from tests.support.browsing import Visitor
+from tests.support.browsing import OpenBrowser, Visitor
 from tests.support.system import System
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
-
-OpenBrowser = Callable[..., Visitor]
 
 
 @pytest.fixture

@@ -1,15 +1,12 @@
 """Layout and text as the browser draws them."""
 
-from collections.abc import Callable
-
 import pytest
 from playwright.sync_api import Locator, expect
 
-from tests.support.browsing import Visitor
+from tests.support.browsing import OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
-Open = Callable[..., Visitor]
 OVERFLOW = "element => element.scrollWidth - element.clientWidth"
 # The side of its box at which each line of a text stands.
 SIDES = """element => {
@@ -31,7 +28,7 @@ def edges(elements: Locator, name: str) -> list[float]:
 
 
 @pytest.mark.demo
-def test_a_wide_page_keeps_its_shape(open_browser: Open) -> None:
+def test_a_wide_page_keeps_its_shape(open_browser: OpenBrowser) -> None:
     page = open_browser().page
     page.goto("/explore")
     expect(page.get_by_role("searchbox")).to_have_count(1)
@@ -54,7 +51,7 @@ def test_a_wide_page_keeps_its_shape(open_browser: Open) -> None:
 
 
 @pytest.mark.demo
-def test_the_side_column_waits_for_no_request(open_browser: Open) -> None:
+def test_the_side_column_waits_for_no_request(open_browser: OpenBrowser) -> None:
     page = open_browser().page
     page.route("**/sidebar", lambda route: route.fulfill(status=204))
 
@@ -64,7 +61,7 @@ def test_the_side_column_waits_for_no_request(open_browser: Open) -> None:
 
 
 @pytest.mark.demo
-def test_everything_is_in_reach_on_a_phone(open_browser: Open) -> None:
+def test_everything_is_in_reach_on_a_phone(open_browser: OpenBrowser) -> None:
     visitor = open_browser(viewport={"width": 360, "height": 740})
     page = visitor.page
     page.goto("/@bob")
@@ -83,7 +80,7 @@ def test_everything_is_in_reach_on_a_phone(open_browser: Open) -> None:
         assert max(edges(page.locator(".side nav a"), "right")) <= 360
 
 
-def test_a_copied_tweet_has_whole_links(open_browser: Open) -> None:
+def test_a_copied_tweet_has_whole_links(open_browser: OpenBrowser) -> None:
     text = "Read https://www.example.com/news/2026/12/23/a-long-story-about-nothing/ today"
     content = open_browser().register().post(text).locator(".content")
 
@@ -92,7 +89,7 @@ def test_a_copied_tweet_has_whole_links(open_browser: Open) -> None:
     assert content.evaluate("() => String(getSelection())") == text
 
 
-def test_each_paragraph_has_its_own_direction(open_browser: Open) -> None:
+def test_each_paragraph_has_its_own_direction(open_browser: OpenBrowser) -> None:
     visitor = open_browser().register()
     tweet = visitor.post("\n".join([f"@{visitor.username} מה שלומך?", "Fine", "שלום"]))
     sides = ["right", "left", "right"]
@@ -104,7 +101,7 @@ def test_each_paragraph_has_its_own_direction(open_browser: Open) -> None:
 
 @pytest.mark.demo
 @pytest.mark.long
-def test_a_phone_has_the_further_pages_under_more(open_browser: Open) -> None:
+def test_a_phone_has_the_further_pages_under_more(open_browser: OpenBrowser) -> None:
     page = open_browser(viewport={"width": 360, "height": 740}).log_in("alice").page
     bar = page.get_by_role("navigation", name="Main")
     for name in ("Messages", "Profile", "Post"):

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.accessibility import RULES, violations
-from tests.support.browsing import Visitor
+from tests.support.browsing import OpenBrowser, Visitor
 from tests.support.uploads import tiny_image
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow, pytest.mark.long]
@@ -49,9 +49,7 @@ def enter_admin(visitor: Visitor) -> None:
     press(visitor.page, "Log in")
 
 
-def test_a_newcomers_picture_is_reported_and_removed(
-    open_browser: Callable[..., Visitor], look: Look
-) -> None:
+def test_a_newcomers_picture_is_reported_and_removed(open_browser: OpenBrowser, look: Look) -> None:
     spammer = open_browser()
     page = spammer.page
     page.goto("/signup")
@@ -113,7 +111,7 @@ def test_a_newcomers_picture_is_reported_and_removed(
 
 
 def test_a_report_leads_to_a_suspension_whose_appeal_is_granted(
-    open_browser: Callable[..., Visitor], look: Look
+    open_browser: OpenBrowser, look: Look
 ) -> None:
     reporter = open_browser().register()
     page = reporter.page

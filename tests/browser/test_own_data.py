@@ -1,18 +1,17 @@
 """Export and import, as a person does them."""
 
-from collections.abc import Callable
 from zipfile import ZipFile
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
-from tests.support.browsing import PASSWORD, Visitor
+from tests.support.browsing import PASSWORD, OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.long]
 
 
-def test_jobs_end_without_a_reload(open_browser: Callable[..., Visitor]) -> None:
+def test_jobs_end_without_a_reload(open_browser: OpenBrowser) -> None:
     page = open_browser().register().page
     page.goto("/settings/data")
     page.get_by_label("Password").fill(PASSWORD)

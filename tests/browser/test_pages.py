@@ -4,14 +4,13 @@ With --full this is checked in both themes, in three widths and for all tweets o
 var/screenshots gets the pictures.
 """
 
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
 from axe_playwright_python.base import AXE_SCRIPT
 
 from tests.support.accessibility import RULES, violations
-from tests.support.browsing import Visitor
+from tests.support.browsing import OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 
@@ -44,7 +43,7 @@ SIGNED_IN = [
 
 @pytest.mark.parametrize("is_signed_in", [False, True], ids=["anonymous", "alice"])
 def test_pages_are_accessible(
-    open_browser: Callable[..., Visitor],
+    open_browser: OpenBrowser,
     shots: Path,
     is_signed_in: bool,
     pytestconfig: pytest.Config,
@@ -81,7 +80,7 @@ def test_pages_are_accessible(
     assert found == {}
 
 
-def test_menus_fit_on_a_phone(open_browser: Callable[..., Visitor]) -> None:
+def test_menus_fit_on_a_phone(open_browser: OpenBrowser) -> None:
     menus = {"/home": "Repost or quote", "/explore": "More", "/@bob": "More about"}
     width = 360
     page = open_browser(viewport={"width": width, "height": 740}).become("alice").page

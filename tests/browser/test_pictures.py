@@ -1,11 +1,10 @@
 """The README's pictures: `make pictures` copies them to docs/pictures."""
 
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
 
-from tests.support.browsing import Visitor
+from tests.support.browsing import OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.long]
 
@@ -13,9 +12,7 @@ SIZES = {"phone": (360, 740), "thread": (1280, 960), "home": (1280, 960)}
 
 
 @pytest.mark.parametrize("name", SIZES)
-def test_the_readme_shows_the_product(
-    open_browser: Callable[..., Visitor], shots: Path, name: str
-) -> None:
+def test_the_readme_shows_the_product(open_browser: OpenBrowser, shots: Path, name: str) -> None:
     width, height = SIZES[name]
     theme = "dark" if name == "thread" else "light"
     alice = open_browser(

@@ -1,15 +1,12 @@
 """Polls between two open pages."""
 
-from collections.abc import Callable
-
 import pytest
 from playwright.sync_api import expect
 
-from tests.support.browsing import Visitor
+from tests.support.browsing import OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow, pytest.mark.long]
 
-OpenBrowser = Callable[..., Visitor]
 LIVE = 30_000  # milliseconds
 
 

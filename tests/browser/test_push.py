@@ -1,7 +1,6 @@
 """Push notifications in Chromium. The test supplies the subscription, and delivers the pushes."""
 
 import json
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -10,12 +9,11 @@ from playwright.sync_api import CDPSession, Page, Worker, expect
 
 from deploy.local.conditions import wait_until
 from tests.support.accessibility import examine
-from tests.support.browsing import Visitor
+from tests.support.browsing import OpenBrowser, Visitor
 from tests.support.push import ENDPOINT, Device
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 
-OpenBrowser = Callable[..., Visitor]
 PAGE = "/settings/notifications"
 # Chromium would ask its maker's push service.
 SUPPLY_SUBSCRIPTION = """

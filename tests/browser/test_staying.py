@@ -1,6 +1,5 @@
 """Small actions keep people where they are."""
 
-from collections.abc import Callable
 from urllib.parse import urljoin
 
 import httpx
@@ -8,11 +7,9 @@ import pytest
 from playwright.sync_api import Locator, Route, expect
 
 from deploy.local.conditions import wait_until
-from tests.support.browsing import PASSWORD, Visitor
+from tests.support.browsing import PASSWORD, OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
-
-OpenBrowser = Callable[..., Visitor]
 
 
 def choose(tweet: Locator, action: str) -> Locator:

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.test_live import follow, load_home, top_of
-from tests.support.browsing import PASSWORD, Visitor
+from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
@@ -25,7 +25,7 @@ def writer_for(visitor: Visitor) -> Callable[..., str]:
 
 
 def test_a_thread_grows_live_without_side_talk_and_back_returns_to_it(
-    open_browser: Callable[..., Visitor],
+    open_browser: OpenBrowser,
 ) -> None:
     alice, carol = open_browser().register(), open_browser().register()
     bob = follow(alice, open_browser(viewport={"width": 360, "height": 400}).register())

@@ -1,12 +1,11 @@
 """Reading and joining a conversation, and the keyboard."""
 
 import re
-from collections.abc import Callable
 
 import pytest
 from playwright.sync_api import expect
 
-from tests.support.browsing import Visitor
+from tests.support.browsing import OpenBrowser, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
@@ -24,7 +23,7 @@ def say(visitor: Visitor, text: str, parent_id: str = "", **fields: str) -> str:
     return address.rpartition("/")[2]
 
 
-def test_a_conversation_grows_in_place(open_browser: Callable[..., Visitor]) -> None:
+def test_a_conversation_grows_in_place(open_browser: OpenBrowser) -> None:
     alice, bob = open_browser().register().explore(), open_browser().register().explore()
     root = say(alice, "first part")
     middle = say(alice, "second part", root)
@@ -51,7 +50,7 @@ def test_a_conversation_grows_in_place(open_browser: Callable[..., Visitor]) -> 
     expect(page.locator(".fresh")).to_be_hidden()
 
 
-def test_keys_work_in_any_layout_and_name_the_text(open_browser: Callable[..., Visitor]) -> None:
+def test_keys_work_in_any_layout_and_name_the_text(open_browser: OpenBrowser) -> None:
     alice = open_browser(viewport={"width": 700, "height": 900}).register().explore()
     root = say(alice, "a film")
     say(alice, "the butler", root, content_warning="the ending")
@@ -73,7 +72,7 @@ def test_keys_work_in_any_layout_and_name_the_text(open_browser: Callable[..., V
 
 
 def test_a_phone_shows_what_is_answered_and_the_answer(
-    open_browser: Callable[..., Visitor],
+    open_browser: OpenBrowser,
 ) -> None:
     alice = open_browser(viewport={"width": 360, "height": 640}).register().explore()
     question = say(alice, "a question", say(alice, "a film"))

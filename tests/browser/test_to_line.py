@@ -1,17 +1,14 @@
 """Direct messages from the composer."""
 
 import re
-from collections.abc import Callable
 
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.support.browsing import PASSWORD, Visitor
+from tests.support.browsing import PASSWORD, OpenBrowser
 from tests.support.drafts import DRAFTS, body_of
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
-
-OpenBrowser = Callable[..., Visitor]
 
 
 def open_message(page: Page, path: str) -> None:

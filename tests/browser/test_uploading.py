@@ -1,13 +1,12 @@
 """Pictures in the composer and in the profile's settings."""
 
 import re
-from collections.abc import Callable
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import FilePayload, Locator, Page, expect
 
-from tests.support.browsing import Visitor
+from tests.support.browsing import OpenBrowser, Visitor
 from tests.support.form_files import is_all, stripes
 from tests.support.media_samples import animated_gif
 
@@ -24,7 +23,7 @@ HAND_OVER = """(element, [how, bytes]) => {
 
 
 @pytest.fixture
-def alice(open_browser: Callable[..., Visitor]) -> Visitor:
+def alice(open_browser: OpenBrowser) -> Visitor:
     visitor = open_browser().register()
     visitor.page.goto("/home")
     return visitor
@@ -162,7 +161,7 @@ def test_the_profile_takes_the_chosen_parts_also_after_a_refusal(alice: Visitor)
     allow_refusals(alice)
 
 
-def test_pictures_need_no_scripts(open_browser: Callable[..., Visitor]) -> None:
+def test_pictures_need_no_scripts(open_browser: OpenBrowser) -> None:
     alice = open_browser(java_script_enabled=False).register()
     page, file = alice.page, png(stripes("red", "lime", "blue"))
     page.goto("/home")

@@ -1,11 +1,9 @@
 """Looking at pictures."""
 
-from collections.abc import Callable
-
 import pytest
 from playwright.sync_api import Route, expect
 
-from tests.support.browsing import PASSWORD, Visitor
+from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
 from tests.support.uploads import tiny_image
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow, pytest.mark.demo]
@@ -25,7 +23,7 @@ def post(visitor: Visitor, *colours: str, sensitive: bool = False) -> None:
 
 
 def test_pictures_load_in_place_and_open_in_the_viewer(
-    open_browser: Callable[..., Visitor],
+    open_browser: OpenBrowser,
 ) -> None:
     alice = open_browser().register()
     page, held = alice.page, list[Route]()

@@ -1,12 +1,10 @@
 """The composer's scripts."""
 
-from collections.abc import Callable
-
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from common.text.length import measure
-from tests.support.browsing import Visitor
+from tests.support.browsing import OpenBrowser, Visitor
 
 LENGTHS = {
     "見てhttps://example.com/abcこれはすごい記事です": 47,
@@ -21,7 +19,7 @@ LENGTHS = {
 
 
 @pytest.fixture
-def alice(open_browser: Callable[..., Visitor]) -> Visitor:
+def alice(open_browser: OpenBrowser) -> Visitor:
     return open_browser().register()
 
 

@@ -6,13 +6,14 @@ import pytest
 from django.core.management import call_command
 
 from feed import keys
+from tests.support.fixture_types import Drain
 from tests.support.timelines import Person
 
 
 class Scenario:
     """Bob follows alice, who has three tweets. He has liked and reposted carol's tweet."""
 
-    def __init__(self, alice: Person, bob: Person, carol: Person, drain: Callable[[], None]):
+    def __init__(self, alice: Person, bob: Person, carol: Person, drain: Drain):
         self.alice, self.bob, self.carol, self.drain = alice, bob, carol, drain
         bob.follow(alice)
         bob.feed()

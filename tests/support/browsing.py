@@ -1,6 +1,7 @@
 """A person with a browser."""
 
 import secrets
+from collections.abc import Callable
 from dataclasses import dataclass
 
 from playwright.sync_api import Locator, Page, expect
@@ -75,3 +76,7 @@ class Visitor:
 
     def tweet(self, text: str) -> Locator:
         return self.page.locator("article.tweet", has_text=text).first
+
+
+# The type of the fixture `open_browser`.
+OpenBrowser = Callable[..., Visitor]

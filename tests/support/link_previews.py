@@ -1,6 +1,6 @@
 """A site on the loopback interface that tweets link to, and a fetcher of its previews."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import closing
 from html import escape
 from typing import Any
@@ -13,6 +13,7 @@ from common.outgoing import Client
 from deploy.local.conditions import wait_until
 from media.services.link_fetcher import Fetcher
 from tests.support import media_samples
+from tests.support.fixture_types import Drain
 from tests.support.loopback_sites import Route, Site, respond
 from tests.support.timelines import Person
 
@@ -49,7 +50,7 @@ def card_of(tweet_id: int, reader: Person) -> dict[str, Any] | None:
 class LinkedSite:
     """Each path without a route is a page with the title `TITLE`."""
 
-    def __init__(self, site: Site, client: Client, drain: Callable[[], None]) -> None:
+    def __init__(self, site: Site, client: Client, drain: Drain) -> None:
         self.site, self.client, self._drain = site, client, drain
         self.fetcher = Fetcher(client)
         self.url = f"{site.url}/page"
@@ -88,7 +89,7 @@ class LinkedSite:
 
 
 @pytest.fixture
-def linked_site(settings: Settings, drain: Callable[[], None]) -> Iterator[LinkedSite]:
+def linked_site(settings: Settings, drain: Drain) -> Iterator[LinkedSite]:
     """Turns previews on. Its fetcher can connect to nothing else.
 
     The guard of the worker's own fetcher refuses the site, so link only to the site.

@@ -18,6 +18,7 @@ from deploy.local.conditions import wait_until
 from notifications.push.keys import from_text, to_point, to_text
 from notifications.services.push_sender import Sender
 from tests.support.certificates import Authority
+from tests.support.fixture_types import Drain
 from tests.support.loopback_sites import Received, Site
 
 # For tests that send no push.
@@ -51,7 +52,7 @@ class Device:
 
 
 class PushService:
-    def __init__(self, site: Site, make_sender: Callable[[], Sender], drain: Callable[[], None]):
+    def __init__(self, site: Site, make_sender: Callable[[], Sender], drain: Drain):
         self.site, self.make_sender, self.sender, self._drain = (
             site,
             make_sender,
@@ -82,7 +83,7 @@ class PushService:
 
 @pytest.fixture
 def push_service(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, settings: Settings, drain: Callable[[], None]
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, settings: Settings, drain: Drain
 ) -> Iterator[PushService]:
     """Its sender can connect to nothing else."""
     authority = Authority(tmp_path)

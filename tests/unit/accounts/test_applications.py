@@ -1,6 +1,5 @@
 """Registration by approval, and closed registration."""
 
-from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 
@@ -17,6 +16,7 @@ from accounts.models import Application, User
 from common.errors import NotFound
 from messaging.models import OutboxEvent
 from tests.support.factories import PASSWORD, UserFactory
+from tests.support.fixture_types import Rates
 from tests.support.mailbox import deliver, link_in
 from tests.support.responses import assert_refused
 from tests.support.sessions import log_in
@@ -117,7 +117,7 @@ def test_staff_who_may_only_view_decide_nothing() -> None:
     assert Application.objects.exists()
 
 
-def test_applications_are_limited_and_expire(rates: Callable[..., None]) -> None:
+def test_applications_are_limited_and_expire(rates: Rates) -> None:
     rates(application="1/hour")
     assert [apply(name).status_code for name in ("dora", "emil")] == [202, 429]
     assert services.prune_applications() == 0

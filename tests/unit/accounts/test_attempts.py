@@ -1,6 +1,5 @@
 """Wrong passwords are rate-limited, and the owner still gets in."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -15,11 +14,9 @@ from common.redis.client import redis_client
 from deploy.local.claims import MARK
 from tests.support.channels import CLOSED_PORT
 from tests.support.factories import PASSWORD
+from tests.support.fixture_types import Rates, SignIn
 from tests.support.responses import assert_refused
 from twitter_project.settings import base
-
-SignIn = Callable[[User], APIClient]
-Rates = Callable[..., None]
 
 ALICE = "alice@example.com"
 HOME = "10.0.0.1"

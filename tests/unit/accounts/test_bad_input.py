@@ -1,6 +1,5 @@
 """Every bad request gets an error in the envelope and changes nothing."""
 
-from collections.abc import Callable
 from functools import partial
 from typing import Any
 
@@ -9,9 +8,8 @@ from rest_framework.test import APIClient
 
 from accounts.models import Follow, User
 from tests.support.factories import PASSWORD
+from tests.support.fixture_types import SignIn
 from tests.support.responses import assert_refused, published
-
-SignIn = Callable[[User], APIClient]
 
 # Every call with a body, and a valid body of each; {bob} is bob's id.
 BODIES: dict[tuple[str, str], dict[str, str]] = {

@@ -1,19 +1,16 @@
 """Blocks: neither sees the other, and nobody learns who blocks them."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
 from pytest_django import Settings
-from rest_framework.test import APIClient
 
 from accounts import services
 from accounts.models import Block, Follow, FollowRequest, Note, User
 from tests.support.factories import FollowFactory, UserFactory
+from tests.support.fixture_types import SignIn
 from tests.support.follows import assert_counters_equal_rows
 from tests.support.responses import assert_refused, published
-
-SignIn = Callable[[User], APIClient]
 
 
 def block(user: User, target: User) -> None:

@@ -15,11 +15,10 @@ from accounts.models import Block, Follow, FollowRequest, Mute, Note, TagFollow,
 from accounts.services import removal
 from common.db import atomic
 from tests.support.factories import FollowFactory, UserFactory
+from tests.support.fixture_types import SignIn
 from tests.support.follows import assert_counters_equal_rows, remove_all_follows
 from tests.support.races import at_once
 from tests.support.responses import assert_refused
-
-SignIn = Callable[[User], APIClient]
 
 
 def make_popular(user: User, *, followers: int, following: int) -> None:

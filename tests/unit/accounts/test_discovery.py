@@ -11,12 +11,11 @@ from accounts.models import Follow, TagFollow, User
 from accounts.selectors import suggestions
 from common.ids import new_id, new_ids
 from tests.support.factories import FollowFactory, UserFactory
+from tests.support.fixture_types import SignIn
 from tests.support.races import at_once, kinds
 from tests.support.responses import assert_refused, assert_shaped, published
 
 pytestmark = pytest.mark.embedded
-
-SignIn = Callable[[User], APIClient]
 
 
 def make_follows(follower: User, *following: User) -> None:

@@ -1,6 +1,5 @@
 """Confirming, changing and releasing e-mail addresses."""
 
-from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 
@@ -13,6 +12,7 @@ from accounts import mails, services
 from accounts.models import QueuedMail, User
 from accounts.services.recovery import make_link
 from tests.support.factories import PASSWORD, UserFactory
+from tests.support.fixture_types import Rates, SignIn
 from tests.support.mailbox import deliver, link_in
 from tests.support.responses import assert_refused
 from tests.support.sessions import hello, log_in, refresh
@@ -20,7 +20,6 @@ from upkeep.doctor.mail import check_mail
 
 pytestmark = pytest.mark.django_db
 
-SignIn = Callable[[User], APIClient]
 DORA, NEW = "dora@example.com", "new@example.com"
 
 
@@ -187,7 +186,7 @@ def test_a_link_expires(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_mails_are_limited_by_account_and_recipient(
-    alice: User, sign_in: SignIn, rates: Callable[..., None]
+    alice: User, sign_in: SignIn, rates: Rates
 ) -> None:
     rates(confirm_account="2/hour")
     dora = register()
@@ -196,7 +195,7 @@ def test_mails_are_limited_by_account_and_recipient(
     assert change(dora).status_code == change(sign_in(alice), DORA).status_code == 429
 
 
-def test_a_client_beyond_its_limit_registers_without_a_mail(rates: Callable[..., None]) -> None:
+def test_a_client_beyond_its_limit_registers_without_a_mail(rates: Rates) -> None:
     rates(confirm="1/hour")
 
     register(), register("other", NEW)

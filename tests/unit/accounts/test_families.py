@@ -3,7 +3,6 @@
 Requests are limited per session.
 """
 
-from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 
@@ -16,10 +15,9 @@ from accounts import services, tokens
 from accounts.models import SpentRefresh, User
 from common.db import alias
 from common.http.revocation import revocations
+from tests.support.fixture_types import Rates
 from tests.support.responses import assert_refused
 from tests.support.sessions import claims, hello, log_in, log_out, refresh, sign
-
-Rates = Callable[..., None]
 
 
 def age_spent_tokens(seconds: int) -> None:

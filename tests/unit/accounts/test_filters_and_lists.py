@@ -1,6 +1,5 @@
 """Keeping muted words and lists. tests/unit/hydration and tests/unit/feed test their effects."""
 
-from collections.abc import Callable
 from functools import partial
 from typing import Any
 
@@ -14,6 +13,7 @@ from grpc_services.clients.filters import CONTEXTS, MAX_FILTERS
 from grpc_services.clients.lists import MAX_MEMBERS
 from grpc_services.words import MAX_LISTS
 from tests.support.factories import UserFactory
+from tests.support.fixture_types import Drain
 from tests.support.races import at_once
 from tests.support.responses import assert_refused, published
 from tests.support.timelines import Person
@@ -134,7 +134,7 @@ def test_a_block_takes_both_off_each_others_lists(own: APIClient, alice: User, b
 
 
 def test_a_deleted_account_leaves_lists_and_loses_its_own(
-    own: APIClient, alice: User, bob: User, drain: Callable[[], None]
+    own: APIClient, alice: User, bob: User, drain: Drain
 ) -> None:
     hers = Person(alice).make_list(bob)
     Person(bob).make_list(alice)

@@ -1,6 +1,5 @@
 """Locked accounts approve their followers."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -11,10 +10,9 @@ from accounts import services
 from accounts.models import Follow, FollowRequest, User
 from accounts.services import requests
 from tests.support.factories import FollowFactory, UserFactory
+from tests.support.fixture_types import SignIn
 from tests.support.follows import assert_counters_equal_rows
 from tests.support.responses import assert_refused, published
-
-SignIn = Callable[[User], APIClient]
 
 
 @pytest.fixture

@@ -1,7 +1,6 @@
 """Following, unfollowing, and the lists of followers and followed users."""
 
 import json
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -12,9 +11,8 @@ from accounts import services
 from accounts.models import Follow, User
 from messaging.models import OutboxEvent
 from tests.support.factories import FollowFactory, UserFactory
+from tests.support.fixture_types import SignIn
 from tests.support.responses import assert_refused, published
-
-SignIn = Callable[[User], APIClient]
 
 
 def follow(client: APIClient, user: User) -> Any:

@@ -14,9 +14,8 @@ from accounts.models import Mute, Note, User
 from common.db import alias
 from common.times import parse_time
 from tests.support.factories import FollowFactory, UserFactory
+from tests.support.fixture_types import SignIn
 from tests.support.responses import assert_refused, published
-
-SignIn = Callable[[User], APIClient]
 
 
 def names(client: APIClient) -> list[str]:

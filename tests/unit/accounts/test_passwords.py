@@ -17,11 +17,11 @@ from accounts.models import User
 from accounts.passwords import compose
 from common.http.revocation import revocations
 from tests.support.factories import PASSWORD, UserFactory
+from tests.support.fixture_types import Rates
 from tests.support.linear import assert_linear
 from tests.support.responses import assert_refused
 from tests.support.sessions import hello, log_in, refresh
 
-Rates = Callable[..., None]
 Change = Callable[[str], str]
 
 NEW = "pass1234"

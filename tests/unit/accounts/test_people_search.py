@@ -1,6 +1,5 @@
 """Users whose names begin with what somebody types."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -11,11 +10,10 @@ from accounts import serializers, services
 from accounts.models import User
 from accounts.selectors.misspelt import look_up
 from tests.support.factories import FollowFactory, UserFactory
+from tests.support.fixture_types import SignIn
 from tests.support.responses import assert_refused, assert_shaped
 
 pytestmark = pytest.mark.embedded
-
-SignIn = Callable[[User], APIClient]
 
 
 def find(client: APIClient, q: str, **query: Any) -> list[str]:

@@ -13,10 +13,9 @@ from accounts.models import Follow, User
 from common.errors import NotFound
 from messaging.models import OutboxEvent
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserFactory
+from tests.support.fixture_types import Drain, SignIn
 from tests.support.invisible_text import BREAKING, INVISIBLE, VISIBLE
 from tests.support.responses import assert_refused, published
-
-SignIn = Callable[[User], APIClient]
 
 PRONOUNS = {"name": "pronouns", "value": "she"}
 
@@ -262,7 +261,7 @@ def test_limits_count_characters_and_not_bytes(sign_in: SignIn, alice: User) -> 
 
 
 def test_a_deletion_removes_the_follows_from_all_counters(
-    sign_in: SignIn, alice: User, bob: User, carol: User, drain: Callable[[], None]
+    sign_in: SignIn, alice: User, bob: User, carol: User, drain: Drain
 ) -> None:
     FollowFactory.create(follower=bob, following=alice)
     FollowFactory.create(follower=alice, following=bob)

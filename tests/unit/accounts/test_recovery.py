@@ -21,6 +21,7 @@ from accounts.services.recovery import VALID, make_link
 from common.errors import Unavailable
 from common.http.revocation import revocations
 from tests.support.factories import PASSWORD
+from tests.support.fixture_types import Rates, SignIn
 from tests.support.responses import assert_refused
 from tests.support.sessions import hello, log_in, refresh
 
@@ -77,7 +78,7 @@ ENDINGS: dict[str, Callable[[APIClient, User], object]] = {
 @pytest.mark.parametrize("ending", ENDINGS)
 @pytest.mark.django_db(transaction=True)
 def test_all_sessions_and_links_of_a_user_end_together(
-    api: APIClient, sign_in: Callable[[User], APIClient], alice: User, bob: User, ending: str
+    api: APIClient, sign_in: SignIn, alice: User, bob: User, ending: str
 ) -> None:
     link, session, bobs = make_link(alice), log_in(api).json(), log_in(api, bob.email).json()
 
@@ -139,7 +140,7 @@ def test_two_requests_at_once_send_one_mail(api: APIClient, alice: User) -> None
 
 
 def test_links_are_limited_by_account_and_by_client(
-    api: APIClient, alice: User, rates: Callable[..., None]
+    api: APIClient, alice: User, rates: Rates
 ) -> None:
     rates(forgot_account="2/hour")
     answers = [

@@ -15,10 +15,10 @@ from accounts import services
 from accounts.models import SpentRefresh, User
 from common.errors import Unauthenticated
 from tests.support.factories import PASSWORD
+from tests.support.fixture_types import SignIn
 from tests.support.responses import assert_refused
 from tests.support.sessions import claims, hello, log_in, log_out, refresh, sign
 
-SignIn = Callable[[User], APIClient]
 LEEWAY: timedelta = settings.SIMPLE_JWT["LEEWAY"]
 
 

@@ -1,6 +1,5 @@
 """Responses have exactly the fields that the OpenAPI schema describes."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -10,9 +9,8 @@ from rest_framework.test import APIClient
 from accounts import serializers as shapes
 from accounts.models import User
 from tests.support.factories import PASSWORD, FollowFactory
+from tests.support.fixture_types import SignIn
 from tests.support.responses import assert_shaped
-
-SignIn = Callable[[User], APIClient]
 
 
 def test_sessions_have_the_described_shape(api: APIClient, db: None) -> None:

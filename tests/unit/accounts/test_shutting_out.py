@@ -1,14 +1,13 @@
 """A success tells an author that the reader is shut out, also of what the cache has."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
-from rest_framework.test import APIClient
 
 from accounts.models import Follow, User
 from deploy.local import ports
 from tests.support.factories import FollowFactory
+from tests.support.fixture_types import SignIn
 
 
 @pytest.mark.parametrize("call", ["POST /users/bob/block", "DELETE /users/me/followers/bob"])
@@ -17,7 +16,7 @@ def test_it_is_no_success_while_the_cache_lets_the_reader_in(
     transactional_db: None,
     alice: User,
     bob: User,
-    sign_in: Callable[[User], APIClient],
+    sign_in: SignIn,
     settings: Any,
 ) -> None:
     FollowFactory.create(follower=bob, following=alice)

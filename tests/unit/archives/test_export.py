@@ -30,6 +30,7 @@ from moderation.models import Action, Case
 from notifications.push import selectors as of_notifications
 from operations.declaring import operations_of
 from tests.support.factories import FollowFactory, TweetFactory
+from tests.support.fixture_types import Rates, SignIn
 from tests.support.jobs import export, make_export, run_jobs, start_export
 from tests.support.push import ENDPOINT, Device
 from tests.support.third_party import app_of
@@ -41,7 +42,7 @@ MARKUP = '"><u>x'
 
 
 @pytest.fixture
-def owner(alice: User, sign_in: Any) -> APIClient:
+def owner(alice: User, sign_in: SignIn) -> APIClient:
     return sign_in(alice)
 
 
@@ -92,7 +93,7 @@ def use_everything(owner: APIClient, alice: User, bob: User, bobs: APIClient) ->
 
 
 def test_it_has_everything_as_text_and_nothing_of_others(
-    owner: APIClient, alice: User, bob: User, carol: User, sign_in: Any, settings: Any
+    owner: APIClient, alice: User, bob: User, carol: User, sign_in: SignIn, settings: Any
 ) -> None:
     settings.SITE_URL = "https://blog.example"
     use_everything(owner, alice, bob, sign_in(bob))
@@ -157,7 +158,7 @@ def test_apps_of_others_get_no_scope_for_it() -> None:
     assert {one.options.get("scope") for one in operations_of("archives")} == {None}
 
 
-def test_wrong_passwords_are_refused_and_limited(owner: APIClient, rates: Any) -> None:
+def test_wrong_passwords_are_refused_and_limited(owner: APIClient, rates: Rates) -> None:
     rates(guess="2/hour")
     assert [start_export(owner, "wrong").status_code for _ in range(3)] == [403, 403, 429]
     assert not Job.objects.exists()

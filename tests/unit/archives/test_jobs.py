@@ -15,6 +15,7 @@ from archives.services.running import Runner
 from common.media_limits import MAX_ARCHIVE_BYTES
 from tests.support.channels import outage_of
 from tests.support.factories import PASSWORD
+from tests.support.fixture_types import SignIn
 from tests.support.jobs import download, export, make_export, run_jobs, start_export, start_import
 from tests.support.uploads import make_picture, post_picture, stored_keys, tiny_image
 
@@ -22,7 +23,7 @@ STRANGERS = "".join(f"nobody{number}\n" for number in range(150)).encode()
 
 
 @pytest.fixture
-def owner(alice: User, sign_in: Any) -> APIClient:
+def owner(alice: User, sign_in: SignIn) -> APIClient:
     return sign_in(alice)
 
 
@@ -60,7 +61,13 @@ def test_an_import_reports_its_problems_and_leaves_no_file(
 
 @pytest.mark.parametrize("storage", ["db", pytest.param("s3", marks=pytest.mark.long)])
 def test_another_account_imports_an_export(
-    owner: APIClient, alice: User, bob: User, carol: User, sign_in: Any, storage: str, request: Any
+    owner: APIClient,
+    alice: User,
+    bob: User,
+    carol: User,
+    sign_in: SignIn,
+    storage: str,
+    request: Any,
 ) -> None:
     request.getfixturevalue(storage)
     tweet = post_picture(owner, make_picture(alice.id, alt="a heron"))
@@ -145,7 +152,7 @@ def test_an_import_resumes_and_its_earlier_worker_writes_nothing(owner: APIClien
     )
 
 
-def test_a_small_job_overtakes_a_large_one(owner: APIClient, bob: User, sign_in: Any) -> None:
+def test_a_small_job_overtakes_a_large_one(owner: APIClient, bob: User, sign_in: SignIn) -> None:
     start_export(owner)
     runner = Runner(turn_seconds=0)
     runner.take_turn()

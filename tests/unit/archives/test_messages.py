@@ -1,6 +1,5 @@
 """Direct messages in exports and imports."""
 
-from collections.abc import Callable
 from dataclasses import replace
 from typing import Any
 
@@ -14,6 +13,7 @@ from common.ids import new_ids
 from media.models import Media, State
 from tests.support.archive_samples import import_file
 from tests.support.factories import TweetFactory
+from tests.support.fixture_types import Drain
 from tests.support.jobs import export
 from tests.support.timelines import Person
 from tests.support.tweets import edit_under_block
@@ -36,7 +36,7 @@ def named(*users: User) -> list[dict[str, str]]:
 
 
 def test_received_messages_have_their_people_and_media_also_under_a_block(
-    alice: User, bob: User, carol: User, drain: Callable[[], None]
+    alice: User, bob: User, carol: User, drain: Drain
 ) -> None:
     kept, removed = make_picture(bob.id), make_picture(bob.id)
     send(bob, "look", alice, carol, media_ids=[str(kept.id), str(removed.id)])
@@ -64,7 +64,7 @@ def test_received_messages_have_their_people_and_media_also_under_a_block(
 
 
 def test_a_suspended_author_leaves_no_message_and_no_empty_page(
-    alice: User, bob: User, carol: User, drain: Callable[[], None], monkeypatch: pytest.MonkeyPatch
+    alice: User, bob: User, carol: User, drain: Drain, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(OWN_DATA, RECEIVED, replace(OWN_DATA[RECEIVED], page_size=1))
     for author in (carol, bob, carol, bob, carol):
@@ -96,7 +96,7 @@ def test_own_messages_and_drafts_have_their_recipients(alice: User, bob: User, c
 
 
 def test_an_import_takes_sent_messages_whole_for_nobody_and_no_received_ones(
-    alice: User, bob: User, carol: User, drain: Callable[[], None]
+    alice: User, bob: User, carol: User, drain: Drain
 ) -> None:
     longest = "@bob " + "😀" * 1995
     send(alice, longest, bob)
@@ -120,7 +120,7 @@ def test_an_import_takes_sent_messages_whole_for_nobody_and_no_received_ones(
 def test_many_received_messages_take_few_queries_a_page(
     alice: User,
     bob: User,
-    drain: Callable[[], None],
+    drain: Drain,
     django_assert_max_num_queries: Any,
     number: int,
 ) -> None:

@@ -6,7 +6,7 @@ replaces. Status, headers in their order, and body must be equal.
 
 import gc
 import weakref
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from datetime import timedelta
 from typing import Any
 
@@ -31,11 +31,10 @@ from common.http.authentication import find_viewer_id
 from common.http.revocation import revocations
 from common.http.serializers import StrictSerializer, TextField, read_body
 from common.http.views import PlainView
+from tests.support.fixture_types import Rates
 from tests.support.plain_views import Call, Served, by_drf
 from tests.support.sessions import claims, sign
 from twitter_project import urls
-
-Rates = Callable[..., None]
 
 ERRORS: dict[str, Exception] = {
     "invalid": errors.Invalid("content: is odd", fields={"content": ["is odd"]}),

@@ -1,6 +1,5 @@
 """Rate limits by user, by address and by route."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -13,10 +12,8 @@ from accounts.models import User
 from common.http import throttling
 from common.http.throttling import LocalTokens, Throttle, client_address, local_tokens, rate_of
 from common.redis.buckets import take, token_buckets
+from tests.support.fixture_types import Rates, SignIn
 from tests.support.responses import assert_refused
-
-SignIn = Callable[[User], APIClient]
-Rates = Callable[..., None]
 
 
 @pytest.fixture

@@ -20,12 +20,12 @@ from notifications.services import refresh
 from search.index import index
 from search.rebuild import rebuild
 from tests.support.factories import FollowFactory
+from tests.support.fixture_types import Drain
 from tests.support.timelines import Person, deliver_all
 from tests.support.tweets import write
 from tests.support.uploads import make_picture
 from tweets.models import Tweet
 
-Drain = Callable[[], None]
 # By path: the context of its filters, and the field with its tweets.
 SURFACES = {
     "/feed?": ("home", "tweets"),

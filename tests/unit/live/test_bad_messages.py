@@ -1,12 +1,12 @@
 """Messages that a client should not send."""
 
 import json
-from collections.abc import Callable
 
 import pytest
 
 from accounts.models import User
 from common.http import throttling
+from tests.support.fixture_types import Drain
 from tests.support.live import Client, Closed, LiveProcess
 from tests.support.timelines import Person
 
@@ -78,7 +78,7 @@ def test_a_late_wish_to_resume_leads_to_a_reset(process: LiveProcess, alice: Use
 
 
 def test_a_late_first_message_subscribes(
-    process: LiveProcess, writer: Person, drain: Callable[[], None]
+    process: LiveProcess, writer: Person, drain: Drain
 ) -> None:
     tweet_id = writer.post()
     client = Client(process, User.objects.get(id=writer.id), says_nothing=True)

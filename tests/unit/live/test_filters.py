@@ -1,12 +1,11 @@
-from collections.abc import Callable
-
 from accounts.models import User
+from tests.support.fixture_types import Drain
 from tests.support.live import Client, LiveProcess
 from tests.support.timelines import Person
 
 
 def test_muted_words_hide_and_fold_by_subscription(
-    process: LiveProcess, writer: Person, follower: Person, bob: User, drain: Callable[[], None]
+    process: LiveProcess, writer: Person, follower: Person, bob: User, drain: Drain
 ) -> None:
     client = Client(process, bob, subscribe=["home", "tag:snow"])
     assert client.next()["event"] == "subscribed"

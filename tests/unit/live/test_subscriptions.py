@@ -12,14 +12,12 @@ from notifications.handlers import WORKER as notifications
 from notifications.services import refresh
 from tests.support.deliveries import handle, pending
 from tests.support.factories import UserFactory
+from tests.support.fixture_types import Drain
 from tests.support.live import Client, LiveProcess
 from tests.support.polls import ask, let_expire, totals, vote
 from tests.support.timelines import Person
 from tweets.models import Like
 from tweets.services import end_polls
-
-Drain = Callable[[], None]
-
 
 OVER_BOTH = pytest.mark.parametrize("transport", ["websocket", "events"])
 

@@ -1,4 +1,3 @@
-from collections.abc import Callable
 from io import BytesIO
 from typing import Any
 
@@ -13,8 +12,6 @@ from mastodon_api.showing import forget_accounts
 from tests.support.push import push_service  # noqa: F401 fixture
 from tests.support.third_party import AppClient, app_of, check
 from tests.unit.web.conftest import visit  # noqa: F401 fixture
-
-Drain = Callable[[], None]
 
 
 @pytest.fixture(autouse=True)

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
+from tests.support.rollback import rolled_back
 from tests.unit.mastodon_api.scenario import ENDPOINTS, Scenario
-from tests.unit.project.rollback import rolled_back
 
 ODD_VALUES: list[Any] = [
     *("", " ", "0", "-1", "1", "9" * 19, "9" * 5000, "²", "@", "#", "a\0b", "%", "(", "x" * 3000),

@@ -6,8 +6,8 @@ import pytest
 
 from accounts import services
 from accounts.models import Filter, FilterGroup, User
+from tests.support.fixture_types import Drain
 from tests.support.third_party import AppClient
-from tests.unit.mastodon_api.conftest import Drain
 
 GROUPS = "/api/v2/filters"
 

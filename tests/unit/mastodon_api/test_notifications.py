@@ -1,13 +1,10 @@
 """Notifications, single and in groups, and the markers."""
 
-from collections.abc import Callable
-
 import pytest
-from rest_framework.test import APIClient
 
 from accounts.models import User
+from tests.support.fixture_types import Drain, SignIn
 from tests.support.third_party import AppClient
-from tests.unit.mastodon_api.conftest import Drain
 
 GROUPS = "/api/v2/notifications"
 
@@ -68,7 +65,7 @@ def test_only_its_recipient_gets_one(status_id: str, alices: AppClient, bobs: Ap
 
 
 def test_apps_and_pages_agree_on_what_is_read(
-    status_id: str, alice: User, alices: AppClient, sign_in: Callable[[User], APIClient]
+    status_id: str, alice: User, alices: AppClient, sign_in: SignIn
 ) -> None:
     assert alices.get(f"{GROUPS}/unread_count") == {"count": 3}
     read = {"notifications": alices.get("notifications")[1]["id"], "home": status_id}
@@ -88,7 +85,7 @@ def test_clearing_leaves_only_later_ones(
     alices: AppClient,
     bobs: AppClient,
     drain: Drain,
-    sign_in: Callable[[User], APIClient],
+    sign_in: SignIn,
 ) -> None:
     alices.post("notifications/clear")
     bobs.post(f"statuses/{status_id}/reblog")

@@ -9,8 +9,9 @@ from pytest_django import Settings
 from accounts import services
 from accounts.models import User
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
+from tests.support.fixture_types import Drain
 from tests.support.third_party import AppClient, app_of
-from tests.unit.mastodon_api.conftest import Drain, upload
+from tests.unit.mastodon_api.conftest import upload
 from tweets import services as tweets
 from tweets.models import TweetTag
 

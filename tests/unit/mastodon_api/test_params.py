@@ -7,6 +7,7 @@ from django.test import RequestFactory
 
 from common.errors import Malformed
 from mastodon_api.params import Params, read_params
+from tests.support.fixture_types import Rates
 from tests.support.third_party import AppClient, check
 
 FORM = "application/x-www-form-urlencoded"
@@ -82,7 +83,7 @@ def test_a_web_app_may_ask_first(guest: AppClient) -> None:
     assert response["Access-Control-Allow-Headers"] == "Authorization, *"
 
 
-def test_the_rate_is_that_of_the_operation(alices: AppClient, rates: Any) -> None:
+def test_the_rate_is_that_of_the_operation(alices: AppClient, rates: Rates) -> None:
     rates(read="3/min")
 
     responses = [alices.ask("GET", "timelines/home") for _ in range(4)]

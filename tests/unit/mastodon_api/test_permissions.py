@@ -13,10 +13,10 @@ from accounts import services
 from common.http.revocation import revocations
 from common.scopes import SUBJECTS, covers
 from operations.declaring import Operation
+from tests.support.rollback import rolled_back
 from tests.support.third_party import AppClient, app_of
 from tests.unit.mastodon_api.permission_table import TABLE
 from tests.unit.mastodon_api.scenario import ENDPOINTS, Scenario
-from tests.unit.project.rollback import rolled_back
 
 FINE_SCOPES = [f"{kind}:{subject}" for kind in ("read", "write") for subject in SUBJECTS]
 

@@ -1,25 +1,23 @@
 """Posting, reading, editing and deleting statuses."""
 
 import re
-from collections.abc import Callable
 from html import unescape
 from typing import Any
 
 import pytest
 from django.utils.html import strip_tags
-from rest_framework.test import APIClient
 
 from accounts import services
 from accounts.models import User
 from mastodon_api.showing import forget_accounts
 from tests.support.drafts import later
 from tests.support.factories import UserFactory
+from tests.support.fixture_types import Drain, SignIn
 from tests.support.third_party import AppClient, app_of
-from tests.unit.mastodon_api.conftest import Drain, upload
+from tests.unit.mastodon_api.conftest import upload
 from tweets.models import Tweet
 
 POLL = {"options": ["Skis", "Sledge"], "expires_in": 3600, "hide_totals": True}
-SignIn = Callable[[User], APIClient]
 
 
 def test_the_content_is_the_text_with_links(alices: AppClient, bob: User) -> None:

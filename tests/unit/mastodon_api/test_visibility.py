@@ -4,15 +4,13 @@ from collections.abc import Callable, Sequence
 from functools import cache
 from typing import Any, get_args, get_type_hints, is_typeddict
 
-from rest_framework.test import APIClient
-
-from accounts.models import User
 from mastodon_api.entities.statuses import Poll, Status
+from tests.support.fixture_types import SignIn
+from tests.support.rollback import rolled_back
 from tests.support.third_party import AppClient, app_of
+from tests.unit.access import test_visibility_table as ours
+from tests.unit.access.test_visibility_table import clean_index  # noqa: F401 fixture
 from tests.unit.mastodon_api.scenario import ENDPOINTS
-from tests.unit.project import test_visibility_table as ours
-from tests.unit.project.rollback import rolled_back
-from tests.unit.project.test_visibility_table import clean_index  # noqa: F401 fixture
 from tweets.models import Tweet
 
 ONE = "GET /tweet/<tweet_id>"
@@ -139,7 +137,7 @@ def expect(row: str) -> dict[str, str]:
 
 def test_apps_see_what_our_own_api_shows(
     db: None,
-    sign_in: Callable[[User], APIClient],
+    sign_in: SignIn,
     clean_index: None,  # noqa: F811
 ) -> None:
     scenario = ours.Scenario(sign_in)
@@ -152,9 +150,7 @@ def test_apps_see_what_our_own_api_shows(
     assert {key: cells for key, cells in found.items() if cells != expect(key[1])} == {}
 
 
-def test_only_the_author_edits_or_deletes_what_others_may_read(
-    db: None, sign_in: Callable[[User], APIClient]
-) -> None:
+def test_only_the_author_edits_or_deletes_what_others_may_read(db: None, sign_in: SignIn) -> None:
     scenario = ours.Scenario(sign_in)
     app = app_of(scenario.viewer)
 

@@ -1,17 +1,16 @@
 """Clients of an author and of a moderator."""
 
-from collections.abc import Callable
-
 import pytest
 from django.test import Client
 from rest_framework.test import APIClient
 
 from accounts.models import User
 from tests.support.factories import UserFactory
+from tests.support.fixture_types import SignIn
 
 
 @pytest.fixture
-def author(alice: User, sign_in: Callable[[User], APIClient]) -> APIClient:
+def author(alice: User, sign_in: SignIn) -> APIClient:
     return sign_in(alice)
 
 

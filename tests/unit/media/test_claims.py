@@ -1,7 +1,6 @@
 """Claims, and the pruning of what nobody uses."""
 
 import os
-from collections.abc import Callable
 from datetime import timedelta
 from functools import partial
 from io import BytesIO
@@ -18,6 +17,7 @@ from grpc_services.clients import media as media_client
 from media import files
 from media.models import Media, State
 from media.services import claims, pruning
+from tests.support.fixture_types import Drain
 from tests.support.uploads import (
     make_picture,
     post_picture,
@@ -68,7 +68,7 @@ def test_only_unused_uploads_go_after_a_day(author: APIClient, alice: User) -> N
 
 
 def test_a_deleted_tweets_picture_goes_a_day_later(
-    author: APIClient, alice: User, drain: Callable[[], None]
+    author: APIClient, alice: User, drain: Drain
 ) -> None:
     tweet = post_picture(author, make_picture(alice.id))
     pass_a_day()

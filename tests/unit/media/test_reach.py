@@ -1,6 +1,5 @@
 """An address ends when somebody loses the right to see its picture."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -14,6 +13,7 @@ from media import handlers
 from media.services import claims, pruning, url_rotation
 from messaging.events import TweetDeleted, UserSuspended
 from messaging.models import OutboxEvent
+from tests.support.fixture_types import Drain
 from tests.support.uploads import (
     loads,
     make_picture,
@@ -21,7 +21,6 @@ from tests.support.uploads import (
     stored_keys,
 )
 
-Drain = Callable[[], None]
 ADMIN = "/admin/media/media/"
 
 

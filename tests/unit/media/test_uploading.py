@@ -1,8 +1,6 @@
 """Uploads, their quotas, and the encoding of videos."""
 
-from collections.abc import Callable
 from functools import partial
-from typing import Any
 
 import pytest
 from django.utils import timezone
@@ -18,6 +16,7 @@ from media.models import Media
 from media.processing import Busy, pool, stop_idle_decoders
 from media.services import encoding, pruning
 from tests.support.archive_samples import import_file, own_tweet, own_zip
+from tests.support.fixture_types import Drain, SignIn
 from tests.support.media_samples import encoded
 from tests.support.races import at_once
 from tests.support.settings import read_settings
@@ -64,7 +63,7 @@ def test_a_repeated_key_gives_the_first_upload(author: APIClient) -> None:
 
 
 @pytest.mark.django_db(transaction=True)
-def test_parallel_requests_with_one_key_make_one_upload(alice: User, sign_in: Any) -> None:
+def test_parallel_requests_with_one_key_make_one_upload(alice: User, sign_in: SignIn) -> None:
     answers = at_once([partial(send_file, sign_in(alice), key="k") for _ in range(3)])
     pruning.prune_media()
     assert {one.json()["media"]["id"] for one in answers} == {str(Media.objects.get().id)}
@@ -75,7 +74,7 @@ def test_parallel_requests_with_one_key_make_one_upload(alice: User, sign_in: An
     ("used", "status"), [(limits.QUOTA_DAILY_BYTES, 429), (limits.QUOTA_BYTES, 422)]
 )
 def test_quotas_hold_for_each_person(
-    author: APIClient, alice: User, bob: User, sign_in: Any, used: int, status: int
+    author: APIClient, alice: User, bob: User, sign_in: SignIn, used: int, status: int
 ) -> None:
     make_picture(alice.id)
     Media.objects.update(file_bytes=used)
@@ -91,7 +90,7 @@ def test_waiting_videos_hold_back_videos_and_no_images(author: APIClient) -> Non
 
 
 def test_a_description_is_checked_and_reaches_the_tweet(
-    author: APIClient, alice: User, drain: Callable[[], None]
+    author: APIClient, alice: User, drain: Drain
 ) -> None:
     picture = make_picture(alice.id)
     tweet = post_picture(author, picture)

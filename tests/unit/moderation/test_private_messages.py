@@ -2,7 +2,7 @@
 
 import html
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
@@ -18,6 +18,7 @@ from media.models import Media
 from media.services import claims
 from moderation.models import LogEntry
 from tests.support.factories import TweetFactory, UserFactory
+from tests.support.fixture_types import Drain
 from tests.support.moderation import QUEUE, Desk, report, told
 from tests.support.timelines import Person
 from tests.support.uploads import make_picture
@@ -67,7 +68,7 @@ def crawl(client: Client) -> Iterator[tuple[str, Any]]:
 
 
 def test_no_page_shows_an_unreported_message(
-    picture: Media, author: Person, reporter: Person, mona: User, root: User, drain: Callable
+    picture: Media, author: Person, reporter: Person, mona: User, root: User, drain: Drain
 ) -> None:
     make_picture(author.id, alt="hush alt")  # media does not know its message yet
     report(reporter, author, author.post("in public"))
@@ -91,7 +92,7 @@ def test_no_page_shows_an_unreported_message(
 
 
 def test_a_superuser_opens_messages_with_a_reason_which_is_logged(
-    picture: Media, author: Person, root: User, mona: User, drain: Callable
+    picture: Media, author: Person, root: User, mona: User, drain: Drain
 ) -> None:
     desk, address = Desk(root, author.id), f"{QUEUE}{author.id}/messages/"
     assert address in desk.read()

@@ -6,11 +6,12 @@ from rest_framework.test import APIClient
 
 from accounts.models import User
 from tests.support.factories import TweetFactory
+from tests.support.fixture_types import Drain, SignIn
 from tests.support.push import push_service  # noqa: F401 fixture
 from tests.unit.web.conftest import visit  # noqa: F401 fixture
 from tweets.models import Tweet
 
-SignIn = Callable[[User], APIClient]
+Notified = Callable[..., list[str]]
 
 
 @pytest.fixture
@@ -25,7 +26,7 @@ def tweet(alice: User) -> Tweet:
 
 
 @pytest.fixture
-def notified(drain: Callable[[], None], sign_in: SignIn) -> Callable[..., list[str]]:
+def notified(drain: Drain, sign_in: SignIn) -> Notified:
     """Handles all events. Returns what a user is notified of, the newest first: `like by bob`."""
 
     def read(user: User, **query: Any) -> list[str]:

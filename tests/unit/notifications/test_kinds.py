@@ -1,6 +1,5 @@
 """Each kind of notification: its recipients, and the changes that delete it."""
 
-from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 
@@ -13,11 +12,9 @@ from notifications.models import Notification, State
 from notifications.services import prune_notifications
 from tests.support.deliveries import pending
 from tests.support.factories import UserFactory
+from tests.unit.notifications.conftest import Notified
 from tweets import services
 from tweets.models import Tweet
-
-Notified = Callable[..., list[str]]
-
 
 # Posts
 

@@ -1,6 +1,5 @@
 """The API of a user's notifications."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -17,11 +16,11 @@ from notifications.expected import Key
 from notifications.models import Notification
 from notifications.services import recipients
 from tests.support.factories import TweetFactory, UserFactory
+from tests.support.fixture_types import Drain
 from tests.support.responses import assert_refused
 from tweets import services as tweets
 from tweets.models import Like, Tweet
 
-Drain = Callable[[], None]
 URL = "/users/me/notifications"
 
 

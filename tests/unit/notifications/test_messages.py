@@ -1,6 +1,5 @@
 """The notifications of direct messages, which are read in their chats."""
 
-from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 
@@ -15,12 +14,11 @@ from notifications import audit, handlers, selectors, services
 from notifications.expected import Key
 from notifications.models import Notification, ReadChat
 from notifications.services import chats
-from tests.unit.notifications.conftest import SignIn
+from tests.support.fixture_types import Drain, SignIn
+from tests.unit.notifications.conftest import Notified
 
 LIST = "/users/me/notifications"
 CHATS = "/users/me/conversations"
-Drain = Callable[[], None]
-Notified = Callable[..., list[str]]
 
 
 @pytest.fixture

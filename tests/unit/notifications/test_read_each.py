@@ -6,7 +6,7 @@ import pytest
 
 from accounts.models import User
 from notifications import audit
-from tests.unit.notifications.conftest import SignIn
+from tests.support.fixture_types import SignIn
 
 LIST = "/users/me/notifications"
 

@@ -1,6 +1,5 @@
 """Nobody is notified of what they may not see, or by those whom they mute."""
 
-from collections.abc import Callable
 from datetime import timedelta
 
 import pytest
@@ -9,10 +8,9 @@ from django.utils import timezone
 from accounts import services as accounts
 from accounts.models import Mute, User
 from notifications.models import Group, Inbox, Notification
+from tests.unit.notifications.conftest import Notified
 from tweets import services
 from tweets.models import Tweet
-
-Notified = Callable[..., list[str]]
 
 
 def test_a_block_hides_the_notifications_between_the_two_while_it_lasts(

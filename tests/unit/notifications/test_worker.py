@@ -26,10 +26,9 @@ from notifications.models import Group, Inbox, Notification, State
 from notifications.services import pruning, slicing, writing
 from tests.support.deliveries import pending
 from tests.support.factories import UserFactory
+from tests.support.fixture_types import Drain
 from tweets import services as tweets
 from tweets.models import Like, Tweet
-
-Drain = Callable[[], None]
 
 
 def likes(tweet: Tweet, number: int) -> list[Key]:

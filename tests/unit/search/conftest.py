@@ -9,6 +9,7 @@ from accounts.models import User
 from search.index import Entry, index
 from tests.conftest import is_real
 from tests.support.channels import CLOSED_PORT, network, reset_channels
+from tests.support.fixture_types import SignIn
 from tests.support.search import INDICES
 
 
@@ -72,10 +73,10 @@ def closed_index(settings: Any) -> Iterator[None]:
 
 
 @pytest.fixture
-def as_alice(sign_in: Callable[[User], APIClient], alice: User) -> APIClient:
+def as_alice(sign_in: SignIn, alice: User) -> APIClient:
     return sign_in(alice)
 
 
 @pytest.fixture
-def as_bob(sign_in: Callable[[User], APIClient], bob: User) -> APIClient:
+def as_bob(sign_in: SignIn, bob: User) -> APIClient:
     return sign_in(bob)

@@ -34,6 +34,7 @@ from search.handlers import SLICES, WORKER
 from search.index import index
 from tests.support.channels import outage_of
 from tests.support.factories import TweetFactory, UserFactory
+from tests.support.fixture_types import Drain
 from tests.support.proxy import Proxy
 from tests.support.search import INDEX, Write, document, found_ids
 from tweets.events import tweet_created
@@ -152,7 +153,7 @@ def test_a_batch_of_suspended_authors_refreshes_the_index_once(
 def test_a_prolific_author_is_hidden_and_shown_slice_by_slice(
     handle: Handle,
     alice: User,
-    drain: Callable[[], None],
+    drain: Drain,
     refresh: Callable[[], None],
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -259,7 +260,7 @@ def test_a_hidden_authors_tweet_from_an_outage_of_accounts_is_hidden_afterwards(
     alice: User,
     bob: User,
     kind: str,
-    drain: Callable[[], None],
+    drain: Drain,
     refresh: Callable[[], None],
     settings: Any,
 ) -> None:

@@ -24,6 +24,7 @@ from search.index import TOMBSTONES_KEPT, Superseded, Tombstone, index
 from search.rebuild import rebuild
 from tests.support.channels import reset_channels
 from tests.support.factories import TweetFactory
+from tests.support.fixture_types import Drain
 from tests.support.proxy import Proxy
 from tests.support.search import INDEX, INDICES, Write, document, found_ids
 from tweets.models import Tweet
@@ -77,7 +78,7 @@ def test_tweets_of_suspended_authors_are_loaded_hidden(alice: User, bob: User) -
 
 
 def test_changes_during_a_rebuild_are_indexed(
-    alice: User, small_pages: None, drain: Callable[[], None], refresh: Refresh
+    alice: User, small_pages: None, drain: Drain, refresh: Refresh
 ) -> None:
     """After each page, a loaded tweet and a later tweet are deleted, and one is posted."""
     for _ in range(20):
@@ -97,7 +98,7 @@ def test_changes_during_a_rebuild_are_indexed(
 
 
 def test_changes_during_a_rebuild_are_indexed_by_a_worker_that_runs_later(
-    alice: User, small_pages: None, drain: Callable[[], None], refresh: Refresh
+    alice: User, small_pages: None, drain: Drain, refresh: Refresh
 ) -> None:
     for _ in range(20):
         TweetFactory.create(user_id=alice.id, content="hello")
@@ -115,7 +116,7 @@ def test_changes_during_a_rebuild_are_indexed_by_a_worker_that_runs_later(
 
 @pytest.mark.slow
 def test_a_rebuild_may_run_beside_writers(
-    alice: User, small_pages: None, empty_queues: None, drain: Callable[[], None], refresh: Refresh
+    alice: User, small_pages: None, empty_queues: None, drain: Drain, refresh: Refresh
 ) -> None:
     for _ in range(60):
         TweetFactory.create(user_id=alice.id, content="hello")

@@ -19,6 +19,7 @@ from search import cursor as cursors
 from search.index import Position
 from tests.support.channels import CLOSED_PORT
 from tests.support.factories import TweetFactory
+from tests.support.fixture_types import Drain, SignIn
 from tests.support.search import Write, document
 from tweets.models import Tweet
 from tweets.services import remove_tweets
@@ -29,7 +30,7 @@ Ask = Callable[..., dict[str, Any]]
 
 
 @pytest.fixture
-def reader(bob: User, sign_in: Callable[[User], APIClient]) -> APIClient:
+def reader(bob: User, sign_in: SignIn) -> APIClient:
     return sign_in(bob)
 
 
@@ -66,9 +67,9 @@ def ids(body: dict[str, Any]) -> list[int]:
 @pytest.mark.django_db(transaction=True)
 def test_a_tweet_is_found_from_its_creation_to_its_deletion(
     alice: User,
-    sign_in: Callable[[User], APIClient],
+    sign_in: SignIn,
     ask: Ask,
-    drain: Callable[[], None],
+    drain: Drain,
     refresh: Callable[[], None],
 ) -> None:
     writer = sign_in(alice)

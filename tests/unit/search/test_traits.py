@@ -19,6 +19,7 @@ from search.backends.sqlite import SqliteIndex
 from search.index import index
 from search.outdated import rewrite_outdated
 from tests.support.factories import TweetFactory
+from tests.support.fixture_types import Drain
 from tests.support.search import document
 from tests.support.uploads import make_picture
 from tweets.events import tweet_created
@@ -28,7 +29,7 @@ Count = Callable[[str], int]
 
 
 @pytest.fixture
-def count(as_bob: APIClient, drain: Callable[[], None], refresh: Callable[[], None]) -> Count:
+def count(as_bob: APIClient, drain: Drain, refresh: Callable[[], None]) -> Count:
     def count(q: str) -> int:
         drain()
         refresh()

@@ -1,13 +1,10 @@
-from collections.abc import Callable
-
 import pytest
 from rest_framework.test import APIClient
 
 from accounts.models import User
 from tests.support.factories import TweetFactory
+from tests.support.fixture_types import SignIn
 from tweets.models import Tweet
-
-SignIn = Callable[[User], APIClient]
 
 
 @pytest.fixture

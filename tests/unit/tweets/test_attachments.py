@@ -1,6 +1,5 @@
 """Pictures in tweets and profiles, and their copies."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -11,11 +10,10 @@ from hydration.shapes import AttachmentSerializer
 from media.models import Media
 from media.services import changes
 from tests.support.factories import FollowFactory
+from tests.support.fixture_types import Drain
 from tests.support.responses import assert_shaped
 from tests.support.uploads import make_picture
 from tweets.models import Tweet, TweetMedia
-
-Drain = Callable[[], None]
 
 
 def post(

@@ -1,7 +1,7 @@
 """Every attribute of a tweet is declared in each place, and reaches every copy of the tweet."""
 
 import json
-from collections.abc import Callable, Collection
+from collections.abc import Collection
 from typing import Any
 
 import pytest
@@ -15,6 +15,7 @@ from grpc_services.attributes import ATTRIBUTES, AttributeArguments
 from hydration.shapes import FACTS
 from tests.support.attributes import SAMPLES, attributes_in
 from tests.support.drafts import DRAFTS, body_of, make_due, save, schedule
+from tests.support.fixture_types import Drain
 from tests.support.jobs import export, run_jobs, start_import
 from tweets.models import Tweet, TweetVersion
 from tweets.serializers import EditBody, PostBody
@@ -95,7 +96,7 @@ def test_they_are_stored_and_read(as_alice: APIClient, tweet_id: str) -> None:
 
 
 @pytest.mark.usefixtures("tweet_id")
-def test_they_reach_the_feed(as_alice: APIClient, drain: Callable[[], None]) -> None:
+def test_they_reach_the_feed(as_alice: APIClient, drain: Drain) -> None:
     drain()
 
     [uncached], [cached] = (as_alice.get("/feed").json()["tweets"] for _ in range(2))

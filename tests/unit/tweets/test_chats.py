@@ -1,6 +1,6 @@
 """Chats: tweets for the mentioned only, grouped by who takes part."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from datetime import timedelta
 from functools import partial
 from typing import Any
@@ -17,6 +17,7 @@ from common.chat_ids import chat_id_of
 from grpc_services.clients import own_data
 from tests.support.drafts import make_due, save, schedule
 from tests.support.factories import PASSWORD, TweetFactory, UserFactory
+from tests.support.fixture_types import Drain
 from tests.support.races import at_once
 from tests.support.timelines import Person
 from tweets.models import AddressedDraft, ChatMember, ChatMute, ChatTweet, Completion, Draft, Tweet
@@ -25,7 +26,6 @@ from tweets.services.scheduling import post_due_drafts
 
 PATH = "/users/me/conversations"
 People = list[Person]
-Drain = Callable[[], None]
 
 
 @pytest.fixture

@@ -1,6 +1,5 @@
 """Deletion of tweets, and of a deleted account's rows."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -19,6 +18,7 @@ from messaging.codec import decode
 from messaging.events import TweetDeleted
 from messaging.models import OutboxEvent
 from tests.support.factories import TweetFactory, UserFactory
+from tests.support.fixture_types import Drain
 from tests.support.responses import assert_refused, published
 from tweets import handlers, selectors, services
 from tweets.models import Like, Tweet
@@ -129,7 +129,7 @@ def test_a_popular_tweets_remaining_reposts_are_hidden_until_the_worker_deletes_
 
 
 def test_one_message_deletes_a_limited_number_of_batches(
-    alice: User, bob: User, monkeypatch: pytest.MonkeyPatch, drain: Callable[[], None]
+    alice: User, bob: User, monkeypatch: pytest.MonkeyPatch, drain: Drain
 ) -> None:
     monkeypatch.setattr(deletion, "BATCH", 2)
     monkeypatch.setattr(handlers, "BATCHES", 2)
@@ -160,7 +160,7 @@ def test_one_message_deletes_a_limited_number_of_batches(
 
 
 def test_the_likes_of_a_tweet_without_replies_go_in_several_messages(
-    alice: User, monkeypatch: pytest.MonkeyPatch, drain: Callable[[], None]
+    alice: User, monkeypatch: pytest.MonkeyPatch, drain: Drain
 ) -> None:
     monkeypatch.setattr(deletion, "BATCH", 2)
     tweet = TweetFactory.create(user_id=alice.id)
@@ -225,7 +225,7 @@ def test_removing_many_replies_updates_their_parents_counter(alice: User, bob: U
 
 
 def test_tweets_reposts_and_likes_are_deleted_with_the_account(
-    alice: User, bob: User, drain: Callable[[], None]
+    alice: User, bob: User, drain: Drain
 ) -> None:
     kept = TweetFactory.create(user_id=bob.id)
     written = services.post_tweet(user_id=alice.id, content="hello")

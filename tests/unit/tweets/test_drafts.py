@@ -1,6 +1,5 @@
 """Drafts are saved, changed, posted and deleted."""
 
-from collections.abc import Callable
 from datetime import timedelta
 
 import pytest
@@ -12,6 +11,7 @@ from media.models import Media, State
 from media.services.pruning import prune_media
 from tests.support.drafts import DRAFTS, SCHEDULED, body_of, later, posted, save, schedule
 from tests.support.factories import PASSWORD
+from tests.support.fixture_types import Drain
 from tests.support.responses import assert_refused
 from tests.support.uploads import make_picture
 from tweets.models import Draft, DraftMedia, Tweet
@@ -123,7 +123,7 @@ def test_an_upload_is_in_one_draft_of_its_owner(
 
 
 def test_drafts_are_deleted_with_the_account(
-    as_alice: APIClient, alice: User, drain: Callable[[], None]
+    as_alice: APIClient, alice: User, drain: Drain
 ) -> None:
     schedule(as_alice, {"media_ids": [str(make_picture(alice.id).id)]})
     as_alice.delete("/users/me", {"password": PASSWORD})

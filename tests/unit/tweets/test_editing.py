@@ -1,6 +1,5 @@
 """Edits, and the versions of a tweet."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -11,6 +10,7 @@ from accounts import services as accounts_services
 from accounts.models import User
 from search.index import index
 from tests.support.factories import UserFactory
+from tests.support.fixture_types import Drain
 from tests.support.responses import assert_refused, published
 from tests.support.tweets import write
 from tweets import services
@@ -131,9 +131,7 @@ def test_the_next_feed_and_quotes_show_the_edit(as_bob: APIClient, bob: User) ->
     assert quote["quoted"]["content"] == shown["content"] == "first"
 
 
-def test_a_search_finds_the_new_words_only(
-    as_alice: APIClient, alice: User, drain: Callable[[], None]
-) -> None:
+def test_a_search_finds_the_new_words_only(as_alice: APIClient, alice: User, drain: Drain) -> None:
     index().clear()
     tweet = services.post_tweet(user_id=alice.id, content="a walrus")
     as_alice.patch(f"/tweet/{tweet.id}", {"content": "a penguin"})

@@ -1,7 +1,6 @@
 """The mentions, hashtags and links of a tweet."""
 
 # ruff: noqa: RUF001
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -16,8 +15,6 @@ from tests.support.factories import UserFactory
 from tests.support.public_data import read_conformance
 from tests.support.responses import assert_refused
 from tweets.entities import entities_of
-
-SignIn = Callable[[User], APIClient]
 
 
 def post(client: APIClient, content: str) -> Any:

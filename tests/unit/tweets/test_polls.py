@@ -1,6 +1,5 @@
 """Polls: alice asks, bob votes, carol looks on."""
 
-from collections.abc import Callable
 from typing import Any
 
 import orjson
@@ -13,13 +12,12 @@ from hydration.read import load
 from notifications.models import Notification
 from notifications.services import notify_of_poll
 from tests.support.factories import PASSWORD, UserFactory
+from tests.support.fixture_types import Drain
 from tests.support.polls import OPTIONS, ask, let_expire, read_poll, totals, vote
 from tests.support.responses import assert_refused, published
 from tests.support.timelines import Person
 from tweets.models import OpenPoll, Vote
 from tweets.services import end_polls
-
-Drain = Callable[[], None]
 
 
 @pytest.fixture

@@ -1,6 +1,5 @@
 """A thread is posted in one go: all parts, or none."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -8,6 +7,7 @@ from rest_framework.test import APIClient
 
 from accounts.models import User
 from tests.support.drafts import SCHEDULED, body_of, later, posted
+from tests.support.fixture_types import Rates
 from tests.support.responses import assert_refused, published
 from tests.support.uploads import make_picture, post_picture
 from tweets.models import Tweet
@@ -83,7 +83,7 @@ def test_a_repeated_key_posts_once(as_alice: APIClient) -> None:
     assert posted() == ["a", "b"]
 
 
-def test_each_part_counts_for_the_rate(as_alice: APIClient, rates: Callable[..., None]) -> None:
+def test_each_part_counts_for_the_rate(as_alice: APIClient, rates: Rates) -> None:
     rates(tweet="6/min")
     assert_refused(as_alice.post("/threads", body_of(*"abcdefg")), 422, "parts")
     assert as_alice.post("/threads", body_of(*"ab")).status_code == 200

@@ -15,6 +15,7 @@ from common.redis.client import redis_client
 from hydration.codec import tweet_key
 from tests.support.drafts import DRAFTS, body_of, later, make_due, save, schedule
 from tests.support.factories import UserFactory
+from tests.support.fixture_types import Drain
 from tests.support.messages import history, ids_of, readers, refusal, send
 from tests.support.timelines import Person
 from tests.support.tweets import tick
@@ -23,7 +24,6 @@ from tweets.models import AddressedDraft, Draft, Tweet, TweetVersion
 from tweets.services.scheduling import post_due_drafts
 
 People = list[Person]
-Drain = Callable[[], None]
 UNREACHABLE = ["cannot get this message"]
 
 

@@ -1,6 +1,5 @@
 """A scheduled draft is posted at its time, once, or its author learns why not."""
 
-from collections.abc import Callable
 from datetime import timedelta
 from functools import partial
 
@@ -14,6 +13,7 @@ from accounts.models import User
 from common.errors import Conflict, Unavailable
 from tests.support.channels import outage_of
 from tests.support.drafts import DRAFTS, body_of, later, make_due, posted, schedule
+from tests.support.fixture_types import Drain
 from tests.support.races import at_once
 from tests.support.uploads import make_picture
 from tweets.models import Draft, OpenPoll, Tweet
@@ -36,7 +36,7 @@ def test_it_is_posted_at_its_time_and_its_poll_begins_then(as_alice: APIClient) 
 
 
 def test_a_failure_keeps_the_draft_and_notifies_until_it_is_changed(
-    as_alice: APIClient, tweet: Tweet, drain: Callable[[], None]
+    as_alice: APIClient, tweet: Tweet, drain: Drain
 ) -> None:
     def notified() -> list[str]:
         drain()

@@ -1,6 +1,5 @@
 """Hashtags that begin with what somebody types."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -9,12 +8,11 @@ from rest_framework.test import APIClient
 from accounts.models import User
 from accounts.services import block, suspend
 from tests.support.factories import TweetFactory, UserFactory
+from tests.support.fixture_types import SignIn
 from tweets.models import Tweet, TweetTag
 from tweets.services import post_tweet
 
 pytestmark = pytest.mark.embedded
-
-SignIn = Callable[[User], APIClient]
 
 
 def find(client: APIClient, q: str, **query: Any) -> list[str]:

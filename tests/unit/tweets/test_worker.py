@@ -16,6 +16,7 @@ from messaging.broker import broker, dead_queue
 from messaging.models import OutboxEvent
 from messaging.worker import Delivery
 from tests.support.factories import TweetFactory, UserFactory
+from tests.support.fixture_types import Drain
 from tweets import services
 from tweets.handlers import BATCHES, WORKER
 from tweets.models import Like, Tweet
@@ -47,9 +48,7 @@ def test_it_is_bound_to_the_events_that_it_handles() -> None:
     assert {"tweet.created", "tweet.deleted", "user.deleted"} <= {*WORKER.bindings}
 
 
-def test_accounts_counts_tweets(
-    as_alice: APIClient, alice: User, bob: User, drain: Callable[[], None]
-) -> None:
+def test_accounts_counts_tweets(as_alice: APIClient, alice: User, bob: User, drain: Drain) -> None:
     tweets = [as_alice.post("/tweet", {"content": "hello"}).json()["tweet"] for _ in range(3)]
     services.reply(user_id=alice.id, parent_id=int(tweets[0]["id"]), content="hi")
     services.repost(user_id=bob.id, tweet_id=int(tweets[0]["id"]))

@@ -9,6 +9,7 @@ from rest_framework.test import APIClient
 from accounts.models import User
 from tests.support.attributes import SAMPLES, attributes_in
 from tests.support.drafts import DRAFTS, body_of, save
+from tests.support.fixture_types import SignIn
 from tests.support.html_forms import submit
 from tests.support.uploads import make_picture
 from tests.unit.web.conftest import Visit
@@ -18,7 +19,7 @@ Open = Callable[..., Any]
 
 
 @pytest.fixture
-def api(sign_in: Callable[[User], APIClient], alice: User) -> APIClient:
+def api(sign_in: SignIn, alice: User) -> APIClient:
     return sign_in(alice)
 
 

@@ -1,7 +1,6 @@
 """Messages on pages without scripts."""
 
 import re
-from collections.abc import Callable
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -12,6 +11,7 @@ from django.test.utils import CaptureQueriesContext
 from accounts import services
 from accounts.models import User
 from tests.support.factories import UserFactory
+from tests.support.fixture_types import Drain
 from tests.support.form_files import stripes
 from tests.support.timelines import Person
 from tests.unit.web.conftest import Visit
@@ -44,7 +44,7 @@ def picture() -> SimpleUploadedFile:
 
 
 def test_a_message_is_sent_found_read_and_answered(
-    alice: User, bob: User, visit: Visit, drain: Callable[[], None]
+    alice: User, bob: User, visit: Visit, drain: Drain
 ) -> None:
     writer, reader = visit(alice), visit(bob)
     assert "No messages yet" in reader.get("/messages").text
@@ -158,7 +158,7 @@ def test_a_picture_joins_the_text_and_waits_for_a_press_of_a_stranger(
 
 
 def test_a_chat_is_muted_marked_as_unread_and_hidden(
-    alice: User, bob: User, visit: Visit, drain: Callable[[], None]
+    alice: User, bob: User, visit: Visit, drain: Drain
 ) -> None:
     writer, reader = visit(alice), visit(bob)
     chat = write(writer, "bob")
@@ -202,7 +202,7 @@ def test_a_group_with_an_unreachable_member_offers_to_go_on_without_them(
 
 
 def test_the_list_counts_members_who_are_gone(
-    alice: User, bob: User, carol: User, visit: Visit, drain: Callable[[], None]
+    alice: User, bob: User, carol: User, visit: Visit, drain: Drain
 ) -> None:
     client = visit(alice)
     write(client, "bob,carol")
@@ -269,7 +269,7 @@ def test_a_group_of_fifty_takes_as_many_queries_as_a_pair(alice: User, visit: Vi
 
 
 def test_messages_stay_out_of_home_lists_and_profiles(
-    alice: User, bob: User, visit: Visit, drain: Callable[[], None]
+    alice: User, bob: User, visit: Visit, drain: Drain
 ) -> None:
     writer, reader = Person(alice), Person(bob)
     reader.follow(writer)
@@ -292,7 +292,7 @@ def test_messages_stay_out_of_home_lists_and_profiles(
 
 
 def test_a_tweet_for_its_author_alone_stays_at_home_and_on_the_profile(
-    alice: User, visit: Visit, drain: Callable[[], None]
+    alice: User, visit: Visit, drain: Drain
 ) -> None:
     Person(alice).post("@alice buy milk", visibility="mentioned")
     drain()

@@ -1,7 +1,6 @@
 """Threads, drafts and scheduled tweets in a browser without scripts."""
 
 import re
-from collections.abc import Callable
 from datetime import UTC, datetime
 from html import unescape
 from typing import Any
@@ -13,6 +12,7 @@ from accounts.models import User
 from common.errors import Invalid
 from tests.support.drafts import make_due, posted
 from tests.support.factories import TweetFactory
+from tests.support.fixture_types import Drain
 from tests.support.uploads import make_picture
 from tests.unit.web.conftest import Visit
 from tweets.models import Draft, Tweet
@@ -131,7 +131,7 @@ def test_a_time_that_does_not_exist_is_refused(time: str, zone: str) -> None:
 
 
 def test_a_failure_leads_from_the_notification_to_the_text(
-    composer: Any, bob: User, drain: Callable[[], None]
+    composer: Any, bob: User, drain: Drain
 ) -> None:
     client, parent = composer.client, TweetFactory.create(user_id=bob.id)
     press(press(composer, "schedule", content="late", reply=str(parent.id)), **TIME)

@@ -1,6 +1,5 @@
 """Pictures on pages, in previews and in RSS."""
 
-from collections.abc import Callable
 from html import unescape
 from typing import Any
 from zlib import crc32
@@ -12,6 +11,7 @@ from accounts.models import User
 from accounts.services import update_profile
 from grpc_services.clients.tweets import Tweet
 from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE
+from tests.support.fixture_types import Drain
 from tests.support.uploads import make_picture
 from tests.unit.web.conftest import Visit
 from tests.unit.web.test_sharing import read_preview
@@ -48,9 +48,7 @@ def test_other_sites_get_only_open_pictures(alice: User, hiding: dict[str, Any])
     assert (f'<img src="{address}"' in unescape(Client().get("/@alice/rss").text)) is is_open
 
 
-def test_a_picture_replaces_the_drawn_avatar(
-    alice: User, visit: Visit, drain: Callable[[], None]
-) -> None:
+def test_a_picture_replaces_the_drawn_avatar(alice: User, visit: Visit, drain: Drain) -> None:
     client, drawn = visit(alice), avatars.drawn_avatar_of(alice.id)
     post(alice)
     assert client.get("/avatars/me")["Location"] == drawn

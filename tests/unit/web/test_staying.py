@@ -1,13 +1,12 @@
 """Without scripts, too, small actions lead back, and notifications lead to their subjects."""
 
-from collections.abc import Callable
-
 import pytest
 from django.test import Client
 
 from accounts import services
 from accounts.models import User
 from tests.support.factories import PASSWORD, TweetFactory
+from tests.support.fixture_types import Drain
 from tests.support.timelines import Person
 from tests.unit.web.conftest import Visit
 
@@ -69,7 +68,7 @@ def test_a_sign_up_by_follow_ends_at_the_profile(alice: User, name: str, text: s
 
 
 def test_conversation_has_buttons_and_marks_only_itself_as_read(
-    alice: User, bob: User, carol: User, visit: Visit, drain: Callable[[], None]
+    alice: User, bob: User, carol: User, visit: Visit, drain: Drain
 ) -> None:
     for follower in (bob, carol):
         services.follow(follower_id=follower.id, following_id=alice.id)
@@ -88,7 +87,7 @@ def test_conversation_has_buttons_and_marks_only_itself_as_read(
 
 
 def test_messages_are_neither_among_the_notifications_nor_on_the_bell(
-    alice: User, bob: User, visit: Visit, drain: Callable[[], None]
+    alice: User, bob: User, visit: Visit, drain: Drain
 ) -> None:
     writer, reader = Person(bob), Person(alice)
     writer.like(reader.post("my own", recipient_ids=[str(bob.id)]))

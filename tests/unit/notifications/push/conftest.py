@@ -1,5 +1,3 @@
-from collections.abc import Callable
-
 import pytest
 from django.test import Client
 from django.utils import timezone
@@ -14,8 +12,6 @@ from tests.unit.web.conftest import Visit
 PAGE = "/settings/notifications"
 EVERYTHING = ["messages", "mentions", "follows", "likes", "reposts", "polls", "edits", "account"]
 MENTIONED = "Bob mentioned you"
-
-Drain = Callable[[], None]
 
 
 def subscribe(browser: Client, device: Device, choices: list[str] = EVERYTHING) -> Device:

@@ -10,6 +10,7 @@ from accounts import services
 from accounts.models import User
 from common.ids import new_id
 from tests.support.factories import TweetFactory, UserFactory
+from tests.support.fixture_types import SignIn
 from tests.support.tweets import write
 from tweets.selectors import profiles
 
@@ -37,7 +38,7 @@ def test_users_come_once_and_in_the_order_given(
 
 
 def test_a_username_does_not_find_a_blocker(
-    sign_in: Callable[[User], APIClient], alice: User, bob: User, carol: User
+    sign_in: SignIn, alice: User, bob: User, carol: User
 ) -> None:
     services.block(user_id=alice.id, target_id=bob.id)
 

@@ -1,7 +1,6 @@
 """`manage.py seed_demo`."""
 
 from collections import Counter
-from collections.abc import Callable
 from datetime import timedelta
 from pathlib import Path
 
@@ -18,6 +17,7 @@ from messaging.models import OutboxEvent
 from notifications.models import Inbox, Notification
 from search.index import index
 from tests.support.factories import UserFactory
+from tests.support.fixture_types import Drain
 from tweets.length import check_content
 from tweets.models import Like, Tweet
 from upkeep.seeding import demo, seed_graph
@@ -89,7 +89,7 @@ def test_it_writes_people_and_a_week_of_their_tweets_once() -> None:
 
 
 @pytest.mark.usefixtures("_demo")
-def test_its_events_complete_the_data(drain: Callable[[], None], api: APIClient) -> None:
+def test_its_events_complete_the_data(drain: Drain, api: APIClient) -> None:
     rows = Notification.objects.order_by("id").values_list()
     inboxes = Inbox.objects.order_by("user_id").values_list("read_up_to", "num_unread")
     before, read = list(rows), list(inboxes)

@@ -1,4 +1,4 @@
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 import pytest
@@ -11,6 +11,7 @@ from messaging.pairing import storage
 from search import pairing
 from search.index import Tombstone, index
 from tests.support.audit import Audit, Scenario, differences
+from tests.support.fixture_types import Drain
 from tests.support.timelines import Person
 
 
@@ -27,7 +28,7 @@ def _clear_index() -> Iterator[None]:
 
 
 @pytest.fixture
-def scenario(alice: User, bob: User, carol: User, drain: Callable[[], None]) -> Scenario:
+def scenario(alice: User, bob: User, carol: User, drain: Drain) -> Scenario:
     index().clear()
     index().write([Tombstone(id=1, deleted_at=timezone.now())])  # creates the index
     pairing.adopt()

@@ -32,10 +32,10 @@ from notifications.services import refresh
 from tests.support.drafts import body_of, later
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserFactory
 from tests.support.jobs import make_export, start_import
+from tests.support.rollback import rolled_back
 from tests.support.uploads import make_picture, send_file
-from tests.unit.project import admin_table, permission_table
-from tests.unit.project.permission_table import ROLES
-from tests.unit.project.rollback import rolled_back
+from tests.unit.access import admin_table, permission_table
+from tests.unit.access.permission_table import ROLES
 from tweets.models import Like, Tweet
 from tweets.polls import start_poll
 from tweets.services import post_tweet

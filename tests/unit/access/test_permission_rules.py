@@ -14,7 +14,7 @@ from common.ids import EPOCH
 from common.permissions import Rule
 from grpc_services.clients.contacts import Contact
 from moderation.permissions import Moderator
-from tests.unit.project import rule_table
+from tests.unit.access import rule_table
 
 
 @dataclass(frozen=True)

@@ -4,7 +4,7 @@ Web, relay, gRPC servers and workers run in this process, so that one exporter g
 talk over real gRPC, PostgreSQL, RabbitMQ, Redis and Elasticsearch connections.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 import pytest
@@ -13,7 +13,6 @@ from django.utils import timezone
 from opentelemetry.sdk.trace import ReadableSpan
 from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
-from rest_framework.test import APIClient
 
 from accounts.models import User
 from common.ids import new_id
@@ -25,6 +24,7 @@ from messaging.models import OutboxEvent
 from messaging.relay import relay_all
 from messaging.worker import Delivery, Worker
 from tests.support.channels import network, reset_channels
+from tests.support.fixture_types import Drain, SignIn
 
 pytestmark = [pytest.mark.real, pytest.mark.django_db(transaction=True)]
 
@@ -64,8 +64,8 @@ def grpc_servers(settings: Any, transactional_db: None) -> Iterator[None]:
 def test_posting_a_tweet_and_its_fan_out_are_one_trace(
     alice: User,
     grpc_servers: None,
-    sign_in: Callable[[User], APIClient],
-    drain: Callable[[], None],
+    sign_in: SignIn,
+    drain: Drain,
     spans: InMemorySpanExporter,
 ) -> None:
     api = sign_in(alice)

@@ -1,7 +1,6 @@
 """Security headers, and attacks through every input."""
 
 import re
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -10,8 +9,7 @@ from rest_framework.test import APIClient
 
 from accounts.models import User
 from tests.support.factories import PASSWORD
-
-SignIn = Callable[[User], APIClient]
+from tests.support.fixture_types import SignIn
 
 ANSWERS = [
     ("GET", "/"), ("GET", "/docs"), ("GET", "/schema"), ("GET", "/health"), ("GET", "/ready"),

@@ -24,9 +24,9 @@ from grpc_services.generated.tweet_service_pb2_grpc import TweetStub
 from grpc_services.generated.user_service_pb2_grpc import UserStub
 from grpc_services.servers import Server
 from tests.support.factories import PASSWORD
-from tests.unit.project import permission_table
-from tests.unit.project.permission_table import ROLES
-from tests.unit.project.test_permissions import Scenario
+from tests.unit.access import permission_table
+from tests.unit.access.permission_table import ROLES
+from tests.unit.access.test_permissions import Scenario
 
 _FILES = {
     "accounts": user_service_pb2,

@@ -10,7 +10,7 @@ from django.test import Client
 
 from common.http.schema import BODY
 from tests.support.commands import run
-from tests.unit.project import permission_table
+from tests.unit.access import permission_table
 
 ERROR = {"$ref": "#/components/schemas/Error"}
 METHODS = {"get", "post", "put", "patch", "delete"}

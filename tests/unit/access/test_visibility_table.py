@@ -21,11 +21,12 @@ from search.index import index
 from search.rebuild import rebuild
 from tests.support.drafts import refer_to
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
+from tests.support.fixture_types import SignIn
 from tests.support.moderation import report_tweet
 from tests.support.redis_lists import put
+from tests.support.rollback import rolled_back
 from tests.support.uploads import make_picture
-from tests.unit.project.rollback import rolled_back
-from tests.unit.project.visibility_table import TABLE
+from tests.unit.access.visibility_table import TABLE
 from tweets import services
 from tweets.models import Bookmark, Like, Pin, ThreadMute, Tweet, TweetMedia
 
@@ -53,7 +54,7 @@ RELATIONS = list(EXPECTED["GET /tweet"])
 class Scenario:
     """The viewer, an author for each relation with a tweet of each visibility, and a friend."""
 
-    def __init__(self, sign_in: Callable[[User], APIClient]) -> None:
+    def __init__(self, sign_in: SignIn) -> None:
         self.viewer: User = UserFactory.create(username="viewer")
         self.friend: User = UserFactory.create(username="friend")  # whom the viewer follows
         self.signed_in = sign_in(self.viewer)
@@ -381,7 +382,7 @@ def join(signs: Sequence[str]) -> str:
 
 
 def test_every_surface_shows_whom_the_table_names(
-    db: None, sign_in: Callable[[User], APIClient], clean_index: None
+    db: None, sign_in: SignIn, clean_index: None
 ) -> None:
     scenario = Scenario(sign_in)
 

@@ -1,6 +1,5 @@
 """The audit of pictures, their files and their copies."""
 
-from collections.abc import Callable
 from io import BytesIO
 from typing import Any
 
@@ -16,6 +15,7 @@ from media.models import Media, State
 from media.services import claims, encoding
 from messaging.pairing import storage
 from tests.support.audit import Audit
+from tests.support.fixture_types import Drain, SignIn
 from tests.support.uploads import (
     loads,
     make_picture,
@@ -28,7 +28,7 @@ from upkeep.auditing import runner
 
 
 @pytest.fixture
-def picture(alice: User, sign_in: Any, drain: Callable[[], None]) -> Media:
+def picture(alice: User, sign_in: SignIn, drain: Drain) -> Media:
     post_picture(sign_in(alice), make_picture(alice.id))
     claims.confirm_claims()
     drain()
@@ -63,7 +63,7 @@ def test_one_file_of_a_small_picture_is_made_from_the_other(
     call_command("audit", wait=0, only=["media"])
 
 
-def test_an_avatar_is_made_from_its_preview(alice: User, sign_in: Any) -> None:
+def test_an_avatar_is_made_from_its_preview(alice: User, sign_in: SignIn) -> None:
     avatar, client = make_picture(alice.id, purpose="avatar"), sign_in(alice)
     assert client.patch("/users/me", {"avatar_id": str(avatar.id)}).status_code == 200
     files.delete([avatar.file_key])
@@ -75,7 +75,7 @@ def test_an_avatar_is_made_from_its_preview(alice: User, sign_in: Any) -> None:
 
 
 @pytest.mark.long
-def test_a_video_gets_its_poster_again(alice: User, sign_in: Any) -> None:
+def test_a_video_gets_its_poster_again(alice: User, sign_in: SignIn) -> None:
     send_file(sign_in(alice), tiny_image("red", "blue"))
     encoding.encode(encoding.take_next())
     video = Media.objects.get()

@@ -31,6 +31,7 @@ from search import index as search_index
 from search.backends import elasticsearch
 from tests.support.channels import CLOSED_PORT, network, reset_channels
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserFactory
+from tests.support.fixture_types import SignIn
 from tests.support.relays import relay_running
 from tweets import trends
 from tweets.services import post_tweet
@@ -132,9 +133,7 @@ Requests = dict[str, Callable[[], Any]]
 
 
 @pytest.fixture
-def ask_for(
-    api: APIClient, alice: User, bob: User, carol: User, sign_in: Callable[[User], APIClient]
-) -> Requests:
+def ask_for(api: APIClient, alice: User, bob: User, carol: User, sign_in: SignIn) -> Requests:
     """All requests by name. Bob follows alice and has read his feed; carol hasn't read hers."""
     FollowFactory.create(follower=bob, following=alice)
     FollowFactory.create(follower=carol, following=alice)
@@ -263,7 +262,7 @@ def test_requests_stop_waiting_for_a_part_that_hangs(
 @pytest.mark.django_db(transaction=True)
 def test_sessions_that_ended_without_redis_are_refused_soon_after_it_is_back(
     alice: User,
-    sign_in: Callable[[User], APIClient],
+    sign_in: SignIn,
     point: Callable[[str, int], None],
     settings: Any,
     empty_queues: None,

@@ -1,11 +1,10 @@
 """The audit's checks `polls` and `chats`."""
 
-from collections.abc import Callable
-
 import pytest
 
 from accounts.models import User
 from tests.support.audit import Audit
+from tests.support.fixture_types import Drain
 from tests.support.polls import ask, read_poll, totals, vote
 from tests.support.timelines import Person
 from tweets.models import ChatTweet, OpenPoll, Tweet, Vote
@@ -14,7 +13,7 @@ pytestmark = pytest.mark.embedded
 
 
 def test_damaged_polls_are_found_and_repaired(
-    alice: User, bob: User, audit: Audit, drain: Callable[[], None]
+    alice: User, bob: User, audit: Audit, drain: Drain
 ) -> None:
     author = Person(alice)
     kept, deleted = ask(author), ask(author)
@@ -34,9 +33,7 @@ def test_damaged_polls_are_found_and_repaired(
 
 
 @pytest.mark.usefixtures("bob")
-def test_misfiled_tweets_are_found_and_repaired(
-    alice: User, audit: Audit, drain: Callable[[], None]
-) -> None:
+def test_misfiled_tweets_are_found_and_repaired(alice: User, audit: Audit, drain: Drain) -> None:
     lost, deleted = (Person(alice).post("@bob hello", visibility="mentioned") for _ in range(2))
     drain()
     ChatTweet.objects.filter(id=lost).delete()

@@ -17,11 +17,10 @@ from messaging.broker import Message, broker
 from messaging.models import OutboxEvent, RefusedMessage
 from messaging.worker import Delivery, Worker
 from tests.support.channels import reset_channels
+from tests.support.fixture_types import Drain, SignIn
 from tests.support.metrics import Metrics
 
 pytestmark = pytest.mark.django_db
-
-SignIn = Callable[[User], APIClient]
 
 
 @pytest.fixture(scope="session")
@@ -71,7 +70,7 @@ def test_a_tweet_is_counted_at_each_step(
     alice: User,
     bob: User,
     sign_in: SignIn,
-    drain: Callable[[], None],
+    drain: Drain,
     counted: Callable[..., float],
 ) -> None:
     bob_api = sign_in(bob)

@@ -6,7 +6,7 @@ from django.test import Client
 from google.protobuf.descriptor import Descriptor
 
 from grpc_services.generated import tweet_service_pb2, user_service_pb2
-from tests.unit.project.test_visibility_table import EXPECTED
+from tests.unit.access.test_visibility_table import EXPECTED
 
 
 def test_every_route_that_shows_or_takes_a_tweet_has_a_row() -> None:

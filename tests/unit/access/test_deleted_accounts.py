@@ -1,6 +1,5 @@
 """Everything that a deleted account wrote is removed; the audit finds what is left."""
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -17,13 +16,11 @@ from messaging.models import OutboxEvent
 from messaging.relay import relay_all
 from messaging.worker import workers
 from tests.support.factories import FollowFactory, TweetFactory
+from tests.support.fixture_types import Drain, SignIn
 from tweets import handlers, services
 from tweets.models import Like, Tweet
 from tweets.selectors import find_counter_drift
 from tweets.services import deletion
-
-Drain = Callable[[], None]
-SignIn = Callable[[User], APIClient]
 
 
 @pytest.fixture(autouse=True)

@@ -1,7 +1,5 @@
 """During an upgrade, processes of the version before blocks and visibilities still write."""
 
-from collections.abc import Callable
-
 import pytest
 from django.db import connections
 from django.utils import timezone
@@ -12,6 +10,7 @@ from common.ids import new_id
 from common.times import format_time
 from messaging.models import OutboxEvent
 from search.index import index
+from tests.support.fixture_types import Drain
 from tests.support.timelines import Person
 
 pytestmark = pytest.mark.embedded
@@ -38,7 +37,7 @@ def write_as_before(user: Person, content: str, parent_id: int) -> int:
 
 
 def test_a_tweet_of_an_old_process_is_public_and_reaches_everything(
-    alice: User, bob: User, carol: User, drain: Callable[[], None]
+    alice: User, bob: User, carol: User, drain: Drain
 ) -> None:
     writer, follower, outsider = Person(alice), Person(bob), Person(carol)
     follower.follow(writer)

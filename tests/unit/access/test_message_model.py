@@ -26,9 +26,10 @@ from grpc_services.clients import own_data
 from tests.conftest import is_real
 from tests.support.drafts import DRAFTS, body_of, later, make_due
 from tests.support.factories import FollowFactory, UserFactory
+from tests.support.fixture_types import Drain
 from tests.support.timelines import Person
 from tests.support.tweets import tick
-from tests.unit.project.message_model import Message, World
+from tests.unit.access.message_model import Message, World
 from tweets.models import Draft, Tweet
 from tweets.services.scheduling import post_due_drafts
 
@@ -58,7 +59,7 @@ class Request:
 class Messaging(RuleBasedStateMachine):
     """A step whose author is gone, or whose message does not exist, does nothing."""
 
-    def __init__(self, drain: Callable[[], None]) -> None:
+    def __init__(self, drain: Drain) -> None:
         super().__init__()
         self.drain, self.world = drain, World()
         prefix = f"n{next(_numbers)}"
@@ -313,9 +314,7 @@ def _secrets(*texts: str) -> set[str]:
     return {secret for text in texts for secret in _SECRET.findall(text)}
 
 
-def test_messages_reach_exactly_their_recipients(
-    drain: Callable[[], None], pytestconfig: pytest.Config
-) -> None:
+def test_messages_reach_exactly_their_recipients(drain: Drain, pytestconfig: pytest.Config) -> None:
     examples, steps = (30, 25) if pytestconfig.getoption("--full") else (3, 10)
     phases = [hypothesis.Phase.generate]  # shrinking a failure would take minutes
     settings = hypothesis.settings(max_examples=examples, stateful_step_count=steps, phases=phases)

@@ -1,7 +1,5 @@
 """The audit's `counters` check, and `manage.py reconcile_counters`, which is short for it."""
 
-from collections.abc import Callable
-
 import pytest
 from django.core.management import CommandError, call_command
 from pytest_django import DjangoAssertNumQueries
@@ -9,13 +7,14 @@ from pytest_django import DjangoAssertNumQueries
 from accounts.models import User
 from tests.support.audit import Audit, Scenario
 from tests.support.factories import FollowFactory, TweetFactory
+from tests.support.fixture_types import Drain
 from tests.support.timelines import Person
 from tweets.models import Tweet
 from upkeep.auditing import counters
 
 
 @pytest.fixture
-def counted(alice: User, bob: User, drain: Callable[[], None]) -> User:
+def counted(alice: User, bob: User, drain: Drain) -> User:
     """Alice. Bob follows her; she has a tweet and a reply to it. All counters are right."""
     FollowFactory.create(follower=bob, following=alice)
     parent = TweetFactory.create(user_id=alice.id, num_replies=1)
@@ -86,7 +85,7 @@ def test_it_repairs_counters_on_request(counted: User, capsys: pytest.CaptureFix
 
 
 def test_events_in_progress_hold_back_num_tweets_only(
-    alice: User, bob: User, drain: Callable[[], None], capsys: pytest.CaptureFixture[str]
+    alice: User, bob: User, drain: Drain, capsys: pytest.CaptureFixture[str]
 ) -> None:
     tweet = Person(alice).post("not counted yet")
     Tweet.objects.filter(id=tweet).update(num_likes=3)

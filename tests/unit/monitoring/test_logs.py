@@ -3,7 +3,7 @@
 import io
 import json
 import logging
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 import pytest
@@ -23,12 +23,11 @@ from common.errors import Unavailable
 from common.observability.logs import Context, JSONFormatter, log_context, redact
 from grpc_services.people import acting
 from tests.support.factories import PASSWORD
+from tests.support.fixture_types import SignIn
 
 SECRET = "zebra-secret"
 EMAIL = f"{SECRET}@example.com"
 TOKEN = f"eyJ{SECRET}.eyJ{SECRET}.{SECRET}"
-
-SignIn = Callable[[User], APIClient]
 
 
 class Broken(APIView):

@@ -1,6 +1,5 @@
 """Signing in to the admin."""
 
-from collections.abc import Callable
 from io import StringIO
 from typing import Any
 
@@ -14,8 +13,7 @@ from pytest_django import Settings
 from accounts.models import User
 from tests.support.commands import run
 from tests.support.factories import PASSWORD, UserFactory
-
-Rates = Callable[..., None]
+from tests.support.fixture_types import Rates
 
 
 @pytest.fixture
