@@ -149,15 +149,14 @@ profile: .venv/dev ## draw a flame graph (TARGET=feed, home, mastodon_home, post
 	@$(NEW_ENOUGH)
 	@$(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || { \
 		echo "$(PYTHON) cannot create a virtual environment; on Debian, run as root: apt-get install -y python3-venv" >&2; exit 1; }
+	@echo "creating .venv ..."
 	@$(PYTHON) -m venv --clear .venv
 	@touch $@
 
 .venv/base: .venv/made requirements/base.txt
-	@echo "installing requirements/base.txt into .venv ..."
-	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements/base.txt
+	@$(BIN)/python -m deploy.python_packages --compile requirements/base.txt
 	@touch $@
 
 .venv/dev: .venv/base requirements/dev.txt
-	@echo "installing requirements/dev.txt into .venv ..."
-	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements/dev.txt
+	@$(BIN)/python -m deploy.python_packages requirements/dev.txt
 	@touch $@

@@ -1,0 +1,94 @@
+"""Installs a file of requirements/ into the environment of the Python that runs this module.
+
+It uses uv, which takes less than half of pip's time, and falls back on pip if uv fails. Both accept
+only files with the pinned hashes. The module needs only the standard library.
+"""
+
+import argparse
+import ast
+import os
+import re
+import subprocess
+import sys
+from importlib import metadata
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+# The development environment pins uv, with its hashes.
+PINS = Path(__file__).resolve().parents[1] / "requirements/dev.txt"
+_PINNED_ONLY = ("--no-deps", "--require-hashes")
+_PIP = (sys.executable, "-m", "pip", "--disable-pip-version-check")
+# uv reads none of pip's settings. These name a mirror of PyPI and the way to it.
+_UV_VARIABLES = {"index-url": "UV_DEFAULT_INDEX", "cert": "SSL_CERT_FILE", "proxy": "HTTPS_PROXY"}
+# Lines of uv that list single packages a second time.
+_REPETITIONS = (" + ", " - ", " Downloaded ")
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="python -m deploy.python_packages", description=__doc__)
+    parser.add_argument("requirements", type=Path)
+    parser.add_argument(
+        "--compile",
+        action="store_true",
+        help="write byte code now, for a service that may not write it when it starts",
+    )
+    arguments = parser.parse_args()
+    try:
+        return install(arguments.requirements, compiles=arguments.compile)
+    except KeyboardInterrupt:
+        return 130
+
+
+def install(requirements: Path, *, compiles: bool) -> int:
+    """Returns the exit status."""
+    if _provide_uv() and _install_with_uv(requirements, compiles=compiles):
+        return 0
+    print(f"uv did not work here: installing {requirements} with pip, which is slower", flush=True)
+    return subprocess.call([*_PIP, "install", *_PINNED_ONLY, "-r", str(requirements)])
+
+
+def _provide_uv() -> bool:
+    """Returns whether the pinned version of uv is installed."""
+    pin = re.search(r"^uv==(\S+)(?:.*\\\n)+.*\n", PINS.read_text(), re.MULTILINE)
+    assert pin, f"{PINS} does not pin uv"
+    if any(installed.version == pin[1] for installed in metadata.distributions(name="uv")):
+        return True
+    print("installing uv, which installs the other packages ...", flush=True)
+    with TemporaryDirectory() as folder:
+        file = Path(folder, "uv.txt")
+        file.write_text(pin[0])
+        # Building uv would need Rust, and would take longer than pip takes for everything.
+        options = [*_PINNED_ONLY, "--quiet", "--only-binary=:all:"]
+        return subprocess.call([*_PIP, "install", *options, "-r", str(file)]) == 0
+
+
+def _install_with_uv(requirements: Path, *, compiles: bool) -> bool:
+    """Returns whether it worked. Prints a line for each step and for each large download."""
+    print(f"installing {requirements}{' and compiling it' if compiles else ''} ...", flush=True)
+    command = [
+        *(sys.executable, "-m", "uv", "pip", "install", "--python", sys.executable),
+        *("--system-certs", *_PINNED_ONLY, "-r", str(requirements)),
+        *(["--compile-bytecode"] if compiles else []),
+    ]
+    environment = _translate_pip_settings() | dict(os.environ)
+    with subprocess.Popen(command, env=environment, stderr=subprocess.PIPE, text=True) as process:
+        for line in process.stderr or ():
+            if not line.startswith(_REPETITIONS):
+                print(f"  {line.strip()}", flush=True)
+    return process.returncode == 0
+
+
+def _translate_pip_settings() -> dict[str, str]:
+    """Returns the variables that send uv to the index that pip would use."""
+    listing = subprocess.run([*_PIP, "config", "list"], capture_output=True, text=True, check=False)
+    settings = dict(line.partition("=")[::2] for line in listing.stdout.splitlines())
+    return {
+        variable: ast.literal_eval(settings[f"{section}.{option}"])
+        for section in ("global", "install", ":env:")  # pip prefers the later ones
+        for option, variable in _UV_VARIABLES.items()
+        if f"{section}.{option}" in settings
+    }
+
+
+if __name__ == "__main__":
+    sys.exit(main())
