@@ -1,10 +1,9 @@
 """Fixtures for all tests: the database, three accounts, and a step that runs background work."""
 
 import logging
-import shutil
 import threading
 from collections.abc import Iterator
-from functools import cache
+from functools import cache, partial
 from typing import Any
 
 import httpx
@@ -34,6 +33,7 @@ from tests.support import database_sessions, draining
 from tests.support.demo_data import demo_data, empty_data  # noqa: F401 fixtures
 from tests.support.factories import UserFactory
 from tests.support.fixture_types import Drain, Rates, SignIn
+from tests.support.migrated_sqlite import migrate_with_cache
 from tests.support.races import kept_connections  # noqa: F401 fixture
 from tests.support.redis_cluster import redis_cluster  # noqa: F401 fixture, started on demand
 from tests.support.redis_server import own_redis  # noqa: F401 fixture
@@ -136,12 +136,12 @@ def django_db_setup(
     django_test_environment: None, django_db_blocker: Any, request: pytest.FixtureRequest
 ) -> Iterator[None]:
     """The test database, shared by the tests and every process they start."""
-    # Workers of pytest-xdist copy one migrated file. A serial run would gain nothing by it.
-    if connection.vendor == "sqlite" and hasattr(request.config, "workerinput"):
-        migrated = request.getfixturevalue("empty_data") / "db.sqlite3"
-        shutil.copy(migrated, connection.settings_dict["NAME"])
+    migrate = partial(setup_databases, verbosity=0, interactive=False, keepdb=True)
     with django_db_blocker.unblock():
-        setup_databases(verbosity=0, interactive=False, keepdb=True)
+        if connection.vendor == "sqlite" and hasattr(request.config, "cache"):
+            migrate_with_cache(request.config.cache.mkdir("migrated_sqlite"), migrate)
+        else:
+            migrate()
         # The folder var/test_media outlives test databases, and tests leave documents behind.
         SiteId.objects.update(began_empty=False)
         databases.adopt()
