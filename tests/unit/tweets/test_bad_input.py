@@ -224,23 +224,22 @@ def test_a_body_of_10_megabytes_is_refused(as_alice: APIClient, tweet: Tweet, ad
     assert_refused(send(as_alice, address, tweet, raw), 413)
 
 
+IDS_OF_NO_TWEET = [
+    "nonexistent-uuid", "tweet-3", "0", "007", "+5", "-1", "1.0", "1e3", "٣", "%00", "x" * 300,
+    str(MAX_ID), str(MAX_ID + 1), "9" * 40, "1%20", "null",
+]  # fmt: skip
+
+
 @pytest.mark.parametrize(("method", "address"), NAMING)
-@pytest.mark.parametrize(
-    "name",
-    [
-        "nonexistent-uuid", "tweet-3", "0", "007", "+5", "-1", "1.0", "1e3", "٣", "%00", "x" * 300,
-        str(MAX_ID), str(MAX_ID + 1), "9" * 40, "1%20", "null",
-    ],
-)  # fmt: skip
-def test_an_id_of_no_tweet_is_not_found(
-    as_alice: APIClient, method: str, address: str, name: str
-) -> None:
+def test_an_id_of_no_tweet_is_not_found(as_alice: APIClient, method: str, address: str) -> None:
     body = {"content": "hello"} if method == "patch" or address.endswith("reply") else None
-    answer = getattr(as_alice, method)(address.format(name), body)
-    if name == str(MAX_ID) and method == "delete" and address != "/tweet/{}":
-        assert answer.status_code == 200  # taking back a mark tells nothing about the tweet
-    else:
-        assert_refused(answer, 404)
+    for name in IDS_OF_NO_TWEET:
+        response = getattr(as_alice, method)(address.format(name), body)
+        if name == str(MAX_ID) and method == "delete" and address != "/tweet/{}":
+            assert response.status_code == 200  # taking back a mark tells nothing about the tweet
+        else:
+            assert response.status_code == 404, name
+            assert_refused(response, 404)
 
 
 @pytest.mark.parametrize("address", PAGED)

@@ -6,6 +6,7 @@ from django.urls import URLPattern, get_resolver
 
 from accounts.models import User
 from tests.support.factories import PASSWORD, TweetFactory
+from tests.support.rollback import rolled_back
 from tests.support.third_party import authorize_url, register_app
 from tests.unit.web.conftest import Visit
 from web import urls
@@ -47,16 +48,20 @@ def fill(route: str, author: User) -> str:
     return authorize_url(register_app()) if route.startswith("oauth/") else f"/{route}"
 
 
-@pytest.mark.parametrize("route", ROUTES)
-def test_only_open_pages_answer_without_a_session(route: str, alice: User) -> None:
-    client, address = Client(), fill(route, alice)
-    answer = client.get(address)
-    if answer.status_code == 404:  # only a form calls it
-        answer = client.post(address)
+def is_sent_to_log_in(route: str, alice: User) -> bool:
+    with rolled_back():
+        client, url = Client(), fill(route, alice)
+        response = client.get(url)
+        if response.status_code == 404:  # only a form calls it
+            response = client.post(url)
+    assert response.status_code in (200, 302), route
+    return response.get("Location", "").startswith("/login?next=")
 
-    sends_to_log_in = answer.get("Location", "").startswith("/login?next=")
-    assert sends_to_log_in is (route not in OPEN)
-    assert answer.status_code in (200, 302)
+
+def test_only_open_pages_answer_without_a_session(alice: User) -> None:
+    closed = {route for route in ROUTES if is_sent_to_log_in(route, alice)}
+
+    assert closed == set(ROUTES) - set(OPEN)
 
 
 def test_no_page_stands_at_an_address_of_the_api() -> None:
