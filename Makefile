@@ -28,7 +28,7 @@ NEW_ENOUGH = { $(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2
 
 CHECKS = check-format check-lint check-types check-imports check-migrations check-secrets check-protos
 
-.PHONY: help run test test-clients chaos fuzz pictures services services-stop stack stack-stop stack-restart stack-status stack-logs \
+.PHONY: help run test test-system test-clients chaos fuzz pictures services services-stop stack stack-stop stack-restart stack-status stack-logs \
 	hosts hosts-stop format check $(CHECKS) audit-deps protos requirements load bench bench-peers profile
 .DEFAULT_GOAL := help
 
@@ -38,8 +38,11 @@ help: ## list the targets
 run: .venv/base ## serve everything in one process without servers (PORT=8000; LIVELY=1 keeps the demo's people talking; LINK_PREVIEWS=on fetches linked pages)
 	@exec $(BIN)/python manage.py serve --port $(PORT)
 
-test: .venv/dev ## start the four servers, run the tests, stop the servers (FULL=1 runs the long ones too; COVERAGE=1)
+test: .venv/dev ## run the guide's tests and those of every service on the four servers (FULL=1 runs all tests; COVERAGE=1)
 	@exec $(BIN)/python -m deploy.test $(if $(FULL),--full) $(if $(COVERAGE),--coverage)
+
+test-system: .venv/dev ## run the tests of browsers, proxies, processes, stored formats and embedded backends (COVERAGE=1)
+	@exec $(BIN)/python -m deploy.test --system $(if $(FULL),--full) $(if $(COVERAGE),--coverage)
 
 test-clients: .venv/dev ## run third-party clients against Mastodon's API: toot's own tests and megalodon; needs npm and port 3000
 	@$(BIN)/python -m deploy.services install-clients

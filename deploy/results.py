@@ -2,7 +2,7 @@
 
 import json
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Self
@@ -29,8 +29,13 @@ class Results:
         return results
 
 
-def summarise(runs: Mapping[str, Results], *, without_servers: str | None = None) -> list[str]:
-    """The lines of the summary. `without_servers` says why the servers are missing."""
+def summarise(
+    runs: Mapping[str, Results], *, without_servers: str | None = None, notes: Sequence[str] = ()
+) -> list[str]:
+    """The lines of the summary. `without_servers` says why the servers are missing.
+
+    The notes stand before the closing line.
+    """
     skips = Counter(reason for run in runs.values() for reason in run.skips)
     failures = [f"FAILED {name}: {test}" for name, run in runs.items() for test in run.failures]
     lines = [*(f"{count} skipped: {reason}" for reason, count in skips.items()), *failures]
@@ -44,4 +49,4 @@ def summarise(runs: Mapping[str, Results], *, without_servers: str | None = None
             f"Reason: {without_servers}",
         ]
     passed = sum(run.passed for run in runs.values())
-    return [*lines, f"{passed} passed, {len(failures)} failed, {skipped} skipped"]
+    return [*lines, *notes, f"{passed} passed, {len(failures)} failed, {skipped} skipped"]

@@ -1,4 +1,4 @@
-"""`make test`: runs the tests on the real servers, and then on embedded backends.
+"""`make test` and `make test-system`: run the tests that `deploy/runs.py` gives to each.
 
 Starts the four servers unless they are running, and stops the servers that it started, even after a
 failure or an interrupt. Where the servers can't be had, it runs the tests that need none.
@@ -17,32 +17,43 @@ from tempfile import TemporaryDirectory
 from deploy.local.errors import DeployError, ServersUnavailable
 from deploy.local.interrupts import Interrupted, raise_on_interrupts
 from deploy.results import Results, summarise
+from deploy.runs import EMBEDDED, ROOT, Collection, Run, collecting, plan
 from deploy.services import lifecycle, programs
+from deploy.services.needs import FURTHER, OF_LONG_TESTS, OF_SERVERS
 
-ROOT = Path(__file__).resolve().parents[1]
 PYTEST = [
     *(sys.executable, "-m", "pytest", "--tb=short", "-rN"),
     *("-n", "auto", "--max-worker-restart=0"),  # a new worker would have no data of its own
 ]
 COVERAGE = [sys.executable, "-m", "coverage"]
-REAL, EMBEDDED = "on the real servers", "on embedded backends"
-ON_EMBEDDED = "embedded or demo"  # the markers of the short run's tests on embedded backends
+# Tests start hundreds of processes. Without byte code each would compile the project again.
+_WITH_BYTE_CODE = {"PYTHONDONTWRITEBYTECODE": ""}
+# The programs that each run needs beside the four servers. tests/chaos starts servers of its own,
+# so the full run needs their programs even where Docker runs the four.
+_FURTHER_PROGRAMS = {
+    Run.QUICK: (),
+    Run.SYSTEM: FURTHER,
+    Run.FULL: (*FURTHER, *OF_LONG_TESTS, *OF_SERVERS, *programs.CLIENTS),
+}
 
 
 def main() -> int:
     arguments = _parse_arguments()
+    chosen = Run.FULL if arguments.full else Run.SYSTEM if arguments.system else Run.QUICK
     raise_on_interrupts()
     try:
-        with ExitStack() as stack:
-            problem = None if arguments.no_services else _start_servers(stack, arguments.full)
-            runs = plan(is_full=arguments.full, has_servers=problem is None)
-            results = test(runs, has_coverage=arguments.coverage, stop_servers=stack.close)
+        with ExitStack() as counting, ExitStack() as servers:
+            problem = None if arguments.no_services else _start_servers(servers, chosen)
+            system_tests = _collect_system_tests(counting) if chosen is Run.QUICK else []
+            runs = plan(chosen, has_servers=problem is None)
+            results = test(runs, has_coverage=arguments.coverage, stop_servers=servers.close)
+            notes = [describe_system_tests(system_tests)] if system_tests else []
     except Interrupted as error:
         return error.exit_status
     except (DeployError, OSError) as error:
-        print(f"make test: {error}", file=sys.stderr)
+        print(f"{chosen.value}: {error}", file=sys.stderr)
         return 1
-    print("", *summarise(results, without_servers=problem), sep="\n")
+    print("", *summarise(results, without_servers=problem, notes=notes), sep="\n")
     return 1 if any(run.failures for run in results.values()) else 0
 
 
@@ -54,9 +65,14 @@ def _parse_arguments() -> argparse.Namespace:
         help="do not start or stop the servers: they are running",
     )
     parser.add_argument(
+        "--system",
+        action="store_true",
+        help="run the tests of browsers, proxies, processes and stored formats instead",
+    )
+    parser.add_argument(
         "--full",
         action="store_true",
-        help="also the long tests, many generated examples, and all tests on embedded backends",
+        help="run all tests: also the long ones, with many generated examples, on both backends",
     )
     parser.add_argument(
         "--coverage",
@@ -66,46 +82,47 @@ def _parse_arguments() -> argparse.Namespace:
     return parser.parse_args()
 
 
-def _start_servers(stack: ExitStack, is_full: bool) -> str | None:
+def _start_servers(stack: ExitStack, chosen: Run) -> str | None:
     """Keeps them running until `stack` closes. If they can't be had, returns the reason."""
     try:
-        stack.enter_context(lifecycle.running(is_full=is_full))
+        stack.enter_context(lifecycle.running(_FURTHER_PROGRAMS[chosen]))
     except ServersUnavailable as error:
         if programs.is_ci():
             raise
-        print(f"make test: {error}", flush=True)
+        print(f"{chosen.value}: {error}", flush=True)
         return str(error)
     return None
 
 
-def plan(*, is_full: bool, has_servers: bool) -> dict[str, list[str]]:
-    """The arguments of each run of pytest. The runs follow each other, and each uses all cores."""
-    full = ["--full"] if is_full else []
-    embedded = ["--ds", "settings.test_embedded", *full]
-    if not has_servers:
-        return {EMBEDDED: embedded}
-    real = ["--ds", "settings.test", *full, *_ignore("boundaries", "clients", "released")]
-    if not is_full:
-        real += _ignore("browser", "chaos")
-        embedded += [*_ignore("chaos", "e2e", "integration", "stack"), "-m", ON_EMBEDDED]
-    return {REAL: real, EMBEDDED: embedded}
+def _collect_system_tests(stack: ExitStack) -> list[Collection]:
+    return [
+        stack.enter_context(collecting(arguments, os.environ | _WITH_BYTE_CODE))
+        for arguments in plan(Run.SYSTEM).values()
+    ]
 
 
-def _ignore(*folders: str) -> list[str]:
-    """For folders from which a run takes no test. Each worker would import them."""
-    return [f"--ignore=tests/{folder}" for folder in folders]
+def describe_system_tests(collections: Sequence[Collection]) -> str:
+    """Returns the line that tells a user of `make test` about the other tests."""
+    try:
+        count = sum(len(collection.list_tests()) for collection in collections)
+    except DeployError as error:
+        return f"`{Run.SYSTEM.value}` will fail, because {error}"
+    return (
+        f"`{Run.SYSTEM.value}` has {count} more tests: "
+        "of browsers, proxies, processes, stored formats and embedded backends."
+    )
 
 
 def test(
     runs: dict[str, list[str]], *, has_coverage: bool, stop_servers: Callable[[], None]
 ) -> dict[str, Results]:
-    """The run on embedded backends is the last, so the servers stop while it starts."""
+    """Stops the servers after the last run that needs them, while the next one starts."""
     results = {}
 
     def try_to_stop() -> None:
         try:
             stop_servers()
-        except (DeployError, OSError) as error:  # the remaining tests need no server
+        except (DeployError, OSError) as error:  # the summary must still follow
             results["to stop the servers"] = Results(failures=[str(error)])
 
     with TemporaryDirectory() as folder:
@@ -118,6 +135,8 @@ def test(
                 environment["COVERAGE_FILE"] = f"{folder}/.coverage.{number}"
             status = run(command, environment, meanwhile=try_to_stop if name == EMBEDDED else None)
             results[name] = Results.read(file, status=status)
+        if EMBEDDED not in runs:
+            try_to_stop()
         if has_coverage:
             run([*COVERAGE, "combine", "--quiet", folder])
             run([*COVERAGE, "report"])
@@ -134,8 +153,7 @@ def run(
 
     Calls `meanwhile` when the command has started.
     """
-    # Tests start hundreds of processes. Without byte code each would compile the project again.
-    environment = {**os.environ, "PYTHONDONTWRITEBYTECODE": "", **(environment or {})}
+    environment = {**os.environ, **_WITH_BYTE_CODE, **(environment or {})}
     process = subprocess.Popen(command, cwd=ROOT, env=environment, start_new_session=True)
     try:
         if meanwhile:

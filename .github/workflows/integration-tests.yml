@@ -1,4 +1,5 @@
-# `make test` starts the servers by docker-compose.test.yml and installs what else the tests start.
+# .ci/run calls `make check`, `make test` and `make test-system`. They start the servers by
+# docker-compose.test.yml, and install the other programs that the tests start.
 name: integration tests
 
 on:

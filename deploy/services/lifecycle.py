@@ -61,15 +61,13 @@ def _undoing() -> Iterator[ExitStack]:
 
 
 @contextmanager
-def running(*, is_full: bool = False) -> Iterator[None]:
+def running(further: Sequence[str] = FURTHER) -> Iterator[None]:
     """Runs the servers during the block, and afterwards stops those that it started.
 
-    Leaves out each server whose variable names another one. With `is_full`, it gets the programs
-    of all four servers even beside Docker, because tests/chaos starts servers of its own.
+    Leaves out each server whose variable names another one. Also gets the `further` programs.
     Raises ServersUnavailable if the servers cannot be had.
     """
     services = [service for service in SERVICES if not service.is_replaced]
-    further = (*FURTHER, *OF_LONG_TESTS, *OF_SERVERS, *programs.CLIENTS) if is_full else FURTHER
     with _undoing() as undo:
         with _locked():
             required = further if programs.is_ci() else ()

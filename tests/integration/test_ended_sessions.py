@@ -21,7 +21,7 @@ from tests.support.people import expect, register
 from tests.support.programs import need
 from tests.support.system import RUNSERVER, System
 
-pytestmark = pytest.mark.integration
+pytestmark = [pytest.mark.integration, pytest.mark.system]
 
 
 class OwnRedis(Part):

@@ -22,7 +22,7 @@ from tests.support.people import Member, expect, post_tweet
 from tests.support.proxy import rabbitmq_proxy
 from tests.support.system import APPLICATION, System
 
-pytestmark = pytest.mark.integration
+pytestmark = [pytest.mark.integration, pytest.mark.system]
 
 ROUTING_KEY = "tests.survival"
 

@@ -47,6 +47,8 @@ def pytest_sessionstart(session: pytest.Session) -> None:
             f"{settings.SETTINGS_MODULE} is not for tests, which delete data: "
             "unset DJANGO_SETTINGS_MODULE, or pass --ds settings.test"
         )
+    if config.getoption("collectonly"):  # it touches no data, and may run beside the tests
+        return
     _refuse_existing_files()
     if settings.RABBITMQ_URL and (problem := find_server_problem()):
         remedy = "start the test servers with `make services` or docker-compose.test.yml"

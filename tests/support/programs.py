@@ -1,7 +1,12 @@
-"""Tests install nothing. A test is skipped if its program is missing, and fails if `CI=true`."""
+"""Tests install nothing. A test is skipped if its program is missing, and fails if `CI=true`.
+
+As a pytest plugin, it also keeps the tests of `make test` from needing any program.
+"""
 
 import os
 import subprocess
+from collections.abc import Generator
+from contextvars import ContextVar
 from pathlib import Path
 from typing import NoReturn
 
@@ -11,9 +16,19 @@ from deploy.services import programs
 from deploy.services.needs import SERVICES
 from tests.support.commands import ROOT
 
+_is_quick_test = ContextVar("is_quick_test", default=False)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object]:
+    _is_quick_test.set(not any(map(item.get_closest_marker, ("system", "long"))))
+    return (yield)
+
 
 def need(name: str) -> Path:
     """The program, as `deploy/services/programs.py:find` names it."""
+    if _is_quick_test.get():
+        pytest.fail(f"`make test` does not get {name}: mark this test `system`", pytrace=False)
     return programs.find(name) or _give_up(programs.describe_missing(name))
 
 

@@ -7,10 +7,12 @@ from typing import Any
 import pytest
 from django.conf import settings
 
-from deploy.test import ON_EMBEDDED
+from deploy.runs import ON_EMBEDDED, QUICK_FOLDERS, ROOT, SYSTEM_MARKERS, TOOL_FOLDERS
 from tests.support.choice_of_parts import REAL_MARKS
 
-_UNIT = Path(__file__).resolve().parents[1] / "unit"
+_UNIT = ROOT / "tests/unit"
+_QUICK = tuple(f"{ROOT}/tests/{folder}/" for folder in QUICK_FOLDERS)
+_TOOLS = tuple(f"{ROOT}/tests/{folder}/" for folder in TOOL_FOLDERS)
 
 NEED_SERVERS = "the real servers (`make services`, --ds settings.test)"
 # How many tests were left out, by what they need.
@@ -25,6 +27,13 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
         if "mark.embedded" not in source and "mark.demo" not in source:
             return True
     return None
+
+
+def pytest_itemcollected(item: pytest.Item) -> None:
+    path = str(item.path)
+    is_in_quick_folder = path.startswith(_QUICK) and not path.startswith(_TOOLS)
+    if not is_in_quick_folder or any(map(item.get_closest_marker, SYSTEM_MARKERS)):
+        item.add_marker("system")
 
 
 @pytest.hookimpl(trylast=True)  # after -k and -m, so that the report counts only what they select

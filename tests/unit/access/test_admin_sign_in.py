@@ -104,6 +104,7 @@ def test_only_staff_is_enrolled_and_a_new_device_replaces_the_old(root: User, al
     assert TOTPDevice.objects.filter(user=root).count() == 1
 
 
+@pytest.mark.system
 def test_admin_path_sets_the_admins_address() -> None:
     ask = (
         "import django; django.setup()\n"

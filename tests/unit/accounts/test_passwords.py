@@ -271,6 +271,7 @@ def test_a_password_that_grows_when_it_is_composed_still_works(api: APIClient, a
     assert log_in(api, password=typed).status_code == 200
 
 
+@pytest.mark.slow
 def test_combining_marks_cost_linear_time() -> None:
     assert_linear(compose, lambda length: "e" + "\u0301\u0323" * length)
 

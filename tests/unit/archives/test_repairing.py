@@ -114,6 +114,7 @@ def test_a_picture_that_moderators_removed_does_not_return(alice, drain):
     assert (stored(), kinds()) == (["look"], [[]])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("first_video", "expected"),
     [(None, [["video"], ["image"] * 2]), (b"refused", [["image"] * 2, ["video"]])],
@@ -136,6 +137,7 @@ def test_media_that_one_tweet_cannot_show_go_into_a_reply(alice, first_video, ex
     assert stored() == ["look", ""]
 
 
+@pytest.mark.slow
 def test_a_video_that_x_calls_a_gif_becomes_one(alice, drain):
     tweet, clip = x_photos(1, "thumb.jpg"), {"data/tweets_media/1-loop.mp4": video(sound=False)}
     import_with_videos(alice, zipped({"data/tweets.js": x_file(tweet)} | clip))

@@ -13,7 +13,7 @@ from tests.support.channels import CLOSED_PORT
 from tests.support.own_postgres import postgres_url, run_postgres
 from twitter_project.settings.databases import read_database_url
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.system]
 
 
 @pytest.fixture(scope="module")

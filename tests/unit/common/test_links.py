@@ -108,6 +108,7 @@ def test_a_url_of_a_private_network_counts_by_its_characters() -> None:
     assert measure(url) == len(url)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("unit", ["http://a", "http://a/", "http://a.", "a.", "a-", "/!"])
 def test_private_urls_are_found_in_linear_time(unit: str) -> None:
     assert_linear(find_urls, lambda length: ("http://a" + unit * length)[:length])
@@ -154,6 +155,7 @@ UNITS = [
 ]  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("unit", UNITS)
 @pytest.mark.parametrize("start", ["", "http://", "x.com/", "x.com/(", "x.com?a="])
 def test_time_is_linear_in_the_length(start: str, unit: str) -> None:

@@ -24,6 +24,7 @@ def test_a_script_error_is_raised_and_later_calls_succeed():
     assert ECHO(keys=["a"], args=[2]) == [b"a", b"2"]
 
 
+@pytest.mark.system
 @pytest.mark.real
 def test_a_thread_keeps_its_connection(own_redis):
     ECHO(keys=["a"], args=[1])
@@ -33,6 +34,7 @@ def test_a_thread_keeps_its_connection(own_redis):
     assert connections_opened() == opened
 
 
+@pytest.mark.system
 @pytest.mark.real
 def test_a_connection_closed_by_redis_is_replaced(own_redis):
     ECHO(keys=["a"], args=[1])

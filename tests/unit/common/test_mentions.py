@@ -53,6 +53,7 @@ def test_any_text_is_taken(text: str) -> None:
     assert find_mentions(text) == sorted(find_mentions(text))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("unit", ["@", "@a", "@a ", "@a.", "RT@", "a@", "x.com/@a ", "@" * 3 + "é"])
 def test_time_is_linear_in_the_length(unit: str) -> None:
     assert_linear(find_mentions, lambda length: (unit * length)[:length])

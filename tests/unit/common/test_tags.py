@@ -65,6 +65,7 @@ def test_any_text_is_taken(text: str) -> None:
     hashtags(text)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "unit", ["#", "#a", "#a ", "x.com/#a ", "a://b/#c", "#日", "a://", "x.com/#"]
 )

@@ -7,6 +7,7 @@ import pytest
 from deploy import test as make_test
 from deploy.local.errors import DeployError
 from deploy.results import Results, summarise
+from deploy.runs import EMBEDDED
 from tests.support.commands import run
 from tests.support.reporting import LAST_LINES
 
@@ -64,6 +65,12 @@ def test_the_summary_adds_up_all_runs() -> None:
     assert summarise(runs) == ["2 skipped: why", "5 passed, 0 failed, 2 skipped"]
 
 
+def test_notes_stand_before_the_closing_line() -> None:
+    runs = {"first": Results(passed=2)}
+
+    assert summarise(runs, notes=["a note"]) == ["a note", "2 passed, 0 failed, 0 skipped"]
+
+
 def test_a_run_that_crashed_is_a_failure(tmp_path: Path) -> None:
     runs = {"first": Results.read(tmp_path / "missing.json", status=-9)}
 
@@ -78,10 +85,10 @@ def test_a_server_that_does_not_stop_is_a_failure_after_the_last_run() -> None:
     def stop_servers() -> None:
         raise DeployError("redis does not stop")
 
-    plan = {make_test.EMBEDDED: ["--version"]}
+    plan = {EMBEDDED: ["--version"]}
     runs = make_test.test(plan, has_coverage=False, stop_servers=stop_servers)
 
-    assert runs[make_test.EMBEDDED].failures == []
+    assert runs[EMBEDDED].failures == []
     assert summarise(runs) == [
         "FAILED to stop the servers: redis does not stop",
         "0 passed, 1 failed, 0 skipped",

@@ -22,6 +22,7 @@ pytestmark = [
     pytest.mark.real,
     pytest.mark.django_db(transaction=True),
     pytest.mark.usefixtures("own_redis"),
+    pytest.mark.system,
 ]
 
 

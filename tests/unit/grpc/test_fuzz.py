@@ -23,6 +23,8 @@ from grpc_services.people import acting, person_metadata
 from grpc_services.servers import NAMES, Server
 from tests.support.factories import FollowFactory, TweetFactory
 
+pytestmark = pytest.mark.slow
+
 METHODS: dict[str, tuple[str, MethodDescriptor]] = {
     f"{name}/{method.name}": (service, method)
     for service, names in NAMES.items()

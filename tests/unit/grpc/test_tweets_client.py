@@ -232,6 +232,7 @@ def test_list_tweets_returns_all_tweets_in_order_of_id(alice: User, bob: User) -
     assert tweets.list_tweets(after_id=rows[2].id) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("transport", ["network"], indirect=True)  # only it limits the size
 def test_5000_long_tweets_fit_into_an_answer(alice: User) -> None:
     Row.objects.bulk_create(TweetFactory.build_batch(5001, user_id=alice.id, content="日" * 140))

@@ -245,6 +245,7 @@ def test_the_doctor_warns_if_every_fetch_fails(
     assert diagnose() == [("are off", False)]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_no_messages_in_progress")
 def test_the_demo_has_cards_and_nothing_to_fetch(linked_site: LinkedSite, api: APIClient) -> None:
     call_command("seed_demo", verbosity=0)

@@ -19,6 +19,8 @@ from tests.support import media_samples as samples
 from tests.support.media_samples import COLOURS, card, encoded, half, photo, video
 from tests.support.programs import need_proc
 
+pytestmark = pytest.mark.slow
+
 FORMATS = ("JPEG", "PNG", "WEBP", "AVIF", "HEIF")
 IMAGES = {
     **{f"orientation {n}": partial(photo, orientation=n) for n in range(1, 9)},

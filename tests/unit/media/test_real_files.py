@@ -21,6 +21,8 @@ from media.processing.pngs import HEADER_END, SIGNATURE, pack
 from tests.support import media_samples as samples
 from tests.support.media_samples import COLOURS, card, encoded, half, video
 
+pytestmark = pytest.mark.slow
+
 RED, BROWN = (200, 70, 60), (130, 90, 70)
 XMP = b'<x:xmpmeta><rdf:Description tiff:Orientation="6"/></x:xmpmeta>'
 

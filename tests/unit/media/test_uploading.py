@@ -104,6 +104,7 @@ def test_a_description_is_checked_and_reaches_the_tweet(
     assert (shown["alt"], shown["focus"]) == ("teal", {"x": -1, "y": 0.5})
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_a_video_is_encoded_after_its_first_worker_died(author: APIClient) -> None:
     waiting = send_file(author, GIF).json()["media"]
@@ -136,6 +137,7 @@ def test_pages_serve_the_files_unless_media_has_a_server() -> None:
     assert read_settings({"SERVICES": "web", "MEDIA_GRPC": "127.0.0.1:1"})["SERVICES"] == ["web"]
 
 
+@pytest.mark.slow
 def test_a_busy_server_responds_with_503_and_an_import_waits(
     author: APIClient, alice: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -152,6 +154,7 @@ def test_a_busy_server_responds_with_503_and_an_import_waits(
         import_file(alice, own_zip({"tweets.jsonl": tweet, "a.jpg": slow}))
 
 
+@pytest.mark.slow
 def test_a_video_that_never_finishes_in_time_is_given_up(
     author: APIClient, monkeypatch: pytest.MonkeyPatch
 ) -> None:

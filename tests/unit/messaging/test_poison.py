@@ -311,6 +311,7 @@ def test_a_dead_letter_without_a_type_keeps_its_routing_key(
     assert dead.routing_key == "tweet.deleted"
 
 
+@pytest.mark.slow
 @pytest.mark.real
 def test_large_bodies_are_cut_in_memory(consumed: Recorder, channel: Any) -> None:
     number, size = 12, 8_000_000

@@ -37,6 +37,8 @@ from tweets import trends
 from tweets.services import post_tweet
 from upkeep import probes
 
+pytestmark = pytest.mark.slow
+
 DEADLINE_SECONDS = 0.3
 
 # The requests that answer 503 while the part is down. All others work.

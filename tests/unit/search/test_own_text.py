@@ -19,6 +19,8 @@ from tests.support.examples import scaled_examples
 from tests.support.public_data import read_public_data
 from tests.support.search import Write, document, found_ids
 
+pytestmark = pytest.mark.slow
+
 PARTS = [
     "a", "word", "Café", "news", "it's", "rock'n'roll", "l'eau", "#", "#tag", "#Arsenal's",
     "＃ｔａｇ", "&", "1", "1.5", "v1.5", "x.com", "http://", "/", "?q=", "#a", "://", "@me", "_",

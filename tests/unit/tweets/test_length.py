@@ -158,6 +158,7 @@ UNITS = [
 ]  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("unit", UNITS)
 @pytest.mark.parametrize("start", ["", "x.com/("])
 def test_time_is_linear_in_the_length(start: str, unit: str) -> None:
