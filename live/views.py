@@ -88,7 +88,10 @@ class EventsView(ConnectionView):
 
 def check_streaming(request: HttpRequest) -> None:
     if not can_stream(request):
-        raise Unavailable("this server has no live updates: send /live to run_live_server")
+        # The message leaves out the query, which may hold an app's token.
+        raise Unavailable(
+            f"this server has no live updates: send {request.path} to run_live_server"
+        )
 
 
 def admit(subscriber: Subscriber) -> None:

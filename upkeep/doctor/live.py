@@ -24,7 +24,7 @@ def check_live() -> Iterator[Finding]:
         return
     is_served = last is not None and time.time() - last < 3 * TICK_SECONDS
     if users and not is_served:
-        remedy = "start run_live_server, and let the proxy send /live there"
+        remedy = "start run_live_server, and let the proxy send /live and /api/v1/streaming there"
         yield Finding(_PART, f"{users} users have a page open, and no process serves them", remedy)
     else:
         yield Finding(_PART, f"{users} users connected in the last minutes")

@@ -134,3 +134,4 @@ def test_a_server_without_live_updates_says_so(alice_token: str, transactional_d
     for path in ("/live", "/live/events"):
         answer = HTTPClient().get(path, headers=headers)
         assert (answer.status_code, answer.json()["error"]["code"]) == (503, "unavailable")
+        assert f"send {path} to run_live_server" in answer.json()["error"]["message"]

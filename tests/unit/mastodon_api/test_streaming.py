@@ -214,6 +214,18 @@ def test_only_a_users_token_connects(process: LiveProcess) -> None:
         )
 
 
+@pytest.mark.parametrize("path", ["/api/v1/streaming", "/api/v1/streaming/public/local"])
+def test_a_server_without_live_updates_names_the_path_but_not_the_query(
+    path: str, alices: AppClient
+) -> None:
+    response = alices.ask("GET", path, stream="user", access_token=alices.token, note="<b>")
+
+    assert response.status_code == 503
+    assert response.json() == {
+        "error": f"this server has no live updates: send {path} to run_live_server"
+    }
+
+
 def test_server_sent_events_name_the_stream_in_the_path(
     process: LiveProcess, alices: AppClient, bobs: AppClient
 ) -> None:
