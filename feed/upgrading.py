@@ -1,4 +1,4 @@
-"""Completes the timelines that commit 6b9abea and earlier left in Redis.
+"""Completes the timelines that formats 1 and 2 left in Redis.
 
 Those versions did not push the entries of the authors in the hash `pulled`: readers merged them
 from lists of their own. So the timelines of their followers lack entries.

@@ -3,7 +3,6 @@
 import os
 import sys
 from collections.abc import Sequence
-from importlib.metadata import version
 from pathlib import Path
 
 import django
@@ -16,6 +15,7 @@ from environs import EnvError
 from common.errors import OUTAGES, ServiceError, one_line
 from twitter_project import env_file, folders
 from upkeep.program import INSTALLED, PROGRAM
+from upkeep.version import describe_version
 
 _SETTINGS = env_file.SETTINGS
 # These write the installation's `.env`, so they start without settings and call `set_up` later.
@@ -25,7 +25,7 @@ _CREATE_A_SITE = ("init", "restore")
 def run(arguments: Sequence[str]) -> None:
     """Reports Ctrl-C and errors of the environment or a server in one line, not in a traceback."""
     if PROGRAM.startswith(INSTALLED) and "--version" in arguments:
-        print(version(INSTALLED))  # noqa: T201 Django would print its own
+        print(describe_version())  # noqa: T201 Django would print its own
         return
     try:
         _execute([PROGRAM, *arguments[1:]])

@@ -28,6 +28,7 @@ from common.db import atomic
 from common.errors import ServiceError, TooMany, Unavailable
 from common.http.throttling import client_address
 from common.ids import parse_id
+from upkeep.version import describe_version
 
 View = TypeVar("View", bound=Callable[..., Any])
 
@@ -130,7 +131,8 @@ class Site(AdminSite):
     def each_context(self, request: HttpRequest) -> dict[str, Any]:
         """`waiting` is read when the page is rendered, after the view's transaction has ended."""
         return super().each_context(request) | {
-            "waiting": SimpleLazyObject(partial(_find_waiting, request))
+            "waiting": SimpleLazyObject(partial(_find_waiting, request)),
+            "microblog_version": describe_version(),
         }
 
     def get_app_list(self, request: HttpRequest, app_label: str | None = None) -> list[Any]:

@@ -12,6 +12,7 @@ from deploy.local import ports
 from deploy.local.processes import Process
 from tests.support.commands import ROOT
 from tests.support.serving import EMBEDDED, Server
+from upkeep.version import DATA_FORMAT, VERSION
 
 
 def uv(*arguments: object) -> None:
@@ -71,4 +72,7 @@ def test_it_serves_from_any_folder_with_its_data_in_the_users(tmp_path: Path) ->
     assert process.find_in_log("The data is in (.+)") == str(server.data)
     assert (server.data / "db.sqlite3").exists()
     assert not list(folder.iterdir())
+    assert list(tmp_path.glob(f"wheel/microblog-{VERSION}-*.whl"))
+    printed = subprocess.check_output([command, "--version"], text=True)
+    assert printed == f"{VERSION} (data format {DATA_FORMAT})\n"
     assert list(tmp_path.glob("environment/lib/*/*/microblog/*/installing/files/Caddyfile"))

@@ -22,11 +22,13 @@ from upkeep.doctor.rabbitmq import check_rabbitmq
 from upkeep.doctor.redis import check_redis
 from upkeep.doctor.servers import check_elasticsearch, check_grpc, check_server
 from upkeep.doctor.storage import check_storage
+from upkeep.version import describe_version
 
 Check = Callable[[], Iterator[Finding]]
 
 
 def run_checks() -> Iterator[Finding]:
+    yield Finding("version", describe_version())
     for using in connections:
         yield from run_check(f"{using} database", partial(check_database, using))
     checks: dict[str, Check] = {

@@ -9,6 +9,7 @@ from upkeep import doctor
 class Command(BaseCommand):
     requires_system_checks = ()  # doctor runs them itself
     help = (
+        "Prints the version and its data format. "
         "Checks databases, migrations, outbox, clocks, Redis, RabbitMQ and its queues, "
         "Elasticsearch and its index, gRPC servers, secrets and settings. Prints a line for each "
         "finding, for a problem with its remedy. Exits with 1 if there is a problem."

@@ -1,0 +1,15 @@
+"""The version of this code, and the format of the data that it stores.
+
+Both numbers are written here, because an image or a source archive has no git history to derive
+them from. The wheel takes its version from this file. docs/operations/upgrading.md lists the
+formats.
+"""
+
+VERSION = "0.5.0"
+# The first change to the stored data after a release raises this number.
+DATA_FORMAT = 4
+
+
+def describe_version() -> str:
+    """The version is the first word, so that a script can cut it out."""
+    return f"{VERSION} (data format {DATA_FORMAT})"
