@@ -28,7 +28,7 @@ def stop_on_signals() -> threading.Event:
 def require_broker() -> None:
     if not settings.RABBITMQ_URL:
         raise CommandError(
-            'RABBITMQ_URL is not set: see "Run a worker" in README.md, '
+            'RABBITMQ_URL is not set: see "Run a worker" in docs/workers.md, '
             "or use runserver alone, which needs no RabbitMQ"
         )
 

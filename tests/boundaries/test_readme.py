@@ -33,6 +33,18 @@ def test_the_readme_shows_what_the_server_prints_and_answers(served: Server) -> 
     assert example[2] in run(command).stdout
 
 
+def test_each_speed_in_the_readme_is_the_result_of_its_benchmark() -> None:
+    section = README.partition("\n## Speed\n")[2].partition("\n## ")[0]
+    results = (settings.BASE_DIR / "docs/performance.md").read_text()
+    rows = dict(re.findall(r"(?m)^\| `(\w+)`: .+? \| .+? \| ([\d,.\u2013]+)", results))
+
+    shown = re.findall(r"[\d,.]+ to [\d,.]+", section)
+
+    assert shown == [
+        rows[name].replace("\u2013", " to ") for name in ("feed", "delivery", "million")
+    ]
+
+
 def test_the_api_guide_lists_every_route_with_its_need_for_a_token() -> None:
     docs = settings.BASE_DIR / "docs"
     guide = "".join(page.read_text() for page in [docs / "api.md", *docs.glob("api/*.md")])

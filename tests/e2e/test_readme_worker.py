@@ -1,4 +1,4 @@
-"""The section "Run a worker" of README.md, with a port, a folder and a virtual host of its own."""
+"""The commands of docs/workers.md, with a port, a folder and a virtual host of its own."""
 
 import re
 import subprocess
@@ -17,16 +17,15 @@ from tests.support.serving import EMBEDDED
 
 pytestmark = [pytest.mark.e2e, pytest.mark.slow, pytest.mark.long]
 
-README = (ROOT / "README.md").read_text()
+PAGE = (ROOT / "docs/workers.md").read_text()
 TWEET = '"content":"through the worker"'
 
 
 def test_a_tweet_reaches_the_feed_only_through_the_worker(
     tmp_path: Path, empty_redis: None
 ) -> None:
-    section = README.partition("## Run a worker\n")[2].partition("\n## ")[0]
-    _make, *lines = "".join(re.findall(r"```sh\n(.*?)```", section, re.DOTALL)).splitlines()
-    [read_feed] = re.findall(r"`(api [^`\n]+)`", section)
+    _make, *lines = "".join(re.findall(r"```sh\n(.*?)```", PAGE, re.DOTALL)).splitlines()
+    [read_feed] = re.findall(r"`(api [^`\n]+)`", PAGE)
     need_default_servers()
     environment = environment_with("bash", "curl")
     host = f"test-readme-{uuid4().hex}"
