@@ -204,6 +204,7 @@ def test_a_silent_connection_is_replaced(alice: Visitor) -> None:
 
 
 @pytest.mark.real
+@pytest.mark.long
 def test_a_page_shows_once_what_it_missed_while_its_server_was_dead(
     open_browser: OpenBrowser, alice: Visitor, system: System, processes: Processes
 ) -> None:
