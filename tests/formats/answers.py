@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from deploy.local.conditions import wait_until
-from tests.formats.people import Site
+from tests.formats.people import Site, is_app
 from tests.formats.reading import Read, read
 
 # The direct messages that each user has sent, by format. Their `num_tweets` counted these.
@@ -15,9 +15,13 @@ _FINDS_A_POLL = "/search?q=kaffee"
 
 
 def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]:
-    """What an old client would miss. The people log in with their old passwords."""
+    """What an old client would miss. The people log in with their old passwords.
+
+    The site must have the stored tokens of apps already.
+    """
     for name in {old.name for old in before if old.name}:
-        site.log_in(name)
+        if not is_app(name):
+            site.log_in(name)
     before = [_without_messages(site, old, _MESSAGES.get(format, {})) for old in before]
     return [
         f"{old.name} {old.path} {loss}"

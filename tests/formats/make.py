@@ -3,7 +3,8 @@
     python -m tests.formats.make FORMAT CHECKOUT [DATABASE_URL]
 
 CHECKOUT is a folder with the code of that format and its packages in `.venv`. The URL names an
-empty PostgreSQL database; without it the database is SQLite.
+empty PostgreSQL database; without it the database is SQLite. From format 4 on, that code also
+writes a backup of the same data.
 """
 
 import json
@@ -13,15 +14,28 @@ import sys
 import tarfile
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager
+from dataclasses import asdict
 from pathlib import Path
 
 from deploy.local import ports
+from deploy.local.conditions import wait_until
 from deploy.local.probes import answers
-from tests.formats import reading, writing, writing_3
-from tests.formats.people import Site
-from tests.formats.stored import ANSWERS, DUMP, archive_of
+from tests.formats import apps_4, moderating_4, reading, reading_4, writing, writing_3, writing_4
+from tests.formats.credentials import Credentials
+from tests.formats.loopback import Servers, run_servers
+from tests.formats.people import SITE_URL, Site
+from tests.formats.stored import (
+    ANSWERS,
+    BACKED_UP_ENV,
+    CREDENTIALS,
+    DUMP,
+    Vendor,
+    archive_of,
+    backup_of,
+)
+from twitter_project import env_file
 
 _SECONDS_FOR_WORKERS = 15
 
@@ -29,28 +43,27 @@ _SECONDS_FOR_WORKERS = 15
 class Checkout:
     """The code that writes the format."""
 
-    def __init__(self, folder: Path, data: Path, url: str) -> None:
+    def __init__(self, folder: Path, environment: Mapping[str, str]) -> None:
         self._folder = folder
-        self._environment = [f"DATA_DIR={data}", f"DATABASE_URL={url}"]
-        self._environment += ["MONITOR_LISTEN=127.0.0.1:0", "RATE_LIMITS=false"]
+        self._environment = {"MONITOR_LISTEN": "127.0.0.1:0", "RATE_LIMITS": "false", **environment}
 
-    def run_python(self, code: str) -> None:
-        if self.run("shell", "-c", code).wait():
-            sys.exit(f"the code of that format failed to run:\n{code}")
+    def succeed(self, *arguments: str, **variables: str) -> None:
+        if self.run(*arguments, **variables).wait():
+            sys.exit(f"the code of that format failed to run: {' '.join(arguments)}")
 
-    def run(self, *arguments: str) -> "subprocess.Popen[bytes]":
-        command = ["env", *self._environment, ".venv/bin/python", "manage.py", *arguments]
+    def run(self, *arguments: str, **variables: str) -> "subprocess.Popen[bytes]":
+        environment = [f"{name}={value}" for name, value in (self._environment | variables).items()]
+        command = ["env", *environment, ".venv/bin/python", "manage.py", *arguments]
         return subprocess.Popen(command, cwd=self._folder)
 
     @contextmanager
-    def serve(self) -> Iterator[str]:
+    def serve(self, **variables: str) -> Iterator[str]:
         """Leaves time for the events of the last writes."""
         port = ports.find_free()
-        server = self.run("serve", "--port", str(port), "--migrate", "--no-seed")
+        server = self.run("serve", "--port", str(port), "--migrate", "--no-seed", **variables)
         address = f"http://127.0.0.1:{port}"
         try:
-            while not answers(f"{address}/health"):
-                time.sleep(0.1)
+            wait_until(lambda: answers(f"{address}/health"), 180, poll_seconds=0.1)
             yield address
             time.sleep(_SECONDS_FOR_WORKERS)
         finally:
@@ -68,38 +81,74 @@ def _dump(url: str) -> str:
 
 
 def make(format: int, folder: Path, url: str) -> None:
-    with tempfile.TemporaryDirectory() as directory:
-        data = Path(directory)
-        checkout = Checkout(folder, data, url)
-        with checkout.serve() as address:
-            site = Site(address)
-            tweets = writing.write(site, format)
-            newer = writing_3.write(site) if format >= 3 else []
-        suspend = f"from accounts import services; services.suspend(user_id={site.ids['dave']})"
-        checkout.run_python(suspend)
-        if format >= 3:
-            checkout.run_python(writing_3.MODERATING)
-        with checkout.serve() as site.address:  # handles the events of these commands
-            if format >= 3:
-                writing_3.appeal(site)
-        with checkout.serve() as site.address:
-            reads = reading.read_all(site, format, tweets, newer)
-        (data / ANSWERS).write_text("\n".join(map(json.dumps, reads)))
+    vendor: Vendor = "postgresql" if url else "sqlite"
+    with tempfile.TemporaryDirectory() as directory, run_servers(Path(directory)) as servers:
+        data, backups = Path(directory, "var"), Path(directory, "backups")
+        data.mkdir()
+        environment = {"DATA_DIR": str(data), "DATABASE_URL": url, "ENV_FILE": ""}
+        environment |= {"SITE_URL": SITE_URL} if format >= 4 else {}
+        checkout = Checkout(folder, environment | servers.environment)
+        _write_and_read(format, checkout, servers, data)
+        if format >= 4:
+            (data / ".env").write_text(env_file.render(BACKED_UP_ENV))
+            checkout.succeed("backup", str(backups), ENV_FILE=str(data / ".env"))
+            _pack(backups, sorted(backups.glob("2*/**/*")), backup_of(format, vendor))
         if url:
             (data / DUMP).write_text(_dump(url))
-        _pack(data, archive_of(format, "postgresql" if url else "sqlite"))
+        _pack(data, _list_files(format, data), archive_of(format, vendor))
 
 
-def _pack(data: Path, path: Path) -> None:
-    """Leaves out the keys, which are secrets."""
+def _write_and_read(format: int, checkout: Checkout, servers: Servers, data: Path) -> None:
+    credentials = Credentials()
+    with checkout.serve() as address:
+        site = Site(address)
+        tweets = writing.write(site, format)
+        of_format_3 = writing_3.write(site) if format >= 3 else []
+        of_format_4 = writing_4.write(site, servers, credentials) if format >= 4 else []
+    suspend = f"from accounts import services; services.suspend(user_id={site.ids['dave']})"
+    checkout.succeed("shell", "-c", suspend)
+    if format >= 3:
+        checkout.succeed("shell", "-c", writing_3.MODERATING)
+    if format >= 4:
+        checkout.succeed("shell", "-c", moderating_4.ENDING_AT_ONCE)
+
+    with checkout.serve() as site.address:  # handles the events of these commands
+        if format >= 3:
+            writing_3.appeal(site)
+
+    if format >= 4:
+        # Earlier tweets link to example.com, so their events must be done before previews are on.
+        with checkout.serve(LINK_PREVIEWS="on", REGISTRATION="approval") as site.address:
+            of_format_4 += writing_4.post_links(site)
+            moderating_4.write(site, credentials)
+            of_format_4 += apps_4.write(site, servers, credentials)
+            writing_4.leave_mails_waiting(site, servers)
+
+    with checkout.serve() as site.address:
+        reads = reading.read_all(site, format, tweets, of_format_3)
+        if format >= 4:
+            reads += reading_4.read_all(site, of_format_4)
+            apps_4.begin_sessions(site, credentials)
+            (data / CREDENTIALS).write_text(json.dumps(asdict(credentials)))
+        reads += reading.read_files(site, reads)
+    (data / ANSWERS).write_text("\n".join(map(json.dumps, reads)))
+
+
+def _list_files(format: int, data: Path) -> list[Path]:
+    """From format 4 on, stored values need the site's keys. No other site has these keys."""
     databases = sorted(data.glob("*.sqlite3"))
     for file in databases:
         with closing(sqlite3.connect(file)) as database:
             database.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+    names = [ANSWERS, DUMP, *([CREDENTIALS, "keys.json"] if format >= 4 else [])]
+    return [*(data / name for name in names), *databases, *sorted(data.glob("media/**/*"))]
+
+
+def _pack(folder: Path, files: Iterable[Path], path: Path) -> None:
     with tarfile.open(path, "w:xz") as archive:
-        for file in (data / ANSWERS, data / DUMP, *databases, *sorted(data.glob("media/**/*"))):
+        for file in files:
             if file.is_file():
-                archive.add(file, file.relative_to(data))
+                archive.add(file, file.relative_to(folder))
 
 
 if __name__ == "__main__":

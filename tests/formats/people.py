@@ -1,6 +1,7 @@
 """People who use a server of any version by its HTTP API."""
 
 import logging
+from collections.abc import Mapping
 from typing import Any
 
 import httpx
@@ -11,10 +12,22 @@ logging.getLogger("httpx").setLevel(logging.WARNING)
 Answer = dict[str, Any]
 
 MODERATOR = "moira"  # from format 3 on
+# Mastodon's API has absolute URLs, and each start has another port. Nothing requests this host.
+SITE_URL = "https://microblog.example"
+_APP = "'s app"
 
 
 def password_of(name: str) -> str:
     return f"{name} may enter"
+
+
+def app_of(name: str) -> str:
+    """The name under which a `Site` keeps the OAuth token of this person's app."""
+    return name + _APP
+
+
+def is_app(name: str) -> bool:
+    return name.endswith(_APP)
 
 
 class Site:
@@ -33,30 +46,47 @@ class Site:
 
     def _send(self, name: str, method: str, path: str, **content: Any) -> httpx.Response:
         headers = {"Authorization": f"Bearer {self._tokens[name]}"} if name else {}
+        headers |= content.pop("headers", {})
         return self._client.request(method, f"{self.address}{path}", headers=headers, **content)
 
     def do(self, name: str, method: str, path: str, /, **body: Any) -> Answer:
         return _read_success(self.ask(name, method, path, **body))
 
-    def upload(self, name: str, path: str, content: bytes, **fields: str) -> Answer:
-        return _read_success(self._send(name, "POST", path, files={"file": content}, data=fields))
+    def do_once(self, key: str, name: str, path: str, /, **body: Any) -> Answer:
+        """Sends a POST with this idempotency key."""
+        headers = {"Idempotency-Key": key}
+        return _read_success(self._send(name, "POST", path, json=body, headers=headers))
 
-    def register(self, name: str, password: str = "") -> None:
-        body = {"username": name, "password": password or password_of(name)}
-        self._keep(name, self.do("", "POST", "/users/register", email=_email(name), **body))
+    def upload(self, name: str, path: str, content: bytes, **fields: str) -> Answer:
+        return _read_success(self.try_upload(name, path, content, **fields))
+
+    def try_upload(self, name: str, path: str, content: bytes, **fields: str) -> httpx.Response:
+        return self._send(name, "POST", path, files={"file": content}, data=fields)
+
+    def submit(self, path: str, **form: object) -> None:
+        """Sends a form of the admin as the moderator, who must have logged in."""
+        token = self._client.cookies["csrftoken"]
+        response = self._send("", "POST", path, data={"csrfmiddlewaretoken": token, **form})
+        assert response.status_code == 302, response.text
+
+    def use_tokens(self, tokens: Mapping[str, str]) -> None:
+        self._tokens |= tokens
+
+    def register(self, name: str, password: str = "", **fields: str) -> None:
+        body = {"username": name, "password": password or password_of(name), **fields}
+        self._keep(name, self.do("", "POST", "/users/register", email=email_of(name), **body))
 
     def log_in(self, name: str) -> None:
-        body = {"email": _email(name), "password": password_of(name)}
+        body = {"email": email_of(name), "password": password_of(name)}
         self._keep(name, self.do("", "POST", "/users/login", **body))
         if name == MODERATOR:
             self._log_in_to_admin(name)
 
     def _log_in_to_admin(self, name: str) -> None:
         """The client keeps the session's cookie."""
-        token = self.ask("", "GET", "/admin/login/").cookies["csrftoken"]
-        form = {"username": name, "password": password_of(name), "csrfmiddlewaretoken": token}
-        response = self._send("", "POST", "/admin/login/", data=form)
-        assert response.status_code == 302, response.text
+        self._client.cookies.clear()
+        self.ask("", "GET", "/admin/login/")
+        self.submit("/admin/login/", username=name, password=password_of(name))
 
     def _keep(self, name: str, session: Answer) -> None:
         self._tokens[name], self.ids[name] = session["token"], session["user"]["id"]
@@ -76,5 +106,5 @@ def _read_success(response: httpx.Response) -> Answer:
     return dict(response.json()) if response.content else {}
 
 
-def _email(name: str) -> str:
+def email_of(name: str) -> str:
     return f"{name}@example.com"

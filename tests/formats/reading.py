@@ -6,10 +6,13 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
+from tests.formats import moderating_4
 from tests.formats.people import MODERATOR, Site
 from tests.formats.writing import DELETED, SUSPENDED
 from tests.formats.writing_3 import SPAMMER, TEXTS_FOR_MODERATORS, TRANSIENT
 
+_TEXTS_OF_THE_ADMIN = (*TEXTS_FOR_MODERATORS, *moderating_4.TEXTS_FOR_MODERATORS)
+_CANNOT_LOG_IN = (DELETED, SUSPENDED, moderating_4.SUSPENDED_FOR_A_WEEK)
 _OWN_LISTS_OF_FORMAT_2 = {
     "bob": (
         "notifications",
@@ -44,7 +47,7 @@ def read(site: Site, name: str, path: str) -> Read:
     if media_type == "application/json":
         body = response.json()
     elif media_type == "text/html":
-        body = [text for text in TEXTS_FOR_MODERATORS if text in response.text]
+        body = [text for text in _TEXTS_OF_THE_ADMIN if text in response.text]
     else:
         body = {"type": media_type, "sha256": hashlib.sha256(response.content).hexdigest()}
     return Read(name, path, response.status_code, body)
@@ -55,12 +58,17 @@ def read_all(site: Site, format: int, tweets: Sequence[str], newer: Sequence[str
     reads = list(_read_formats_1_and_2(site, format, tweets))
     if format >= 3:
         reads += _read_format_3(site, newer)
-    files = re.findall(r'"(/media/files/[^"]+)"', json.dumps(reads))
-    return reads + [read(site, "", path) for path in dict.fromkeys(files)]
+    return reads
+
+
+def read_files(site: Site, reads: Sequence[Read]) -> list[Read]:
+    """Reads each media file that the responses name."""
+    files = re.findall(r'(/media/files/[^"]+)"', json.dumps(reads))
+    return [read(site, "", path) for path in dict.fromkeys(files)]
 
 
 def _read_formats_1_and_2(site: Site, format: int, tweets: Sequence[str]) -> Iterator[Read]:
-    for name in [name for name in site.ids if name not in (DELETED, SUSPENDED)]:
+    for name in [name for name in site.ids if name not in _CANNOT_LOG_IN]:
         site.log_in(name)
         yield read(site, name, "/users/me")
     for name, id in site.ids.items():

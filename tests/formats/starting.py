@@ -7,8 +7,11 @@ from pathlib import Path
 
 from deploy.local import ports
 from deploy.local.processes import Process
-from tests.formats.people import Site
+from tests.formats.people import SITE_URL, Site
 from tests.support.serving import EMBEDDED, Server
+
+# The data has links and push endpoints, whose servers are not those of the test.
+NO_OUTGOING_REQUESTS = {"OUTGOING_DENY": "0.0.0.0/0,::/0"}
 
 
 @contextmanager
@@ -16,7 +19,8 @@ def serve(folder: Path, *options: str, at: float, **environment: str) -> Iterato
     """`manage.py serve` on the data in `folder/var`, with a clock that starts at this time."""
     program = (sys.executable, "-m", "tests.formats.clock", str(at))
     port, data = ports.find_free(), folder / "var"
-    environment = {**EMBEDDED, "DATA_DIR": str(data), "RATE_LIMITS": "off", **environment}
+    own = {"DATA_DIR": str(data), "RATE_LIMITS": "off", "SITE_URL": SITE_URL}
+    environment = EMBEDDED | NO_OUTGOING_REQUESTS | own | environment
     words = ("serve", "--port", str(port), *options)
     process = Process(folder / "serve.log", *words, program=program, **environment)
     server = Server(process, f"http://127.0.0.1:{port}", data)

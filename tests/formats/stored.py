@@ -1,6 +1,6 @@
 """The stored formats: data that earlier versions wrote, and their responses.
 
-1 is that of commit 5a240d1, 2 that of 6b9abea, 3 that of ccb0bc92. `make.py` made the archives.
+`make.py` made the archives.
 """
 
 import json
@@ -8,16 +8,29 @@ import tarfile
 from pathlib import Path
 from typing import Literal
 
+from tests.formats.credentials import Credentials
 from tests.formats.reading import Read
 
 Vendor = Literal["sqlite", "postgresql"]
 
+# The released commit that wrote each format.
+COMMITS = {1: "5a240d1", 2: "6b9abea", 3: "ccb0bc92", 4: "e7013a62"}
+NEWEST = max(COMMITS)
+# The formats that also have a backup, which their own `manage.py backup` wrote.
+BACKED_UP = [format for format in COMMITS if format >= 4]
+BACKED_UP_ENV = {"SITE_NAME": "Tea, Inc"}  # the `.env` in these backups
+
 ANSWERS = "answers.jsonl"
+CREDENTIALS = "credentials.json"  # from format 4 on
 DUMP = "dump.sql"  # of the PostgreSQL database; the other files are those of the data folder
 
 
 def archive_of(format: int, vendor: Vendor) -> Path:
     return Path(__file__).parent / f"{format}_{vendor}.tar.xz"
+
+
+def backup_of(format: int, vendor: Vendor) -> Path:
+    return Path(__file__).parent / f"{format}_{vendor}_backup.tar.xz"
 
 
 def find_time(format: int, vendor: Vendor) -> float:
@@ -28,11 +41,37 @@ def find_time(format: int, vendor: Vendor) -> float:
 
 def unpack(format: int, vendor: Vendor, folder: Path) -> list[Read]:
     """Returns what the old code answered."""
+    _extract(archive_of(format, vendor), folder)
+    return read_answers(format, vendor)
+
+
+def unpack_backup(format: int, vendor: Vendor, folder: Path) -> None:
+    """The backup becomes a subfolder. It has the same data as the format's own archive."""
+    _extract(backup_of(format, vendor), folder)
+
+
+def read_answers(format: int, vendor: Vendor) -> list[Read]:
+    return [Read(*json.loads(line)) for line in _read(format, vendor, ANSWERS).splitlines()]
+
+
+def read_credentials(format: int, vendor: Vendor) -> Credentials:
+    """Empty for a format that has none."""
+    if format < 4:
+        return Credentials()
+    return Credentials(**json.loads(_read(format, vendor, CREDENTIALS)))
+
+
+def _read(format: int, vendor: Vendor, name: str) -> bytes:
     with tarfile.open(archive_of(format, vendor)) as archive:
+        file = archive.extractfile(name)
+        assert file is not None
+        return file.read()
+
+
+def _extract(path: Path, folder: Path) -> None:
+    with tarfile.open(path) as archive:
         for name in archive.getnames():
             file = archive.extractfile(name)
             assert file is not None
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
             (folder / name).write_bytes(file.read())
-    lines = (folder / ANSWERS).read_text().splitlines()
-    return [Read(*json.loads(line)) for line in lines]

@@ -50,7 +50,7 @@ def write(site: Site) -> list[str]:
     _write_what_expires(site)
     import_from_x(site)
     export = site.do("bob", "POST", "/users/me/export", password=password_of("bob"))
-    _wait_for_job(site, "bob", export)
+    wait_for_job(site, "bob", export)
     return tweets
 
 
@@ -59,12 +59,12 @@ def appeal(site: Site) -> None:
     site.do(SPAMMER, "POST", f"/users/me/moderation/{action['id']}/answer", text=APPEAL)
 
 
-def _photo(width: int) -> bytes:
+def photo(width: int) -> bytes:
     """Each width gives other bytes, so that a mix-up of two files shows."""
     return media_samples.photo((width, 32))
 
 
-def _upload(site: Site, name: str, content: bytes, **fields: str) -> str:
+def upload(site: Site, name: str, content: bytes, **fields: str) -> str:
     id = site.upload(name, "/media", content, **fields)["media"]["id"]
     wait_until(lambda: site.do(name, "GET", f"/media/{id}")["media"]["state"] == "ready", 60)
     return id
@@ -72,14 +72,14 @@ def _upload(site: Site, name: str, content: bytes, **fields: str) -> str:
 
 def _post_media(site: Site) -> list[str]:
     images = [
-        _upload(site, "alice", _photo(40), alt="Ein Reiher & <b>"),
-        _upload(site, "alice", media_samples.transparent()),
+        upload(site, "alice", photo(40), alt="Ein Reiher & <b>"),
+        upload(site, "alice", media_samples.transparent()),
     ]
     site.do("alice", "PATCH", f"/media/{images[0]}", focus={"x": -0.5, "y": 0.25})
-    video = _upload(site, "bob", media_samples.video((64, 48), frames=3), alt="three frames")
-    gif = _upload(site, "alice", media_samples.animated_gif((64, 48)))
+    video = upload(site, "bob", media_samples.video((64, 48), frames=3), alt="three frames")
+    gif = upload(site, "alice", media_samples.animated_gif((64, 48)))
     profile = {
-        f"{purpose}_id": _upload(site, "alice", _photo(width), purpose=purpose)
+        f"{purpose}_id": upload(site, "alice", photo(width), purpose=purpose)
         for purpose, width in (("avatar", 32), ("header", 96))
     }
     site.do("alice", "PATCH", "/users/me", **profile)
@@ -101,14 +101,14 @@ def _vote(site: Site) -> str:
 
 def _chat(site: Site) -> list[str]:
     """Bob has replied in the chat of two, and has not read the chat of three."""
-    image = _upload(site, "alice", _photo(44))
+    image = upload(site, "alice", photo(44))
     first = site.post("alice", "@bob a secret", visibility="mentioned", media_ids=[image])
     site.reply("bob", first, "@alice I will keep it")
     return [first, site.post("alice", "@bob @carol dinner at eight?", visibility="mentioned")]
 
 
 def _report(site: Site) -> str:
-    spam = site.post(SPAMMER, SPAM, media_ids=[_upload(site, SPAMMER, _photo(48))])
+    spam = site.post(SPAMMER, SPAM, media_ids=[upload(site, SPAMMER, photo(48))])
     of_spam = {"username": SPAMMER, "tweet_ids": [spam], "text": CLOSED_REPORT}
     site.do("carol", "POST", "/reports", reason="spam", **of_spam)
     site.do("carol", "POST", "/reports", reason="impersonation", username="bob", text=OPEN_REPORT)
@@ -127,7 +127,7 @@ def _keep_lists_and_filters(site: Site) -> None:
 
 def _save_drafts(site: Site, reply_to: str) -> None:
     parts = [
-        {"content": "A draft, 1/2", "media_ids": [_upload(site, "bob", _photo(52))]},
+        {"content": "A draft, 1/2", "media_ids": [upload(site, "bob", photo(52))]},
         {"content": "A draft, 2/2", "poll": {"options": ["yes", "no"]}},
     ]
     site.do("bob", "POST", "/users/me/drafts", parts=parts, visibility="unlisted")
@@ -143,7 +143,7 @@ def _write_what_expires(site: Site) -> None:
         TRANSIENT,
         "POST",
         "/users/me/scheduled",
-        parts=[{"content": SCHEDULED, "media_ids": [_upload(site, TRANSIENT, _photo(56))]}],
+        parts=[{"content": SCHEDULED, "media_ids": [upload(site, TRANSIENT, photo(56))]}],
         visibility="unlisted",
         scheduled_at=(datetime.now(UTC) + timedelta(days=30)).isoformat(),
     )
@@ -153,25 +153,25 @@ def _write_what_expires(site: Site) -> None:
 
 def import_from_x(site: Site) -> None:
     """Carol imports a thread of two tweets, and a tweet with a photo."""
-    photo = {"url": "https://t.co/pic", "media_url_https": "https://pbs.twimg.com/media/heron.jpg"}
+    heron = {"url": "https://t.co/pic", "media_url_https": "https://pbs.twimg.com/media/heron.jpg"}
     tweets = [
-        _x_tweet(1, "An old thread #Kaffee"),
-        _x_tweet(2, "goes on", in_reply_to_status_id_str="1"),
-        _x_tweet(3, "A heron https://t.co/pic", extended_entities={"media": [photo]}),
+        x_tweet(1, "An old thread #Kaffee"),
+        x_tweet(2, "goes on", in_reply_to_status_id_str="1"),
+        x_tweet(3, "A heron https://t.co/pic", extended_entities={"media": [heron]}),
     ]
     file = io.BytesIO()
     with zipfile.ZipFile(file, "w") as archive:
         archive.writestr("data/tweets.js", f"window.YTD.tweets.part0 = {json.dumps(tweets)}")
-        archive.writestr("data/tweets_media/3-heron.jpg", _photo(60))
+        archive.writestr("data/tweets_media/3-heron.jpg", photo(60))
     started = site.upload("carol", "/users/me/import", file.getvalue(), visibility="public")
-    _wait_for_job(site, "carol", started)
+    wait_for_job(site, "carol", started)
 
 
-def _x_tweet(id: int, text: str, **more: object) -> Answer:
+def x_tweet(id: int, text: str, **more: object) -> Answer:
     created_at = f"Wed Mar 04 10:0{id}:00 +0000 2015"
     return {"tweet": {"id_str": str(id), "created_at": created_at, "full_text": text, **more}}
 
 
-def _wait_for_job(site: Site, name: str, started: Answer) -> None:
+def wait_for_job(site: Site, name: str, started: Answer) -> None:
     path = f"/users/me/jobs/{started['job']['id']}"
     wait_until(lambda: site.do(name, "GET", path)["job"]["state"] == "done", 60, poll_seconds=0.1)

@@ -1,0 +1,130 @@
+"""Writes the test data of third-party apps, browsers and pushes, which format 4 added."""
+
+from deploy.local.conditions import wait_until
+from tests.formats.clients import (
+    EVERY_SCOPE,
+    REDIRECT_URI,
+    Browser,
+    create_device,
+    exchange_code,
+    request_token,
+)
+from tests.formats.credentials import Credentials
+from tests.formats.loopback import Servers
+from tests.formats.people import Answer, Site, app_of, email_of, password_of
+from tests.formats.writing_4 import in_days
+from tests.support.loopback_sites import respond
+
+# Alice and bob read the data of the earlier formats through their apps.
+APP_USERS = ("heidi", "ivan", "judy", "alice", "bob")
+HEIDIS, IVANS, JUDYS = map(app_of, APP_USERS[:3])
+READ_ONLY, REVOKED, WITHOUT_USER = map(app_of, ("a reader", "a former user", "nobody"))
+# The names of heidi's two devices and ivan's. A push to `BUSY` waits for its retry.
+PHONE, LAPTOP, BUSY = "phone", "laptop", "busy"
+PUSH_RETRY_SECONDS = 1800
+WAITING_PUSH = "@ivan this push has to wait"
+
+
+def write(site: Site, servers: Servers, credentials: Credentials) -> list[str]:
+    """Returns the ids of the new tweets."""
+    _authorize(site, credentials)
+    _subscribe(site, servers, credentials)
+    _keep_preferences(site)
+    tweets = _post(site, servers)
+    _mark_as_read(site)
+    return tweets
+
+
+def _authorize(site: Site, credentials: Credentials) -> None:
+    def register(name: str, **fields: object) -> Answer:
+        return site.do("", "POST", "/api/v1/apps", client_name=name, scopes=EVERY_SCOPE, **fields)
+
+    uris = [REDIRECT_URI, "urn:ietf:wg:oauth:2.0:oob"]
+    app = register("Chirper & <b>", redirect_uris=uris, website="https://chirper.example")
+    credentials.app, credentials.unused_app = app, register("Unused", redirect_uris=REDIRECT_URI)
+
+    browsers = {name: Browser(site).log_in(name) for name in APP_USERS}
+    codes = {app_of(name): browser.allow(app) for name, browser in browsers.items()}
+    codes[READ_ONLY] = browsers["heidi"].allow(app, "read:accounts")
+    codes[REVOKED] = browsers["heidi"].allow(app)
+    tokens = {name: exchange_code(site, app, code) for name, code in codes.items()}
+    tokens[WITHOUT_USER] = request_token(site, app, grant_type="client_credentials")
+    site.do("", "POST", "/oauth/revoke", token=tokens[REVOKED])
+    site.use_tokens(tokens)
+    credentials.tokens, credentials.cookies = tokens, browsers["heidi"].cookies
+
+
+def _subscribe(site: Site, servers: Servers, credentials: Credentials) -> None:
+    """Ivan's app asks for the standard encoding, and judy's push service refuses the site."""
+    names = (PHONE, LAPTOP, BUSY, "refusing")
+    credentials.devices = devices = {name: create_device() for name in names}
+    servers.push.routes["/refusing"] = respond(403)
+    servers.push.routes[f"/{BUSY}"] = respond(503, headers={"Retry-After": str(PUSH_RETRY_SECONDS)})
+
+    for app, name, policy in (
+        (HEIDIS, PHONE, "followed"),
+        (IVANS, BUSY, "all"),
+        (JUDYS, "refusing", "all"),
+    ):
+        endpoint, keys = f"{servers.push.url}/{name}", devices[name]["keys"]
+        subscription = {"endpoint": endpoint, "keys": keys, "standard": app == IVANS}
+        data = {"alerts": {"mention": True, "favourite": app == HEIDIS}, "policy": policy}
+        site.do(app, "POST", "/api/v1/push/subscription", subscription=subscription, data=data)
+    laptop = {"endpoint": f"{servers.push.url}/{LAPTOP}", **devices[LAPTOP]["keys"]}
+    browser = Browser(site, credentials.cookies)
+    browser.submit("/settings/notifications", choice=["messages", "mentions"], **laptop)
+
+
+def _keep_preferences(site: Site) -> None:
+    source = {"privacy": "unlisted", "sensitive": True, "language": "de"}
+    profile = {"source": source, "discoverable": False, "note": "Watches birds"}
+    site.do(HEIDIS, "PATCH", "/api/v1/accounts/update_credentials", **profile)
+    site.do(HEIDIS, "POST", "/api/v1/featured_tags", name="Birds")
+    keywords = [{"keyword": "hail", "whole_word": True}, {"keyword": "storm", "whole_word": False}]
+    weather = {"title": "Weather", "context": ["home", "thread"], "keywords_attributes": keywords}
+    site.do(HEIDIS, "POST", "/api/v2/filters", **weather)
+    sports = {"title": "Sports", "context": ["public"], "filter_action": "hide"}
+    sports |= {"expires_in": 7 * 24 * 3600, "keywords_attributes": [{"keyword": "goal"}]}
+    site.do(JUDYS, "POST", "/api/v2/filters", **sports)
+    site.do(HEIDIS, "POST", "/api/v1/statuses", status="From an app", scheduled_at=in_days(20))
+
+
+def post_repeatably(site: Site) -> Answer:
+    status = {"status": "Sent once #birds", "spoiler_text": "birds", "visibility": "public"}
+    return site.do_once("sent-once", HEIDIS, "/api/v1/statuses", **status)
+
+
+def _post(site: Site, servers: Servers) -> list[str]:
+    once = post_repeatably(site)["id"]
+    for action in ("favourite", "reblog", "bookmark"):
+        site.do(IVANS, "POST", f"/api/v1/statuses/{once}/{action}")
+    statuses = [
+        site.do(app, "POST", "/api/v1/statuses", **fields)["id"]
+        for app, fields in (
+            (IVANS, {"status": "A thunderstorm"}),
+            (IVANS, {"status": "@heidi @judy look", "in_reply_to_id": once}),
+            (HEIDIS, {"status": WAITING_PUSH}),
+        )
+    ]
+    wait_until(lambda: all(map(servers.list_pushes, (PHONE, LAPTOP, BUSY, "refusing"))), 60)
+    return [id.lstrip("0") for id in (once, *statuses)]
+
+
+def _mark_as_read(site: Site) -> None:
+    """Heidi's markers are in the middle of her lists, and judy clears her notifications."""
+    for place in (3, 2):
+        lists = {"home": "timelines/home", "notifications": "notifications"}
+        markers = {
+            name: {"last_read_id": site.ask(HEIDIS, "GET", f"/api/v1/{path}").json()[place]["id"]}
+            for name, path in lists.items()
+        }
+        site.do(HEIDIS, "POST", "/api/v1/markers", **markers)
+    site.do(JUDYS, "POST", "/api/v1/notifications/clear")
+
+
+def begin_sessions(site: Site, credentials: Credentials) -> None:
+    """Comes last, because an authorization code expires after ten minutes."""
+    credentials.authorization_code = Browser(site, credentials.cookies).allow(credentials.app)
+    login = {"email": email_of("ivan"), "password": password_of("ivan")}
+    spent = site.do("", "POST", "/users/login", **login)["refresh"]
+    credentials.refresh_token = site.do("", "POST", "/users/refresh", refresh=spent)["refresh"]

@@ -1,0 +1,39 @@
+"""The mail server and the push service to which a site of the test data sends."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+from tests.formats.people import email_of
+from tests.support import loopback_sites
+from tests.support.certificates import Authority
+from tests.support.mail_server import MailServer
+
+
+@dataclass(frozen=True)
+class Servers:
+    mail: MailServer
+    push: loopback_sites.Site
+    environment: dict[str, str]  # lets a site reach them
+
+    def read_mails(self, name: str) -> list[str]:
+        own = [mail for mail in self.mail.mails if mail["To"] == email_of(name)]
+        return [mail.get_content() for mail in own]
+
+    def list_pushes(self, device: str) -> list[loopback_sites.Received]:
+        """The path of a device's endpoint is its name."""
+        return [request for request in self.push.received if request.path == f"/{device}"]
+
+
+@contextmanager
+def run_servers(folder: Path) -> Iterator[Servers]:
+    """The folder gets the certificates."""
+    authority = Authority(folder)
+    with MailServer().running() as mail, loopback_sites.Site(authority) as push:
+        environment = {
+            "EMAIL_URL": f"smtp://127.0.0.1:{mail.port}",
+            "OUTGOING_ALLOW": "127.0.0.1/32",
+            "SSL_CERT_FILE": authority.file,
+        }
+        yield Servers(mail, push, environment)
