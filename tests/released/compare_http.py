@@ -8,6 +8,18 @@ from tests.released.describe_http import Json
 
 
 def find_breaks(old: Json, new: Json) -> Iterator[str]:
+    yield from compare_operations(old, new)
+    for name, schema in old["schemas"].items():
+        # drf-spectacular renames an enum when another field gets the same name.
+        if name not in new["schemas"] and "enum" not in schema:
+            yield f"schema {name}: is gone"
+    for name, scheme in old["authentication"].items():
+        if scheme != new["authentication"].get(name):
+            yield f"authentication {name}: was {scheme}, is {new['authentication'].get(name)}"
+
+
+def compare_operations(old: Json, new: Json) -> Iterator[str]:
+    """Compares the routes with their requests and responses. Schemas may have other names."""
     requests = Requests(old["schemas"], new["schemas"])
     responses = Responses(old["schemas"], new["schemas"])
     by_route = {_route(name): operation for name, operation in new["operations"].items()}
@@ -16,18 +28,10 @@ def find_breaks(old: Json, new: Json) -> Iterator[str]:
         if after is None:
             yield f"{name}: is gone"
             continue
-        if before["id"] != after["id"]:  # generated clients name their methods after it
+        if before.get("id") != after.get("id"):  # generated clients name their methods after it
             yield f"{name}: operationId was {before['id']}, is {after['id']}"
         yield from _compare_requests(name, before, after, requests)
         yield from _compare_responses(name, before["responses"], after["responses"], responses)
-
-    for name, schema in old["schemas"].items():
-        # drf-spectacular renames an enum when another field gets the same name.
-        if name not in new["schemas"] and "enum" not in schema:
-            yield f"schema {name}: is gone"
-    for name, scheme in old["authentication"].items():
-        if scheme != new["authentication"].get(name):
-            yield f"authentication {name}: was {scheme}, is {new['authentication'].get(name)}"
 
 
 def _route(name: str) -> str:

@@ -8,12 +8,8 @@ so the next release empties these tables.
 """
 
 CORRECTIONS: dict[str, dict[str, str]] = {
-    "http": {
-        "GET /lists/{list_id}/feed > query cursor: form "
-        "{'pattern': '^[1-9][0-9]{0,18}$', 'type': 'string'} is gone": (
-            "the new pattern is wider: it also accepts the cursors of view=conversations"
-        ),
-    },
+    "http": {},
+    "mastodon": {},
     "grpc": {},
     "commands": {},
     "variables": {},

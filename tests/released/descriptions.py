@@ -1,4 +1,4 @@
-"""The four descriptions of the interface: how each is made, stored and compared."""
+"""The descriptions of the interface: how each is made, stored and compared."""
 
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -13,8 +13,11 @@ from tests.released import (
     describe_commands,
     describe_grpc,
     describe_http,
+    describe_mastodon,
     describe_variables,
 )
+
+_FOLDER = Path(__file__).parent / "description"
 
 
 class Interface(NamedTuple):
@@ -24,6 +27,7 @@ class Interface(NamedTuple):
 
 INTERFACES = {
     "http": Interface(describe_http.describe, compare_http.find_breaks),
+    "mastodon": Interface(describe_mastodon.describe, compare_http.compare_operations),
     "grpc": Interface(describe_grpc.describe, compare_grpc.find_breaks),
     "commands": Interface(describe_commands.describe, compare_inputs.find_breaks),
     "variables": Interface(describe_variables.describe, compare_inputs.find_breaks),
@@ -44,6 +48,11 @@ def write(folder: Path, *, commit: str) -> None:
         (folder / f"{name}.yaml").write_text(header + text)
 
 
+def read_commit(name: str) -> str:
+    """The commit that the description's first line names."""
+    return (_FOLDER / f"{name}.yaml").read_text().partition("`. Do not edit")[0].split()[-1]
+
+
 def read_released(name: str) -> dict[str, Any]:
-    text = (Path(__file__).parent / "description" / f"{name}.yaml").read_text()
+    text = (_FOLDER / f"{name}.yaml").read_text()
     return yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader))

@@ -18,10 +18,12 @@ import sys
 from pathlib import Path
 
 import django
+from django.core.management import call_command
 
 django.setup()
 from tests.released import descriptions
 
+call_command("migrate_databases", verbosity=0)
 descriptions.write(Path(sys.argv[1]), commit=sys.argv[2])
 """
 

@@ -2,12 +2,19 @@
 
 import pytest
 
+from tests.formats.stored import COMMITS, NEWEST
 from tests.released.corrections import CORRECTIONS
-from tests.released.descriptions import INTERFACES, read_released
+from tests.released.descriptions import INTERFACES, read_commit, read_released
 
 pytestmark = pytest.mark.embedded
 
 
+@pytest.mark.parametrize("name", INTERFACES)
+def test_the_description_is_that_of_the_last_release(name: str) -> None:
+    assert read_commit(name) == COMMITS[NEWEST]
+
+
+@pytest.mark.django_db
 @pytest.mark.parametrize("name", INTERFACES)
 def test_nothing_is_gone_or_newly_required_or_accepts_less(name: str) -> None:
     describe, find_breaks = INTERFACES[name]

@@ -1,4 +1,4 @@
-# Written by `python -m tests.released.make ccb0bc92`. Do not edit.
+# Written by `python -m tests.released.make e7013a62`. Do not edit.
 make audit-deps:
   PYTHON: {}
 make bench:
@@ -9,6 +9,9 @@ make bench-peers:
   PYTHON: {}
 make chaos:
   DURATION: {}
+  FAULTS: {}
+  FILES: {}
+  HOSTS: {}
   PYTHON: {}
   REDIS: {}
   SEED: {}
@@ -28,11 +31,18 @@ make check-secrets:
   PYTHON: {}
 make check-types:
   PYTHON: {}
+make format:
+  PYTHON: {}
 make fuzz:
   EXAMPLES: {}
   PYTHON: {}
   SEED: {}
 make help: {}
+make hosts:
+  FILES: {}
+  PYTHON: {}
+make hosts-stop:
+  PYTHON: {}
 make load:
   DURATION: {}
   HOST: {}
@@ -73,15 +83,30 @@ make test:
   COVERAGE: {}
   FULL: {}
   PYTHON: {}
+make test-clients:
+  PYTHON: {}
+manage.py adopt:
+  --force: {values: 0 to 0}
+  argument 1:
+    accepts: [storage, index, databases]
+    required: true
+    values: 1 to many
 manage.py audit:
+  --allow-mass-deletion: {values: 0 to 0}
   --only:
-    accepts: [outbox, dead letters, deletions, moderation, counters, hashtags, threads, polls, chats, notifications, media, archives, timelines, search, cache, revocations, pulling]
+    accepts: [outbox, dead letters, deletions, moderation, counters, hashtags, threads, polls, chats, notifications, media, link_previews, archives, timelines, search, cache, revocations, pulling]
     repeatable: true
     values: 1 to 1
   --repair: {values: 0 to 0}
   --wait:
     accepts: ['0', '0.5', '1', '3600']
     values: 1 to 1
+manage.py backup:
+  --allow-proxy: {values: 0 to 0}
+  --keep:
+    accepts: ['1', '3600', '65535', '1000000']
+    values: 1 to 1
+  argument 1: {required: true, values: 1 to 1}
 manage.py changepassword:
   argument 1: {values: 0 to 1}
 manage.py collectstatic:
@@ -116,7 +141,7 @@ manage.py dead_letters send-back:
     accepts: ['1', '3600', '65535', '1000000']
     values: 1 to 1
   argument 1:
-    accepts: [tweet_counters, general_tweets, feed_slices, search_tweets, search_slices, notifications, media, moderation, archives, live]
+    accepts: [tweet_counters, general_tweets, feed_slices, feed_bulk, search_tweets, search_slices, notifications, media, media_slices, moderation, archives, live]
     required: true
     values: 1 to 1
 manage.py dead_letters show:
@@ -124,7 +149,7 @@ manage.py dead_letters show:
     accepts: ['1', '3600', '65535', '1000000']
     values: 1 to 1
   argument 1:
-    accepts: [tweet_counters, general_tweets, feed_slices, search_tweets, search_slices, notifications, media, moderation, archives, live]
+    accepts: [tweet_counters, general_tweets, feed_slices, feed_bulk, search_tweets, search_slices, notifications, media, media_slices, moderation, archives, live]
     required: true
     values: 1 to 1
 manage.py delete_account:
@@ -137,6 +162,18 @@ manage.py enrol_staff:
 manage.py export_account:
   argument 1: {required: true, values: 1 to 1}
   argument 2: {required: true, values: 1 to 1}
+manage.py init:
+  --admin-email: {values: 1 to 1}
+  --admin-username: {values: 1 to 1}
+  --database-url: {values: 1 to 1}
+  --domain: {values: 1 to 1}
+  --email-from: {values: 1 to 1}
+  --email-url: {values: 1 to 1}
+  --port:
+    accepts: ['0', '1', '3600', '65535']
+    values: 1 to 1
+  --redis-url: {values: 1 to 1}
+  --site-name: {values: 1 to 1}
 manage.py migrate:
   --check: {values: 0 to 0}
   --database:
@@ -166,6 +203,19 @@ manage.py reconcile_counters:
   --wait:
     accepts: ['0', '0.5', '1', '3600']
     values: 1 to 1
+manage.py restore:
+  --allow-proxy: {values: 0 to 0}
+  --backup: {values: 1 to 1}
+  --check:
+    excludes: [--list]
+    values: 0 to 0
+  --keep-sessions: {values: 0 to 0}
+  --list:
+    excludes: [--check]
+    values: 0 to 0
+  --no-undo: {values: 0 to 0}
+  --replace: {values: 0 to 0}
+  argument 1: {required: true, values: 1 to 1}
 manage.py run_feed_worker: {}
 manage.py run_grpc_server:
   --listen: {values: 1 to 1}
@@ -229,7 +279,12 @@ manage.py search_index:
 manage.py seed_demo:
   --admin: {values: 0 to 0}
   --graph: {values: 1 to 1}
+  --if-new: {values: 0 to 0}
   --tweets: {values: 1 to 1}
+manage.py sendtestemail:
+  --admins: {values: 0 to 0}
+  --managers: {values: 0 to 0}
+  argument 1: {values: 0 to many}
 manage.py serve:
   --drain:
     accepts: ['0', '0.5', '1', '3600']
@@ -248,12 +303,15 @@ manage.py serve:
   --workers:
     accepts: ['1', '3600', '65535', '1000000']
     values: 1 to 1
+manage.py test:
+  argument 1: {values: 0 to many}
 python -m deploy.services:
   argument 1:
-    accepts: [start, stop, status, install]
+    accepts: [start, stop, status, install, install-clients]
     required: true
     values: 1 to many
 python -m deploy.services install: {}
+python -m deploy.services install-clients: {}
 python -m deploy.services start: {}
 python -m deploy.services status: {}
 python -m deploy.services stop: {}

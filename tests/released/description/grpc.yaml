@@ -1,15 +1,23 @@
-# Written by `python -m tests.released.make ccb0bc92`. Do not edit.
+# Written by `python -m tests.released.make e7013a62`. Do not edit.
 media_service.AttachmentsRes: message
 media_service.AttachmentsRes.attachments: string = 1
 media_service.ClaimReq: message
 media_service.ClaimReq.ids: repeated string = 1
 media_service.ClaimReq.owner_id: string = 2
 media_service.ClaimReq.purpose: string = 3
+media_service.FileKeysRes: message
+media_service.FileKeysRes.KeysEntry: message
+media_service.FileKeysRes.KeysEntry.key: string = 1
+media_service.FileKeysRes.KeysEntry.value: string = 2
+media_service.FileKeysRes.keys: repeated media_service.FileKeysRes.KeysEntry = 1
 media_service.GetAttachmentsReq: message
 media_service.GetAttachmentsReq.ids: repeated string = 1
 media_service.ImportUploadReq: message
 media_service.ImportUploadReq.alt: string = 3
+media_service.ImportUploadReq.focus_x: double = 6
+media_service.ImportUploadReq.focus_y: double = 7
 media_service.ImportUploadReq.idempotency_key: string = 4
+media_service.ImportUploadReq.is_gif: bool = 5
 media_service.ImportUploadReq.owner_id: string = 2
 media_service.ImportUploadReq.upload_key: string = 1
 media_service.ImportUploadRes: message
@@ -19,21 +27,40 @@ media_service.ImportUploadRes.is_ready: bool = 3
 media_service.Media: service
 media_service.Media.Claim: media_service.ClaimReq -> media_service.AttachmentsRes
 media_service.Media.GetAttachments: media_service.GetAttachmentsReq -> media_service.AttachmentsRes
+media_service.Media.GetFileKeys: media_service.GetAttachmentsReq -> media_service.FileKeysRes
 media_service.Media.GetOwnData: own_data.OwnDataReq -> own_data.OwnDataRes
 media_service.Media.ImportUpload: media_service.ImportUploadReq -> media_service.ImportUploadRes
+media_service.Media.RemoveMedia: media_service.RemoveMediaReq -> media_service.RemoveMediaRes
+media_service.RemoveMediaReq: message
+media_service.RemoveMediaReq.ids: repeated string = 1
+media_service.RemoveMediaReq.is_lifted: bool = 2
+media_service.RemoveMediaRes: message
 media_service.proto: package media_service
+moderation_service.CountWaitingReq: message
+moderation_service.CountWaitingReq.except_id: string = 1
+moderation_service.CountWaitingRes: message
+moderation_service.CountWaitingRes.num_appeals: int32 = 2
+moderation_service.CountWaitingRes.num_reported: int32 = 1
 moderation_service.FindReportedMediaReq: message
 moderation_service.FindReportedMediaReq.media_ids: repeated string = 1
 moderation_service.FindReportedMediaRes: message
 moderation_service.FindReportedMediaRes.media_ids: repeated string = 1
 moderation_service.Moderation: service
+moderation_service.Moderation.CountWaiting: moderation_service.CountWaitingReq -> moderation_service.CountWaitingRes
 moderation_service.Moderation.FindReportedMedia: moderation_service.FindReportedMediaReq -> moderation_service.FindReportedMediaRes
+moderation_service.Moderation.GetOwnData: own_data.OwnDataReq -> own_data.OwnDataRes
 moderation_service.proto: package moderation_service
+notification_service.FindAddressedReq: message
+notification_service.FindAddressedReq.user_ids: repeated string = 1
+notification_service.FindAddressedRes: message
+notification_service.FindAddressedRes.user_ids: repeated string = 1
 notification_service.GetUnreadReq: message
 notification_service.GetUnreadReq.user_ids: repeated string = 1
 notification_service.GetUnreadRes: message
 notification_service.GetUnreadRes.unread: repeated notification_service.UnreadStruct = 1
 notification_service.Notification: service
+notification_service.Notification.FindAddressed: notification_service.FindAddressedReq -> notification_service.FindAddressedRes
+notification_service.Notification.GetOwnData: own_data.OwnDataReq -> own_data.OwnDataRes
 notification_service.Notification.GetUnread: notification_service.GetUnreadReq -> notification_service.GetUnreadRes
 notification_service.Notification.ShowNotifications: notification_service.ShowNotificationsReq -> notification_service.ShowNotificationsRes
 notification_service.ShowNotificationsReq: message
@@ -44,6 +71,7 @@ notification_service.ShownNotification: message
 notification_service.ShownNotification.id: string = 1
 notification_service.ShownNotification.json: bytes = 2
 notification_service.UnreadStruct: message
+notification_service.UnreadStruct.num_messages: int64 = 3
 notification_service.UnreadStruct.num_unread: int64 = 2
 notification_service.UnreadStruct.user_id: string = 1
 notification_service.proto: package notification_service
@@ -216,6 +244,7 @@ people_api.UpdateProfileReq.display_name: optional string = 1
 people_api.UpdateProfileReq.fields: people_api.ProfileFields = 5
 people_api.UpdateProfileReq.location: optional string = 4
 people_api.UpdateProfileReq.locked: optional bool = 6
+people_api.UpdateProfileReq.messages_from: optional string = 8
 people_api.UpdateProfileReq.website: optional string = 3
 people_api.proto: package people_api
 tweet_service.AmongIds: message
@@ -223,6 +252,7 @@ tweet_service.AmongIds.ids: repeated string = 1
 tweet_service.EarlierVersionStruct: message
 tweet_service.EarlierVersionStruct.content: string = 3
 tweet_service.EarlierVersionStruct.content_warning: string = 4
+tweet_service.EarlierVersionStruct.descriptions: repeated string = 6
 tweet_service.EarlierVersionStruct.number: int32 = 2
 tweet_service.EarlierVersionStruct.poll_options: repeated string = 5
 tweet_service.EarlierVersionStruct.tweet_id: string = 1
@@ -239,6 +269,7 @@ tweet_service.FindImportedReq.keys: repeated string = 2
 tweet_service.FindImportedReq.user_id: string = 1
 tweet_service.FindImportedRes: message
 tweet_service.FindImportedRes.keys: repeated string = 1
+tweet_service.FindImportedRes.tweets: repeated tweet_service.KnownTweetStruct = 3
 tweet_service.FindImportedRes.without_pictures: repeated string = 2
 tweet_service.FindMarksReq: message
 tweet_service.FindMarksReq.pairs: repeated tweet_service.MarksStruct = 1
@@ -261,17 +292,20 @@ tweet_service.FollowedTag.tag: string = 1
 tweet_service.GetAuthorTweetsReq: message
 tweet_service.GetAuthorTweetsReq.author_ids: repeated string = 1
 tweet_service.GetAuthorTweetsReq.before_id: string = 2
+tweet_service.GetAuthorTweetsReq.ids_only: bool = 6
 tweet_service.GetAuthorTweetsReq.limit: int32 = 3
 tweet_service.GetAuthorTweetsReq.tags: repeated tweet_service.FollowedTag = 5
 tweet_service.GetAuthorTweetsReq.viewer_id: string = 4
 tweet_service.GetAuthorTweetsRes: message
 tweet_service.GetAuthorTweetsRes.entries: repeated tweet_service.EntryStruct = 1
+tweet_service.GetAuthorTweetsRes.ids: repeated fixed64 = 2
 tweet_service.GetBookmarkedIdsReq: message
 tweet_service.GetBookmarkedIdsReq.user_id: string = 1
 tweet_service.GetBookmarkedIdsRes: message
 tweet_service.GetBookmarkedIdsRes.tweet_ids: repeated string = 1
 tweet_service.GetEarlierVersionsReq: message
 tweet_service.GetEarlierVersionsReq.tweet_ids: repeated string = 1
+tweet_service.GetEarlierVersionsReq.viewer_id: string = 2
 tweet_service.GetEarlierVersionsRes: message
 tweet_service.GetEarlierVersionsRes.versions: repeated tweet_service.EarlierVersionStruct = 1
 tweet_service.GetInvolvedIdsReq: message
@@ -282,6 +316,14 @@ tweet_service.GetInvolvedIdsReq.tweet_id: string = 1
 tweet_service.GetInvolvedIdsRes: message
 tweet_service.GetInvolvedIdsRes.next_before_id: fixed64 = 2
 tweet_service.GetInvolvedIdsRes.user_ids: repeated fixed64 = 1
+tweet_service.GetLinksReq: message
+tweet_service.GetLinksReq.tweet_ids: repeated string = 1
+tweet_service.GetLinksRes: message
+tweet_service.GetLinksRes.links: repeated tweet_service.LinkStruct = 1
+tweet_service.GetSiteIdReq: message
+tweet_service.GetSiteIdRes: message
+tweet_service.GetSiteIdRes.began_empty: bool = 2
+tweet_service.GetSiteIdRes.site_id: string = 1
 tweet_service.GetTweetsByMediaReq: message
 tweet_service.GetTweetsByMediaReq.media_ids: repeated string = 1
 tweet_service.GetTweetsReq: message
@@ -292,6 +334,7 @@ tweet_service.GetTweetsRes.tweets: repeated tweet_service.TweetStruct = 1
 tweet_service.GetVoterIdsReq: message
 tweet_service.GetVoterIdsReq.after_id: string = 2
 tweet_service.GetVoterIdsReq.tweet_id: string = 1
+tweet_service.GetVoterIdsReq.were_reset: bool = 3
 tweet_service.GetVoterIdsRes: message
 tweet_service.GetVoterIdsRes.next_after_id: fixed64 = 2
 tweet_service.GetVoterIdsRes.user_ids: repeated fixed64 = 1
@@ -300,6 +343,7 @@ tweet_service.HashtagStruct.end: int32 = 3
 tweet_service.HashtagStruct.start: int32 = 2
 tweet_service.HashtagStruct.tag: string = 1
 tweet_service.ImportBookmarksReq: message
+tweet_service.ImportBookmarksReq.folders: repeated string = 3
 tweet_service.ImportBookmarksReq.tweet_ids: repeated string = 2
 tweet_service.ImportBookmarksReq.user_id: string = 1
 tweet_service.ImportBookmarksRes: message
@@ -313,6 +357,16 @@ tweet_service.ImportTweetsRes.RefusalsEntry.key: string = 1
 tweet_service.ImportTweetsRes.RefusalsEntry.value: string = 2
 tweet_service.ImportTweetsRes.refusals: repeated tweet_service.ImportTweetsRes.RefusalsEntry = 1
 tweet_service.ImportTweetsRes.unquoted: repeated string = 2
+tweet_service.KnownTweetStruct: message
+tweet_service.KnownTweetStruct.id: string = 2
+tweet_service.KnownTweetStruct.is_repairable: bool = 4
+tweet_service.KnownTweetStruct.key: string = 1
+tweet_service.KnownTweetStruct.media_ids: repeated string = 3
+tweet_service.KnownTweetStruct.visibility: string = 5
+tweet_service.LinkStruct: message
+tweet_service.LinkStruct.tweet_id: string = 1
+tweet_service.LinkStruct.url: string = 3
+tweet_service.LinkStruct.user_id: string = 2
 tweet_service.ListTweetsReq: message
 tweet_service.ListTweetsReq.after_id: string = 1
 tweet_service.ListTweetsReq.limit: int32 = 2
@@ -338,18 +392,24 @@ tweet_service.MentionStruct.start: int32 = 3
 tweet_service.MentionStruct.user_id: string = 1
 tweet_service.MentionStruct.username: string = 2
 tweet_service.OldTweetStruct: message
+tweet_service.OldTweetStruct.alias: string = 11
 tweet_service.OldTweetStruct.content: string = 3
 tweet_service.OldTweetStruct.content_warning: string = 7
 tweet_service.OldTweetStruct.created_at_ms: int64 = 2
+tweet_service.OldTweetStruct.is_pinned: bool = 15
 tweet_service.OldTweetStruct.key: string = 1
 tweet_service.OldTweetStruct.language: string = 9
 tweet_service.OldTweetStruct.media_ids: repeated string = 10
 tweet_service.OldTweetStruct.parent_key: string = 5
+tweet_service.OldTweetStruct.parent_name: string = 13
+tweet_service.OldTweetStruct.parent_url: optional string = 12
 tweet_service.OldTweetStruct.quote_key: string = 6
+tweet_service.OldTweetStruct.quote_url: string = 14
 tweet_service.OldTweetStruct.sensitive: bool = 8
 tweet_service.OldTweetStruct.visibility: string = 4
 tweet_service.RemoveTweetsReq: message
 tweet_service.RemoveTweetsReq.tweet_ids: repeated string = 1
+tweet_service.RemoveTweetsReq.user_id: string = 2
 tweet_service.RemoveTweetsRes: message
 tweet_service.ThreadMuteStruct: message
 tweet_service.ThreadMuteStruct.tweet_id: string = 1
@@ -365,7 +425,10 @@ tweet_service.Tweet.GetAuthorTweets: tweet_service.GetAuthorTweetsReq -> tweet_s
 tweet_service.Tweet.GetBookmarkedIds: tweet_service.GetBookmarkedIdsReq -> tweet_service.GetBookmarkedIdsRes
 tweet_service.Tweet.GetEarlierVersions: tweet_service.GetEarlierVersionsReq -> tweet_service.GetEarlierVersionsRes
 tweet_service.Tweet.GetInvolvedIds: tweet_service.GetInvolvedIdsReq -> tweet_service.GetInvolvedIdsRes
+tweet_service.Tweet.GetLinks: tweet_service.GetLinksReq -> tweet_service.GetLinksRes
 tweet_service.Tweet.GetOwnData: own_data.OwnDataReq -> own_data.OwnDataRes
+tweet_service.Tweet.GetReadableTweets: tweet_service.GetTweetsReq -> tweet_service.GetTweetsRes
+tweet_service.Tweet.GetSiteId: tweet_service.GetSiteIdReq -> tweet_service.GetSiteIdRes
 tweet_service.Tweet.GetTweets: tweet_service.GetTweetsReq -> tweet_service.GetTweetsRes
 tweet_service.Tweet.GetTweetsByMedia: tweet_service.GetTweetsByMediaReq -> tweet_service.GetTweetsRes
 tweet_service.Tweet.GetVoterIds: tweet_service.GetVoterIdsReq -> tweet_service.GetVoterIdsRes
@@ -375,6 +438,7 @@ tweet_service.Tweet.ListTweets: tweet_service.ListTweetsReq -> tweet_service.Lis
 tweet_service.Tweet.MarkSensitive: tweet_service.MarkSensitiveReq -> tweet_service.MarkSensitiveRes
 tweet_service.Tweet.RemoveTweets: tweet_service.RemoveTweetsReq -> tweet_service.RemoveTweetsRes
 tweet_service.TweetStruct: message
+tweet_service.TweetStruct.addressed_ids: optional string = 80
 tweet_service.TweetStruct.bookmarked: optional bool = 14
 tweet_service.TweetStruct.choices: repeated int32 = 61
 tweet_service.TweetStruct.content: string = 3
@@ -387,6 +451,7 @@ tweet_service.TweetStruct.id: string = 1
 tweet_service.TweetStruct.imported: bool = 75
 tweet_service.TweetStruct.language: string = 24
 tweet_service.TweetStruct.liked: optional bool = 12
+tweet_service.TweetStruct.link_preview: string = 83
 tweet_service.TweetStruct.media: string = 28
 tweet_service.TweetStruct.muted: optional bool = 16
 tweet_service.TweetStruct.num_likes: int64 = 6
@@ -395,6 +460,8 @@ tweet_service.TweetStruct.num_replies: int64 = 7
 tweet_service.TweetStruct.num_reposts: int64 = 8
 tweet_service.TweetStruct.parent_deleted: bool = 5
 tweet_service.TweetStruct.parent_id: string = 4
+tweet_service.TweetStruct.parent_name: optional string = 82
+tweet_service.TweetStruct.parent_url: optional string = 81
 tweet_service.TweetStruct.parent_user_id: string = 18
 tweet_service.TweetStruct.pinned: optional bool = 15
 tweet_service.TweetStruct.poll: string = 60
@@ -411,11 +478,20 @@ tweet_service.UrlStruct.end: int32 = 3
 tweet_service.UrlStruct.start: int32 = 2
 tweet_service.UrlStruct.url: string = 1
 tweet_service.proto: package tweet_service
+user_service.AlertModeratorsReq: message
+user_service.AlertModeratorsReq.user_ids: repeated string = 1
+user_service.AlertModeratorsRes: message
 user_service.CheckPasswordReq: message
 user_service.CheckPasswordReq.address: string = 3
 user_service.CheckPasswordReq.password: string = 2
 user_service.CheckPasswordReq.user_id: string = 1
 user_service.CheckPasswordRes: message
+user_service.ContactStruct: message
+user_service.ContactStruct.blocked_at_ms: int64 = 3
+user_service.ContactStruct.following: bool = 5
+user_service.ContactStruct.is_gone: bool = 2
+user_service.ContactStruct.refuses_new_chats: bool = 4
+user_service.ContactStruct.user_id: string = 1
 user_service.FilterStruct: message
 user_service.FilterStruct.action: string = 6
 user_service.FilterStruct.contexts: repeated string = 5
@@ -455,6 +531,8 @@ user_service.FollowedTagStruct.tag: string = 2
 user_service.FollowerIds: message
 user_service.FollowerIds.follower_ids: repeated fixed64 = 2
 user_service.FollowerIds.user_id: string = 1
+user_service.GetContactsRes: message
+user_service.GetContactsRes.contacts: repeated user_service.ContactStruct = 1
 user_service.GetFiltersReq: message
 user_service.GetFiltersReq.user_ids: repeated string = 1
 user_service.GetFiltersRes: message
@@ -474,11 +552,13 @@ user_service.GetFollowerIdsRes.next_cursor: fixed64 = 2
 user_service.GetFollowerIdsRes.others: repeated user_service.FollowerIds = 3
 user_service.GetFollowersReq: message
 user_service.GetFollowersReq.cursor: string = 2
+user_service.GetFollowersReq.ids_only: bool = 4
 user_service.GetFollowersReq.limit: int32 = 3
 user_service.GetFollowersReq.user_id: string = 1
 user_service.GetFollowersRes: message
 user_service.GetFollowersRes.follows: repeated user_service.FollowStruct = 1
 user_service.GetFollowersRes.next_cursor: string = 2
+user_service.GetFollowersRes.user_ids: repeated fixed64 = 3
 user_service.GetListMemberIdsReq: message
 user_service.GetListMemberIdsReq.list_id: string = 1
 user_service.GetListMemberIdsReq.user_id: string = 2
@@ -491,6 +571,7 @@ user_service.GetRelationsRes: message
 user_service.GetRelationsRes.relations: repeated user_service.RelationStruct = 1
 user_service.GetStandingsReq: message
 user_service.GetStandingsReq.user_ids: repeated string = 1
+user_service.GetStandingsReq.usernames: repeated string = 2
 user_service.GetStandingsRes: message
 user_service.GetStandingsRes.standings: repeated user_service.StandingStruct = 1
 user_service.GetTagFollowerIdsReq: message
@@ -514,6 +595,7 @@ user_service.GetUsersReq.user_ids: repeated string = 1
 user_service.GetUsersReq.usernames: repeated string = 2
 user_service.GetUsersRes: message
 user_service.GetUsersRes.users: repeated user_service.UserStruct = 1
+user_service.GetUsersRes.withheld_usernames: repeated string = 2
 user_service.ImportPreferencesReq: message
 user_service.ImportPreferencesReq.preferences: repeated user_service.OldPreferenceStruct = 2
 user_service.ImportPreferencesReq.user_id: string = 1
@@ -534,6 +616,9 @@ user_service.IncrementTweetsReq.idempotency_key: string = 3
 user_service.IncrementTweetsReq.user_id: string = 1
 user_service.IncrementTweetsRes: message
 user_service.IncrementTweetsRes.success: bool = 1
+user_service.ListTweetCountsReq: message
+user_service.ListTweetCountsReq.after_id: string = 1
+user_service.ListTweetCountsReq.limit: int32 = 2
 user_service.OldPreferenceStruct: message
 user_service.OldPreferenceStruct.action: string = 5
 user_service.OldPreferenceStruct.contexts: repeated string = 4
@@ -546,6 +631,7 @@ user_service.OldRelationStruct.duration: uint64 = 5
 user_service.OldRelationStruct.hides_notifications: bool = 3
 user_service.OldRelationStruct.kind: string = 1
 user_service.OldRelationStruct.list_name: string = 4
+user_service.OldRelationStruct.note: string = 6
 user_service.OldRelationStruct.username: string = 2
 user_service.ProfileFieldStruct: message
 user_service.ProfileFieldStruct.name: string = 1
@@ -580,18 +666,35 @@ user_service.RestrictReq.is_lifted: bool = 4
 user_service.RestrictReq.kind: string = 3
 user_service.RestrictReq.user_id: string = 2
 user_service.RestrictRes: message
+user_service.SessionStruct: message
+user_service.SessionStruct.epoch: int64 = 2
+user_service.SessionStruct.family: string = 3
+user_service.SessionStruct.user_id: string = 1
+user_service.SessionsStruct: message
+user_service.SessionsStruct.sessions: repeated user_service.SessionStruct = 1
 user_service.StandingStruct: message
 user_service.StandingStruct.is_limited: bool = 5
 user_service.StandingStruct.is_staff: bool = 3
 user_service.StandingStruct.is_suspended: bool = 4
+user_service.StandingStruct.is_unconfirmed: bool = 6
 user_service.StandingStruct.user_id: string = 1
 user_service.StandingStruct.username: string = 2
+user_service.TweetCountStruct: message
+user_service.TweetCountStruct.counted: uint32 = 3
+user_service.TweetCountStruct.stored: sint64 = 2
+user_service.TweetCountStruct.user_id: string = 1
+user_service.TweetCounts: message
+user_service.TweetCounts.counts: repeated user_service.TweetCountStruct = 1
 user_service.User: service
+user_service.User.AlertModerators: user_service.AlertModeratorsReq -> user_service.AlertModeratorsRes
 user_service.User.CheckPassword: user_service.CheckPasswordReq -> user_service.CheckPasswordRes
+user_service.User.CorrectTweetCounts: user_service.TweetCounts -> user_service.TweetCounts
 user_service.User.FindDeleted: user_service.FindDeletedReq -> user_service.FindDeletedRes
+user_service.User.FindEndedSessions: user_service.SessionsStruct -> user_service.SessionsStruct
 user_service.User.FindFollowedTags: user_service.FindFollowedTagsReq -> user_service.FindFollowedTagsRes
 user_service.User.FindHidden: user_service.FindHiddenReq -> user_service.FindHiddenRes
 user_service.User.FindRelations: user_service.FindRelationsReq -> user_service.FindRelationsRes
+user_service.User.GetContacts: user_service.GetRelationsReq -> user_service.GetContactsRes
 user_service.User.GetFilters: user_service.GetFiltersReq -> user_service.GetFiltersRes
 user_service.User.GetFollowedTags: user_service.GetFollowedTagsReq -> user_service.GetFollowedTagsRes
 user_service.User.GetFollowerIds: user_service.GetFollowerIdsReq -> user_service.GetFollowerIdsRes
@@ -608,6 +711,7 @@ user_service.User.ImportPreferences: user_service.ImportPreferencesReq -> user_s
 user_service.User.ImportRelations: user_service.ImportRelationsReq -> user_service.ImportRelationsRes
 user_service.User.IncrementTweets: user_service.IncrementTweetsReq -> user_service.IncrementTweetsRes
 user_service.User.IncrementTweetsBatch: user_service.IncrementTweetsBatchReq -> user_service.IncrementTweetsBatchRes
+user_service.User.ListTweetCounts: user_service.ListTweetCountsReq -> user_service.TweetCounts
 user_service.User.RefreshPictures: user_service.RefreshPicturesReq -> user_service.RefreshPicturesRes
 user_service.User.RemoveFollows: user_service.RemoveFollowsReq -> user_service.RemoveFollowsRes
 user_service.User.Restrict: user_service.RestrictReq -> user_service.RestrictRes

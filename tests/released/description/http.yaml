@@ -1,4 +1,4 @@
-# Written by `python -m tests.released.make ccb0bc92`. Do not edit.
+# Written by `python -m tests.released.make e7013a62`. Do not edit.
 authentication:
   token: {bearerFormat: JWT, scheme: bearer, type: http}
 operations:
@@ -78,6 +78,17 @@ operations:
         application/json: {$ref: TakenBackAnswer}
       errors:
         application/json: {$ref: Error}
+  DELETE /tweet/{tweet_id}/link-preview:
+    authentication: [token]
+    id: remove_link_preview
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TweetAnswer}
+      errors:
+        application/json: {$ref: Error}
   DELETE /tweet/{tweet_id}/mute:
     authentication: [token]
     id: unmute_thread
@@ -118,6 +129,16 @@ operations:
         application/json: {$ref: DeleteAccountBody}
       required: true
     id: delete_account
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/me/apps/{app_id}:
+    authentication: [token]
+    id: remove_app
+    parameters:
+      properties:
+        path 1: {type: string}
     responses:
       '204': {}
       errors:
@@ -243,12 +264,14 @@ operations:
     id: read_feed
     parameters:
       properties:
+        query after: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
         query cursor:
           oneOf:
           - {pattern: '^[1-9][0-9]{0,18}(\.[1-9][0-9]{0,18}){0,100}$', type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 50, maximum: 100, minimum: 1, type: integer}
         query offset: {format: int64, maximum: 2147483648, minimum: 0, type: integer}
+        query since: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
         query view:
           enum: [conversations]
           minLength: 1
@@ -268,6 +291,11 @@ operations:
           - {pattern: '^[1-9][0-9]{0,18}$', type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query with_suspended:
+          default: 'false'
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
     responses:
       '200':
         application/json: {$ref: FollowsAnswer}
@@ -283,6 +311,11 @@ operations:
           - {pattern: '^[1-9][0-9]{0,18}$', type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query with_suspended:
+          default: 'false'
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
     responses:
       '200':
         application/json: {$ref: FollowsAnswer}
@@ -319,11 +352,17 @@ operations:
     parameters:
       properties:
         path 1: {type: string}
+        query after: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
         query cursor:
           oneOf:
-          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {pattern: '^[1-9][0-9]{0,18}(\.[1-9][0-9]{0,18}){0,100}$', type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query since: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
+        query view:
+          enum: [conversations]
+          minLength: 1
+          type: string
     responses:
       '200':
         application/json: {$ref: ListFeed}
@@ -341,6 +380,11 @@ operations:
           - {pattern: '^[1-9][0-9]{0,18}$', type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query with_suspended:
+          default: 'false'
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
     responses:
       '200':
         application/json: {$ref: UsersAnswer}
@@ -374,11 +418,17 @@ operations:
     id: list_public_tweets
     parameters:
       properties:
+        query after: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
         query cursor:
           oneOf:
           - {pattern: '^[1-9][0-9]{0,18}$', type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query only:
+          enum: [media]
+          minLength: 1
+          type: string
+        query since: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
     responses:
       '200':
         application/json: {$ref: TweetsAnswer}
@@ -392,6 +442,21 @@ operations:
         application/json: {$ref: Ready}
       errors:
         application/json: {$ref: Ready}
+  GET /reports:
+    authentication: [token]
+    id: list_reports
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: ReportsAnswer}
+      errors:
+        application/json: {$ref: Error}
   GET /search:
     authentication: [token]
     id: search
@@ -400,12 +465,18 @@ operations:
         query cursor: {maxLength: 3900, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
         query offset: {default: 0, minimum: 0, type: integer}
+        query partial:
+          default: 'false'
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
         query q: {maxLength: 500, minLength: 1, type: string}
         query sort:
           default: top
           enum: [top, newest]
           minLength: 1
           type: string
+        query time_zone: {minLength: 1, type: string}
       required: [query q]
     responses:
       '200':
@@ -442,6 +513,11 @@ operations:
     id: search_users
     parameters:
       properties:
+        query following:
+          default: 'false'
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
         query q: {maxLength: 50, minLength: 1, type: string}
       required: [query q]
@@ -453,6 +529,9 @@ operations:
   GET /site:
     authentication: [none, token]
     id: get_site
+    parameters:
+      properties:
+        query invitation: {maxLength: 100, type: string}
     responses:
       '200':
         application/json: {$ref: SiteAnswer}
@@ -464,11 +543,20 @@ operations:
     parameters:
       properties:
         path 1: {type: string}
+        query after: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
+        query all_of: {minLength: 1, pattern: '^[^,\u0000-\u001f]{1,100}(,[^,\u0000-\u001f]{1,100}){0,9}$', type: string}
+        query any_of: {minLength: 1, pattern: '^[^,\u0000-\u001f]{1,100}(,[^,\u0000-\u001f]{1,100}){0,9}$', type: string}
         query cursor:
           oneOf:
           - {pattern: '^[1-9][0-9]{0,18}$', type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query none_of: {minLength: 1, pattern: '^[^,\u0000-\u001f]{1,100}(,[^,\u0000-\u001f]{1,100}){0,9}$', type: string}
+        query only:
+          enum: [media]
+          minLength: 1
+          type: string
+        query since: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
     responses:
       '200':
         application/json: {$ref: TweetsAnswer}
@@ -557,11 +645,13 @@ operations:
     parameters:
       properties:
         path 1: {type: string}
+        query after: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
         query cursor:
           oneOf:
           - {pattern: '^[1-9][0-9]{0,18}$', type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query since: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
     responses:
       '200':
         application/json: {$ref: TweetsAnswer}
@@ -583,12 +673,44 @@ operations:
         application/json: {$ref: PeopleAnswer}
       errors:
         application/json: {$ref: Error}
+  GET /tweets:
+    authentication: [none, token]
+    id: look_up_tweets
+    parameters:
+      properties:
+        query ids: {minLength: 1, pattern: '^[1-9][0-9]{0,18}(,[1-9][0-9]{0,18}){0,99}$', type: string}
+      required: [query ids]
+    responses:
+      '200':
+        application/json: {$ref: TweetLookupAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users:
+    authentication: [none, token]
+    id: look_up_users
+    parameters:
+      properties:
+        query ids: {minLength: 1, pattern: '^[1-9][0-9]{0,18}(,[1-9][0-9]{0,18}){0,99}$', type: string}
+        query usernames: {minLength: 1, pattern: '^[A-Za-z0-9_.-]{1,30}(,[A-Za-z0-9_.-]{1,30}){0,99}$', type: string}
+    responses:
+      '200':
+        application/json: {$ref: UserLookupAnswer}
+      errors:
+        application/json: {$ref: Error}
   GET /users/me:
     authentication: [token]
     id: get_account
     responses:
       '200':
         application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/apps:
+    authentication: [token]
+    id: list_apps
+    responses:
+      '200':
+        application/json: {$ref: AllowedAppsAnswer}
       errors:
         application/json: {$ref: Error}
   GET /users/me/blocks:
@@ -601,6 +723,11 @@ operations:
           - {pattern: '^[1-9][0-9]{0,18}$', type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query with_suspended:
+          default: 'false'
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
     responses:
       '200':
         application/json: {$ref: UsersAnswer}
@@ -611,12 +738,14 @@ operations:
     id: list_bookmarks
     parameters:
       properties:
+        query after: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
         query cursor:
           oneOf:
           - {pattern: '^[1-9][0-9]{0,18}$', type: string}
           - {maxLength: 0, type: string}
         query folder: {maxLength: 50, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query since: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
     responses:
       '200':
         application/json: {$ref: BookmarksAnswer}
@@ -627,14 +756,28 @@ operations:
     id: list_conversations
     parameters:
       properties:
+        query after: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
         query cursor:
           oneOf:
           - {pattern: '^[1-9][0-9]{0,18}$', type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query since: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
     responses:
       '200':
         application/json: {$ref: ChatsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/conversations/lookup:
+    authentication: [token]
+    id: find_conversation
+    parameters:
+      properties:
+        query ids: {minLength: 1, pattern: '^[1-9][0-9]{0,18}(,[1-9][0-9]{0,18}){0,99}$', type: string}
+      required: [query ids]
+    responses:
+      '200':
+        application/json: {$ref: OneChatAnswer}
       errors:
         application/json: {$ref: Error}
   GET /users/me/conversations/unread:
@@ -741,6 +884,11 @@ operations:
           - {pattern: '^[1-9][0-9]{0,18}$', type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query with_suspended:
+          default: 'false'
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
     responses:
       '200':
         application/json: {$ref: UsersAnswer}
@@ -796,11 +944,13 @@ operations:
     id: list_liked_tweets
     parameters:
       properties:
+        query after: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
         query cursor:
           oneOf:
           - {pattern: '^[1-9][0-9]{0,18}$', type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query since: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
     responses:
       '200':
         application/json: {$ref: OwnTweetsAnswer}
@@ -847,6 +997,11 @@ operations:
           - {pattern: '^[1-9][0-9]{0,18}$', type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query with_suspended:
+          default: 'false'
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
     responses:
       '200':
         application/json: {$ref: UsersAnswer}
@@ -857,6 +1012,8 @@ operations:
     id: list_notifications
     parameters:
       properties:
+        query actor_id: {minLength: 1, pattern: '^[1-9][0-9]{0,18}$', type: string}
+        query after: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
         query cursor:
           oneOf:
           - {pattern: '^[1-9][0-9]{0,18}$', type: string}
@@ -872,6 +1029,12 @@ operations:
             type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query messages:
+          default: 'true'
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
+        query since: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
     responses:
       '200':
         application/json: {$ref: NotificationsAnswer}
@@ -880,9 +1043,24 @@ operations:
   GET /users/me/notifications/unread:
     authentication: [token]
     id: count_unread_notifications
+    parameters:
+      properties:
+        query messages:
+          default: 'true'
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
     responses:
       '200':
         application/json: {$ref: UnreadAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/queue:
+    authentication: [token]
+    id: count_waiting
+    responses:
+      '200':
+        application/json: {$ref: WaitingAnswer}
       errors:
         application/json: {$ref: Error}
   GET /users/me/scheduled:
@@ -895,6 +1073,11 @@ operations:
           - {pattern: '^[1-9][0-9]{0,18}$', type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query simple:
+          default: 'false'
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
     responses:
       '200':
         application/json: {$ref: ScheduledAnswer}
@@ -925,6 +1108,11 @@ operations:
     parameters:
       properties:
         path 1: {type: string}
+        query with_suspended:
+          default: 'false'
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
     responses:
       '200':
         application/json: {$ref: UserAnswer}
@@ -968,6 +1156,8 @@ operations:
     parameters:
       properties:
         path 1: {type: string}
+        query after: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
+        query all_of: {minLength: 1, pattern: '^[^,\u0000-\u001f]{1,100}(,[^,\u0000-\u001f]{1,100}){0,9}$', type: string}
         query cursor:
           oneOf:
           - {pattern: '^[1-9][0-9]{0,18}$', type: string}
@@ -977,9 +1167,27 @@ operations:
           enum: [tweets, replies, media]
           minLength: 1
           type: string
+        query since: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
+        query without: {minLength: 1, pattern: '^(replies|reposts)(,(replies|reposts)){0,1}$', type: string}
     responses:
       '200':
         application/json: {$ref: ProfileTweetsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/{name}/tweets/public:
+    authentication: [none, token]
+    id: list_public_tweets_of_user
+    parameters:
+      properties:
+        path 1: {type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: TweetsAnswer}
       errors:
         application/json: {$ref: Error}
   PATCH /lists/{list_id}:
@@ -1037,6 +1245,21 @@ operations:
     responses:
       '200':
         application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  PATCH /users/me/conversations/{conversation_id}:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: PatchedChatChangesBody}
+      required: false
+    id: change_conversation
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: OneChatAnswer}
       errors:
         application/json: {$ref: Error}
   PATCH /users/me/drafts/{draft_id}:
@@ -1265,7 +1488,7 @@ operations:
         path 1: {type: string}
     responses:
       '200':
-        application/json: {$ref: TweetAnswer}
+        application/json: {$ref: RepostAnswer}
       errors:
         application/json: {$ref: Error}
   POST /tweet/{tweet_id}/vote:
@@ -1648,10 +1871,17 @@ schemas:
     properties:
       answer: {type: string}
       created_at: {format: date-time, type: string}
+      ends_at:
+        format: date-time
+        type: [string, 'null']
       explanation: {type: string}
       id: {minLength: 1, type: string}
       kind: {minLength: 1, type: string}
       reason: {minLength: 1, type: string}
+      removed_tweets:
+        items: {$ref: RemovedTweet}
+        type: array
+      response: {type: string}
       tweet_ids:
         items: {minLength: 1, type: string}
         type: array
@@ -1661,7 +1891,7 @@ schemas:
       upheld_at:
         format: date-time
         type: [string, 'null']
-    required: [answer, created_at, explanation, id, kind, reason, tweet_ids, undone_at, upheld_at]
+    required: [answer, created_at, ends_at, explanation, id, kind, reason, removed_tweets, response, tweet_ids, undone_at, upheld_at]
     type: object
   ActionAnswer:
     properties:
@@ -1680,6 +1910,27 @@ schemas:
         minLength: 1
         type: [string, 'null']
     required: [actions, next]
+    type: object
+  AllowedApp:
+    properties:
+      allowed_at: {format: date-time, type: string}
+      id: {minLength: 1, type: string}
+      name: {minLength: 1, type: string}
+      scopes:
+        items: {minLength: 1, type: string}
+        type: array
+      used_at: {format: date-time, type: string}
+      website:
+        minLength: 1
+        type: [string, 'null']
+    required: [allowed_at, id, name, scopes, used_at, website]
+    type: object
+  AllowedAppsAnswer:
+    properties:
+      apps:
+        items: {$ref: AllowedApp}
+        type: array
+    required: [apps]
     type: object
   AnswerBody:
     additionalProperties: false
@@ -1735,6 +1986,7 @@ schemas:
       next:
         minLength: 1
         type: [string, 'null']
+      previous: {minLength: 1, type: string}
       tweets:
         items: {$ref: Tweet}
         type: array
@@ -1745,16 +1997,23 @@ schemas:
     type: object
   Chat:
     properties:
+      followed_ids:
+        items: {minLength: 1, type: string}
+        type: array
       id: {minLength: 1, type: string}
       last_tweet:
         oneOf:
         - {$ref: Tweet}
         - {type: 'null'}
+      muted: {type: boolean}
+      unreachable_ids:
+        items: {minLength: 1, type: string}
+        type: array
       unread: {type: boolean}
       users:
         items: {$ref: Author}
         type: array
-    required: [id, last_tweet, unread, users]
+    required: [id, last_tweet, muted, unread, users]
     type: object
   ChatAnswer:
     properties:
@@ -1762,6 +2021,7 @@ schemas:
       next:
         minLength: 1
         type: [string, 'null']
+      previous: {minLength: 1, type: string}
       tweets:
         items: {$ref: Tweet}
         type: array
@@ -1775,6 +2035,7 @@ schemas:
       next:
         minLength: 1
         type: [string, 'null']
+      previous: {minLength: 1, type: string}
     required: [conversations, next]
     type: object
   ContextsEnum:
@@ -1786,6 +2047,9 @@ schemas:
       password: {maxLength: 512, minLength: 1, type: string, writeOnly: true}
     required: [password]
     type: object
+  DeletedTweetsEnum:
+    enum: [restore, skip]
+    type: string
   Download:
     properties:
       run: {type: integer}
@@ -1805,6 +2069,9 @@ schemas:
       parts:
         items: {$ref: PartBody}
         type: array
+      recipient_ids:
+        items: {minLength: 1, type: string}
+        type: [array, 'null']
       reply_to:
         minLength: 1
         type: [string, 'null']
@@ -1815,7 +2082,10 @@ schemas:
       visibility:
         minLength: 1
         type: [string, 'null']
-    required: [failure, id, media, parts, reply_to, scheduled_at, updated_at, visibility]
+      widest_visibility:
+        minLength: 1
+        type: [string, 'null']
+    required: [failure, id, media, parts, recipient_ids, reply_to, scheduled_at, updated_at, visibility, widest_visibility]
     type: object
   DraftAnswer:
     properties:
@@ -1904,6 +2174,7 @@ schemas:
         minLength: 1
         type: [string, 'null']
       offset: {type: integer}
+      previous: {minLength: 1, type: string}
       tweets:
         items: {$ref: Tweet}
         type: array
@@ -2074,6 +2345,9 @@ schemas:
   ImportBody:
     additionalProperties: false
     properties:
+      deleted_tweets:
+        allOf:
+        - {$ref: DeletedTweetsEnum}
       file: {format: binary, minLength: 1, type: string}
       file_name: {maxLength: 255, type: string}
       kind:
@@ -2085,7 +2359,7 @@ schemas:
     required: [file]
     type: object
   ImportBodyKindEnum:
-    enum: [follows, blocks, mutes, bookmarks, tweets]
+    enum: [follows, blocks, mutes, bookmarks, tweets, lists]
     type: string
   Job:
     properties:
@@ -2139,6 +2413,20 @@ schemas:
       link: {minLength: 1, type: string}
     required: [link]
     type: object
+  LinkPreview:
+    properties:
+      blurhash: {type: string}
+      description: {type: string}
+      height: {type: integer}
+      host: {minLength: 1, type: string}
+      image_url:
+        minLength: 1
+        type: [string, 'null']
+      title: {minLength: 1, type: string}
+      url: {minLength: 1, type: string}
+      width: {type: integer}
+    required: [blurhash, description, height, host, image_url, title, url, width]
+    type: object
   ListAnswer:
     properties:
       list: {$ref: PeopleList}
@@ -2152,9 +2440,13 @@ schemas:
     type: object
   ListFeed:
     properties:
+      conversations:
+        items: {$ref: FeedConversation}
+        type: array
       next:
         minLength: 1
         type: [string, 'null']
+      previous: {minLength: 1, type: string}
       tweets:
         items: {$ref: Tweet}
         type: array
@@ -2195,6 +2487,9 @@ schemas:
       message: {minLength: 1, type: string}
     required: [message]
     type: object
+  MessagesFromEnum:
+    enum: [everyone, following]
+    type: string
   MuteBody:
     additionalProperties: false
     properties:
@@ -2209,6 +2504,7 @@ schemas:
     type: object
   Notification:
     properties:
+      about: {minLength: 1, type: string}
       actors:
         items: {$ref: User}
         type: array
@@ -2234,14 +2530,33 @@ schemas:
       notifications:
         items: {$ref: Notification}
         type: array
+      previous: {minLength: 1, type: string}
     required: [next, notifications]
     type: object
   NullEnum: {type: 'null'}
+  OneChatAnswer:
+    properties:
+      conversation: {$ref: Chat}
+    required: [conversation]
+    type: object
+  OwnReport:
+    properties:
+      closed_at:
+        format: date-time
+        type: [string, 'null']
+      created_at: {format: date-time, type: string}
+      id: {minLength: 1, type: string}
+      reason: {minLength: 1, type: string}
+      text: {type: string}
+      username: {minLength: 1, type: string}
+    required: [closed_at, created_at, id, reason, text, username]
+    type: object
   OwnTweetsAnswer:
     properties:
       next:
         minLength: 1
         type: [string, 'null']
+      previous: {minLength: 1, type: string}
       tweets:
         items: {$ref: Tweet}
         type: array
@@ -2274,6 +2589,13 @@ schemas:
       password: {maxLength: 512, minLength: 1, type: string, writeOnly: true}
     required: [new_password, password]
     type: object
+  PatchedChatChangesBody:
+    additionalProperties: false
+    properties:
+      hidden: {type: boolean}
+      muted: {type: boolean}
+      unread: {type: boolean}
+    type: object
   PatchedDraftChangesBody:
     additionalProperties: false
     properties:
@@ -2281,6 +2603,11 @@ schemas:
         items: {$ref: PartBody}
         maxItems: 25
         minItems: 1
+        type: array
+      recipient_ids:
+        items: {minLength: 1, type: string}
+        maxItems: 50
+        minItems: 0
         type: array
       reply_to: {type: string}
       scheduled_at: {type: string}
@@ -2293,8 +2620,10 @@ schemas:
     properties:
       content: {type: string}
       content_warning: {maxLength: 100, type: string}
+      keep_recipients: {type: boolean}
       language: {type: string}
       poll: {$ref: PollBody}
+      reset_votes: {type: boolean}
       sensitive: {type: boolean}
     type: object
   PatchedFilterChangesBody:
@@ -2339,6 +2668,9 @@ schemas:
       header_id: {type: string}
       location: {maxLength: 30, type: string}
       locked: {type: boolean}
+      messages_from:
+        allOf:
+        - {$ref: MessagesFromEnum}
       website: {maxLength: 200, type: string}
     type: object
   PeopleAnswer:
@@ -2409,6 +2741,11 @@ schemas:
         type: array
       poll: {$ref: PollBody}
       quote_of: {minLength: 1, type: string}
+      recipient_ids:
+        items: {minLength: 1, type: string}
+        maxItems: 50
+        minItems: 1
+        type: array
       sensitive: {type: boolean}
       visibility:
         allOf:
@@ -2460,6 +2797,7 @@ schemas:
       pinned:
         items: {$ref: Tweet}
         type: array
+      previous: {minLength: 1, type: string}
       tweets:
         items: {$ref: Tweet}
         type: array
@@ -2487,6 +2825,10 @@ schemas:
       id: {minLength: 1, type: string}
       imported: {type: boolean}
       language: {type: string}
+      link_preview:
+        oneOf:
+        - {$ref: LinkPreview}
+        - {type: 'null'}
       media:
         items: {$ref: Attachment}
         type: array
@@ -2497,6 +2839,10 @@ schemas:
       parent_deleted: {type: boolean}
       parent_id:
         minLength: 1
+        type: [string, 'null']
+      parent_name:
+        type: [string, 'null']
+      parent_url:
         type: [string, 'null']
       parent_user_id:
         minLength: 1
@@ -2511,8 +2857,8 @@ schemas:
       sensitive: {type: boolean}
       user_id: {minLength: 1, type: string}
       visibility: {$ref: VisibilityEnum}
-    required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id, parent_user_id,
-      poll, quote_of, sensitive, user_id, visibility]
+    required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, link_preview, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id,
+      parent_name, parent_url, parent_user_id, poll, quote_of, sensitive, user_id, visibility]
     type: object
   ReadBody:
     additionalProperties: false
@@ -2560,6 +2906,7 @@ schemas:
     additionalProperties: false
     properties:
       email: {maxLength: 254, minLength: 1, type: string}
+      invitation: {maxLength: 100, type: string}
       password: {maxLength: 128, minLength: 7, type: string, writeOnly: true}
       reason: {maxLength: 500, type: string}
       username: {maxLength: 30, minLength: 1, type: string}
@@ -2573,6 +2920,7 @@ schemas:
       blocking: {type: boolean}
       followed_by: {type: boolean}
       following: {type: boolean}
+      hides_notifications: {type: boolean}
       muted_until:
         format: date-time
         type: [string, 'null']
@@ -2581,6 +2929,12 @@ schemas:
       requested: {type: boolean}
       requested_by: {type: boolean}
     required: [blocking, followed_by, following, muted_until, muting, requested, requested_by]
+    type: object
+  RemovedTweet:
+    properties:
+      id: {minLength: 1, type: string}
+      text: {type: string}
+    required: [id, text]
     type: object
   Reply:
     properties:
@@ -2591,6 +2945,9 @@ schemas:
       bookmarked: {type: boolean}
       content: {type: string}
       content_warning: {type: string}
+      conversation_id:
+        minLength: 1
+        type: [string, 'null']
       created_at: {format: date-time, type: string}
       edited_at:
         format: date-time
@@ -2604,6 +2961,10 @@ schemas:
       imported: {type: boolean}
       language: {type: string}
       liked: {type: boolean}
+      link_preview:
+        oneOf:
+        - {$ref: LinkPreview}
+        - {type: 'null'}
       media:
         items: {$ref: Attachment}
         type: array
@@ -2616,6 +2977,10 @@ schemas:
       parent_deleted: {type: boolean}
       parent_id:
         minLength: 1
+        type: [string, 'null']
+      parent_name:
+        type: [string, 'null']
+      parent_url:
         type: [string, 'null']
       parent_user_id:
         minLength: 1
@@ -2632,6 +2997,12 @@ schemas:
         oneOf:
         - {$ref: Quoted}
         - {type: 'null'}
+      recipient_ids:
+        items: {minLength: 1, type: string}
+        type: array
+      recipients:
+        items: {$ref: Author}
+        type: array
       replies:
         items: {$ref: Reply}
         type: array
@@ -2643,8 +3014,8 @@ schemas:
       sensitive: {type: boolean}
       user_id: {minLength: 1, type: string}
       visibility: {$ref: VisibilityEnum}
-    required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id, parent_user_id,
-      poll, quote_of, sensitive, user_id, visibility]
+    required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, link_preview, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id,
+      parent_name, parent_url, parent_user_id, poll, quote_of, sensitive, user_id, visibility]
     type: object
   Report:
     properties:
@@ -2675,6 +3046,25 @@ schemas:
       username: {maxLength: 30, minLength: 1, type: string}
     required: [reason]
     type: object
+  ReportsAnswer:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      reports:
+        items: {$ref: OwnReport}
+        type: array
+    required: [next, reports]
+    type: object
+  RepostAnswer:
+    properties:
+      message: {minLength: 1, type: string}
+      repost_id:
+        minLength: 1
+        type: [string, 'null']
+      tweet: {$ref: Tweet}
+    required: [message, repost_id, tweet]
+    type: object
   ResetBody:
     additionalProperties: false
     properties:
@@ -2692,6 +3082,9 @@ schemas:
       content:
         type: [string, 'null']
       content_warning:
+        type: [string, 'null']
+      conversation_id:
+        minLength: 1
         type: [string, 'null']
       created_at:
         format: date-time
@@ -2713,6 +3106,10 @@ schemas:
       language:
         type: [string, 'null']
       liked: {type: boolean}
+      link_preview:
+        oneOf:
+        - {$ref: LinkPreview}
+        - {type: 'null'}
       media:
         items: {$ref: Attachment}
         type: [array, 'null']
@@ -2730,6 +3127,10 @@ schemas:
       parent_id:
         minLength: 1
         type: [string, 'null']
+      parent_name:
+        type: [string, 'null']
+      parent_url:
+        type: [string, 'null']
       parent_user_id:
         minLength: 1
         type: [string, 'null']
@@ -2745,6 +3146,12 @@ schemas:
         oneOf:
         - {$ref: Quoted}
         - {type: 'null'}
+      recipient_ids:
+        items: {minLength: 1, type: string}
+        type: array
+      recipients:
+        items: {$ref: Author}
+        type: array
       reposted: {type: boolean}
       reposted_by:
         oneOf:
@@ -2760,8 +3167,8 @@ schemas:
         oneOf:
         - {$ref: VisibilityEnum}
         - {$ref: NullEnum}
-    required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id, parent_user_id,
-      poll, quote_of, score, sensitive, user_id, visibility]
+    required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, link_preview, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id,
+      parent_name, parent_url, parent_user_id, poll, quote_of, score, sensitive, user_id, visibility]
     type: object
   ScheduleBody:
     additionalProperties: false
@@ -2769,6 +3176,11 @@ schemas:
       parts:
         items: {$ref: PartBody}
         maxItems: 25
+        minItems: 1
+        type: array
+      recipient_ids:
+        items: {minLength: 1, type: string}
+        maxItems: 50
         minItems: 1
         type: array
       reply_to: {minLength: 1, type: string}
@@ -2796,11 +3208,15 @@ schemas:
         minLength: 1
         type: [string, 'null']
       offset: {type: integer}
+      partial: {type: boolean}
       query: {minLength: 1, type: string}
       results:
         items: {$ref: Result}
         type: array
       total: {type: integer}
+      unknown_operators:
+        items: {minLength: 1, type: string}
+        type: array
     required: [count, limit, next, offset, query, results, total]
     type: object
   SessionAnswer:
@@ -2812,12 +3228,14 @@ schemas:
     type: object
   SiteAnswer:
     properties:
+      is_demo: {type: boolean}
+      is_invited: {type: boolean}
       pages:
         additionalProperties: {minLength: 1, type: string}
         type: object
       registration: {$ref: RegistrationEnum}
       sends_email: {type: boolean}
-    required: [pages, registration, sends_email]
+    required: [is_demo, pages, registration, sends_email]
     type: object
   Suggestion:
     properties:
@@ -2910,6 +3328,11 @@ schemas:
         maxItems: 25
         minItems: 1
         type: array
+      recipient_ids:
+        items: {minLength: 1, type: string}
+        maxItems: 50
+        minItems: 1
+        type: array
       reply_to: {minLength: 1, type: string}
       visibility:
         allOf:
@@ -2945,6 +3368,9 @@ schemas:
       bookmarked: {type: boolean}
       content: {type: string}
       content_warning: {type: string}
+      conversation_id:
+        minLength: 1
+        type: [string, 'null']
       created_at: {format: date-time, type: string}
       edited_at:
         format: date-time
@@ -2958,6 +3384,10 @@ schemas:
       imported: {type: boolean}
       language: {type: string}
       liked: {type: boolean}
+      link_preview:
+        oneOf:
+        - {$ref: LinkPreview}
+        - {type: 'null'}
       media:
         items: {$ref: Attachment}
         type: array
@@ -2969,6 +3399,10 @@ schemas:
       parent_deleted: {type: boolean}
       parent_id:
         minLength: 1
+        type: [string, 'null']
+      parent_name:
+        type: [string, 'null']
+      parent_url:
         type: [string, 'null']
       parent_user_id:
         minLength: 1
@@ -2985,6 +3419,12 @@ schemas:
         oneOf:
         - {$ref: Quoted}
         - {type: 'null'}
+      recipient_ids:
+        items: {minLength: 1, type: string}
+        type: array
+      recipients:
+        items: {$ref: Author}
+        type: array
       reposted: {type: boolean}
       reposted_by:
         oneOf:
@@ -2993,8 +3433,8 @@ schemas:
       sensitive: {type: boolean}
       user_id: {minLength: 1, type: string}
       visibility: {$ref: VisibilityEnum}
-    required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id, parent_user_id,
-      poll, quote_of, sensitive, user_id, visibility]
+    required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, link_preview, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id,
+      parent_name, parent_url, parent_user_id, poll, quote_of, sensitive, user_id, visibility]
     type: object
   TweetAnswer:
     properties:
@@ -3002,11 +3442,19 @@ schemas:
       tweet: {$ref: Tweet}
     required: [message, tweet]
     type: object
+  TweetLookupAnswer:
+    properties:
+      tweets:
+        items: {$ref: Tweet}
+        type: array
+    required: [tweets]
+    type: object
   TweetsAnswer:
     properties:
       next:
         minLength: 1
         type: [string, 'null']
+      previous: {minLength: 1, type: string}
       tweets:
         items: {$ref: Tweet}
         type: array
@@ -3090,6 +3538,7 @@ schemas:
       id: {minLength: 1, type: string}
       location: {type: string}
       locked: {type: boolean}
+      messages_from: {minLength: 1, type: string}
       moderator: {type: boolean}
       num_followers: {type: integer}
       num_following: {type: integer}
@@ -3097,6 +3546,7 @@ schemas:
       relation:
         allOf:
         - {$ref: Relation}
+      suspended: {type: boolean}
       username: {minLength: 1, type: string}
       website: {type: string}
     required: [avatar_url, bio, bot, created_at, display_name, fields, header_url, id, location, locked, num_followers, num_following, num_tweets, username, website]
@@ -3105,6 +3555,13 @@ schemas:
     properties:
       user: {$ref: User}
     required: [user]
+    type: object
+  UserLookupAnswer:
+    properties:
+      users:
+        items: {$ref: Author}
+        type: array
+    required: [users]
     type: object
   UsersAnswer:
     properties:
@@ -3120,6 +3577,9 @@ schemas:
     properties:
       content: {type: string}
       content_warning: {type: string}
+      descriptions:
+        items: {minLength: 1, type: string}
+        type: array
       entities: {$ref: Entities}
       language: {type: string}
       poll_options:
@@ -3127,7 +3587,7 @@ schemas:
         type: array
       sensitive: {type: boolean}
       written_at: {format: date-time, type: string}
-    required: [content, content_warning, entities, language, poll_options, sensitive, written_at]
+    required: [content, content_warning, descriptions, entities, language, poll_options, sensitive, written_at]
     type: object
   VersionsAnswer:
     properties:
@@ -3152,4 +3612,11 @@ schemas:
         type: array
       round: {minimum: 0, type: integer}
     required: [choices]
+    type: object
+  WaitingAnswer:
+    properties:
+      appeals: {type: integer}
+      applications: {type: integer}
+      reports: {type: integer}
+    required: [appeals, applications, reports]
     type: object

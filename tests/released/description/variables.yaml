@@ -1,4 +1,4 @@
-# Written by `python -m tests.released.make ccb0bc92`. Do not edit.
+# Written by `python -m tests.released.make e7013a62`. Do not edit.
 compose:
   ALLOWED_HOSTS: {}
   ELASTIC_PASSWORD: {required: true}
@@ -18,7 +18,9 @@ compose:
   SITE_URL: {}
   TLS_CERTIFICATE: {}
 deploy:
+  CI: {}
   JAVA_HOME: {}
+  PLAYWRIGHT_BROWSERS_PATH: {}
   PUBLIC_DATA_DIR: {}
   XDG_CACHE_HOME: {}
 settings:
@@ -30,9 +32,11 @@ settings:
   ALLOWED_HOSTS:
     required in: [production, production in one process, production for the feed alone]
   APPLICATION_RATE: {}
+  APP_RATE: {}
   ARCHIVES_DATABASE_URL: {}
   CONFIRM_ACCOUNT_RATE: {}
   CONFIRM_RATE: {}
+  CORS_ALLOWED_ORIGINS: {}
   DATABASE_DEADLINE_SECONDS:
     accepts: ['0.5', '3600']
   DATABASE_PATIENCE_SECONDS:
@@ -42,6 +46,8 @@ settings:
     required in: [production, production in one process, production for the feed alone]
   DATA_DIR: {}
   ELASTICSEARCH_INDEX: {}
+  ELASTICSEARCH_SHARDS:
+    accepts: ['1']
   ELASTICSEARCH_URL:
     accepts: ['http://a:1', 'https://a:1']
     required in: [production]
@@ -57,6 +63,8 @@ settings:
   FORGOT_RATE: {}
   GRPC_DEADLINE_SECONDS:
     accepts: ['0.5', '3600']
+  GRPC_KEEPALIVE_SECONDS:
+    accepts: ['-1', '0', '0.5', '1', '3600', '65535', '1000000', '9223372036854775807']
   GRPC_TLS_CA: {}
   GRPC_TLS_CERTIFICATE: {}
   GRPC_TLS_KEY: {}
@@ -70,6 +78,8 @@ settings:
     required in: [production, production in one process]
   JWT_VERIFYING_KEY:
     required in: [production, production in one process, production for the feed alone]
+  LINK_PREVIEWS:
+    accepts: ['0', '1', 'true', 'false', 'on', 'off']
   LIVELY:
     accepts: ['0', '1', 'true', 'false', 'on', 'off']
   LIVE_DATABASE_URL: {}
@@ -91,16 +101,23 @@ settings:
   NOTIFICATIONS_GRPC_LISTEN: {}
   NUM_PROXIES:
     accepts: ['0', '1', '3600', '65535', '1000000', '9223372036854775807']
+  OAUTH_PASSWORD_GRANT:
+    accepts: ['0', '1', 'true', 'false', 'on', 'off']
   OTEL_EXPORTER_OTLP_ENDPOINT: {}
   OTEL_SERVICE_NAME: {}
   OTEL_TRACES_SAMPLER_ARG:
     accepts: ['-1', '0', '0.5', '1', '3600', '65535', '1000000', '9223372036854775807']
+  OUTGOING_ALLOW: {}
+  OUTGOING_DENY: {}
   PORT:
     accepts: ['0', '1', '3600', '65535']
   PRIVACY:
     accepts: ['0', '1', 'true', 'false', 'on', 'off']
   PROXY_HEADERS:
     accepts: [x-forwarded, forwarded]
+  PUSH:
+    accepts: ['0', '1', 'true', 'false', 'on', 'off']
+  RABBITMQ_MANAGEMENT_URL: {}
   RABBITMQ_URL:
     accepts: ['amqp://a:1/%2F', 'amqps://a']
     required in: [production, production for the feed alone]
@@ -114,6 +131,8 @@ settings:
   REGISTER_RATE: {}
   REGISTRATION:
     accepts: [open, approval, closed]
+  REQUIRE_CONFIRMED_EMAIL:
+    accepts: ['0', '1', 'true', 'false', 'on', 'off']
   S3_ACCESS_KEY: {}
   S3_BUCKET: {}
   S3_ENDPOINT_URL: {}
