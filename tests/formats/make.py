@@ -75,8 +75,9 @@ def _dump(url: str) -> str:
     """A dump that any role can load by one statement, on any version of PostgreSQL."""
     command = ["pg_dump", "--no-owner", "--no-privileges", "--inserts", "--rows-per-insert=999"]
     dump = subprocess.run([*command, url], stdout=subprocess.PIPE, check=True).stdout.decode()
-    left_out = ("SET ", "SELECT pg_catalog.set_config(", "--", "\\restrict", "\\unrestrict")
-    lines = [line for line in dump.split("\n") if not line.startswith(left_out)]
+    left_out = ("SET ", "SELECT pg_catalog.set_config(", "-- ", "\\restrict", "\\unrestrict")
+    # The last line of a stored key begins with dashes, too, and is no comment.
+    lines = [line for line in dump.split("\n") if line != "--" and not line.startswith(left_out)]
     return "\n".join(lines)
 
 

@@ -1,5 +1,6 @@
 """A PostgreSQL database of its own for a test, and what the tests look up in it."""
 
+import re
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
@@ -51,7 +52,15 @@ def query(url: str, statement: str) -> set[tuple[Any, ...]]:
 
 
 def read_schema(url: str) -> set[tuple[Any, ...]]:
-    return query(url, _SCHEMA)
+    return {tuple(map(_unify_casts, row)) for row in query(url, _SCHEMA)}
+
+
+def _unify_casts(value: Any) -> Any:
+    """An index that was loaded from a dump casts each item of an array, instead of the array."""
+    if not isinstance(value, str):
+        return value
+    value = re.sub(r"\(('\w*'::character varying)\)::text", r"\1", value)
+    return re.sub(r"\((ARRAY\[[^\]]*\])\)::text\[\]", r"\1", value)
 
 
 def find_files(url: str) -> set[tuple[Any, ...]]:

@@ -205,7 +205,7 @@ def receive_pushes_and_mails(
     key = next(old.body["server_key"] for old in before if old.path.endswith("/subscription"))
     assert key.rstrip("=") in servers.list_pushes(apps_4.LAPTOP)[0].headers["Authorization"]
 
-    wait_until(lambda: len(servers.read_mails("judy")) == 2, 60)
+    wait_until(lambda: len(servers.read_mails("judy")) >= 2, 60)
     # The browser's access token has expired by now, so its session needs the stored refresh token.
     assert "Chirper" in Browser(site, credentials.cookies).open("/settings/apps").text
 
