@@ -1,26 +1,28 @@
-"""The code of format 3 runs on the same database and cache, and adds no reader to a message."""
+"""The code of earlier releases runs on the same database and cache, as during an upgrade."""
 
 import json
 import subprocess
 import sys
 from datetime import timedelta
 from pathlib import Path
+from typing import Any
 
 import pytest
 from django.conf import settings
 
 from accounts.models import User
+from tests.formats.stored import COMMITS, NEWEST
 from tests.support.commands import ROOT
 from tests.support.drafts import DRAFTS, make_due, save, schedule
 from tests.support.messages import ids_of, readers, send
 from tests.support.programs import environment_with, need_commit
+from tests.support.third_party import AppClient, app_of
 from tests.support.timelines import Person
 from tweets.models import ChatTweet, Draft, Tweet
 from tweets.services import backfill
 
 pytestmark = [pytest.mark.real, pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
-FORMAT_3 = "ccb0bc92"
 # Prints how each step ended.
 _STEPS = """
 import json
@@ -44,13 +46,26 @@ print(json.dumps([
     [one.is_visible for one in load([{message}], viewer_id={stranger})],
 ]))
 """
+# Uses a token of the new code on Mastodon's API, and issues one for it.
+_STEPS_OF_AN_APP = """
+import json
+from django.test import Client
+from accounts import services
+from accounts.models import App, User
+
+app = Client(headers={{"host": "localhost", "authorization": "Bearer {token}"}})
+read = app.get("/api/v1/statuses/{tweet}").json()
+reply = app.post("/api/v1/statuses", {{"status": "from old code", "in_reply_to_id": read["id"]}})
+user = User.objects.get(id={user})
+token = services.create_grant(app=App.objects.get(), user=user, scope="read")
+print(json.dumps([read["content"], reply.json()["id"], token]))
+"""
 
 
-def run_old_code(folder: Path, code: str) -> object:
-    need_commit(FORMAT_3)
-    archive = subprocess.run(
-        ["git", "archive", FORMAT_3], cwd=ROOT, capture_output=True, check=True
-    )
+def run_old_code(format: int, folder: Path, code: str) -> Any:
+    commit = COMMITS[format]
+    need_commit(commit)
+    archive = subprocess.run(["git", "archive", commit], cwd=ROOT, capture_output=True, check=True)
     subprocess.run(["tar", "-xf", "-"], input=archive.stdout, cwd=folder, check=True)
     environment = {
         "PATH": environment_with()["PATH"],
@@ -66,7 +81,48 @@ def run_old_code(folder: Path, code: str) -> object:
     return json.loads(ended.stdout.splitlines()[-1])
 
 
-def test_old_code_may_fail_but_adds_no_reader(
+def write_messages(author: Person, reader: Person, stranger: Person) -> tuple[int, str, str]:
+    """Returns the ids of a message and of a draft, and the code that changes them."""
+    message = send(author, "@carol one", reader)
+    draft = save(author.client, "@carol saved", recipient_ids=ids_of(reader))["id"]
+    schedule(author.client, "@carol scheduled", recipient_ids=ids_of(reader))
+    make_due()
+    code = _STEPS.format(message=message, author=author.id, draft=draft, stranger=stranger.id)
+    return message, draft, code
+
+
+def test_the_last_release_changes_messages_and_adds_no_reader(
+    alice: User, bob: User, carol: User, empty_redis: None, tmp_path: Path
+) -> None:
+    _, reader, _ = people = [Person(alice), Person(bob), Person(carol)]
+    message, _, code = write_messages(*people)
+
+    ends = run_old_code(NEWEST, tmp_path, code)
+
+    assert ends == ["done", "done", "done", "done", "done", [False]]
+    assert (Tweet.objects.count(), Draft.objects.count()) == (3, 0)
+    for id in Tweet.objects.values_list("id", flat=True):
+        assert readers(id, people) == ["alice", "bob"]
+    [cached] = reader.client.get(f"/tweets?ids={message}").json()["tweets"]
+    assert (cached["content"], cached["recipient_ids"]) == ("three", ids_of(reader))
+    [chat] = reader.client.get("/users/me/conversations").json()["conversations"]
+    assert chat["id"] == cached["conversation_id"]
+
+
+def test_the_last_release_shares_tokens_and_tweets_with_this_code(
+    alice: User, bob: User, empty_redis: None, tmp_path: Path
+) -> None:
+    tweet = Person(alice).post("from new code")
+    code = _STEPS_OF_AN_APP.format(token=app_of(bob).token, tweet=tweet, user=alice.id)
+
+    content, reply_id, alices_token = run_old_code(NEWEST, tmp_path, code)
+
+    assert content == "<p>from new code</p>"
+    reply = AppClient(alices_token).get(f"statuses/{reply_id}")
+    assert (reply["content"], reply["account"]["username"]) == ("<p>from old code</p>", "bob")
+
+
+def test_the_code_of_format_3_may_fail_but_adds_no_reader(
     alice: User,
     bob: User,
     carol: User,
@@ -74,14 +130,10 @@ def test_old_code_may_fail_but_adds_no_reader(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    author, reader, stranger = people = [Person(alice), Person(bob), Person(carol)]
-    message = send(author, "@carol one", reader)
-    draft = save(author.client, "@carol saved", recipient_ids=ids_of(reader))
-    schedule(author.client, "@carol scheduled", recipient_ids=ids_of(reader))
-    make_due()
+    author, reader, _ = people = [Person(alice), Person(bob), Person(carol)]
+    message, draft, code = write_messages(*people)
 
-    code = _STEPS.format(message=message, author=author.id, draft=draft["id"], stranger=stranger.id)
-    ends = run_old_code(tmp_path, code)
+    ends = run_old_code(3, tmp_path, code)
 
     assert ends == ["IntegrityError", "done", "IntegrityError", "done", "done", [False]]
     assert (Tweet.objects.count(), Draft.objects.count(), ChatTweet.objects.count()) == (1, 2, 0)
@@ -93,5 +145,5 @@ def test_old_code_may_fail_but_adds_no_reader(
     backfill.complete_old_tweets()
     [chat] = reader.client.get("/users/me/conversations").json()["conversations"]
     assert chat["last_tweet"]["id"] == str(message)
-    [posted] = author.client.post(f"{DRAFTS}/{draft['id']}/publish").json()["tweets"]
+    [posted] = author.client.post(f"{DRAFTS}/{draft}/publish").json()["tweets"]
     assert readers(posted["id"], people) == ["alice", "bob"]

@@ -1,17 +1,22 @@
-"""Format 3 opens five years after it was written: what is due happens once, and the rest stays."""
+"""Data opens five years after it was written: what is due happens once, and the rest stays."""
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
 from deploy.local.conditions import wait_until
-from tests.formats import postgresql
+from tests.formats import moderating_4, postgresql, writing_4
 from tests.formats.answers import find_losses
-from tests.formats.people import MODERATOR, Answer, Site
+from tests.formats.apps_4 import HEIDIS
+from tests.formats.clients import Browser
+from tests.formats.credentials import Credentials
+from tests.formats.people import MODERATOR, Answer, Site, email_of, password_of
 from tests.formats.reading import Read
 from tests.formats.starting import serve
-from tests.formats.stored import Vendor, find_time, unpack
+from tests.formats.stored import COMMITS, Vendor, find_time, read_credentials, unpack
+from tests.formats.using import list_readers
 from tests.formats.writing_3 import (
     APPEAL,
     CLOSED_REPORT,
@@ -26,6 +31,8 @@ FIVE_YEARS = 5 * 365 * 24 * 3600
 # The site deletes what these paths show after some days or months.
 PRUNED = ("/notifications", "/jobs", "/export", "/admin/")
 RANKED_BY_AGE = "/search?q=kaffee"
+# These people have polls, scheduled tweets or decisions of moderators that end.
+CHANGING = (TRANSIENT, *writing_4.PEOPLE, moderating_4.APPELLANT, moderating_4.SUSPENDED_FOR_A_WEEK)
 
 
 @pytest.fixture
@@ -46,13 +53,14 @@ def environment(vendor: Vendor) -> Iterator[dict[str, str]]:
         pytest.param("postgresql", marks=pytest.mark.real),
     ],
 )
+@pytest.mark.parametrize("format", [format for format in COMMITS if format >= 3])
 def test_what_is_due_happens_once_and_the_rest_stays(
-    vendor: Vendor, environment: dict[str, str], tmp_path: Path
+    format: int, vendor: Vendor, environment: dict[str, str], tmp_path: Path
 ) -> None:
-    before = unpack(3, vendor, tmp_path / "var")
+    before = unpack(format, vendor, tmp_path / "var")
     if vendor == "postgresql":
         postgresql.load(environment["DATABASE_URL"], tmp_path / "var")
-    later = find_time(3, vendor) + FIVE_YEARS
+    later = find_time(format, vendor) + FIVE_YEARS
 
     with serve(tmp_path, "--migrate", at=later, **environment) as site:
         for name in ("bob", TRANSIENT):
@@ -62,8 +70,10 @@ def test_what_is_due_happens_once_and_the_rest_stays(
         wait_until(lambda: list_notification_kinds(site, "bob") == ["poll"], 60)
         wait_until(lambda: not any(tmp_path.glob("var/media/archives/*/*")), 60)
 
-    with serve(tmp_path, at=later + 3600, **environment) as site:
-        assert find_losses(site, [old for old in before if is_lasting(old)], format=3) == []
+    with serve(tmp_path, at=later + 3600, REGISTRATION="approval", **environment) as site:
+        credentials = read_credentials(format, vendor)
+        site.use_tokens(credentials.tokens)
+        assert find_losses(site, list_lasting(before, format), format=format) == []
         site.log_in(TRANSIENT)
 
         posted, asked = site.do("bob", "GET", f"/users/{TRANSIENT}/tweets")["tweets"]
@@ -79,10 +89,45 @@ def test_what_is_due_happens_once_and_the_rest_stays(
         assert OPEN_REPORT in read_case(site, "bob")
         assert APPEAL in read_case(site, SPAMMER)
         assert CLOSED_REPORT not in read_case(site, SPAMMER)
+        if format >= 4:
+            assert_format_4_has_aged(site, credentials, before)
+
+
+def assert_format_4_has_aged(site: Site, credentials: Credentials, before: list[Read]) -> None:
+    for name in writing_4.PEOPLE:
+        site.log_in(name)
+    # The token of an app lasts, and so do its marker and its subscription.
+    old = {old.path: old.body for old in before if old.name == HEIDIS}
+    marker = next(body["home"] for path, body in old.items() if "/markers" in path)
+    assert site.do(HEIDIS, "GET", "/api/v1/markers?timeline[]=home")["home"] == marker
+    subscription = site.do(HEIDIS, "GET", "/api/v1/push/subscription")
+    assert subscription["endpoint"] == old["/api/v1/push/subscription"]["endpoint"]
+    previews = [tweet["link_preview"] for tweet in site.do("ivan", "GET", "/tweet")["tweets"]]
+    assert writing_4.PAGE_TITLE in [preview["title"] for preview in previews if preview]
+
+    own = site.do("heidi", "GET", "/tweet")["tweets"]
+    [message] = [tweet for tweet in own if tweet["content"] == writing_4.SCHEDULED_MESSAGE]
+    assert list_readers(site, message) == ["heidi", "ivan"]
+    site.log_in(moderating_4.SUSPENDED_FOR_A_WEEK)
+
+    assert Browser(site, credentials.cookies).open("/settings/apps").is_redirect
+    code = credentials.invitations[moderating_4.OPEN_INVITATION]
+    guest = {"username": "rupert", "email": email_of("rupert"), "password": password_of("rupert")}
+    assert site.ask("", "POST", "/users/register", invitation=code, **guest).status_code == 422
+
+
+def list_lasting(before: list[Read], format: int) -> list[Read]:
+    lasting = list(filter(is_lasting, before))
+    if format < 4:
+        return lasting
+    # A suspension has ended, and the application has expired.
+    case = next(old.path for old in before if moderating_4.SUSPENDED_APPEAL in str(old.body))
+    [user_id] = re.findall(r"\d+", case)
+    return [old for old in lasting if old.path not in (f"/users/{user_id}", "/users/me/queue")]
 
 
 def is_lasting(old: Read) -> bool:
-    is_transient = old.name == TRANSIENT or TRANSIENT in f"{old.path} {old.body}"
+    is_transient = any(name in f"{old.name} {old.path} {old.body}" for name in CHANGING)
     return not is_transient and not any(words in old.path for words in (*PRUNED, RANKED_BY_AGE))
 
 
