@@ -63,7 +63,7 @@ def site(transactional_db: None, settings: Settings, tmp_path: Path) -> OwnSite:
 
 @pytest.fixture
 def source(tmp_path: Path) -> Installation:
-    """On SQLite, with every kind of row."""
+    """On SQLite, with every kind of row of an earlier format, so a restore must migrate it."""
     installation = Installation(tmp_path / "source")
     installation.unpack()
     return installation

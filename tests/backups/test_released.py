@@ -1,0 +1,75 @@
+"""A backup that a release wrote restores in every later version, and the site is whole."""
+
+from pathlib import Path
+
+import pytest
+
+from tests.backups.installations import Installation
+from tests.formats.answers import find_losses
+from tests.formats.opening import assert_opens_whole
+from tests.formats.people import is_app
+from tests.formats.starting import NO_OUTGOING_REQUESTS, serve
+from tests.formats.stored import (
+    BACKED_UP,
+    BACKED_UP_ENV,
+    Vendor,
+    find_time,
+    read_answers,
+    read_credentials,
+    unpack_backup,
+)
+from tests.formats.using import OWN_ACCOUNT
+from twitter_project import env_file
+
+pytestmark = [pytest.mark.slow, pytest.mark.parametrize("format", BACKED_UP)]
+
+# The site's clock must not start before the time at which the restore has ended.
+RESTORE_SECONDS = 180
+
+
+def restore(folder: Path, format: int, vendor: Vendor, *options: str, url: str = "") -> Path:
+    """Restores into a new installation, and returns its folder."""
+    unpack_backup(format, vendor, folder / "backups")
+    new = Installation(folder / "new", **NO_OUTGOING_REQUESTS)
+    if url:
+        new.variables["DATABASE_URL"] = url
+    new.set_clock(format, vendor)
+
+    new.succeed("restore", folder / "backups", *options, ENV_FILE=str(new.env))
+
+    assert env_file.read(new.env).items() >= BACKED_UP_ENV.items()
+    return new.folder
+
+
+@pytest.mark.demo
+def test_a_backup_of_sqlite_restores(format: int, tmp_path: Path) -> None:
+    site = restore(tmp_path, format, "sqlite", "--keep-sessions")
+
+    assert_opens_whole(site, format, "sqlite", later=RESTORE_SECONDS)
+
+
+@pytest.mark.real
+@pytest.mark.long
+@pytest.mark.parametrize("vendor", ["postgresql", "sqlite"])
+def test_a_backup_restores_into_postgresql(
+    format: int, vendor: Vendor, empty_postgresql: str, tmp_path: Path
+) -> None:
+    site = restore(tmp_path, format, vendor, "--keep-sessions", url=empty_postgresql)
+
+    assert_opens_whole(site, format, vendor, url=empty_postgresql, later=RESTORE_SECONDS)
+
+
+@pytest.mark.demo
+@pytest.mark.long
+def test_an_ordinary_restore_signs_the_apps_out_and_keeps_the_rest(
+    format: int, tmp_path: Path
+) -> None:
+    folder = restore(tmp_path, format, "sqlite")
+    answers = read_answers(format, "sqlite")
+    lasting = [old for old in answers if not is_app(old.name) and old.path != "/users/me/apps"]
+    tokens = read_credentials(format, "sqlite").tokens
+
+    with serve(folder, at=find_time(format, "sqlite") + RESTORE_SECONDS) as site:
+        site.use_tokens(tokens)
+        assert {site.ask(app, "GET", OWN_ACCOUNT).status_code for app in tokens} == {401}
+        assert find_losses(site, lasting, format=format) == []
