@@ -19,8 +19,6 @@ from tests.support import media_samples as samples
 from tests.support.media_samples import COLOURS, card, encoded, half, photo, video
 from tests.support.programs import need_proc
 
-pytestmark = pytest.mark.slow
-
 FORMATS = ("JPEG", "PNG", "WEBP", "AVIF", "HEIF")
 IMAGES = {
     **{f"orientation {n}": partial(photo, orientation=n) for n in range(1, 9)},
@@ -162,6 +160,7 @@ def test_an_avatar_never_moves(process):
         process(video(), purpose="avatar")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", VIDEOS)
 def test_a_video_becomes_an_upright_mp4_with_a_poster(process, source, tmp_path, name):
     make, expected = VIDEOS[name]
@@ -180,6 +179,7 @@ def test_a_video_becomes_an_upright_mp4_with_a_poster(process, source, tmp_path,
     assert data.index(b"moov") < data.index(b"mdat")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "curve", ["arib-std-b67", pytest.param("smpte2084", marks=pytest.mark.long)]
 )
@@ -201,6 +201,7 @@ def test_a_bad_file_is_refused_with_its_reason(process, name):
         process(make())
 
 
+@pytest.mark.slow
 def test_refusals_take_little_time_and_memory(process, new_decoders):
     need_proc()
     process(photo())
@@ -216,6 +217,7 @@ def test_refusals_take_little_time_and_memory(process, new_decoders):
     assert decoder.rlimit(psutil.RLIMIT_DATA)[1] == limits.DECODER_BYTES
 
 
+@pytest.mark.slow
 def test_a_decoder_that_gets_no_cpu_is_replaced_and_the_file_not_blamed(
     process, new_decoders, monkeypatch
 ):
@@ -232,6 +234,7 @@ def test_a_decoder_that_gets_no_cpu_is_replaced_and_the_file_not_blamed(
     assert process(photo()).kind == "image"
 
 
+@pytest.mark.slow
 def test_a_file_that_uses_up_its_time_is_refused(process, new_decoders, monkeypatch):
     slow = encoded(Image.new("RGB", (7000, 7000)), "JPEG")
     process(photo())
@@ -242,6 +245,7 @@ def test_a_file_that_uses_up_its_time_is_refused(process, new_decoders, monkeypa
         process(slow)
 
 
+@pytest.mark.slow
 def test_a_decoder_that_died_while_idle_costs_no_upload(process, new_decoders):
     process(photo())
     (decoder,) = decoders()
@@ -251,6 +255,7 @@ def test_a_decoder_that_died_while_idle_costs_no_upload(process, new_decoders):
     assert process(photo()).kind == "image"
 
 
+@pytest.mark.slow
 def test_uploads_share_a_few_decoders_without_secrets(tmp_path, new_decoders, monkeypatch):
     monkeypatch.setenv("SECRET_KEY", "for the server alone")
 
@@ -272,6 +277,7 @@ def test_a_fault_of_the_machine_is_not_blamed_on_the_file(source, tmp_path):
         processing.process(source, tmp_path / "missing")
 
 
+@pytest.mark.slow
 def test_pictures_work_without_the_optional_packages(process, new_decoders, tmp_path, monkeypatch):
     hide = "import sys; sys.modules.update(av=None, pillow_heif=None)"
     (tmp_path / "sitecustomize.py").write_text(hide)

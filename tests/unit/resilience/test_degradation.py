@@ -37,8 +37,6 @@ from tweets import trends
 from tweets.services import post_tweet
 from upkeep import probes
 
-pytestmark = pytest.mark.slow
-
 DEADLINE_SECONDS = 0.3
 
 # The requests that answer 503 while the part is down. All others work.
@@ -131,6 +129,8 @@ def point_databases(transactional_db: None) -> Iterator[Callable[[int], None]]:
     _forget()
 
 
+# Requests to a part that hangs wait for their deadlines.
+OUTAGE_KINDS = ["down", pytest.param("hangs", marks=pytest.mark.slow)]
 Requests = dict[str, Callable[[], Any]]
 
 
@@ -171,7 +171,7 @@ def ask_for(api: APIClient, alice: User, bob: User, carol: User, sign_in: SignIn
     }
 
 
-@pytest.mark.parametrize("port", ["down", "hangs"], indirect=True)
+@pytest.mark.parametrize("port", OUTAGE_KINDS, indirect=True)
 @pytest.mark.parametrize("part", TABLE)
 def test_requests_without_a_part(
     ask_for: Requests, point: Callable[[str, int], None], port: int, part: str
@@ -211,7 +211,7 @@ def test_a_tweet_waits_in_the_outbox_without_rabbitmq(
 
 
 @pytest.mark.real
-@pytest.mark.parametrize("port", ["down", "hangs"], indirect=True)
+@pytest.mark.parametrize("port", OUTAGE_KINDS, indirect=True)
 def test_requests_without_postgresql(
     ask_for: Requests, point_databases: Callable[[int], None], port: int
 ) -> None:
@@ -234,6 +234,7 @@ def refused(ask_for: Requests) -> set[str]:
     return refused
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("part", "asked"),
     [
