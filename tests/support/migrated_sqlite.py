@@ -8,6 +8,7 @@ import re
 import shutil
 import sqlite3
 from collections.abc import Callable, Iterable
+from contextlib import closing
 from pathlib import Path
 
 import django
@@ -22,7 +23,8 @@ _IMPORT = re.compile(r"^(?:from ([\w.]+) import (.+)|import ([\w.]+))", re.MULTI
 def migrate_with_cache(cache: Path, migrate: Callable[[], object]) -> None:
     """Starts the test database as a copy of the cached file, or fills the cache with it.
 
-    Calls `migrate` in both cases, because the handlers of `post_migrate` are not part of the key.
+    Calls `migrate` in both cases, because the cached file lacks the groups and permissions. The
+    handlers of `post_migrate` create those, and their code is not part of the key.
     """
     folders = [Path(app.path, "migrations") for app in apps.get_app_configs()]
     cached = cache / f"{hash_migrations(folders, ROOT)}.sqlite3"
@@ -43,6 +45,9 @@ def _replace_cached(cached: Path) -> None:
     partial = cached.with_name("partial.sqlite3")
     with connection.cursor() as cursor:
         cursor.execute("VACUUM INTO %s", [str(partial)])
+    with closing(sqlite3.connect(partial)) as database, database:
+        for table in ("auth_group_permissions", "auth_group", "auth_permission"):
+            database.execute(f"DELETE FROM {table}")
     partial.rename(cached)
 
 
