@@ -11,7 +11,7 @@ import pytest
 from django.conf import settings
 
 from accounts.models import User
-from tests.formats.stored import COMMITS, NEWEST
+from tests.formats.stored import COMMITS, LAST_RELEASE
 from tests.support.commands import ROOT
 from tests.support.drafts import DRAFTS, make_due, save, schedule
 from tests.support.messages import ids_of, readers, send
@@ -62,8 +62,7 @@ print(json.dumps([read["content"], reply.json()["id"], token]))
 """
 
 
-def run_old_code(format: int, folder: Path, code: str) -> Any:
-    commit = COMMITS[format]
+def run_old_code(commit: str, folder: Path, code: str) -> Any:
     need_commit(commit)
     archive = subprocess.run(["git", "archive", commit], cwd=ROOT, capture_output=True, check=True)
     subprocess.run(["tar", "-xf", "-"], input=archive.stdout, cwd=folder, check=True)
@@ -97,7 +96,7 @@ def test_the_last_release_changes_messages_and_adds_no_reader(
     _, reader, _ = people = [Person(alice), Person(bob), Person(carol)]
     message, _, code = write_messages(*people)
 
-    ends = run_old_code(NEWEST, tmp_path, code)
+    ends = run_old_code(LAST_RELEASE, tmp_path, code)
 
     assert ends == ["done", "done", "done", "done", "done", [False]]
     assert (Tweet.objects.count(), Draft.objects.count()) == (3, 0)
@@ -115,7 +114,7 @@ def test_the_last_release_shares_tokens_and_tweets_with_this_code(
     tweet = Person(alice).post("from new code")
     code = _STEPS_OF_AN_APP.format(token=app_of(bob).token, tweet=tweet, user=alice.id)
 
-    content, reply_id, alices_token = run_old_code(NEWEST, tmp_path, code)
+    content, reply_id, alices_token = run_old_code(LAST_RELEASE, tmp_path, code)
 
     assert content == "<p>from new code</p>"
     reply = AppClient(alices_token).get(f"statuses/{reply_id}")
@@ -133,7 +132,7 @@ def test_the_code_of_format_3_may_fail_but_adds_no_reader(
     author, reader, _ = people = [Person(alice), Person(bob), Person(carol)]
     message, draft, code = write_messages(*people)
 
-    ends = run_old_code(3, tmp_path, code)
+    ends = run_old_code(COMMITS[3], tmp_path, code)
 
     assert ends == ["IntegrityError", "done", "IntegrityError", "done", "done", [False]]
     assert (Tweet.objects.count(), Draft.objects.count(), ChatTweet.objects.count()) == (1, 2, 0)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.formats.stored import COMMITS, NEWEST
+from tests.formats.stored import LAST_RELEASE
 from tests.released.corrections import CORRECTIONS
 from tests.released.descriptions import INTERFACES, read_commit, read_released
 
@@ -11,7 +11,7 @@ pytestmark = pytest.mark.embedded
 
 @pytest.mark.parametrize("name", INTERFACES)
 def test_the_description_is_that_of_the_last_release(name: str) -> None:
-    assert read_commit(name) == COMMITS[NEWEST]
+    assert read_commit(name) == LAST_RELEASE
 
 
 @pytest.mark.django_db
