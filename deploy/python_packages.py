@@ -41,9 +41,13 @@ def main() -> int:
 
 def install(requirements: Path, *, compiles: bool) -> int:
     """Returns the exit status."""
-    if _provide_uv() and _install_with_uv(requirements, compiles=compiles):
-        return 0
-    print(f"uv did not work here: installing {requirements} with pip, which is slower", flush=True)
+    settings = _read_pip_settings()
+    if "no-index" not in settings:  # uv would contact PyPI, which this setting forbids
+        variables = {name: settings[key] for key, name in _UV_VARIABLES.items() if key in settings}
+        if _provide_uv() and _install_with_uv(requirements, variables, compiles=compiles):
+            return 0
+        print("uv did not work here, so pip takes over, which is slower", flush=True)
+    print(f"installing {requirements} with pip ...", flush=True)
     return subprocess.call([*_PIP, "install", *_PINNED_ONLY, "-r", str(requirements)])
 
 
@@ -62,7 +66,7 @@ def _provide_uv() -> bool:
         return subprocess.call([*_PIP, "install", *options, "-r", str(file)]) == 0
 
 
-def _install_with_uv(requirements: Path, *, compiles: bool) -> bool:
+def _install_with_uv(requirements: Path, variables: dict[str, str], *, compiles: bool) -> bool:
     """Returns whether it worked. Prints a line for each step and for each large download."""
     print(f"installing {requirements}{' and compiling it' if compiles else ''} ...", flush=True)
     command = [
@@ -70,7 +74,7 @@ def _install_with_uv(requirements: Path, *, compiles: bool) -> bool:
         *("--system-certs", *_PINNED_ONLY, "-r", str(requirements)),
         *(["--compile-bytecode"] if compiles else []),
     ]
-    environment = _translate_pip_settings() | dict(os.environ)
+    environment = variables | dict(os.environ)
     with subprocess.Popen(command, env=environment, stderr=subprocess.PIPE, text=True) as process:
         for line in process.stderr or ():
             if not line.startswith(_REPETITIONS):
@@ -78,15 +82,13 @@ def _install_with_uv(requirements: Path, *, compiles: bool) -> bool:
     return process.returncode == 0
 
 
-def _translate_pip_settings() -> dict[str, str]:
-    """Returns the variables that send uv to the index that pip would use."""
+def _read_pip_settings() -> dict[str, str]:
+    """Returns the options that pip's files and variables give to `pip install`."""
     listing = subprocess.run([*_PIP, "config", "list"], capture_output=True, text=True, check=False)
-    settings = dict(line.partition("=")[::2] for line in listing.stdout.splitlines())
     return {
-        variable: ast.literal_eval(settings[f"{section}.{option}"])
+        option: ast.literal_eval(value)
         for section in ("global", "install", ":env:")  # pip prefers the later ones
-        for option, variable in _UV_VARIABLES.items()
-        if f"{section}.{option}" in settings
+        for option, value in re.findall(rf"(?m)^{section}\.([\w-]+)=(.+)$", listing.stdout)
     }
 
 

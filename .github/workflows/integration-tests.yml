@@ -27,8 +27,6 @@ jobs:
       - uses: actions/setup-python@a26af69be951a213d495a4c3e4e4022e16d87065 # v5.6.0
         with:
           python-version: "3.11"
-          cache: pip
-          cache-dependency-path: requirements/*.txt
       - run: .ci/run
         env:
           FULL: ${{ github.event_name == 'schedule' && '1' || '' }}

@@ -39,13 +39,14 @@ class Environment:
             shutil.copytree(path, self.packages / path.name)
         shutil.copy(find_uv_bin(), self.folder / "venv/bin")
 
-    def install(self, pinned_hash: str) -> subprocess.CompletedProcess[str]:
+    def install(self, pinned_hash: str, **settings: str) -> subprocess.CompletedProcess[str]:
         requirements = self.folder / "requirements.txt"
         requirements.write_text(f"greeting==1 --hash=sha256:{pinned_hash}\n")
         variables = {
             "PATH": os.defpath,
             "HOME": str(self.folder),
             "PIP_INDEX_URL": (self.folder / "index").as_uri(),
+            **settings,
         }
         python = self.folder / "venv/bin/python"
         return subprocess.run(
@@ -83,6 +84,16 @@ def test_pip_installs_if_the_index_has_no_uv(environment: Environment) -> None:
     assert result.returncode == 0, result.stdout + result.stderr
     assert (environment.packages / "greeting-1.dist-info/INSTALLER").read_text().strip() == "pip"
     assert "uv did not work here" in result.stdout
+
+
+def test_pip_installs_if_it_is_set_to_use_no_index(environment: Environment) -> None:
+    environment.lend_uv()
+    wheels = str(environment.folder / "index/greeting")
+
+    result = environment.install(environment.wheel_hash, PIP_NO_INDEX="1", PIP_FIND_LINKS=wheels)
+
+    assert result.returncode == 0, result.stdout + result.stderr
+    assert (environment.packages / "greeting-1.dist-info/INSTALLER").read_text().strip() == "pip"
 
 
 def test_neither_installs_a_file_with_another_hash(environment: Environment) -> None:
