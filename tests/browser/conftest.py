@@ -32,7 +32,7 @@ _QUIET = ["--disable-background-networking", "--disable-quic", "--disable-sync",
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
-    """The short run drives the site of `make run`. With --full, the real servers follow."""
+    """`make test-system` drives the site of `make run`. With --full, the real servers follow."""
     item.add_marker("long" if is_real() else "embedded")
 
 

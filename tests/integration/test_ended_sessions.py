@@ -44,7 +44,7 @@ class OwnRedis(Part):
 
 @pytest.fixture
 def own_redis(tmp_path: Path) -> Iterator[OwnRedis]:
-    if programs.is_ci():  # the guide's job runs pytest without `make test`, which would get it
+    if programs.is_ci():  # the guide's job runs pytest without `make test-system`, which gets it
         lifecycle.install(["redis-server"], optional=())
     server = OwnRedis(tmp_path)
     server.start()

@@ -18,7 +18,7 @@ from deploy.local import claims
 from deploy.local.errors import DeployError
 from deploy.local.readiness import find_server_problem
 
-# Of Redis's 16 databases. `make stack`, its tests, the benchmarks and the README use others.
+# Of Redis's 16 databases. `make stack`, its tests, the benchmarks and the manual use others.
 REDIS_DATABASES = (2, 3, 4, 5, 6, 7, 15, 14)
 MAX_WORKERS = 8
 

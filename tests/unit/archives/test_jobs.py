@@ -15,7 +15,7 @@ from archives.services.running import Runner
 from common.media_limits import MAX_ARCHIVE_BYTES
 from tests.support.channels import outage_of
 from tests.support.factories import PASSWORD
-from tests.support.fixture_types import SignIn
+from tests.support.fixture_types import Drain, SignIn
 from tests.support.jobs import download, export, make_export, run_jobs, start_export, start_import
 from tests.support.uploads import make_picture, post_picture, stored_keys, tiny_image
 
@@ -207,7 +207,7 @@ def test_a_removed_job_stops(owner: APIClient) -> None:
     )
 
 
-def test_jobs_go_with_their_account(owner: APIClient, alice: User, bob: User, drain: Any) -> None:
+def test_jobs_go_with_their_account(owner: APIClient, alice: User, bob: User, drain: Drain) -> None:
     make_export(alice.id)
     kept = make_export(bob.id)
     owner.delete("/users/me", {"password": PASSWORD})

@@ -201,7 +201,7 @@ def test_an_existing_sqlite_file_is_refused(tmp_path: Path) -> None:
 
 
 def test_other_data_on_our_own_server_is_refused() -> None:
-    """As that of `make stack`, or of the README's worker."""
+    """As that of `make stack`, or of the worker in docs/workers.md."""
     with redis.Redis.from_url(settings.REDIS_URL) as client:
         client.flushdb()
         client.set("order", 1)
