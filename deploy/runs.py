@@ -78,8 +78,8 @@ class Collection:
 def collecting(
     arguments: Sequence[str], environment: dict[str, str] | None = None
 ) -> Iterator[Collection]:
-    """Lists tests in the background, with the CPU time that other processes leave."""
-    command = ["nice", "-n", "19", sys.executable, "-m", "pytest", "--collect-only", "-q"]
+    """Lists tests in the background."""
+    command = [sys.executable, "-m", "pytest", "--collect-only", "-q"]
     with (
         TemporaryFile("w+") as output,
         subprocess.Popen(

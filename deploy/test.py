@@ -44,7 +44,9 @@ def main() -> int:
     try:
         with ExitStack() as counting, ExitStack() as servers:
             problem = None if arguments.no_services else _start_servers(servers, chosen)
-            system_tests = _collect_system_tests(counting) if chosen is Run.QUICK else []
+            system_tests: list[Collection] = []
+            if chosen is Run.QUICK:  # the cores are idle while the servers stop, so count then
+                servers.callback(lambda: system_tests.extend(_collect_system_tests(counting)))
             runs = plan(chosen, has_servers=problem is None)
             results = test(runs, has_coverage=arguments.coverage, stop_servers=servers.close)
             notes = [describe_system_tests(system_tests)] if system_tests else []

@@ -13,6 +13,8 @@ from tests.support.choice_of_parts import REAL_MARKS
 _UNIT = ROOT / "tests/unit"
 _QUICK = tuple(f"{ROOT}/tests/{folder}/" for folder in QUICK_FOLDERS)
 _TOOLS = tuple(f"{ROOT}/tests/{folder}/" for folder in TOOL_FOLDERS)
+# The markers by which a unit test matches each expression of `make test-system`.
+_MARKERS_OF = {"system": ("system", *SYSTEM_MARKERS), ON_EMBEDDED: ("embedded", "demo")}
 
 NEED_SERVERS = "the real servers (`make services`, --ds settings.test)"
 # How many tests were left out, by what they need.
@@ -20,13 +22,15 @@ LEFT_OUT = pytest.StashKey[dict[str, int]]()
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Few unit tests have the markers of `ON_EMBEDDED`, and each worker would import them all."""
+    """Few unit tests belong to `make test-system`, and each worker would import them all."""
+    expression = config.getoption("markexpr")
     is_unit_file = collection_path.is_relative_to(_UNIT) and collection_path.match("test_*.py")
-    if is_unit_file and config.getoption("markexpr") == ON_EMBEDDED:
-        source = collection_path.read_text()
-        if "mark.embedded" not in source and "mark.demo" not in source:
-            return True
-    return None
+    if not is_unit_file or expression not in _MARKERS_OF:
+        return None
+    if expression == "system" and str(collection_path).startswith(_TOOLS):
+        return None
+    source = collection_path.read_text()
+    return all(f"mark.{name}" not in source for name in _MARKERS_OF[expression]) or None
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:

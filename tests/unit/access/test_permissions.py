@@ -332,6 +332,7 @@ def test_nobody_reaches_objects_of_a_suspended_user(scenario: Scenario) -> None:
     assert answers(table, scenario.ask) == table
 
 
+@pytest.mark.slow
 def test_a_route_refuses_every_other_method_and_names_its_own(scenario: Scenario) -> None:
     revoke()
     for route, role in product({row.route for row in API}, ROLES):

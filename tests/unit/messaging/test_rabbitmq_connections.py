@@ -76,6 +76,7 @@ def test_a_worker_retries_while_the_broker_does_not_answer_the_handshake(
     assert "RabbitMQ is down" in caplog.text
 
 
+@pytest.mark.slow
 def test_heartbeats_are_sent_while_a_handler_runs(
     recorder: Recorder, monkeypatch: pytest.MonkeyPatch
 ):

@@ -200,6 +200,7 @@ def test_handling_in_any_order_ends_with_the_facts(
     expect_facts()
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 @given(actions=actions, chances=st.tuples(shufflers, shufflers))
 # no shrinking: a race may not happen again

@@ -174,6 +174,7 @@ def test_handling_in_any_order_ends_without_differences(
     expect_no_differences()
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 @given(actions=actions, chances=st.tuples(shufflers, shufflers))
 @hypothesis.settings(phases=[Phase.reuse, Phase.generate])  # a race may not recur in shrinking
