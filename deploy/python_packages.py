@@ -10,6 +10,7 @@ import os
 import re
 import subprocess
 import sys
+import sysconfig
 from importlib import metadata
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -34,17 +35,20 @@ def main() -> int:
     )
     arguments = parser.parse_args()
     try:
-        return install(arguments.requirements, compiles=arguments.compile)
+        status = install(arguments.requirements)
+        if status == 0 and arguments.compile:
+            _compile_packages()
     except KeyboardInterrupt:
         return 130
+    return status
 
 
-def install(requirements: Path, *, compiles: bool) -> int:
+def install(requirements: Path) -> int:
     """Returns the exit status."""
     settings = _read_pip_settings()
     if "no-index" not in settings:  # uv would contact PyPI, which this setting forbids
         variables = {name: settings[key] for key, name in _UV_VARIABLES.items() if key in settings}
-        if _provide_uv() and _install_with_uv(requirements, variables, compiles=compiles):
+        if _provide_uv() and _install_with_uv(requirements, variables):
             return 0
         print("uv did not work here, so pip takes over, which is slower", flush=True)
     print(f"installing {requirements} with pip ...", flush=True)
@@ -66,13 +70,12 @@ def _provide_uv() -> bool:
         return subprocess.call([*_PIP, "install", *options, "-r", str(file)]) == 0
 
 
-def _install_with_uv(requirements: Path, variables: dict[str, str], *, compiles: bool) -> bool:
+def _install_with_uv(requirements: Path, variables: dict[str, str]) -> bool:
     """Returns whether it worked. Prints a line for each step and for each large download."""
-    print(f"installing {requirements}{' and compiling it' if compiles else ''} ...", flush=True)
+    print(f"installing {requirements} ...", flush=True)
     command = [
         *(sys.executable, "-m", "uv", "pip", "install", "--python", sys.executable),
         *("--system-certs", *_PINNED_ONLY, "-r", str(requirements)),
-        *(["--compile-bytecode"] if compiles else []),
     ]
     environment = variables | dict(os.environ)
     with subprocess.Popen(command, env=environment, stderr=subprocess.PIPE, text=True) as process:
@@ -80,6 +83,14 @@ def _install_with_uv(requirements: Path, variables: dict[str, str], *, compiles:
             if not line.startswith(_REPETITIONS):
                 print(f"  {line.strip()}", flush=True)
     return process.returncode == 0
+
+
+def _compile_packages() -> None:
+    """uv would skip this step after an interrupt, because it then has nothing to install."""
+    print("compiling the packages ...", flush=True)
+    command = [sys.executable, "-m", "compileall", "-qq", "-j0", sysconfig.get_path("purelib")]
+    # Like pip, it ignores files that do not compile: some packages ship templates as .py files.
+    subprocess.run(command, stderr=subprocess.DEVNULL, check=False)
 
 
 def _read_pip_settings() -> dict[str, str]:

@@ -78,6 +78,16 @@ def test_uv_installs_from_the_index_that_pip_is_set_to(environment: Environment)
     assert "Installed 1 package" in result.stdout
 
 
+def test_a_second_run_writes_the_byte_code_that_is_missing(environment: Environment) -> None:
+    environment.lend_uv()
+    environment.install(environment.wheel_hash)
+    shutil.rmtree(environment.packages / "__pycache__")
+
+    environment.install(environment.wheel_hash)
+
+    assert list(environment.packages.glob("__pycache__/greeting.*.pyc"))
+
+
 def test_pip_installs_if_the_index_has_no_uv(environment: Environment) -> None:
     result = environment.install(environment.wheel_hash)
 
