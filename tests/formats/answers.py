@@ -15,7 +15,7 @@ _FINDS_A_POLL = "/search?q=kaffee"
 
 
 def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]:
-    """What an old client would miss. The people log in with their old passwords.
+    """Lists what an old client would miss. The people log in with their old passwords.
 
     The site must have the stored tokens of apps already.
     """
