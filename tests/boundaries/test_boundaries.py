@@ -120,6 +120,21 @@ def test_only_a_process_that_searches_imports_elasticsearch(
     assert ("elasticsearch" in answer.stdout.split()) is imports
 
 
+@pytest.mark.parametrize(("service", "imports"), [("feed", False), ("search", True)])
+def test_a_grpc_server_of_search_imports_elasticsearch_before_its_first_call(
+    service: str, imports: bool
+) -> None:
+    code = (
+        "import django, sys; django.setup(); from grpc_services.servers import Server; "
+        f"Server({service!r}, address='127.0.0.1:0'); print(*sys.modules)"
+    )
+
+    response = run("-c", code, environment=ALL_DOWN | {"SERVICES": "feed,search"})
+
+    assert response.returncode == 0, response.stderr
+    assert ("elasticsearch" in response.stdout.split()) is imports
+
+
 @pytest.mark.parametrize("command", ["run_search_worker", "rebuild_search"])
 def test_search_commands_need_the_search_service(command: str, settings: Settings) -> None:
     settings.SERVICES = ["feed"]
