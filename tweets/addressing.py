@@ -5,6 +5,8 @@ from dataclasses import replace
 
 from common.chat_ids import chat_id_of
 from common.errors import Invalid
+from common.handles import is_foreign
+from common.text.mentions import find_at_words
 from grpc_services.clients.contacts import Contact, get_contacts
 from grpc_services.clients.tweets import MENTIONED, Tweet
 from tweets import permissions
@@ -37,10 +39,18 @@ def check_addressed(message: Tweet, recipient_ids: Sequence[int]) -> None:
 
 def check_mentioned(message: Tweet, *, known_ids: Collection[int] = ()) -> None:
     """For a message whose recipients follow from its text. `known_ids` could read it before."""
+    check_hosts(message.content)
     if refused := _find_refusing(message, known_ids):
         named = (f"@{one.username}" for one in message.entities.mentions if one.user_id in refused)
         subject = next(named, "the author of the answered tweet")
         raise Invalid.of_field("content", f"{subject} {_UNREACHABLE}")
+
+
+def check_hosts(content: str) -> None:
+    """Refuses a text that addresses somebody on another site, who would never get the message."""
+    if word := next(filter(is_foreign, find_at_words(content, is_restricted=True)), None):
+        handle = content[word.start : word.end]
+        raise Invalid.of_field("content", f"{handle} is on another site, and {_UNREACHABLE}")
 
 
 def find_unreachable(contacts: Mapping[int, Contact], chat_id: int) -> set[int]:

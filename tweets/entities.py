@@ -5,16 +5,16 @@ tweet is written, so the row stores them, as JSON.
 """
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict
 from typing import TypeAlias
 
 import orjson
 
+from common.handles import is_foreign
 from common.text.hashtags import find_hashtags
 from common.text.links import find_urls
-from common.text.mentions import find_mentions
-from common.text.spans import Span
+from common.text.mentions import AtWord, find_at_words
 from common.text.tags import hashtags
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import (
@@ -34,10 +34,11 @@ MAX_MENTIONS = 50
 # Most contents have no sign of a hashtag, and neither the dot nor the slashes of a link.
 _SIGN = re.compile(r"[#＃]|\.\w|://")  # noqa: RUF001 a sign of East Asian keyboards
 _MAY_BE_LINK = re.compile(r"\.\w|://")
-_NAME_END = re.compile(r"[.-]+")
 
 # An account's id and username. None is an account that can't be mentioned.
 _Link: TypeAlias = tuple[int, str] | None
+# A word, and the usernames in lower case that it may mean, longest first.
+_Candidate: TypeAlias = tuple[AtWord, list[str]]
 
 
 def entities_of(content: str, mentions: tuple[Mention, ...]) -> Entities:
@@ -70,27 +71,23 @@ def resolve_mentions(
     """The mentions of accounts that exist and neither block the author nor are blocked.
 
     In a tweet for everyone, `@dr.no` names `dr` if no account has ever been `dr.no`. In other
-    tweets a mention makes a reader, so only the whole name counts.
+    tweets a mention makes a reader, so only the whole word counts. A handle of another host
+    mentions nobody.
 
     A name among the `earlier` mentions still means the same account, even one that is renamed,
     blocked or deleted: nobody who took over its name may see the tweet.
     """
-    spans = _find_spans(content)
-    if not spans:
+    candidates = _find_candidates(content, is_restricted=visibility not in (PUBLIC, UNLISTED))
+    if not candidates:
         return ()
-    owners = accounts.find_owners(_names_in(content, spans))
+    owners = accounts.find_owners(_names_in(candidates))
     people = load_people({user.id for user in owners.values() if user}, viewer_id=author_id)
     linked: dict[str, _Link] = {
         name: (user.id, user.username) if user and people.may_see(None, author_id=user.id) else None
         for name, user in owners.items()
     }
     linked |= {one.username.lower(): (one.user_id, one.username) for one in earlier}
-    return _link(content, spans, linked, may_shorten=visibility in (PUBLIC, UNLISTED))
-
-
-def find_names(content: str) -> list[str]:
-    """The names in lower case that the content may mention, whether or not accounts have them."""
-    return sorted(_names_in(content, _find_spans(content)))
+    return _link(candidates, linked)
 
 
 def resolve_late(written: Collection[Tweet]) -> dict[int, tuple[Mention, ...]]:
@@ -99,8 +96,10 @@ def resolve_late(written: Collection[Tweet]) -> dict[int, tuple[Mention, ...]]:
     As `resolve_mentions`, but a name means an account that is older than the tweet: nobody who took
     over a name was mentioned. Tweets without mentions are left out.
     """
-    spans = {tweet.id: _find_spans(tweet.content) for tweet in written}
-    names = {tweet.id: _names_in(tweet.content, spans[tweet.id]) for tweet in written}
+    candidates = {
+        tweet.id: _find_candidates(tweet.content, is_restricted=False) for tweet in written
+    }
+    names = {tweet.id: _names_in(candidates[tweet.id]) for tweet in written}
     owners = accounts.find_owners(set().union(*names.values()))
     meant = {
         tweet: [user for name in names[tweet.id] if (user := owners.get(name))] for tweet in written
@@ -115,34 +114,37 @@ def resolve_late(written: Collection[Tweet]) -> dict[int, tuple[Mention, ...]]:
             if user.id < tweet.id:
                 is_blocked = (tweet.user_id, user.id) in blocked
                 linked[user.username.lower()] = None if is_blocked else (user.id, user.username)
-        if mentions := _link(tweet.content, spans[tweet.id], linked, may_shorten=True):
+        if mentions := _link(candidates[tweet.id], linked):
             found[tweet.id] = mentions
     return found
 
 
-def _find_spans(content: str) -> list[Span]:
-    """The mentions, of which more than `MAX_MENTIONS` stay text."""
-    may_mention = "@" in content or "＠" in content  # noqa: RUF001
-    return find_mentions(content)[:MAX_MENTIONS] if may_mention else []
+def _find_candidates(content: str, *, is_restricted: bool) -> list[_Candidate]:
+    """Returns the words that may mention a user. Those after the first `MAX_MENTIONS` stay text."""
+    candidates = []
+    for word in find_at_words(content, is_restricted=is_restricted):
+        if word.host is None and not is_restricted:
+            names = word.usernames
+        else:
+            names = [word.name] if word.is_username and not is_foreign(word) else []
+        if names:
+            candidates.append((word, [name.lower() for name in names]))
+    return candidates[:MAX_MENTIONS]
 
 
-def _names_in(content: str, spans: Iterable[Span]) -> set[str]:
-    """The names in lower case that the mentions may mean."""
-    return {name.lower() for start, end in spans for name in _names(content[start + 1 : end])}
+def _names_in(candidates: Iterable[_Candidate]) -> set[str]:
+    return {name for _, names in candidates for name in names}
 
 
-def _link(
-    content: str, spans: Iterable[Span], linked: Mapping[str, _Link], *, may_shorten: bool
-) -> tuple[Mention, ...]:
+def _link(candidates: Iterable[_Candidate], linked: Mapping[str, _Link]) -> tuple[Mention, ...]:
     """The mentions of the `linked` accounts, which are by name in lower case."""
     found = []
-    for start, end in spans:
-        run = content[start + 1 : end].lower()
-        name = next((name for name in _names(run) if name in linked), run) if may_shorten else run
+    for word, names in candidates:
+        name = next((name for name in names if name in linked), "")
         if link := linked.get(name):
             user_id, username = link
-            end = start + 1 + len(name)
-            found.append(Mention(user_id=user_id, username=username, start=start, end=end))
+            end = word.end if word.host else word.start + 1 + len(name)
+            found.append(Mention(user_id=user_id, username=username, start=word.start, end=end))
     return tuple(found)
 
 
@@ -155,10 +157,3 @@ def dump_mentions(mentions: Sequence[Mention]) -> str:
 def load_mentions(stored: str) -> tuple[Mention, ...]:
     found = orjson.loads(stored) if stored else ()
     return tuple(Mention(**one | {"user_id": int(one["user_id"])}) for one in found)
-
-
-def _names(run: str) -> Iterator[str]:
-    """The run, and its beginnings before a dot or hyphen, longest first."""
-    yield run
-    for match in reversed(list(_NAME_END.finditer(run))):
-        yield run[: match.start()]

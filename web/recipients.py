@@ -12,7 +12,7 @@ from typing import NamedTuple
 from django.http import QueryDict
 
 from common.errors import Invalid
-from common.text.mentions import find_mentions
+from common.handles import drop_own_host, find_whole_names
 from grpc_services.words import MAX_RECIPIENTS
 from hydration.shapes import Json
 from web.lookups import get_users_named
@@ -53,7 +53,7 @@ def of_parent(parent: Json, viewer_id: int | None) -> list[Recipient]:
 
 def of_texts(texts: Sequence[str], parent: Json | None, viewer_id: int | None) -> list[Recipient]:
     """For a draft whose recipients follow from its texts: those whom all parts are meant for."""
-    first, *later = map(_find_names, texts)
+    first, *later = map(find_whole_names, texts)
     users = [parent and parent["author"], *get_users_named(first[:MAX_RECIPIENTS]).values()]
     people = [Recipient(user["id"], user["username"]) for user in users if user]
     for names in filter(None, later):
@@ -63,7 +63,7 @@ def of_texts(texts: Sequence[str], parent: Json | None, viewer_id: int | None) -
 
 def are_mixed(texts: Sequence[str], people: Sequence[Recipient]) -> bool:
     """Whether the result of `of_texts` leaves out somebody whom a part of the thread names."""
-    named = {name for text in texts for name in _find_names(text)}
+    named = {name for text in texts for name in find_whole_names(text)}
     return len(texts) > 1 and not named <= {one.username.lower() for one in people}
 
 
@@ -83,6 +83,7 @@ def get_named(text: str, viewer_id: int | None) -> list[Recipient]:
     names = [word.lstrip(_SIGNS).rstrip(".:;!?") for word in text.replace(",", " ").split()]
     names = list(dict.fromkeys(filter(None, names)))
     _check_number(len(names))
+    names = [drop_own_host(f"@{name}")[1:] for name in names]
     users = get_users_named(names)
     if unknown := [f"@{name}" for name in names if name.lower() not in users]:
         raise Invalid.of_field(FIELD, f"nobody you can write to has the name {unknown[0][:50]}")
@@ -122,10 +123,6 @@ def explain_refusal(fields: str, people: Sequence[Recipient]) -> str | None:
     if not names:
         return None
     return f"{names} cannot get this message. To go on without them, remove them from the To line"
-
-
-def _find_names(text: str) -> list[str]:
-    return [text[start + 1 : end].lower() for start, end in find_mentions(text)]
 
 
 def _others(people: Iterable[Recipient], viewer_id: int | None) -> list[Recipient]:

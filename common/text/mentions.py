@@ -1,31 +1,96 @@
-"""The mentions of accounts in a text, such as "@alice", in time linear in the text's length.
+"""Finds the `@` words of a text, such as "@alice" and "@alice@example.com", in linear time.
 
-They are twitter-text's, but for names: ours have up to 30 characters, with "." and "-" inside.
+The scanner takes each word whole. In a public text, a word ends where twitter-text ends it, so
+"@bobです" is `bob`. In a restricted text a mention makes a reader, so the letters of all scripts
+belong to the word.
 """
 
 import re
+import unicodedata
+from typing import NamedTuple
 
 from common.text.links import ACCENTED, find_urls
 from common.text.spans import Span, drop_starting_in
 
-_SIGN = "[@＠]"  # noqa: RUF001 a sign of East Asian keyboards
-_MENTION = re.compile(
-    rf"{_SIGN}[a-z0-9_](?:[a-z0-9_.-]{{0,28}}[a-z0-9_])?(?![a-z0-9_{ACCENTED}]|{_SIGN}|://)",
-    re.IGNORECASE | re.ASCII,
+_SIGNS = "@＠"  # noqa: RUF001 a sign of East Asian keyboards
+_SIGN = f"[{_SIGNS}]"
+_LETTER = f"[a-z0-9_{ACCENTED}]"
+_FLAGS = re.IGNORECASE | re.ASCII
+
+# The quantifiers are possessive, so the pattern cannot back off to a shorter name.
+_WORD = re.compile(
+    rf"(?<!{_SIGN}){_SIGN}(?P<name>{_SIGN}*+(?:[.-]*+{_LETTER}++)++(?:://)?+)"
+    rf"(?:{_SIGN}(?P<host>(?:[.-]*+(?:{_LETTER}|{_SIGN}))*+(?::[0-9]++)?+))?+",
+    _FLAGS,
 )
-_MAY_PRECEDE = re.compile(rf"(?<![a-z0-9_!#$%&*])(?<!{_SIGN})", re.IGNORECASE | re.ASCII)
-_RETWEET = re.compile(r"(?<![a-z0-9_+~.-])RT", re.IGNORECASE | re.ASCII)  # "RT@alice"
+_USERNAME = re.compile(r"[a-z0-9_](?:[a-z0-9_.-]{0,28}[a-z0-9_])?(?![^.-])", _FLAGS)
+_MAY_PRECEDE = re.compile(r"(?<![a-z0-9_!#$%&*])", _FLAGS)
+_RETWEET = re.compile(r"(?<![a-z0-9_+~.-])RT", _FLAGS)  # "RT@alice"
+_ACCENTED = re.compile(f"[{ACCENTED}]")
+
+# These may stand inside a name on another site, or look like a dot or a hyphen.
+_JOINERS = ".-+~\u2010\u2011\u2212\uff0d\uff0e"
+_UNUSUAL = re.compile(rf"[^\x00-\x7f]|[+~]|[.-](?={_SIGN})")
+
+
+class AtWord(NamedTuple):
+    start: int  # at the sign
+    end: int
+    name: str  # as typed, so it may be no username
+    host: str | None  # as typed; None without a second sign
+
+    @property
+    def usernames(self) -> list[str]:
+        """The name and its beginnings before a dot or hyphen that are valid, longest first."""
+        names, end = [], len(self.name)
+        while found := _USERNAME.match(self.name, 0, end):
+            names.append(found[0])
+            end = max(found[0].rfind("."), found[0].rfind("-"), 0)
+        return names
+
+    @property
+    def is_username(self) -> bool:
+        return _USERNAME.fullmatch(self.name) is not None
+
+
+def find_at_words(text: str, *, is_restricted: bool) -> list[AtWord]:
+    """Returns the words outside links and e-mail addresses."""
+    if not any(sign in text for sign in _SIGNS):
+        return []
+    scanned = _UNUSUAL.sub(_find_stand_in, text) if is_restricted else text
+    words = {
+        match.span(): _read_word(text, match)
+        for match in _WORD.finditer(scanned)
+        if _may_start(text, match.start(), is_restricted=is_restricted)
+    }
+    return [words[span] for span in drop_starting_in(words, find_urls(text))] if words else []
 
 
 def find_mentions(text: str) -> list[Span]:
-    """The start, at the sign, and the end of each mention outside links."""
-    mentions = [
-        match.span() for match in _MENTION.finditer(text) if _may_start(text, match.start())
+    """Returns the sign and the longest username of each word without a host in a public text."""
+    return [
+        (word.start, word.start + 1 + len(usernames[0]))
+        for word in find_at_words(text, is_restricted=False)
+        if word.host is None and (usernames := word.usernames)
     ]
-    return list(drop_starting_in(mentions, find_urls(text))) if mentions else []
 
 
-def _may_start(text: str, sign: int) -> bool:
-    if _MAY_PRECEDE.match(text, sign):
-        return True
-    return sign >= 2 and _RETWEET.match(text, sign - 2) is not None
+def _find_stand_in(match: re.Match[str]) -> str:
+    """Returns the ASCII character that has the same role in `_WORD`, or the character itself."""
+    character, category = match[0], unicodedata.category(match[0])
+    if character in _JOINERS or category == "Cf":  # format characters are invisible
+        return "a" if match.string.startswith(tuple(_SIGNS), match.end()) else "-"
+    return "a" if category[0] in "LMN" else character
+
+
+def _read_word(text: str, match: re.Match[str]) -> AtWord:
+    host = None if match["host"] is None else text[match.start("host") : match.end()]
+    return AtWord(*match.span(), text[match.start("name") : match.end("name")], host)
+
+
+def _may_start(text: str, sign: int, *, is_restricted: bool) -> bool:
+    if not _MAY_PRECEDE.match(text, sign):
+        return sign >= 2 and _RETWEET.match(text, sign - 2) is not None
+    # Scripts with upper and lower case put spaces between words, so "josé@bob" is an address.
+    before = text[sign - 1 : sign] if sign else ""
+    return not (is_restricted and (before.islower() or before.isupper() or _ACCENTED.match(before)))

@@ -1,21 +1,25 @@
 """Posting, editing and deleting statuses."""
 
+import re
 from functools import partial
 
 from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, no_such
-from common.text.mentions import find_mentions
-from grpc_services.words import FOLLOWERS, MAX_RECIPIENTS, MENTIONED, narrowest
+from common.handles import drop_own_host, find_whole_names
+from common.text.mentions import find_at_words
+from grpc_services.words import FOLLOWERS, MAX_RECIPIENTS, MENTIONED, USERNAME, narrowest
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
 from mastodon_api.entities.statuses import Status
-from mastodon_api.names import drop_own_host
 from mastodon_api.params import Params, given
 from mastodon_api.showing import get_tweet, show_one
 from mastodon_api.views.media import describe, read_description
 from mastodon_api.views.scheduled import ScheduledStatus, read_time, show_scheduled
 from tweets import operations as tweets
+
+# The sign inside a handle stays, because it is then the sign of an e-mail address.
+_LEADING_SIGN = re.compile(r"(?<![A-Za-z0-9_])[@\uff20]")
 
 
 @endpoint("POST /api/v1/statuses", scope="write:statuses")
@@ -60,13 +64,12 @@ def edit(call: Call, id: str) -> Status:
         **_read_texts(call),
         **given(poll=_read_new_poll(params, tweet)),
     }
-    if any(one["user_id"] == tweet["parent_user_id"] for one in tweet["entities"]["mentions"]):
-        text = str(changes.get("content", tweet["content"]))
-        _check_answered(call, text, tweet["visibility"], _find_answered(tweet))
-    if tweet["visibility"] == MENTIONED and "content" in changes:
-        _check_reachable(_find_names(changes["content"]) - _find_names(tweet["content"]))
+    text = str(changes.get("content", tweet["content"]))
+    _check_answered(call, text, tweet["visibility"], _find_answered(tweet, text))
+    if tweet["visibility"] == MENTIONED:
+        _check_reachable(_find_names(text) - _find_names(tweet["content"]))
 
-    edited = tweets.edit(id, **changes)["tweet"]
+    edited = tweets.edit(id, check_names=True, **changes)["tweet"]
     changed = [media_id for media_id in media_ids if descriptions.get(media_id)]
     described = {media_id: describe(media_id, descriptions[media_id]) for media_id in changed}
     # The tweet gets the new descriptions a moment later.
@@ -162,20 +165,28 @@ def _check_reachable(names: set[str]) -> None:
     """A user who blocks the author looks like one who does not exist."""
     if len(names) > MAX_RECIPIENTS + 1:
         raise Invalid.of_field("status", f"must mention {MAX_RECIPIENTS} users at most")
-    users = accounts.look_up_users(usernames=",".join(names))["users"] if names else []
+    possible = ",".join(name for name in names if re.fullmatch(USERNAME, name))
+    users = accounts.look_up_users(usernames=possible)["users"] if possible else []
     if unknown := names - {user["username"].lower() for user in users}:
         raise Invalid.of_field("status", f"@{min(unknown)} cannot get a message from you")
 
 
-def _find_answered(tweet: Json) -> Json:
-    mention = next(
-        one for one in tweet["entities"]["mentions"] if one["user_id"] == tweet["parent_user_id"]
-    )
-    return {"id": mention["user_id"], "username": mention["username"]}
+def _find_answered(tweet: Json, text: str) -> Json | None:
+    """Returns the answered user if the new text must name them.
+
+    A message that never named them may stay so, as long as its names do not change.
+    """
+    users = [
+        {"id": mention["user_id"], "username": mention["username"]}
+        for mention in tweet["entities"]["mentions"]
+    ]
+    if _find_names(text) != _find_names(tweet["content"]):
+        users += tweet.get("recipients", ())
+    return next((user for user in users if user["id"] == tweet["parent_user_id"]), None)
 
 
 def _find_names(text: str) -> set[str]:
-    return {text[start + 1 : end].lower() for start, end in find_mentions(text)}
+    return set(find_whole_names(text))
 
 
 def _text_for_redraft(tweet: Json) -> str:
@@ -186,7 +197,7 @@ def _text_for_redraft(tweet: Json) -> str:
         name.lower() for name in recipients
     }:
         return text
-    while mentions := find_mentions(text):  # without its sign, one may uncover another
-        for start, _ in reversed(mentions):
-            text = text[:start] + text[start + 1 :]
+    while words := find_at_words(text, is_restricted=True):  # a removed sign may uncover a word
+        for start, end, _, _ in reversed(words):
+            text = text[:start] + _LEADING_SIGN.sub("", text[start:end]) + text[end:]
     return " ".join([*(f"@{name}" for name in recipients), text])

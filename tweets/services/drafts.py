@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from common.db import atomic, lock, with_new_id
 from common.errors import Conflict, Invalid
+from common.handles import find_whole_names
 from common.ids import created_at, first_id_at, new_id
 from grpc_services.clients import media
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Tweet
@@ -16,7 +17,6 @@ from hydration.visibility import People
 from messaging.events import DraftFailureCleared
 from messaging.outbox import publish
 from tweets import addressing
-from tweets.entities import find_names
 from tweets.models import AddressedDraft, Draft, DraftMedia, TweetMedia
 from tweets.selectors.drafts import get_own
 from tweets.services import threads
@@ -192,7 +192,7 @@ def _check_parts(draft: Draft) -> None:
 def _find_meanings(tweets: Sequence[Tweet]) -> dict[str, int | None]:
     tweets = [tweet for tweet in tweets if tweet.addressed_ids is None]  # others' names are text
     ids = {one.username.lower(): one.user_id for tweet in tweets for one in tweet.entities.mentions}
-    return {name: ids.get(name) for tweet in tweets for name in find_names(tweet.content)}
+    return {name: ids.get(name) for tweet in tweets for name in find_whole_names(tweet.content)}
 
 
 def _lock_drafts_of(user_id: int) -> None:

@@ -9,6 +9,7 @@ from django.db import IntegrityError
 
 from common.db import atomic, violated, with_new_id
 from common.errors import Forbidden, Invalid, NotFound
+from common.handles import find_whole_names
 from common.http.throttling import count_several
 from common.ids import new_id, require_id
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Visibility
@@ -16,7 +17,6 @@ from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.shapes import Json
 from hydration.visibility import People
 from tweets import addressing, selectors
-from tweets.entities import find_names
 from tweets.length import check_content
 from tweets.models import Tweet
 from tweets.services.chats import file_in_chats
@@ -131,8 +131,8 @@ def _prepare_part(user_id: int, part: Json, address: Address, author: People | N
 
 
 def _address_part(message: TweetRecord, *, above: TweetRecord | None) -> TweetRecord:
-    """A later part of a message that names nobody gets the recipients of the part above it."""
-    if above and above.recipient_ids and not find_names(message.content):
+    """A later part of a message without any `@` word gets the recipients of the part above."""
+    if above and above.recipient_ids and not find_whole_names(message.content):
         return replace(message, addressed_ids=above.recipient_ids)
     addressing.check_mentioned(message)
     return message

@@ -2,8 +2,10 @@
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from pytest_django import Settings
 
 from accounts.usernames import is_username
+from common.handles import drop_own_host, find_whole_names
 from common.text.mentions import find_mentions
 from tests.support.linear import assert_linear
 from tests.support.public_data import read_conformance
@@ -36,6 +38,8 @@ def test_mentions_are_found_where_twitter_text_finds_them() -> None:
         ("@ @. @é alice@example.com @alice@example.com @@alice", []),
         ("RT@alice rt @bob art@carol", ["alice", "bob"]),
         ("@" + "a" * 31, []),
+        ("@anna.b@other.example @anna-x@other.example @http://x", []),
+        ("@anna.Él @bob.@carol", ["anna", "bob", "carol"]),
         ("x.com/@alice http://x.com/@bob @carol", ["carol"]),
     ],
 )
@@ -43,9 +47,51 @@ def test_a_mention_is_a_sign_and_a_username(text: str, names: list[str]) -> None
     assert mentions(text) == names
 
 
+@pytest.mark.parametrize(
+    ("text", "names"),
+    [
+        ("@Anna.B. (@anna-b) ＠anna, @anna's .@bob", ["anna.b", "anna-b", "anna", "anna", "bob"]),
+        ("@anna.bé @anna.б @annaです @annaि", ["anna.bé", "anna.б", "annaです", "annaि"]),
+        ("@anna\u2011b @anna\u200bb @anna+b", ["anna\u2011b", "anna\u200bb", "anna+b"]),
+        ("@anna👋 @bob、@carol\u200e の@dora", ["anna", "bob", "carol", "dora"]),
+        ("@anna.b@other.example. @anna-@x @anna@", ["anna.b@other.example", "anna-@x", "anna@"]),
+        ("@anna@Our.Example. @bob＠our.example:8443", ["anna", "bob"]),
+        ("@anna@our.example.org @bob@our.example:1", ["anna@our.example.org", "bob@our.example:1"]),
+        ("@\u212aate @@bob", ["\u212aate", "@bob"]),
+        ("@anna." + "b" * 30, ["anna." + "b" * 30]),
+        ("anna@bob josé@bob иван@bob x.com/@bob @ @.", []),
+    ],
+)
+def test_a_word_of_a_restricted_text_counts_whole(
+    text: str, names: list[str], settings: Settings
+) -> None:
+    settings.SITE_URL = "https://our.example:8443"
+
+    assert find_whole_names(text) == names
+
+
+@pytest.mark.parametrize(
+    ("site", "host", "is_ours"),
+    [
+        ("https://xn--bcher-kva.example", "bücher.example", True),
+        ("https://our.example", "www.our.example", False),
+        ("", "our.example:8000", True),
+        ("", "social.our.example", False),
+        ("", ".our.example", False),
+    ],
+)
+def test_only_the_sites_own_host_is_dropped(
+    site: str, host: str, is_ours: bool, settings: Settings
+) -> None:
+    settings.SITE_URL, settings.ALLOWED_HOSTS = site, ["our.example", ".our.example"]
+
+    assert drop_own_host(f"@bob@{host}!") == ("@bob!" if is_ours else f"@bob@{host}!")
+
+
 @given(st.from_regex("[A-Za-z0-9_.-]{1,30}", fullmatch=True).filter(is_username))
 def test_each_username_can_be_mentioned(username: str) -> None:
     assert mentions(f"hello @{username}!") == [username]
+    assert find_whole_names(f"hello @{username}!") == [username.lower()]
 
 
 @given(st.text(max_size=300))
@@ -57,3 +103,4 @@ def test_any_text_is_taken(text: str) -> None:
 @pytest.mark.parametrize("unit", ["@", "@a", "@a ", "@a.", "RT@", "a@", "x.com/@a ", "@" * 3 + "é"])
 def test_time_is_linear_in_the_length(unit: str) -> None:
     assert_linear(find_mentions, lambda length: (unit * length)[:length])
+    assert_linear(find_whole_names, lambda length: (unit * length)[:length])

@@ -1,0 +1,47 @@
+"""Tells the handles of this site's users, such as `@alice@example.com`, from those of others."""
+
+from contextlib import suppress
+from urllib.parse import urlsplit
+
+from django.conf import settings
+from django.http.request import split_domain_port
+
+from common.text.mentions import AtWord, find_at_words
+
+
+def is_own_host(host: str, site: str = "") -> bool:
+    """`site` replaces `SITE_URL`. Without either, the exact names in `ALLOWED_HOSTS` count."""
+    if not (site := site or settings.SITE_URL):
+        name, _ = split_domain_port(host)
+        return name != "" and name[0] != "." and name in settings.ALLOWED_HOSTS
+    parts = urlsplit(site.lower())
+    hosts = {parts.netloc, parts.hostname}
+    with suppress(UnicodeError):
+        hosts.add((parts.hostname or "").encode().decode("idna"))
+    return host.lower() in hosts
+
+
+def is_foreign(word: AtWord) -> bool:
+    return word.host is not None and not is_own_host(word.host)
+
+
+def find_whole_names(text: str) -> list[str]:
+    """Returns the `@` words of a restricted text, in order and without their signs.
+
+    A word that may mean a user of this site is the username in lower case. Any other word stays as
+    it was typed, so it equals no username.
+    """
+    return [
+        word.name.lower()
+        if word.is_username and not is_foreign(word)
+        else text[word.start + 1 : word.end]
+        for word in find_at_words(text, is_restricted=True)
+    ]
+
+
+def drop_own_host(text: str, site: str = "") -> str:
+    """Rewrites each `@alice@example.com` of this site as `@alice`."""
+    for word in reversed(find_at_words(text, is_restricted=True)):
+        if word.host and word.is_username and is_own_host(word.host, site):
+            text = text[: word.end - len(word.host) - 1] + text[word.end :]
+    return text
