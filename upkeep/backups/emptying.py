@@ -19,6 +19,7 @@ OUR_KEY = re.compile(
     | .* \{(feed:\d+|live|pulled)\} .*
     | rate : \w+ : [\w-]+
     | :1: (known:[\w-]+ | search:[\w:]+ | (named-trends|trends|popular)(:fresh)?)
+    | :1: (totals | candidates:\d+:\d+)
     | revoked | pulled
     """,
     re.VERBOSE,
