@@ -1,32 +1,28 @@
 """The log-ins of the demo's people, whose password is public."""
 
 from collections.abc import Iterable
-from functools import lru_cache
 
-from django.contrib.auth.hashers import check_password
+from django.conf import settings
 
+from accounts.demo_password import USERNAMES
 from accounts.models import User
+from accounts.services.revocations import end_all
+from common.db import atomic
 
-PASSWORD = "password"  # noqa: S105 not secret: the commands print it
 
-
-def email_of(username: str) -> str:
-    return f"{username}@example.com"
+def list_with_public_password(usernames: Iterable[str] = USERNAMES) -> list[User]:
+    users = User.objects.filter(username__in=usernames).order_by("username")
+    return [user for user in users if user.has_public_password]
 
 
 def find_logins(usernames: Iterable[str]) -> list[str]:
-    """Returns the usernames whose demo e-mail address and password work, in the given order."""
-    names = {email_of(name): name for name in usernames}
-    users = User.objects.active().filter(email__in=names).only("username", "email", "password")
-    working = {
-        user.email
-        for user in users
-        if user.username == names[user.email] and _is_demo_password(user.password)
-    }
-    return [name for email, name in names.items() if email in working]
+    """Returns the usernames whose demo e-mail address and password work, in alphabetical order."""
+    users = list_with_public_password(usernames) if settings.DEMO_LOGINS else []
+    active = User.objects.active().filter(id__in=[user.id for user in users])
+    return sorted(active.values_list("username", flat=True))
 
 
-@lru_cache(64)
-def _is_demo_password(hashed: str) -> bool:
-    """Memoized: a check is slow on purpose, and the demo's people share one hash."""
-    return check_password(PASSWORD, hashed)
+def end_sessions(users: Iterable[User]) -> None:
+    with atomic("accounts"):
+        for user in User.objects.filter(id__in=[user.id for user in users]).select_for_update():
+            end_all(user)

@@ -4,6 +4,7 @@ import re
 from collections.abc import Collection
 from typing import Any, ClassVar
 
+from django.conf import settings
 from django.contrib.auth.hashers import check_password, make_password
 from django.contrib.auth.models import AbstractBaseUser, BaseUserManager, PermissionsMixin
 from django.core.exceptions import ValidationError
@@ -13,6 +14,7 @@ from django.db.models.functions import Lower
 from django.utils import timezone
 from django.utils.crypto import salted_hmac
 
+from accounts import demo_password
 from accounts.models.former_usernames import FormerUsername
 from accounts.models.name_words import (
     SEPARATORS,
@@ -236,7 +238,18 @@ class User(AbstractBaseUser, PermissionsMixin):
     def set_password(self, raw_password: str | None) -> None:
         super().set_password(None if raw_password is None else compose(raw_password))
 
+    @property
+    def has_public_password(self) -> bool:
+        return demo_password.is_public(
+            username=self.username, email=self.email, hashed=self.password
+        )
+
     def check_password(self, raw_password: str | None) -> bool:
+        """Every way of logging in calls this, so it also refuses the demo's public password."""
+        is_right = self._matches_password(raw_password)
+        return is_right and (settings.DEMO_LOGINS or not self.has_public_password)
+
+    def _matches_password(self, raw_password: str | None) -> bool:
         """Tries the composed form, then the password as typed, which older hashes may hold.
 
         Rehashes a right password whose hash has an old form or cost. A wrong password that is not

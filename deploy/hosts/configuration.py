@@ -59,6 +59,7 @@ def _describe_test_site() -> str:
         "SITE_URL": f"http://{HOSTS[0].address}",
         "SECURE_SSL_REDIRECT": "false",
         "RATE_LIMITS": "false",
+        "DEMO_LOGINS": "on",
         "S3_BUCKET": BUCKET,
         "S3_ENDPOINT_URL": S3_URL,
         "S3_REGION": "us-east-1",

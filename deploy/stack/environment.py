@@ -53,6 +53,7 @@ def make_environment(options: Options, chosen: dict[str, int]) -> dict[str, str]
         "ALLOWED_HOSTS": "127.0.0.1,localhost",
         "SITE_URL": f"http://{host}:{chosen['PORT']}",
         "SECURE_SSL_REDIRECT": "false",
+        "DEMO_LOGINS": "on",
         "NUM_PROXIES": "1",
         "PROXY_HEADERS": "forwarded",
         "RATE_LIMITS": "true" if options.has_rate_limits else "false",

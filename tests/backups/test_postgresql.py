@@ -18,6 +18,7 @@ from messaging.broker import Message, broker
 from tests.backups.installations import Installation, list_backups, owned_database
 from tests.formats import postgresql
 from tests.support.programs import environment_with, need, need_default_servers
+from twitter_project.settings.local_keys import keys
 
 pytestmark = [pytest.mark.slow, pytest.mark.real, pytest.mark.long]
 
@@ -150,6 +151,7 @@ def test_only_the_sites_keys_leave_redis(
             site.do("bob", "GET", path)
         site.ask("bob", "POST", "/live/tickets")
         source.succeed("backup", tmp_path / "backups")
+    own_redis.mset({":1:totals": 1, ":1:candidates:7:5": 1})  # only larger sites have both
     others = {b"celery", b"user:alice", b":1:basket"}
     own_redis.mset(dict.fromkeys(others, 1))
     used = own_redis.keys()
@@ -192,3 +194,33 @@ def test_a_queued_deletion_does_not_reach_the_restored_account(
     assert (ended.returncode, "dead letter" in ended.stderr) == (0, False), ended.stderr
     assert [broker().depth(name) for name in ("tweet_counters", "tweet_counters.dead")] == [0, 0]
     assert source.query("SELECT id FROM tweets_tweet") == tweets
+
+
+def test_the_demo_moves_to_production_without_its_log_ins_and_with_statistics(
+    empty_postgresql: str, own_redis: redis.Redis, tmp_path: Path
+) -> None:
+    demo = Installation(tmp_path / "demo")
+    demo.succeed("migrate_databases")
+    demo.succeed("seed_demo", "--admin")
+    demo.succeed("backup", tmp_path / "backups")
+    secrets = keys(demo.data / "keys.json")  # so the other sessions may stay
+    site = Installation(
+        tmp_path / "site",
+        DJANGO_SETTINGS_MODULE="twitter_project.settings.prod",
+        DATABASE_URL=empty_postgresql,
+        REDIS_URL=settings.REDIS_URL,
+        SINGLE_PROCESS="on",
+        ALLOWED_HOSTS="club.example",
+        SECRET_KEY=secrets["secret_key"],
+        JWT_SIGNING_KEY=secrets["signing_key"],
+        JWT_VERIFYING_KEY=secrets["verifying_key"],
+    )
+
+    restored = site.run("restore", tmp_path / "backups", "--keep-sessions")
+
+    assert restored.returncode == 0, restored.stderr
+    for output in (restored.stderr, site.run("doctor").stdout):
+        assert "the demo's password: alice, bob, " in output
+        assert "changepassword" in output
+    assert site.query("SELECT session_epoch FROM accounts_user") == {(1,)}
+    assert site.query("SELECT relname FROM pg_stat_user_tables WHERE last_analyze IS NULL") == set()

@@ -132,8 +132,8 @@ def test_the_site_survives_the_loss_of_any_host(
     ]
     for command in (("audit", "--wait", "5"), ("doctor",)):
         done = site.manage(*command)
-        # The hosts have no mail server.
-        if done.returncode != 0 or re.search(r"^warning +(?!mail:)\S", done.stdout, re.MULTILINE):
+        # The hosts have no mail server, and their people are demo accounts.
+        if done.returncode != 0 or re.search(r"(?m)^warning +(?!mail:|demo:)\S", done.stdout):
             problems.append(f"{command[0]}:\n{done.stdout}{done.stderr}")
     assert not problems, "\n".join(problems)
     # the load was large enough

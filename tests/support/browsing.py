@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from playwright.sync_api import Locator, Page, expect
 
-from accounts import demo
+from accounts import demo_password
 
 PASSWORD = "pass1234"
 
@@ -47,15 +47,15 @@ class Visitor:
     def become(self, username: str) -> "Visitor":
         """Sends the form of `log_in` for one of the demo's people, without loading a page."""
         self.username = username
-        form = {"email": demo.email_of(username), "password": demo.PASSWORD}
+        form = {"email": demo_password.email_of(username), "password": demo_password.PASSWORD}
         response = self.page.request.post("/login", form=form, max_redirects=0)
         assert response.headers.get("location") == "/home", response.text()
         return self
 
-    def log_in(self, username: str, password: str = demo.PASSWORD) -> "Visitor":
+    def log_in(self, username: str, password: str = demo_password.PASSWORD) -> "Visitor":
         self.username = username
         self.page.goto("/login")
-        self.page.get_by_label("E-mail").fill(demo.email_of(username))
+        self.page.get_by_label("E-mail").fill(demo_password.email_of(username))
         self.page.get_by_label("Password").fill(password)
         self.page.get_by_role("main").get_by_role("button", name="Log in").click()
         self.page.wait_for_url("/home")

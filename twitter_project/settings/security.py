@@ -30,6 +30,7 @@ SIMPLE_JWT: dict[str, Any] = {
 }
 
 ADMIN_PATH: str = env.str("ADMIN_PATH", "admin").strip("/") + "/"
+DEMO_LOGINS = True  # whether the demo's accounts log in with their public password
 ADMIN_TWO_FACTOR = False  # True: all staff need a code; False: those who have a device
 OTP_TOTP_ISSUER = "microblog admin"
 OTP_ADMIN_HIDE_SENSITIVE_DATA = True

@@ -7,6 +7,7 @@ from django.conf import settings
 from django.core.management import call_command
 from django.db import connections
 
+from accounts import demo
 from accounts.services.revocations import end_all_of_everybody, restore_revocations
 from messaging.backends.in_process import InProcessBroker
 from messaging.broker import broker, dead_queue
@@ -20,6 +21,7 @@ from upkeep.auditing import runner
 from upkeep.backups import emptying
 from upkeep.backups.manifest import Manifest
 from upkeep.backups.reporting import Report
+from upkeep.doctor.demo import check_demo_accounts
 from upkeep.program import PROGRAM
 from web.models import Session
 
@@ -38,6 +40,8 @@ def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
         with report.step("Signing everybody out"):
             end_all_of_everybody()
             Session.objects.all().delete()
+    if not settings.DEMO_LOGINS:
+        demo.end_sessions(demo.list_with_public_password())
     restore_revocations()
     with report.step("Rebuilding the search index"):
         _delete_embedded_index()
@@ -48,6 +52,7 @@ def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
             _publish_again(datetime.fromisoformat(manifest.created_at) - _IN_FLIGHT)
         has_all_files = not (manifest.bucket or settings.S3_BUCKET)
         _repair(with_files=has_all_files)
+    _analyze(report)
     if manifest.bucket:
         report.say(
             f"The backup has no media files, because they were in the bucket {manifest.bucket}. "
@@ -57,6 +62,16 @@ def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
         report.say(f"No file was deleted. `{PROGRAM} audit` compares the files with the rows.")
     if settings.STATIC_ROOT:
         _collect_static_files(report)
+    for finding in check_demo_accounts():
+        report.warn(f"Warning: {finding.text}. Remedy: {finding.remedy}.")
+
+
+def _analyze(report: Report) -> None:
+    """pg_restore brings no statistics, and without them PostgreSQL chooses slow plans."""
+    for connection in connections.all():
+        if connection.vendor == "postgresql":
+            with report.step("Analyzing the tables"), connection.cursor() as cursor:
+                cursor.execute("ANALYZE")
 
 
 def _delete_embedded_index() -> None:

@@ -12,6 +12,7 @@ from elasticsearch import TransportError
 from common.errors import one_line
 from upkeep.doctor.configuration import check_restore, check_secrets, check_settings
 from upkeep.doctor.databases import check_database
+from upkeep.doctor.demo import check_demo_accounts
 from upkeep.doctor.findings import Finding
 from upkeep.doctor.hosts import check_processes, check_queue_members
 from upkeep.doctor.live import check_live
@@ -46,6 +47,7 @@ def run_checks() -> Iterator[Finding]:
         "push": check_push,
         "link previews": check_link_previews,
         "restore": check_restore,
+        "demo": check_demo_accounts,
         "secrets": check_secrets,
         "settings": check_settings,
     }

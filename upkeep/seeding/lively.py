@@ -16,6 +16,7 @@ from django.db import close_old_connections
 
 from accounts import demo
 from accounts import operations as accounts
+from accounts.demo_password import PASSWORD, email_of
 from accounts.models import User
 from common.errors import OUTAGES, ServiceError, Unauthenticated
 from grpc_services.people import acting
@@ -67,7 +68,7 @@ def act_once(draw: random.Random, tokens: dict[str, str], action: _Action | None
     name = draw.choice(names)
     if name not in tokens:
         with acting(token=None, address=_ADDRESS):
-            session = accounts.log_in(email=demo.email_of(name), password=demo.PASSWORD)
+            session = accounts.log_in(email=email_of(name), password=PASSWORD)
         tokens[name] = session["token"]
     if action is None:
         [action] = draw.choices([*_ACTIONS], weights=[*_ACTIONS.values()])

@@ -12,7 +12,7 @@ from operator import itemgetter
 
 from django.db.models import F
 
-from accounts import demo
+from accounts import demo_password
 from accounts.models import Follow, User
 from accounts.services.follows import user_followed
 from common.ids import RANDOM_BITS, first_id_at
@@ -30,7 +30,7 @@ from tweets.events import tweet_created, tweet_reposted
 from tweets.models import Like, Tweet, TweetMedia, TweetTag
 from tweets.recipients import chat_of
 
-PASSWORD = demo.PASSWORD  # also of the users of a graph
+PASSWORD = demo_password.PASSWORD  # also of the users of a graph
 
 
 def id_at(moment: datetime, draw: random.Random) -> int:

@@ -17,6 +17,7 @@ from django.core.management.base import CommandError
 from django.db.models import Min
 from rich.progress import Progress
 
+from accounts.demo_password import GRAPH_PREFIX, email_of
 from accounts.models import Follow, User
 from common.batches import batched
 from common.db import atomic
@@ -83,7 +84,7 @@ def _write_users(nodes: Sequence[str], since: datetime, progress: Progress) -> d
     draw = random.Random(_SEED)  # noqa: S311 not for security
     users: dict[str, int] = {}
     for batch in _advancing(nodes, progress, "users"):
-        names = {f"node-{node}": node for node in batch}
+        names = {f"{GRAPH_PREFIX}{node}": node for node in batch}
         with atomic("accounts"):
             known = User.objects.filter(username__in=names).values_list("username", "id")
             users.update({names[name]: id for name, id in known})
@@ -91,7 +92,7 @@ def _write_users(nodes: Sequence[str], since: datetime, progress: Progress) -> d
                 User(
                     id=id_at(since, draw),
                     username=name,
-                    email=f"{name}@example.com",
+                    email=email_of(name),
                     password=password,
                     created_at=since,
                 )
