@@ -7,6 +7,7 @@ import json
 import re
 import unicodedata
 from collections.abc import Iterator
+from contextlib import suppress
 from typing import IO, Any, TypeAlias
 
 from archives.reading.decoding import as_text
@@ -130,6 +131,33 @@ def id_of(value: object) -> int:
     if not 0 <= id < 2**63:
         raise ValueError("not an id")
     return id
+
+
+def optional_text(value: object) -> str:
+    """Returns a string as it is, and an empty one for any other value."""
+    return value if isinstance(value, str) else ""
+
+
+def optional_object(value: object) -> Json:
+    """Returns an object as it is, and an empty one for any other value."""
+    return value if isinstance(value, dict) else {}
+
+
+def optional_id(value: object) -> int:
+    """Returns 0 for a value that is not an id."""
+    with suppress(ValueError):
+        return id_of(value)
+    return 0
+
+
+def list_of(value: object) -> list[object]:
+    """Accepts a single value in place of a list, as ActivityPub does."""
+    return value if isinstance(value, list) else [value] if value else []
+
+
+def objects_of(value: object) -> list[Json]:
+    """Returns an empty object for each item that is not one, so that the caller can count it."""
+    return [optional_object(item) for item in list_of(value)]
 
 
 def word_of(value: object) -> str:

@@ -5,11 +5,22 @@ import re
 from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime
 from hashlib import sha256
-from typing import IO, Any
+from typing import IO
 
 from archives.reading import html_text
 from archives.reading.decoding import has_code_page
-from archives.reading.json_records import MISSHAPEN, Json, focus_of, is_true, read_items, text_of
+from archives.reading.json_records import (
+    MISSHAPEN,
+    Json,
+    focus_of,
+    is_true,
+    list_of,
+    objects_of,
+    optional_object,
+    optional_text,
+    read_items,
+    text_of,
+)
 from archives.reading.records import (
     MISSING_PICTURE,
     POLL_AS_TEXT,
@@ -38,6 +49,7 @@ _INLINE_QUOTE = re.compile(r"RE: https?://\S+")
 _MEDIA = "media_attachments/"
 _MAX_WARNING = 100  # characters on this site
 _HEAD_BYTES = 4096
+_UNREADABLE_WARNING = "the content warning can't be read, so it is left out"
 _NO_ITEMS = re.compile(rb'"orderedItems"\s*:\s*\[\s*\]')
 _NOT_IMPORTED = {
     "actor.json": PROFILE_LEFT_OUT,
@@ -95,22 +107,25 @@ def _record(post: Json, zip: Zip | None, folder: str) -> Tweet | Problem:
 
 
 def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
-    tags = _list_of(post.get("tag"))
-    names = {tag["href"]: text_of(tag["name"]) for tag in tags if tag.get("type") == "Mention"}
-    languages = post.get("contentMap") or {}
-    html = text_of(post.get("content") or next(iter(languages.values()), ""))
-    options = _list_of(post.get("oneOf") or post.get("anyOf"))
-    text = with_poll(
-        html_text.as_text(html, names),
-        ((text_of(one["name"]), (one.get("replies") or {}).get("totalItems")) for one in options),
-    )
-    warning = " ".join(text_of(post.get("summary")).split())
+    """Raises `MISSHAPEN` only for the text. Other unreadable fields are left out."""
+    names = _read_mentions(post)
+    languages = optional_object(post.get("contentMap"))
+    html = text_of(post.get("content") or optional_text(next(iter(languages.values()), "")))
+    options = _read_options(post)
+    text = with_poll(html_text.as_text(html, names), options)
+    summary = post.get("summary") or ""
+    is_warning_lost = not isinstance(summary, str)
+    warning = " ".join(optional_text(summary).split())
     if len(warning) > _MAX_WARNING:
         text, warning = f"{warning}\n\n{text}", f"{warning[: _MAX_WARNING - 1]}…"
-    pictures = [_find_picture(one, zip, folder) for one in _list_of(post.get("attachment"))]
-    losses = {MISSING_PICTURE: not all(pictures), POLL_AS_TEXT: bool(options)}
-    parent = text_of(post.get("inReplyTo"))
-    quoted = text_of(post.get("quoteUri") or post.get("quoteUrl") or post.get("quote"))
+    pictures = [_find_picture(one, zip, folder) for one in objects_of(post.get("attachment"))]
+    losses = {
+        MISSING_PICTURE: not all(pictures),
+        POLL_AS_TEXT: bool(options),
+        _UNREADABLE_WARNING: is_warning_lost,
+    }
+    parent = _uri_of(post.get("inReplyTo"))
+    quoted = _uri_of([post.get("quoteUri"), post.get("quoteUrl"), post.get("quote")])
     # Mastodon writes a link to the quoted post into the text, under another URL.
     inline = _INLINE_QUOTE.search(text) if quoted and "quote-inline" in html else None
     return Tweet(
@@ -119,18 +134,38 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
         key=_key_of(post["id"]),
         created_at=_time_of(post),
         visibility=_visibility_of(post),
-        url=text_of(post.get("url") or post["id"]),
+        url=_uri_of(post.get("url")) or post["id"],
         parent_key=parent and _key_of(parent),
-        parent_url=parent or None,
+        parent_url=parent if post.get("inReplyTo") else None,
         parent_name=_find_author(parent, names),
         quote_key=quoted and _key_of(quoted),
         quote_url=inline[0] if inline else quoted,
         pictures=tuple(filter(None, pictures)),
         losses=tuple(cause for cause, applies in losses.items() if applies),
         content_warning=warning,
-        sensitive=is_true(post.get("sensitive")),
+        sensitive=is_warning_lost or is_true(post.get("sensitive")),
         language=next(iter(languages), "").lower().partition("-")[0],
     )
+
+
+def _read_mentions(post: Json) -> dict[str, str]:
+    """Returns the name of each mentioned account by its URI."""
+    return {
+        uri: name
+        for tag in objects_of(post.get("tag"))
+        if tag.get("type") == "Mention"
+        and (uri := _uri_of(tag.get("href")))
+        and (name := optional_text(tag.get("name")))
+    }
+
+
+def _read_options(post: Json) -> list[tuple[str, object]]:
+    """Returns each option of the poll with its number of votes."""
+    return [
+        (name, optional_object(option.get("replies")).get("totalItems"))
+        for option in objects_of(post.get("oneOf") or post.get("anyOf"))
+        if (name := optional_text(option.get("name")))
+    ]
 
 
 def _key_of(uri: str) -> str:
@@ -143,17 +178,26 @@ def _time_of(post: Json) -> datetime:
     return moment.replace(tzinfo=moment.tzinfo or UTC).astimezone(UTC)
 
 
-def _list_of(value: object) -> list[Any]:
-    """ActivityPub allows a single value in place of a list."""
-    return value if isinstance(value, list) else [value] if value else []
+def _uris_of(value: object) -> list[str]:
+    """Reads one reference or several. ActivityPub allows a URI, a link or a whole object."""
+    uris = (
+        item.get("href") or item.get("id") if isinstance(item, dict) else item
+        for item in list_of(value)
+    )
+    return [uri for uri in uris if uri and isinstance(uri, str)]
+
+
+def _uri_of(value: object) -> str:
+    """Returns the first URI, or an empty string. The tombstone of a deleted post has none."""
+    return next(iter(_uris_of(value)), "")
 
 
 def _visibility_of(post: Json) -> str:
     """Some servers have posts that only their own users see. These are for followers here."""
-    to, copies = set(_list_of(post.get("to"))), set(_list_of(post.get("cc")))
+    to, copies = set(_uris_of(post.get("to"))), set(_uris_of(post.get("cc")))
     if _PUBLIC & (to | copies) and not post.get("localOnly"):
         return "public" if _PUBLIC & to else "unlisted"
-    author = post.get("attributedTo") or post.get("actor")
+    author = _uri_of(post.get("attributedTo")) or _uri_of(post.get("actor"))
     has_followers = any(
         uri == f"{author}/followers" if author else uri.endswith("/followers")
         for uri in to | copies
@@ -173,10 +217,10 @@ def _find_author(uri: str, names: dict[str, str]) -> str:
 
 def _find_picture(attachment: Json, zip: Zip | None, folder: str) -> Picture | None:
     """The URL may begin with the folder of a bucket, which the ZIP does not have."""
-    if zip is None:
+    url, alt = _uri_of(attachment.get("url")), optional_text(attachment.get("name"))
+    if zip is None or not url:
         return None
-    url, alt = text_of(attachment.get("url")), text_of(attachment.get("name"))
-    focus = focus_of(*[*_list_of(attachment.get("focalPoint")), None, None][:2])
+    focus = focus_of(*[*list_of(attachment.get("focalPoint")), None, None][:2])
     paths = (url.lstrip("/"), _MEDIA + url.partition(_MEDIA)[2])
     pictures = (zip.take_picture(folder + path, alt, focus=focus) for path in paths if path)
     return next(filter(None, pictures), None)

@@ -12,7 +12,7 @@ Kind: TypeAlias = Literal["follows", "blocks", "mutes", "bookmarks", "tweets", "
 KINDS: tuple[Kind, ...] = get_args(Kind)
 
 # Grows whenever a file gives other records than before, because a job resumes by their number.
-VERSION = 2
+VERSION = 3
 
 MAX_ENTRIES = 50_000  # files in a ZIP
 MAX_UNPACKED_BYTES = 2 * MAX_ARCHIVE_BYTES

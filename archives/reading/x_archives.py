@@ -133,6 +133,7 @@ def _record(tweet: XTweet, database: sqlite3.Connection, around: _Surroundings) 
     restricted = database.execute("SELECT 1 FROM restricted WHERE id = ?", [tweet.id]).fetchone()
     text = as_western(x_tweets.complete(tweet, notes))
     quote_id, quote_url = x_tweets.find_quote(text)
+    parent_url = x_tweets.url_of(tweet.parent_id, tweet.parent_name) if tweet.parent_id else ""
     record = Tweet(
         where=where,
         text=text,
@@ -141,7 +142,7 @@ def _record(tweet: XTweet, database: sqlite3.Connection, around: _Surroundings) 
         visibility="mentioned" if restricted or tweet.is_restricted else around.visibility,
         url=tweet.files_link or x_tweets.url_of(tweet.id, ""),
         parent_key=_key_of(tweet.parent_id, database),
-        parent_url=x_tweets.url_of(tweet.parent_id, tweet.parent_name) if tweet.parent_id else None,
+        parent_url=parent_url if tweet.is_reply else None,
         parent_name=tweet.parent_name,
         quote_key=_key_of(quote_id, database),
         quote_url=quote_url,

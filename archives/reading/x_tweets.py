@@ -1,4 +1,7 @@
-"""Reads single tweets of X's archives. Each function raises `MISSHAPEN` for another shape."""
+"""Reads single tweets of X's archives.
+
+An unreadable id, date or text raises `MISSHAPEN`. Other unreadable fields are left out.
+"""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -6,7 +9,18 @@ from datetime import UTC, datetime
 from email.utils import parsedate_to_datetime
 from typing import NamedTuple
 
-from archives.reading.json_records import Json, id_of, is_true, text_of, word_of
+from archives.reading.json_records import (
+    Json,
+    id_of,
+    is_true,
+    list_of,
+    objects_of,
+    optional_id,
+    optional_object,
+    optional_text,
+    text_of,
+    word_of,
+)
 from archives.reading.records import MAX_RECORD_LENGTH
 from common.times import parse_time, to_ms
 
@@ -35,7 +49,8 @@ class XTweet(NamedTuple):
     at_ms: int
     first_at_ms: int  # of its first version
     text: str
-    parent_id: int
+    is_reply: bool
+    parent_id: int  # 0 if it is unknown
     parent_name: str
     language: str
     sensitive: bool
@@ -62,16 +77,16 @@ def read_id(entry: Json) -> int:
 def read_tweet(entry: Json) -> XTweet:
     tweet = entry.get("tweet", entry)  # archives before 2020 have no wrapper
     id = read_id(entry)
-    entities = tweet.get("entities") or {}
-    media = (tweet.get("extended_entities") or entities).get("media") or []
-    links = {one.get("url"): one.get("expanded_url") for one in entities.get("urls") or []}
+    entities = optional_object(tweet.get("entities"))
+    extended = optional_object(tweet.get("extended_entities"))
+    media = objects_of(extended.get("media") or entities.get("media"))
+    links = _read_links(entities.get("urls"), "url", "expanded_url")
     text = text_of(tweet["full_text"] if "full_text" in tweet else tweet["text"])
     for escape, character in _ESCAPES.items():
         text = text.replace(escape, character)
-    edits = tweet.get("edit_info") or {}
-    first = edits.get("initial") or (edits.get("edit") or {}).get("editControlInitial") or {}
-    versions = [id, *map(id_of, first.get("editTweetIds") or [])]
-    language = word_of(tweet.get("lang")).partition("-")[0]
+    versions = [id, *_read_versions(tweet)]
+    parents = [tweet.get("in_reply_to_status_id_str"), tweet.get("in_reply_to_status_id")]
+    language = word_of(optional_text(tweet.get("lang"))).partition("-")[0]
     at_ms, first_at_ms = _read_time(tweet["created_at"], id), _time_in(min(versions))
     # The monthly archives have `user`, and mark each real retweet.
     may_be_retweet = at_ms >= _RETWEETS_SINCE_MS and "user" not in tweet
@@ -81,11 +96,10 @@ def read_tweet(entry: Json) -> XTweet:
         first_at_ms=first_at_ms
         if 0 < at_ms - first_at_ms < _EDIT_MS and id > min(versions)
         else at_ms,
-        parent_name=text_of(tweet.get("in_reply_to_screen_name")),
-        text=_expand(text, links | {one.get("url"): "" for one in media}),
-        parent_id=id_of(
-            tweet.get("in_reply_to_status_id_str") or tweet.get("in_reply_to_status_id")
-        ),
+        parent_name=optional_text(tweet.get("in_reply_to_screen_name")),
+        text=_expand(text, links | {optional_text(one.get("url")): "" for one in media}),
+        is_reply=any(parent and parent != "0" for parent in parents),
+        parent_id=next(filter(None, map(optional_id, parents)), 0),
         language=_LANGUAGES.get(language, language if len(language) == 2 else ""),
         sensitive=is_true(tweet.get("possibly_sensitive")),
         is_restricted=any(tweet.get(name) for name in ("community_id", "deleted_at")),
@@ -93,17 +107,42 @@ def read_tweet(entry: Json) -> XTweet:
         newest_id=max(versions),
         first_id=min(versions),
         files=[
-            (_file_name(one), text_of(one.get("ext_alt_text")), one.get("type") == "animated_gif")
+            (
+                _file_name(one),
+                optional_text(one.get("ext_alt_text")),
+                one.get("type") == "animated_gif",
+            )
             for one in media
         ],
-        files_link=text_of(media[0].get("expanded_url") or media[0].get("url")) if media else "",
+        files_link=_first_text(media[0], "expanded_url", "url") if media else "",
     )
+
+
+def _read_versions(tweet: Json) -> list[int]:
+    """Returns the ids of all versions of an edited tweet."""
+    edits = optional_object(tweet.get("edit_info"))
+    first = edits.get("initial") or optional_object(edits.get("edit")).get("editControlInitial")
+    ids = map(optional_id, list_of(optional_object(first).get("editTweetIds")))
+    return [id for id in ids if id]
+
+
+def _read_links(links: object, short_field: str, target_field: str) -> dict[str, str]:
+    """Returns the target of each short link."""
+    return {
+        optional_text(link.get(short_field)): target
+        for link in objects_of(links)
+        if (target := optional_text(link.get(target_field)))
+    }
+
+
+def _first_text(entry: Json, *fields: str) -> str:
+    return next(filter(None, (optional_text(entry.get(field)) for field in fields)), "")
 
 
 def read_note(entry: Json) -> tuple[int, str]:
     """The time and the whole text of a long tweet. X does not escape this text."""
     note = entry["noteTweet"]
-    links = {one["shortUrl"]: one["expandedUrl"] for one in note["core"].get("urls") or []}
+    links = _read_links(note["core"].get("urls"), "shortUrl", "expandedUrl")
     return to_ms(parse_time(note["createdAt"])), _expand(text_of(note["core"]["text"]), links)
 
 
@@ -144,8 +183,7 @@ def url_of(id: int, name: str) -> str:
     return f"https://x.com/{name if re.fullmatch('[A-Za-z0-9_]+', name) else 'i'}/status/{id}"
 
 
-def _expand(text: str, links: Mapping[str, str | None]) -> str:
-    targets = {short: text_of(long) for short, long in links.items() if long is not None}
+def _expand(text: str, targets: Mapping[str, str]) -> str:
     if sum(len(targets.get(short, "")) for short in _SHORT_LINK.findall(text)) > MAX_RECORD_LENGTH:
         raise ValueError("the links are too long")
     return _SHORT_LINK.sub(lambda link: targets.get(link[0], link[0]), text).strip()
@@ -165,5 +203,5 @@ def _time_in(id: int) -> int:
 
 
 def _file_name(media: Json) -> str:
-    url = text_of(media.get("media_url_https") or media.get("media_url"))
+    url = _first_text(media, "media_url_https", "media_url")
     return url.rpartition("/")[2].lower()
