@@ -46,6 +46,11 @@ CREATE INDEX post_by_time ON post (at);
 _PUBLIC = {"https://www.w3.org/ns/activitystreams#Public", "as:Public", "Public"}
 _ACCOUNT_IN_URL = re.compile(r"https?://(?P<host>[^/]+)/(?:users/|@)(?P<name>[\w.-]+)/")
 _INLINE_QUOTE = re.compile(r"RE: https?://\S+")
+# glitch-soc marks a local-only post only by this emoji at its end. A server may append a quote.
+_LOCAL_MARK = re.compile(r"\N{EYE}\ufe0f?\s*+(?:RE: https?://[!-~]++)?\Z")
+_MARKED_LOCAL = (
+    "this post ends with the eye emoji, which marks local-only posts, so it is not made public"
+)
 _MEDIA = "media_attachments/"
 _MAX_WARNING = 100  # characters on this site
 _HEAD_BYTES = 4096
@@ -112,7 +117,10 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
     languages = optional_object(post.get("contentMap"))
     html = text_of(post.get("content") or optional_text(next(iter(languages.values()), "")))
     options = _read_options(post)
-    text = with_poll(html_text.as_text(html, names), options)
+    typed = html_text.as_text(html, names)
+    text = with_poll(typed, options)
+    visibility = _visibility_of(post)
+    is_marked_local = visibility in ("public", "unlisted") and bool(_LOCAL_MARK.search(typed))
     summary = post.get("summary") or ""
     is_warning_lost = not isinstance(summary, str)
     warning = " ".join(optional_text(summary).split())
@@ -123,6 +131,7 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
         MISSING_PICTURE: not all(pictures),
         POLL_AS_TEXT: bool(options),
         _UNREADABLE_WARNING: is_warning_lost,
+        _MARKED_LOCAL: is_marked_local,
     }
     parent = _uri_of(post.get("inReplyTo"))
     quoted = _uri_of([post.get("quoteUri"), post.get("quoteUrl"), post.get("quote")])
@@ -133,7 +142,7 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
         text=text,
         key=_key_of(post["id"]),
         created_at=_time_of(post),
-        visibility=_visibility_of(post),
+        visibility="followers" if is_marked_local else visibility,
         url=_uri_of(post.get("url")) or post["id"],
         parent_key=parent and _key_of(parent),
         parent_url=parent if post.get("inReplyTo") else None,

@@ -21,6 +21,7 @@ from tweets.models import Tweet
 
 BOB = "https://other.example/users/bob"
 FOLLOWERS = f"{ACTOR}/followers"
+EYE = "\N{EYE}"
 MENTION = '<span class="h-card"><a href="https://other.example/@bob">@<span>bob</span></a></span>'
 THREAD = (toot(2, "<p>two</p>", inReplyTo=f"{ACTOR}/statuses/1"), toot(1, "<p>Café</p>"))
 SAVED = {
@@ -138,3 +139,26 @@ def test_a_quote_of_ones_own_post_stays_a_quote(alice):
     assert import_file(alice, zipped({"outbox.json": posts, "likes.json": outbox()})) == (2, [])
 
     assert (stored()[1], stored("quote_of")[1]) == ("Yes", stored("id")[0])
+
+
+@pytest.mark.parametrize(
+    ("post", "visibility"),
+    [
+        (toot(1, f"<p>Between us {EYE}</p>"), "followers"),
+        (toot(1, f"<p>Between us {EYE}\ufe0f</p>\n", to=[FOLLOWERS], cc=[EVERYONE]), "followers"),
+        (toot(1, f"<p>Which? {EYE}</p>", oneOf=[{"name": "rye"}]), "followers"),
+        (toot(1, f'<p>Yes {EYE}</p><p class="quote-inline">RE: {BOB}/statuses/9</p>'), "followers"),
+        (toot(1, f"<p>psst {EYE}</p>", to=[BOB]), "mentioned"),
+        (toot(1, f"<p>{EYE} see</p>"), "public"),
+    ],
+)
+def test_a_post_that_ends_with_an_eye_is_not_published(post, visibility):
+    [record] = records_of(outbox(post))
+    assert record.visibility == visibility
+
+
+def test_the_author_learns_that_an_eye_has_hidden_a_post(alice):
+    used, [cause] = import_file(alice, outbox(toot(1, EYE), toot(2, EYE, to=[FOLLOWERS])))
+
+    assert (used, stored("visibility")) == (2, ["followers", "followers"])
+    assert "eye emoji" in cause
