@@ -1,63 +1,189 @@
-"""Turns the HTML of a Mastodon post into the text that its author typed."""
+"""Turns the HTML of a Mastodon post into the text that its author typed.
+
+The time is linear in the length. `html.parser` is not used, because it takes quadratic time for
+unclosed tags. A parser that builds a tree takes quadratic time for nested ones.
+"""
 
 import re
 from collections.abc import Mapping
-from html.parser import HTMLParser
+from dataclasses import dataclass
+from html import unescape
 from urllib.parse import unquote
 
+# Each alternative also matches at the end of the text, so an unclosed one is scanned only once.
+_MARKUP = re.compile(
+    r"""
+    <!--.*?(?:-->|\Z)
+    | <(?P<hidden>script|style)(?=[\s/>]).*?(?:</(?P=hidden)\s*+>|\Z)
+    | (?:
+        <(?P<slash>/?)(?P<tag>[a-z][^\s/>]*+)
+        (?P<attributes>(?:=\s*+"[^"]*+"|=\s*+'[^']*+'|[^>])*+)
+        | <[!?/][^>]*+
+    ) (?:>|(?P<unclosed>\Z))
+    """,
+    re.ASCII | re.DOTALL | re.IGNORECASE | re.VERBOSE,
+)
+_ATTRIBUTE = re.compile(r"""([^\s/=]++)(?:\s*+=\s*+(?:"([^"]*+)"|'([^']*+)'|(\S*+)))?""")
+_NUMBER = re.compile(r"-?[0-9]{1,9}")
 _BLOCKS = {"p", "blockquote", "pre", "ul", "ol", "div", *(f"h{level}" for level in range(1, 7))}
-_HIDDEN = {"script", "style"}
+_SYNONYMS = {"s": "del", "strike": "del"}
+# Each level copies the text inside it, so deeper levels get no marks of their own.
+_MAX_DEPTHS = {"a": 1, "del": 1, "blockquote": 3}
+_MAX_NAME_LENGTH = 320  # of a mentioned account, which each link to it repeats
 
 
 def as_text(html: str, names: Mapping[str, str]) -> str:
-    """`names` has each mentioned account, such as `@bob@example.org`, by its URL."""
-    parser = _Parser(names)
-    parser.feed(html)
-    parser.close()
-    return re.sub(r"\n{3,}", "\n\n", "".join(parser.pieces)).strip()
+    """Writes quotations, deletions and lists as Markdown does.
+
+    `names` has each mentioned account, such as `@bob@example.org`, by its URL.
+    """
+    writer = _Writer(names)
+    position = 0
+    for markup in _MARKUP.finditer(html):
+        if markup["unclosed"] is not None:
+            break
+        writer.add_text(html[position : markup.start()])
+        position = markup.end()
+        tag = (markup["tag"] or "").lower()
+        tag = _SYNONYMS.get(tag, tag)
+        if markup["slash"]:
+            writer.close(tag)
+        elif tag:
+            writer.open(tag, _read_attributes(markup["attributes"]))
+    writer.add_text(html[position:])
+    return writer.finish()
 
 
-class _Parser(HTMLParser):
+@dataclass(slots=True)
+class _Span:
+    """An open element whose text is rewritten at its end."""
+
+    tag: str
+    start: int  # the index of its first piece
+    target: str  # of a link
+    num_nested: int = 0  # open elements of the same tag that are too deep for a span
+
+
+@dataclass(slots=True)
+class _List:
+    number: int | None  # of the next item; None for bullets
+    step: int = 1
+
+
+class _Writer:
     def __init__(self, names: Mapping[str, str]) -> None:
-        super().__init__()
-        self.pieces: list[str] = []
         self._names = names
-        self._link: tuple[str, int] | None = None  # its target, and the position of its text
-        self._is_hidden = False
+        self._pieces: list[str] = []
+        self._spans: list[_Span] = []
+        self._lists: list[_List] = []
+        self._is_item_empty = False  # an item's text starts on the line of its number
 
-    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+    def add_text(self, html: str) -> None:
+        if text := unescape(html.lstrip() if self._is_item_empty else html):
+            self._pieces.append(text)
+            self._is_item_empty = False
+
+    def open(self, tag: str, attributes: Mapping[str, str]) -> None:
         if tag == "a":
-            self._link = dict(attrs).get("href") or "", len(self.pieces)
+            self._close_span(tag)  # links do not nest
         elif tag == "br":
-            self.pieces.append("\n")
+            self._pieces.append("\n")
         elif tag == "li":
-            self.pieces.append("\n- ")
-        elif tag in _BLOCKS:
-            self.pieces.append("\n\n")
-        self._is_hidden |= tag in _HIDDEN
+            self._open_item(attributes)
+        elif tag == "ul":
+            self._lists.append(_List(None))
+        elif tag == "ol":
+            start = _find_number(attributes.get("start", ""))
+            step = -1 if "reversed" in attributes and start is not None else 1
+            self._lists.append(_List(1 if start is None else start, step))
 
-    def handle_endtag(self, tag: str) -> None:
-        if tag == "a" and self._link:
-            target, start = self._link
-            self.pieces[start:] = [self._show_link("".join(self.pieces[start:]), target)]
-            self._link = None
-        elif tag in _BLOCKS:
-            self.pieces.append("\n\n")
-        self._is_hidden &= tag not in _HIDDEN
+        if tag in _BLOCKS and not self._is_item_empty:
+            self._pieces.append("\n\n")
+        if tag in _MAX_DEPTHS:
+            self._open_span(tag, attributes.get("href", ""))
 
-    def handle_data(self, data: str) -> None:
-        if not self._is_hidden:
-            self.pieces.append(data)
+    def close(self, tag: str) -> None:
+        self._close_span(tag)
+        if tag in ("ul", "ol") and self._lists:
+            self._lists.pop()
+        if tag in _BLOCKS:
+            self._pieces.append("\n\n")
+            self._is_item_empty = False
 
-    def parse_marked_section(self, i: int, report: bool = True) -> int:
-        """The base class raises `AssertionError` for a malformed one."""
-        return self.parse_bogus_comment(i)
+    def finish(self) -> str:
+        while self._spans:
+            self._rewrite(self._spans.pop())
+        return _tidy("".join(self._pieces))
+
+    def _open_item(self, attributes: Mapping[str, str]) -> None:
+        self._is_item_empty = True
+        items = self._lists[-1] if self._lists else _List(None)
+        if items.number is None:
+            self._pieces.append("\n- ")
+            return
+        value = _find_number(attributes.get("value", ""))
+        number = items.number if value is None else value
+        self._pieces.append(f"\n{number}. ")
+        items.number = number + items.step
+
+    def _open_span(self, tag: str, target: str) -> None:
+        outer = [span for span in self._spans if span.tag == tag]
+        if len(outer) < _MAX_DEPTHS[tag]:
+            self._spans.append(_Span(tag, len(self._pieces), target))
+        else:
+            outer[-1].num_nested += 1
+
+    def _close_span(self, tag: str) -> None:
+        """Also closes the spans that were left open inside it."""
+        span = next((span for span in reversed(self._spans) if span.tag == tag), None)
+        if span is None:
+            return
+        if span.num_nested:
+            span.num_nested -= 1
+            return
+        while self._spans[-1] is not span:
+            self._rewrite(self._spans.pop())
+        self._rewrite(self._spans.pop())
+
+    def _rewrite(self, span: _Span) -> None:
+        text = "".join(self._pieces[span.start :])
+        if span.tag == "a":
+            text = self._show_link(text, span.target)
+        else:
+            text = _show_deletion(text) if span.tag == "del" else _show_quotation(text)
+        self._pieces[span.start :] = [text]
 
     def _show_link(self, text: str, target: str) -> str:
         if text.startswith("#") or not target.startswith(("https://", "http://")):
             return text
         if text.startswith("@"):
-            host = target.split("/")[2]
-            return self._names.get(target) or (text if "@" in text[1:] else f"{text}@{host}")
+            if 0 < len(name := self._names.get(target, "")) <= _MAX_NAME_LENGTH:
+                return name
+            return text if "@" in text[1:] else f"{text}@{target.split('/')[2]}"
         is_url = unquote(text.rstrip("…")) in unquote(target)
         return target if is_url else f"{text} ({target})"
+
+
+def _show_quotation(text: str) -> str:
+    return "\n".join(f"> {line}".rstrip() for line in _tidy(text).splitlines())
+
+
+def _show_deletion(text: str) -> str:
+    """Keeps the marks apart from a URL, because they would become part of it."""
+    words = text.strip()
+    if not words:
+        return text
+    gap = " " if "://" in words else ""
+    return text.replace(words, f"~~{gap}{words}{gap}~~", 1)
+
+
+def _tidy(text: str) -> str:
+    return re.sub(r"\n{3,}", "\n\n", text).strip()
+
+
+def _read_attributes(source: str) -> dict[str, str]:
+    return {name.lower(): unescape("".join(value)) for name, *value in _ATTRIBUTE.findall(source)}
+
+
+def _find_number(text: str) -> int | None:
+    return int(text) if _NUMBER.fullmatch(text) else None

@@ -38,6 +38,7 @@ _STATUS = re.compile(
 _EDIT_MS = 86_400_000  # X allows edits for an hour
 _ANSWERED = re.compile(r"(?:@\w+ )*")
 _COMPARED_LENGTH = 100
+_MAX_FURTHER_LINKS = 10  # each one costs a search of the whole note
 # X has outdated codes, and three-letter ones for tweets without a language.
 _LANGUAGES = {"in": "id", "iw": "he", "ckb": "ckb"}
 
@@ -168,7 +169,7 @@ def _find_further_links(end: str, note: str, id: int) -> list[str]:
     """After the cut, X puts a link to the quoted tweet and one to the whole text."""
     return [
         link
-        for link in _LINK.findall(end)
+        for link in _LINK.findall(end)[:_MAX_FURTHER_LINKS]
         if link not in note and not _SHORT_LINK.match(link) and not link.endswith(f"/{id}")
     ]
 
