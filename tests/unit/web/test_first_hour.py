@@ -27,6 +27,15 @@ def test_a_newcomer_chooses_a_name_and_an_avatar_and_finds_tweets(alice):
     assert "the first snow" in browser.get("/home").text.partition('id="others"')[2]
 
 
+def test_the_welcome_offers_to_import_tweets_and_not_follows_of_other_sites(alice):
+    browser = Client()
+    browser.post("/signup", FORM)
+
+    people = browser.post("/welcome", {"display_name": "Dora"}, follow=True)
+
+    assert "import your tweets from X or Mastodon" in people.text
+
+
 @pytest.mark.parametrize(
     ("username", "problem"),
     [
