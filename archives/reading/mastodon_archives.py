@@ -2,6 +2,7 @@
 
 import json
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime
 from hashlib import sha256
@@ -31,6 +32,7 @@ from archives.reading.records import (
     Tweet,
     excerpt,
     problem,
+    summarize_skipped,
     with_poll,
 )
 from archives.reading.sorting import open_database
@@ -81,15 +83,14 @@ def read_alone(file: IO[bytes]) -> Iterator[Tweet | Problem]:
 def _sort(
     activities: Iterable[tuple[str, Json]], zip: Zip | None, folder: str
 ) -> Iterator[Tweet | Problem]:
+    skipped: Counter[str] = Counter()
     with open_database(_TABLES) as database:
         for where, activity in activities:
-            post = activity.get("object")
             try:
                 if activity.get("type") == "Announce":
-                    cause = "this is a boost, and its original is not on this site"
-                    yield problem(where, post if isinstance(post, str) else "", cause)
+                    skipped["boosts"] += 1
                 elif activity.get("type") != "Create":
-                    yield problem(where, "", "this activity is not a post, so it is left out")
+                    skipped["activities other than posts"] += 1
                 else:
                     post = activity | activity["object"]  # either may have the audience
                     row = [_key_of(post["id"]), _time_of(post).timestamp(), json.dumps(post)]
@@ -98,6 +99,7 @@ def _sort(
                 yield problem(where, "", "this post has no readable id or date")
         for (stored,) in database.execute("SELECT json FROM post ORDER BY at, rowid"):
             yield _record(json.loads(stored), zip, folder)
+    yield from summarize_skipped(skipped)
 
 
 def _record(post: Json, zip: Zip | None, folder: str) -> Tweet | Problem:

@@ -1,6 +1,6 @@
 """The records of a file, and the limits on it."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import IO, Literal, TypeAlias, get_args
@@ -44,6 +44,15 @@ class Problem:
 
 def problem(where: str, text: str, cause: str) -> Problem:
     return Problem(where, excerpt(text), cause)
+
+
+def summarize_skipped(counts: Mapping[str, int]) -> Iterator[Problem]:
+    """Yields one problem for each kind of entry that is never imported, such as "boosts".
+
+    A job keeps only its first problems, so a line for each entry would hide the real losses.
+    """
+    for kind, count in counts.items():
+        yield problem("the file", "", f"{kind} are not imported; the file has {count:,}")
 
 
 def excerpt(text: str) -> str:

@@ -6,6 +6,7 @@ X's files have no order. An edited tweet takes the time of its first version.
 import json
 import re
 import sqlite3
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -22,6 +23,7 @@ from archives.reading.records import (
     Tweet,
     Unreadable,
     problem,
+    summarize_skipped,
 )
 from archives.reading.sorting import open_database
 from archives.reading.x_tweets import XTweet
@@ -116,16 +118,21 @@ def _sort(
             continue
         row = [tweet.id, tweet.first_id, tweet.first_at_ms, json.dumps(tweet)]
         database.execute("REPLACE INTO tweet VALUES (?, ?, ?, ?)", row)
+
+    skipped: Counter[str] = Counter()
     for (stored,) in database.execute("SELECT json FROM tweet ORDER BY at_ms, id"):
-        yield _record(XTweet(*json.loads(stored)), database, around)
+        tweet = XTweet(*json.loads(stored))
+        if tweet.is_retweet:
+            skipped["retweets"] += 1
+        elif tweet.newest_id != tweet.id and _find_key(tweet.newest_id, database):
+            skipped["earlier versions of edited tweets"] += 1
+        else:
+            yield _record(tweet, database, around)
+    yield from summarize_skipped(skipped)
 
 
 def _record(tweet: XTweet, database: sqlite3.Connection, around: _Surroundings) -> Tweet | Problem:
     where = f"tweet {tweet.id}"
-    if tweet.is_retweet:
-        return problem(where, tweet.text, "this is a retweet, and its original is not on this site")
-    if tweet.newest_id != tweet.id and _find_key(tweet.newest_id, database):
-        return problem(where, tweet.text, "this is an earlier version of an edited tweet")
     if has_code_page(tweet.text) and tweet.language not in _WESTERN:
         return problem(where, tweet.text, UNKNOWN_ENCODING)
 

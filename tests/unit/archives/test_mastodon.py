@@ -162,3 +162,18 @@ def test_the_author_learns_that_an_eye_has_hidden_a_post(alice):
 
     assert (used, stored("visibility")) == (2, ["followers", "followers"])
     assert "eye emoji" in cause
+
+
+def test_boosts_take_one_line_after_the_losses(alice):
+    boosts = [{"type": "Announce", "object": f"{BOB}/statuses/9"}] * 5100
+    likes = [{"type": "Like", "object": f"{BOB}/statuses/9"}] * 2
+    post = toot(1, attachment=[{"url": "/media_attachments/a.jpg"}])
+
+    used, causes = import_file(alice, outbox(*boosts, *likes, post))
+
+    assert used == 1
+    assert causes == [
+        "a picture or video is not in the file",
+        "boosts are not imported; the file has 5,100",
+        "activities other than posts are not imported; the file has 2",
+    ]

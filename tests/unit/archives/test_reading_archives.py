@@ -108,20 +108,21 @@ def test_long_tweets_of_one_second_each_get_their_own_rest():
     assert [one.text for one in records] == ["A & b c", "@bob C d e", "A"]
 
 
-def test_retweets_earlier_versions_and_broken_tweets_are_named():
+def test_broken_tweets_are_named_and_retweets_and_earlier_versions_counted():
     versions = {"editTweetIds": ["2", "3"]}
-    broken, retweet, earlier, edited, reply = records_of(
+    broken, edited, reply, retweets, earlier = records_of(
         x_file(
             x_tweet(9, created_at="yesterday"),
             x_tweet(1, "RT @bob: hello"),
             x_tweet(2, "helo", edit_info={"initial": versions}),
             x_tweet(3, "hello", edit_info={"edit": {"editControlInitial": versions}}),
             x_tweet(4, answers=3),
+            x_tweet(5, "RT @carol: hello"),
         )
     )
-    assert [one.where for one in (broken, retweet, earlier)] == ["line 2", "tweet 1", "tweet 2"]
-    assert "retweet" in retweet.cause
-    assert "earlier version" in earlier.cause
+    assert broken.where == "line 2"
+    assert retweets.cause == "retweets are not imported; the file has 2"
+    assert earlier.cause == "earlier versions of edited tweets are not imported; the file has 1"
     assert reply.parent_key == edited.key == "x:2"
 
 
