@@ -21,6 +21,16 @@ _UNDELIVERABLE = re.compile(r"=\?|[\x00-\x1f\x7f]")
 _STATUS = re.compile(r"\b5\.\d+\.\d+\b")
 _STATUS_OF_THE_SITE = re.compile(r"5\.7\.\d+|5\.1\.[78]|5\.5\.2")
 _WORDS_OF_THE_SITE = re.compile(r"relay|authenticat|sender|\bhelo\b|rcpthosts", re.IGNORECASE)
+# Amazon SES, SendGrid and Microsoft 365 refuse the sender only after the mail's text. These rules
+# are narrower, because at that step 5.7.1 and the word "sender" also occur in refusals of one mail.
+_STATUS_OF_THE_SENDER = re.compile(r"5\.1\.[78]|5\.2\.252|5\.7\.(2[0-7]|57|60|515)")
+_STATUS_OF_THE_RECIPIENT = re.compile(r"5\.1\.([1-6]|10)|5\.2\.[1-3]")
+_WORDS_OF_THE_SENDER = re.compile(
+    r"not verified|unverified|\b(sender|from) (address|domain|identity)|\bsend ?as(denied)?\b"
+    r"|not authorized to perform|sending (limit|quota|paused|suspended)|relaying|relay access"
+    r"|to relay|authentication (is )?required|not authenticated",
+    re.IGNORECASE,
+)
 
 
 class Outcome(Enum):
@@ -46,6 +56,8 @@ def deliver(subject: str, text: str, *, email: str, username: str) -> Outcome:
             raise Unavailable(f"the mail server refuses this site's mail: {response}") from None
     except smtplib.SMTPDataError as error:
         code, response = error.smtp_code, describe(error.smtp_code, error.smtp_error, email)
+        if _blames_the_sender(response):
+            raise Unavailable(f"the mail server refuses this site's mail: {response}") from None
     except OSError as error:
         raise Unavailable(f"the mail server takes no mail: {error}") from error
     except UnicodeEncodeError:  # its message would quote the password
@@ -81,3 +93,15 @@ def blames_the_site(response: str) -> bool:
     if status := _STATUS.search(response):
         return bool(_STATUS_OF_THE_SITE.fullmatch(status[0]))
     return bool(_WORDS_OF_THE_SITE.search(response))
+
+
+def _blames_the_sender(response: str) -> bool:
+    """Tells whether a mail's text was refused for good because of the site that sends it."""
+    if not response.startswith("5"):
+        return False
+    status = match[0] if (match := _STATUS.search(response)) else ""
+    if response.startswith("530") or _STATUS_OF_THE_SENDER.fullmatch(status):
+        return True
+    if _STATUS_OF_THE_RECIPIENT.fullmatch(status):
+        return False
+    return bool(_WORDS_OF_THE_SENDER.search(response))

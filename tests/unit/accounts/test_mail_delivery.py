@@ -160,11 +160,44 @@ def test_a_refusal_of_the_site_keeps_the_mail(
 
 
 @pytest.mark.parametrize(
+    "response",
+    [
+        "554 Message rejected: Email address is not verified. These failed: tea@example.com",
+        "550 The from address does not match a verified Sender Identity.",
+        "550 5.7.60 SMTP; Client does not have permissions to send as this sender",
+        "554 5.2.252 SendAsDenied; tea@example.com not allowed to send as cake@example.com",
+        "550 5.7.26 Unauthenticated email from example.com is not accepted",
+        "550 5.4.5 Daily user sending limit exceeded",
+        "553 Relaying disallowed",
+        "530 log in first",
+    ],
+)
+def test_a_refusal_of_the_site_after_the_text_keeps_the_mail(
+    server: MailServer, response: str
+) -> None:
+    server.responses["."] = response
+    queue()
+
+    with pytest.raises(Unavailable, match=response):
+        services.send_mails()
+    server.responses.clear()
+    send_now()
+
+    assert len(server.mails) == 2  # the refused text and the accepted one
+    assert not QueuedMail.objects.exists()
+
+
+@pytest.mark.parametrize(
     ("command", "response", "is_kept"),
     [
         ("RCPT", "550 5.1.1 User unknown in relay recipient table", False),
         ("RCPT", "450 4.7.1 greylisted", True),
         (".", "554 Message rejected", False),
+        (".", "554 5.7.1 Spam message rejected", False),
+        (".", "550 5.7.1 The recipient has blocked this sender", False),
+        (".", "550 5.1.1 User unknown in relay recipient table", False),
+        (".", "552 5.2.2 Mailbox full", False),
+        (".", "451 4.7.1 Sender address is not verified yet", True),
         (".", "451 4.3.0 try later", True),
     ],
 )
