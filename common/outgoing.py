@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Any, NamedTuple, TypeVar
 
 import aiohttp
+from aiohttp.connector import Connection
 from aiohttp.http import HttpProcessingError
 from yarl import URL
 
@@ -28,6 +29,11 @@ SECONDS = 10.0  # for the whole exchange
 MAX_REDIRECTS = 5
 _REDIRECTS = (301, 302, 303, 307, 308)
 _CHUNK_BYTES = 65_536
+_MAX_HEADERS = 256
+_MAX_HEADER_BYTES = 65_536
+_MAX_TOTAL_HEADER_BYTES = 262_144
+# Parsing a header blocks all other requests, and its time can grow with the square of the length.
+_MAX_PARSED_HEADER_LENGTH = 8190
 # A look-up of a name blocks a thread, also after its request has timed out.
 _LOOKUP_THREADS = 128
 
@@ -59,6 +65,49 @@ class Download(NamedTuple):
 
 class _Denied(OSError):
     """An `OSError`, so that aiohttp tries the host's next address."""
+
+
+class _HeaderLimit(asyncio.Protocol):
+    """Passes a connection's events on, and aborts it once the response's headers are too long."""
+
+    def __init__(self, transport: asyncio.Transport, protocol: asyncio.Protocol) -> None:
+        self._transport, self._protocol = transport, protocol
+        self._num_bytes = 0
+
+    def data_received(self, data: bytes) -> None:
+        # Only earlier data counts, because this data may include the beginning of the body.
+        if self._num_bytes > _MAX_TOTAL_HEADER_BYTES:
+            self._transport.abort()
+            return
+        self._num_bytes += len(data)
+        self._protocol.data_received(data)
+
+    def eof_received(self) -> bool | None:
+        return self._protocol.eof_received()
+
+    def connection_lost(self, error: Exception | None) -> None:
+        self._protocol.connection_lost(error)
+
+    def pause_writing(self) -> None:
+        self._protocol.pause_writing()
+
+    def resume_writing(self) -> None:
+        self._protocol.resume_writing()
+
+
+class _LimitedResponse(aiohttp.ClientResponse):
+    """Limits the total size of the headers. The limits of aiohttp alone would allow 16 MB."""
+
+    async def start(self, connection: Connection) -> aiohttp.ClientResponse:
+        transport, protocol = connection.transport, connection.protocol
+        if transport is None or protocol is None or transport.is_closing():
+            return await super().start(connection)
+        transport.set_protocol(_HeaderLimit(transport, protocol))
+        try:
+            return await super().start(connection)
+        finally:
+            if not transport.is_closing():
+                transport.set_protocol(protocol)
 
 
 class Client:
@@ -110,6 +159,9 @@ class Client:
             cookie_jar=aiohttp.DummyCookieJar(),
             timeout=aiohttp.ClientTimeout(),  # `_guard` has the deadline
             trust_env=False,
+            max_headers=_MAX_HEADERS,
+            max_field_size=_MAX_HEADER_BYTES,
+            response_class=_LimitedResponse,
         )
 
     async def _close(self) -> None:
@@ -181,6 +233,7 @@ class Client:
         for _ in range(1 + MAX_REDIRECTS):
             request = self._session.get(_check(url), headers=headers, allow_redirects=False)
             async with request as response:
+                _check_parsed_headers(response)
                 if response.status in _REDIRECTS and "Location" in response.headers:
                     url = url.join(URL(response.headers["Location"]))
                     continue
@@ -192,6 +245,12 @@ class Client:
                 is_cut = await _save(response, file, max_bytes)
                 return Download(str(url), charset, is_cut)
         raise Failed("too many redirects")
+
+
+def _check_parsed_headers(response: aiohttp.ClientResponse) -> None:
+    for name in ("Content-Type", "Location"):
+        if len(response.headers.get(name, "")) > _MAX_PARSED_HEADER_LENGTH:
+            raise Failed(f"its {name} is too long")
 
 
 def _read_type(response: aiohttp.ClientResponse) -> tuple[str, str]:
