@@ -6,6 +6,7 @@ credentials, and use no proxy.
 """
 
 import asyncio
+import re
 import socket
 import ssl
 import threading
@@ -15,6 +16,7 @@ from fnmatch import fnmatchcase
 from functools import lru_cache
 from pathlib import Path
 from typing import Any, NamedTuple, TypeVar
+from urllib.parse import quote
 
 import aiohttp
 from aiohttp.connector import Connection
@@ -36,6 +38,9 @@ _MAX_TOTAL_HEADER_BYTES = 262_144
 _MAX_PARSED_HEADER_LENGTH = 8190
 # A look-up of a name blocks a thread, also after its request has timed out.
 _LOOKUP_THREADS = 128
+# Besides the characters that RFC 3986 allows, browsers send brackets and bars unescaped.
+_SAFE_CHARACTERS = "%/?:@!$&'()*+,;=[]|"
+_LONE_PERCENT = re.compile("%(?![0-9a-fA-F]{2})")
 
 
 class Refused(Exception):
@@ -229,13 +234,13 @@ class Client:
         types: Sequence[str],
         max_bytes: int,
     ) -> Download:
-        url = URL(text)
+        url = _parse_url(text)
         for _ in range(1 + MAX_REDIRECTS):
             request = self._session.get(_check(url), headers=headers, allow_redirects=False)
             async with request as response:
                 _check_parsed_headers(response)
                 if response.status in _REDIRECTS and "Location" in response.headers:
-                    url = url.join(URL(response.headers["Location"]))
+                    url = _join(url, _parse_url(response.headers["Location"]))
                     continue
                 if response.status != 200:
                     raise Failed(f"status {response.status}")
@@ -245,6 +250,30 @@ class Client:
                 is_cut = await _save(response, file, max_bytes)
                 return Download(str(url), charset, is_cut)
         raise Failed("too many redirects")
+
+
+def _parse_url(text: str) -> URL:
+    """Normalizes the host and the dot segments, but keeps escapes, because hosts may sign URLs."""
+    normalized, written = URL(text), URL(text, encoded=True)
+    target = URL.build(
+        scheme=normalized.scheme,
+        path=_escape(written.raw_path),
+        query_string=_escape(written.raw_query_string),
+        encoded=True,
+    )
+    return normalized.with_path("/").join(target) if normalized.raw_authority else target
+
+
+def _escape(text: str) -> str:
+    """Escapes only illegal characters. A header's bytes that are not UTF-8 come as surrogates."""
+    return quote(_LONE_PERCENT.sub("%25", text), safe=_SAFE_CHARACTERS, errors="surrogateescape")
+
+
+def _join(base: URL, reference: URL) -> URL:
+    """Resolves a path against the base's directory, which `URL.join` alone would unescape."""
+    if reference.raw_path:
+        base = base.with_path(base.raw_path.rpartition("/")[0] + "/", encoded=True)
+    return base.join(reference)
 
 
 def _check_parsed_headers(response: aiohttp.ClientResponse) -> None:
