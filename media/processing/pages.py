@@ -1,7 +1,9 @@
 """Reads the title, the description and the picture's URL of a stranger's HTML page."""
 
+import html
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from html.entities import html5
 from pathlib import Path
 
 import webencodings
@@ -31,6 +33,17 @@ _END_TAGS = {
     for name in ("title", "script", "style", "noscript", "textarea", "template", "svg")
 }
 
+_ENTITY = re.compile(r"&(?:#[0-9]{1,7}|#[xX][0-9a-fA-F]{1,6}|([a-zA-Z0-9]+));")
+_BLOCKS = "p|br|hr|div|h[1-6]|ul|ol|li|blockquote|pre|figure|figcaption|table|tbody|tr|td|th"
+_ELEMENTS = f"{_BLOCKS}|a|b|i|u|s|em|strong|span|code|small|sub|sup|font|img"
+# A site may cut its description within a tag.
+_TEXT_TAG = re.compile(rf"</?(?:({_BLOCKS})|{_ELEMENTS})(?:[\s/][^<>]*)?(?:>|\Z)", re.IGNORECASE)
+# A start tag within a sentence is no evidence of HTML, as in "The <p> element".
+_SIGN_OF_HTML = re.compile(
+    rf"\A<(?:{_ELEMENTS})>|</(?:{_ELEMENTS})>|<br ?/?>|<(?:{_ELEMENTS})\s+[\w-]+=[\"']",
+    re.IGNORECASE,
+)
+
 
 def read(source: Path, charset: str) -> Page:
     """`charset` is that of the HTTP header, or empty."""
@@ -54,8 +67,8 @@ def read(source: Path, charset: str) -> Page:
     image = next(filter(None, map(tags.get, images)), "")
     base = document.css_first("base[href]")
     return Page(
-        title=_first_line(titles, MAX_TITLE_LENGTH),
-        description=_first_line(descriptions, MAX_DESCRIPTION_LENGTH),
+        title=_first_line(map(_unescape, filter(None, titles)), MAX_TITLE_LENGTH),
+        description=_first_line(map(_to_text, filter(None, descriptions)), MAX_DESCRIPTION_LENGTH),
         image=image if len(image) <= _MAX_URL_LENGTH else "",
         base=(base.attributes["href"] or "")[:_MAX_URL_LENGTH] if base else "",
     )
@@ -108,6 +121,24 @@ def _find_declared(document: LexborHTMLParser) -> webencodings.Encoding | None:
     return None
 
 
-def _first_line(texts: list[str | None], length: int) -> str:
-    line = next(filter(None, map(to_line, filter(None, texts))), "")
+def _unescape(text: str) -> str:
+    """Decodes the entities of a text that was escaped twice. The `&copy=1` of a URL stays."""
+
+    def decode(entity: re.Match[str]) -> str:
+        return html5.get(f"{entity[1]};", entity[0]) if entity[1] else html.unescape(entity[0])
+
+    return _ENTITY.sub(decode, text)
+
+
+def _to_text(description: str) -> str:
+    """Makes plain text of a description that may be HTML, or HTML that was escaped twice."""
+    if not _SIGN_OF_HTML.search(description):
+        description = _unescape(description)
+    if not _SIGN_OF_HTML.search(description):
+        return description
+    return _unescape(_TEXT_TAG.sub(lambda tag: " " if tag[1] else "", description))
+
+
+def _first_line(texts: Iterable[str], length: int) -> str:
+    line = next(filter(None, map(to_line, texts)), "")
     return line if len(line) <= length else f"{line[: length - 1].rstrip()}…"

@@ -2,6 +2,7 @@
 
 import codecs
 import re
+from html import escape
 from pathlib import Path
 
 import pytest
@@ -57,7 +58,9 @@ TITLES = {
     "upper case": ("<META PROPERTY='OG:TITLE' CONTENT='Loud'/>", "Loud"),
     "upper case title": ("<TITLE LANG=en>Loud</TITLE ><P>text", "Loud"),
     "name for property": ("<meta\ncontent = Graph\nname = og:title>", "Graph"),
-    "entities": ("<title>Q&amp;A &#8211; caf&eacute; &amp;lt;</title>", "Q&A \u2013 café &lt;"),
+    "entities": ("<title>Q&amp;A &#8211; caf&eacute; &amp;lt;</title>", "Q&A \u2013 café <"),
+    "escaped twice": ('<meta name=og:title content="Tom&amp;#39;s">', "Tom's"),
+    "direction escaped twice": ("<title>&amp;#x202e;gpj.exe</title>", "gpj.exe"),
     "entities in a tag": ('<meta name=og:title content="&quot;a&quot; > b">', '"a" > b'),
     "half a character": ("<title>a&#xD800;</title>", "a\ufffd"),
     "broken UTF-8": (b"<title>caf\xe9</title>", "caf\ufffd"),
@@ -98,6 +101,38 @@ def test_the_best_description_and_image_are_chosen(tmp_path: Path, names: tuple[
     page = read(tmp_path, "".join(tags))
 
     assert (page.description, page.image) == ("better", "better")
+
+
+@pytest.mark.parametrize(
+    ("content", "description"),
+    [
+        ("Tom&#39;s &amp; Ann&rsquo;s", "Tom's & Ann\u2019s"),
+        ("<p>A <em>short", "A short"),
+        ("<P>One</P><p>t<b>w</b>o<br/>three", "One two three"),
+        ("One<br>two", "One two"),
+        ('Read <a href="/a">this</a> and <a href="/cu', "Read this and"),
+        ("&lt;p&gt;Tea &amp;amp; cake&lt;/p&gt;", "Tea & cake"),
+        ("<p>Write &lt;b&gt;bold&lt;/b&gt;</p>", "Write <b>bold</b>"),
+        ("<p> </p>", "Plain"),
+    ],
+)
+def test_a_description_becomes_plain_text(tmp_path: Path, content: str, description: str) -> None:
+    tags = f'<meta name=og:description content="{escape(content)}">'
+
+    page = read(tmp_path, f"{tags}<meta name=description content=Plain>")
+
+    assert page.description == description
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["The <p> element", "Vec<T> if a<b and c > d", "/?a=1&copy=2&notes;", "&#" + "1" * 5000 + ";"],
+    ids=["element", "code", "query", "huge number"],
+)
+def test_a_description_that_only_resembles_html_stays(tmp_path: Path, text: str) -> None:
+    page = read(tmp_path, f'<meta name=description content="{escape(text)}">')
+
+    assert page.description[:100] == text[:100]
 
 
 def test_long_texts_are_shortened(tmp_path: Path) -> None:

@@ -1,6 +1,7 @@
 """A card in pages, apps, feeds, exports and the admin."""
 
 import json
+from html import escape
 from typing import Any
 
 import pytest
@@ -27,7 +28,8 @@ def parse(browser: Client, path: str) -> LexborHTMLParser:
 @pytest.fixture
 def marked_up(linked_site: LinkedSite, author: Person) -> int:
     """A tweet whose card has a picture, and markup in its texts."""
-    return linked_site.post(author, linked_site.serve_with_picture(MARKUP, description=MARKUP))
+    url = linked_site.serve_with_picture(escape(MARKUP), description=f"<p>{escape(MARKUP)}</p>")
+    return linked_site.post(author, url)
 
 
 def test_pages_show_the_texts_and_our_picture(
