@@ -21,6 +21,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.demo]
 
 TWEETS = "SELECT id, content FROM tweets_tweet"
 NAMES = "SELECT username FROM accounts_user"
+MEDIA = "SELECT file_key FROM media_media"
 RENAME = "UPDATE accounts_user SET username = 'later' WHERE username = 'alice'"
 
 
@@ -64,7 +65,8 @@ def test_existing_data_is_replaced_only_on_request_and_can_return(
     assert "other values for SITE_NAME" in output
 
     [saved] = list_backups(source.data / "replaced")
-    source.succeed("restore", saved, "--replace")
+    assert f"restore {saved} --replace --allow-missing-files" in output
+    source.succeed("restore", saved, "--replace", "--allow-missing-files")
     assert ("later",) in source.query(NAMES)
 
 
@@ -167,3 +169,26 @@ def test_the_demo_is_not_written_to_the_site_of_an_env_file(tmp_path: Path) -> N
     site.env.write_text("DJANGO_SETTINGS_MODULE=twitter_project.settings.prod\n")
 
     assert "is that of a real site" in site.fail("seed_demo", "--admin")
+
+
+@pytest.mark.long
+def test_a_backup_that_lacks_files_needs_a_flag_and_takes_them_from_the_site(
+    source: Installation, tmp_path: Path
+) -> None:
+    rows, files = source.query(MEDIA), source.list_files()
+    missing, truncated = sorted(key for (key,) in rows if key)[:2]
+    (source.media / missing).unlink()
+    (source.media / truncated).write_bytes(files[truncated][:9])
+    assert "has lost 2 media files" in source.fail("backup", tmp_path / "backups")
+    for key in (missing, truncated):
+        (source.media / key).write_bytes(files[key])
+    (source.media / missing).with_name("1-newer.jpg").write_bytes(b"newer")
+    source.query(RENAME)
+    command = "restore", tmp_path / "backups", "--replace"
+
+    assert "lacks 2 media files" in source.fail(*command)
+    assert ("later",) in source.query(NAMES)
+
+    source.succeed(*command, "--allow-missing-files")
+    assert ("alice",) in source.query(NAMES)
+    assert (source.query(MEDIA), source.list_files()) == (rows, files)

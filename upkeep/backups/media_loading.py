@@ -13,7 +13,7 @@ from common.uploads import reaching_storage
 from media import files
 from upkeep.backups import copying
 from upkeep.backups.databases import Commit
-from upkeep.backups.manifest import MEDIA, Damaged, Entry, iter_entries
+from upkeep.backups.manifest import MEDIA, Damaged, Entry, hash_file, iter_entries
 from upkeep.backups.media_files import iter_keys
 from upkeep.backups.reporting import Advance
 
@@ -28,7 +28,7 @@ def has_files() -> bool:
 
 
 @contextmanager
-def load(backup: Path, advance: Advance) -> Iterator[Commit]:
+def load(backup: Path, advance: Advance, *, lacks_files: bool) -> Iterator[Commit]:
     """As `Database.load`. A bucket gets the files that it lacks, and loses none."""
     if settings.S3_BUCKET:
         _upload(backup, advance)
@@ -53,10 +53,28 @@ def load(backup: Path, advance: Advance) -> Iterator[Commit]:
             if not copying.link_if_equal(root / key, staging / key, entry.digest):
                 _copy(backup / entry.name, staging / key, entry.digest)
             advance((staging / key).stat().st_size)
+        if lacks_files:
+            _keep_own_files(root, staging)
         copying.sync_folders(staging)
         yield commit
     finally:
         shutil.rmtree(staging, ignore_errors=True)
+
+
+def _keep_own_files(root: Path, staging: Path) -> None:
+    """Adds the site's files that the backup lacks or has truncated.
+
+    A stored file never changes, so the longer copy is the better one. The repair at the end of the
+    restore deletes the files that no row names.
+    """
+    for folder in (files.FOLDER, UPLOADS):
+        for key in iter_keys(root, folder):
+            own, target = root / key, staging / key
+            if not target.exists() or target.stat().st_size < own.stat().st_size:
+                target.unlink(missing_ok=True)
+                digest = hash_file(own)
+                if not copying.link_if_equal(own, target, digest):
+                    _copy(own, target, digest)
 
 
 def _copy(file: Path, target: Path, digest: str) -> None:

@@ -27,7 +27,7 @@ from upkeep.backups import creating, media_loading, recovering, targets
 from upkeep.backups.copying import replace_text
 from upkeep.backups.databases import Commit, Database, Unreadable, list_databases, read_identity
 from upkeep.backups.manifest import KEYS, Manifest, name_database
-from upkeep.backups.reporting import Advance, Report, explaining
+from upkeep.backups.reporting import Advance, Report, describe_count, explaining
 from upkeep.backups.sqlite import Sqlite
 from upkeep.program import PROGRAM
 
@@ -42,6 +42,7 @@ class Request:
     no_undo: bool
     keep_sessions: bool
     allow_proxy: bool
+    allow_missing_files: bool
     env: Path  # the installation's
     new_env: str | None  # the text of that file, if the restore creates it
 
@@ -95,6 +96,12 @@ def _prepare(
         raise CommandError(existing.refusal)
     if existing.data and not request.replace:
         raise CommandError(f"{' and '.join(existing.data)}: pass --replace to replace this data")
+    if (count := request.manifest.lost_files) and not request.allow_missing_files:
+        raise CommandError(
+            f"the backup lacks {describe_count(count, 'media file')}, so nothing was changed: "
+            "choose another with --list and --backup, or pass --allow-missing-files. The restore "
+            "then keeps those that the site still has, and tweets and profiles lose the others"
+        )
     saved = _save_old_data(request, report) if existing.has_rows else ""
     return _Marker(
         places=_list_places(databases),
@@ -140,7 +147,10 @@ def _load(
     manifest, commits = request.manifest, []
     if not manifest.bucket:
         with report.step("Copying the media files") as advance:
-            commits.append(stack.enter_context(media_loading.load(request.backup, advance)))
+            loading = media_loading.load(
+                request.backup, advance, lacks_files=manifest.lost_files > 0
+            )
+            commits.append(stack.enter_context(loading))
     for database in databases.values():
         with report.step(f"Loading {database.place}") as advance:
             commits.append(stack.enter_context(_load_database(request, database, advance)))
@@ -204,10 +214,16 @@ def _finish(request: Request, marker: _Marker, report: Report, *, has_keys: bool
             shutil.rmtree(folder)
     data_lock.find_marker().unlink()
     if marker.saved:
+        flag = " --allow-missing-files" if _lacks_files(Path(marker.saved)) else ""
         report.say(
-            f"To undo this restore, run: {PROGRAM} restore {marker.saved} --replace\n"
+            f"To undo this restore, run: {PROGRAM} restore {marker.saved} --replace{flag}\n"
             "Delete that folder when you need it no more."
         )
+
+
+def _lacks_files(backup: Path) -> bool:
+    """The operator may have deleted the backup while the restore was interrupted."""
+    return backup.is_dir() and Manifest.read(backup).lost_files > 0
 
 
 def _retire_sqlite(marker: _Marker, manifest: Manifest, report: Report) -> None:

@@ -44,6 +44,11 @@ class Command(BaseCommand):
             action="store_true",
             help="with --replace, drop the existing tables even if they can't be backed up first",
         )
+        parser.add_argument(
+            "--allow-missing-files",
+            action="store_true",
+            help="accept a backup that lacks media files; those that the site still has are kept",
+        )
         only = parser.add_mutually_exclusive_group()
         only.add_argument("--list", action="store_true", help="only list the backups")
         only.add_argument("--check", action="store_true", help="only verify the backup")
@@ -99,6 +104,7 @@ def _restore(backup: Path, manifest: Manifest, options: dict[str, Any], report: 
         no_undo=options["no_undo"],
         keep_sessions=options["keep_sessions"],
         allow_proxy=options["allow_proxy"],
+        allow_missing_files=options["allow_missing_files"],
         env=env_file.loaded() or chosen.file,
         new_env=chosen.new_text,
     )
@@ -124,7 +130,8 @@ def _prepare_redis(report: Report) -> None:
 
 def _describe(manifest: Manifest) -> str:
     vendors = " and ".join(sorted(manifest.vendors))
-    lost = ", lacks some media files" if manifest.lost_files else ""
+    count = manifest.lost_files
+    lost = f", lacks {describe_count(count, 'media file')}" if count else ""
     return (
         f"{manifest.site_name}, {describe_count(manifest.accounts, 'account')}, {vendors}, "
         f"{describe_size(manifest.bytes)}{lost}"
