@@ -13,6 +13,7 @@ from django.utils import timezone
 
 from accounts import permissions, services
 from accounts.models import Application, Invitation, RefusedDomain, User
+from accounts.selectors.invitations import is_unauthorized
 from accounts.selectors.waiting import APPROVES
 from common.admin import LargeTableAdmin
 from common.errors import ServiceError
@@ -93,8 +94,14 @@ class InvitationAdmin(AdmissionAdmin):
         }
     }
 
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Invitation]:
+        invitations: QuerySet[Invitation] = super().get_queryset(request)
+        return invitations.annotate(is_unauthorized=is_unauthorized())
+
     @admin.display
     def link(self, invitation: Invitation) -> str:
+        if getattr(invitation, "is_unauthorized", False):
+            return "(its maker may no longer invite)"
         if invitation.num_uses >= invitation.max_uses:
             return "(used up)"
         if invitation.expires_at <= timezone.now():

@@ -179,9 +179,13 @@ class UserAdmin(LargeTableAdmin):
     def save_related(
         self, request: HttpRequest, form: "ModelForm[User]", formsets: Any, change: bool
     ) -> None:
+        if "groups" in form.changed_data:
+            self._save_groups(request, form)
+        if any(name in form.changed_data for name in _PRIVILEGES):
+            services.withdraw_unauthorized_invitations()
+
+    def _save_groups(self, request: HttpRequest, form: "ModelForm[User]") -> None:
         """Adds and removes the changed groups only: others may change while the form is open."""
-        if "groups" not in form.changed_data:
-            return
         box, groups = form["groups"], form.instance.groups
         chosen = {str(group.pk) for group in form.cleaned_data["groups"]}
         if box.field.show_hidden_initial:

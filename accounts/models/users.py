@@ -59,6 +59,14 @@ class UserQuerySet(models.QuerySet["User"]):
         """Excludes suspended users."""
         return self.filter(suspended_at=None)
 
+    def staff_with(self, permission: str) -> "UserQuerySet":
+        """Selects the active staff who have the permission. A user can appear more than once."""
+        app, _, name = permission.partition(".")
+        has_it = Q(is_superuser=True)
+        for path in ("groups__permissions", "user_permissions"):
+            has_it |= Q(**{f"{path}__codename": name, f"{path}__content_type__app_label": app})
+        return self.active().filter(has_it, is_staff=True)
+
     def named(self, username: str) -> "UserQuerySet":
         """Ignores the case of the username."""
         return self.alias(lower_username=Lower("username")).filter(lower_username=username.lower())

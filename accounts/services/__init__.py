@@ -1,6 +1,6 @@
 """Every write of accounts, each with its events."""
 
-from accounts.services.admission import is_invitation
+from accounts.services.admission import is_invitation, withdraw_unauthorized_invitations
 from accounts.services.alerts import alert_of_cases, send_alerts
 from accounts.services.apps import (
     create_grant,

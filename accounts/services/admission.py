@@ -4,6 +4,7 @@ from django.db.models import F, QuerySet
 from django.utils import timezone
 
 from accounts.models import Invitation, RefusedDomain, User
+from accounts.selectors.invitations import is_unauthorized
 from common.errors import Invalid
 
 
@@ -28,6 +29,11 @@ def withdraw_invitations(user: User) -> None:
     Invitation.objects.filter(created_by=user.username).delete()
 
 
+def withdraw_unauthorized_invitations() -> None:
+    """Deletes the invitations of all who may not invite, so a new appointment revives none."""
+    Invitation.objects.filter(is_unauthorized()).delete()
+
+
 def check_domain(email: str) -> None:
     labels = email.rpartition("@")[2].lower().split(".")
     domains = [".".join(labels[start:]) for start in range(len(labels))]
@@ -36,7 +42,8 @@ def check_domain(email: str) -> None:
 
 
 def _usable(code: str) -> QuerySet[Invitation]:
-    invitation = Invitation.objects.filter(code=code)
+    """Checks the maker, too, because an operator can change privileges outside the admin."""
+    invitation = Invitation.objects.filter(code=code).exclude(is_unauthorized())
     return invitation.filter(expires_at__gt=timezone.now(), num_uses__lt=F("max_uses"))
 
 

@@ -4,7 +4,7 @@ from collections.abc import Collection
 from datetime import timedelta
 
 from django.conf import settings
-from django.db.models import F, Q, Value
+from django.db.models import F, Value
 from django.db.models.functions import Coalesce, Greatest
 from django.template.defaultfilters import pluralize
 from django.utils import timezone
@@ -52,11 +52,7 @@ def send_alerts() -> None:
 def _find_staff(permission: str) -> list[int]:
     if not mails.can_send():
         return []
-    app, _, name = permission.partition(".")
-    has_it = Q(is_superuser=True)
-    for path in ("groups__permissions", "user_permissions"):
-        has_it |= Q(**{f"{path}__codename": name, f"{path}__content_type__app_label": app})
-    staff = User.objects.active().filter(has_it, is_staff=True)
+    staff = User.objects.staff_with(permission)
     return list(staff.values_list("id", flat=True).distinct())
 
 

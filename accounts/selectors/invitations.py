@@ -1,0 +1,15 @@
+"""Finds the invitations whose makers have lost the right to invite."""
+
+from django.db.models import Exists, OuterRef
+from django.db.models.functions import Lower
+
+from accounts.models import User
+from accounts.selectors.waiting import APPROVES
+
+
+def is_unauthorized() -> Exists:
+    """Builds the condition that an invitation's maker has an account, but may not invite."""
+    users = User.objects.alias(lower_username=Lower("username"))
+    maker = users.filter(lower_username=Lower(OuterRef("created_by")))
+    may_invite = User.objects.staff_with(APPROVES).filter(id=OuterRef("id"))
+    return Exists(maker.exclude(Exists(may_invite)))
