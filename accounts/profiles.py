@@ -14,6 +14,10 @@ from common.text.lines import have_same_lines, in_one_line
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.words import MessagesFrom
 
+MAX_PROFILE_FIELDS = 4
+# The lengths of a custom field's texts, in characters.
+MAX_FIELD_NAME, MAX_FIELD_VALUE = 50, 200
+
 _NOT_VISIBLE = "must contain a visible character"
 _LEAVES_LINE = "must not contain direction marks, control characters or line breaks"
 _NO_URL = "must be an http or https URL, such as https://example.com"

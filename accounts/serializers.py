@@ -9,6 +9,7 @@ from accounts.models import MAX_REASON_LENGTH, EmailState
 from accounts.passwords import LONGEST_TO_COMPOSE, compose
 from accounts.passwords import MAX_LENGTH as MAX_PASSWORD_LENGTH
 from accounts.passwords import MIN_LENGTH as MIN_PASSWORD_LENGTH
+from accounts.profiles import MAX_FIELD_NAME, MAX_FIELD_VALUE, MAX_PROFILE_FIELDS
 from accounts.usernames import MAX_LENGTH, PLACEHOLDER_DOMAIN, is_reserved, is_username
 from common.http.lookups import CommaListField, IdsField
 from common.http.pagination import LimitField, PageQuery
@@ -34,7 +35,6 @@ from hydration.shapes import (
     UserSerializer,
 )
 
-MAX_PROFILE_FIELDS = 4
 MAX_MUTE_SECONDS = 10 * 365 * 24 * 3600
 
 FOLLOW = (
@@ -147,8 +147,8 @@ class DeleteAccountBody(StrictSerializer):
 
 
 class ProfileFieldBody(StrictSerializer):
-    name = TextField(max_length=50)
-    value = TextField(max_length=200)
+    name = TextField(max_length=MAX_FIELD_NAME)
+    value = TextField(max_length=MAX_FIELD_VALUE)
 
     def to_internal_value(self, data: Any) -> ProfileField:
         return ProfileField(**super().to_internal_value(data))

@@ -8,7 +8,7 @@ from django.contrib import admin, messages
 from django.core import signing
 from django.core.paginator import Paginator
 from django.db.models import Model, QuerySet
-from django.forms import BooleanField, ModelForm
+from django.forms import BooleanField, CharField, ModelForm
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.urls import URLPattern
 from django.utils.functional import cached_property
@@ -17,6 +17,7 @@ from common.errors import ServiceError
 from common.http import multipart
 from common.http.exceptions import STATUS
 from common.media_limits import MEGABYTE
+from common.text.lines import with_lf
 
 # Rows that the pages of a list show. Staff search or filter for others.
 MAX_ROWS = 10_000
@@ -86,6 +87,13 @@ class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
             )
             return HttpResponseRedirect(request.get_full_path())
         return super().response_action(request, queryset, *args, **kwargs)
+
+
+class MultilineField(CharField):
+    """Counts a line break as one character, as browsers do."""
+
+    def to_python(self, value: Any) -> str:
+        return with_lf(super().to_python(value) or "")
 
 
 class _UploadForm(ModelForm):  # type: ignore[type-arg]

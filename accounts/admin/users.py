@@ -16,14 +16,15 @@ from django.forms import ModelForm, ModelMultipleChoiceField
 from django.http import HttpRequest
 
 from accounts import permissions, services
+from accounts.admin.user_form import CUSTOM_ROWS, PROFILE, UserForm
 from accounts.models import Follow, User, UserQuerySet
-from accounts.profiles import check_profile, is_kept
+from accounts.profiles import load_fields
 from common.admin import LargeTableAdmin
-from common.errors import Invalid, ServiceError
+from common.errors import ServiceError
 from common.ids import find_named_id
 
-_PROFILE = ("display_name", "bio", "website", "location")
-_FACTS = ("tweets", "followers", "following", "joined", "suspended_at")
+_IDENTITY = ("id", "username", "email", "email_state")
+_FACTS = ("tweets", "followers", "following", "joined", "suspended_at", "last_login")
 # Access to the admin, and permissions in it.
 _FLAGS = ("is_staff", "is_superuser")
 _PRIVILEGES = (*_FLAGS, "groups")
@@ -62,37 +63,6 @@ class GroupsField(ModelMultipleChoiceField):  # type: ignore[type-arg]
         return super().clean(value)
 
 
-class UserForm(ModelForm):  # type: ignore[type-arg]
-    """Validates as `services.update_profile` does.
-
-    Carries the values that it was opened with, so that `changed_data` lists only what this member
-    of staff changed. Saving then does not restore a flag or group that somebody else removed while
-    the form was open. A request without these values is compared with the row.
-    """
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        carries_initial = any(name.startswith("initial-") for name in self.data)
-        for field in self.fields.values():
-            field.show_hidden_initial = carries_initial or not self.is_bound
-
-    def clean(self) -> dict[str, Any]:
-        super().clean()
-        cleaned: dict[str, Any] = self.cleaned_data
-        edited: dict[str, Any] = {
-            name: text
-            for name in _PROFILE
-            if name in self.changed_data
-            and not is_kept(getattr(self.instance, name), text := cleaned.get(name, ""))
-        }
-        try:
-            check_profile(**edited)
-        except Invalid as error:
-            for name, messages in error.fields.items():
-                self.add_error(name, messages)
-        return cleaned
-
-
 @admin.register(User)
 class UserAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["user"]
@@ -102,17 +72,8 @@ class UserAdmin(LargeTableAdmin):
     search_fields = ("username",)
     search_help_text = "an id, an e-mail address, or the start of a username"
     actions = ("suspend", "restore", "trust_email")
-    fields = (
-        "id",
-        "username",
-        "email",
-        "email_state",
-        *_PROFILE,
-        *_FACTS,
-        "last_login",
-        *_PRIVILEGES,
-    )
-    readonly_fields = tuple(name for name in fields if name not in (*_PROFILE, *_PRIVILEGES))
+    fields = (*_IDENTITY, *PROFILE, *CUSTOM_ROWS, *_FACTS, *_PRIVILEGES)
+    readonly_fields = (*_IDENTITY, *_FACTS)
 
     @admin.display
     def state(self, user: User) -> str:
@@ -139,6 +100,16 @@ class UserAdmin(LargeTableAdmin):
     @admin.display
     def joined(self, user: User) -> datetime:
         return user.created_at
+
+    @admin.display
+    def custom_fields(self, user: User) -> str:
+        return "\n".join(f"{name}: {value}" for name, value in load_fields(user.fields))
+
+    def get_fields(self, request: HttpRequest, obj: User | None = None) -> Any:
+        """Replaces the custom fields' inputs on a read-only page, where Django shows them empty."""
+        if self.has_change_permission(request, obj):
+            return self.fields
+        return (*_IDENTITY, *PROFILE, "custom_fields", *_FACTS, *_PRIVILEGES)
 
     def get_search_results(
         self, request: HttpRequest, queryset: QuerySet[User], search_term: str
@@ -170,8 +141,8 @@ class UserAdmin(LargeTableAdmin):
         self, request: HttpRequest, obj: User, form: "ModelForm[User]", change: bool
     ) -> None:
         """Writes the changed fields only: the row may change while the form is open."""
-        edited = {name: getattr(obj, name) for name in _PROFILE if name in form.changed_data}
-        services.update_profile(user_id=obj.id, by_staff=True, **edited)
+        assert isinstance(form, UserForm)
+        services.update_profile(user_id=obj.id, by_staff=True, **form.collect_profile_changes())
         flags = [name for name in _FLAGS if name in form.changed_data]
         if flags:
             obj.save(update_fields=flags)

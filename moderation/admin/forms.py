@@ -6,8 +6,8 @@ from typing import Any
 from django import forms
 from django.http import HttpRequest
 
+from common.admin import MultilineField
 from common.ids import MAX_ID
-from common.text.lines import with_lf
 from moderation.models import MAX_TEXT, Kind, Reason
 from moderation.permissions import Moderator
 
@@ -40,14 +40,9 @@ def moderator_of(request: HttpRequest) -> Moderator:
     )
 
 
-class _TextField(forms.CharField):
-    """Counts a line break as one character, as browsers do."""
-
+class _TextField(MultilineField):
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(max_length=MAX_TEXT, widget=forms.Textarea({"rows": 3}), **kwargs)
-
-    def to_python(self, value: Any) -> str:
-        return with_lf(super().to_python(value) or "")
 
 
 class DecisionForm(forms.Form):

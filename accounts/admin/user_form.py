@@ -1,0 +1,102 @@
+"""The form with which staff edit an account."""
+
+from typing import Any
+
+from django import forms
+
+from accounts.profiles import (
+    MAX_FIELD_NAME,
+    MAX_FIELD_VALUE,
+    MAX_PROFILE_FIELDS,
+    check_profile,
+    is_kept,
+    load_fields,
+)
+from common.admin import MultilineField
+from common.errors import Invalid
+from common.text.lines import in_one_line
+from grpc_services.clients.accounts import ProfileField
+
+PROFILE = ("display_name", "bio", "website", "location")
+# The two inputs of each of the profile's custom fields.
+CUSTOM_ROWS = tuple((f"name_{row}", f"value_{row}") for row in range(1, MAX_PROFILE_FIELDS + 1))
+
+
+def _name_input(row: int) -> forms.CharField:
+    label = f"Custom field {row}"
+    return forms.CharField(label=label, max_length=MAX_FIELD_NAME, initial="", required=False)
+
+
+def _value_input(row: int) -> forms.CharField:
+    label = f"Value {row}"
+    return forms.CharField(label=label, max_length=MAX_FIELD_VALUE, initial="", required=False)
+
+
+class UserForm(forms.ModelForm):  # type: ignore[type-arg]
+    """Validates as `services.update_profile` does.
+
+    Carries the values that it was opened with, so that `changed_data` lists only what this member
+    of staff changed. Saving then does not restore a flag or group that somebody else removed while
+    the form was open. A request without these values is compared with the row.
+    """
+
+    name_1, value_1 = _name_input(1), _value_input(1)
+    name_2, value_2 = _name_input(2), _value_input(2)
+    name_3, value_3 = _name_input(3), _value_input(3)
+    name_4, value_4 = _name_input(4), _value_input(4)
+
+    class Meta:
+        field_classes = {"bio": MultilineField}  # noqa: RUF012 Django only reads it
+        widgets = {"bio": forms.Textarea({"rows": 4})}  # noqa: RUF012
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        for row, custom in zip(CUSTOM_ROWS, load_fields(self.instance.fields), strict=False):
+            self.initial.update(zip(row, custom, strict=True))
+        carries_initial = any(name.startswith("initial-") for name in self.data)
+        for name, field in self.fields.items():
+            field.show_hidden_initial = carries_initial or not self.is_bound
+            if isinstance(field.widget, forms.TextInput) and name in self.initial:
+                # Browsers drop line breaks from such an input, which must not count as a change.
+                self.initial[name] = in_one_line(self.initial[name])
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        cleaned: dict[str, Any] = self.cleaned_data
+        edited: dict[str, Any] = {
+            name: text
+            for name in PROFILE
+            if name in self.changed_data
+            and not is_kept(getattr(self.instance, name), text := cleaned.get(name, ""))
+        }
+        try:
+            check_profile(**edited)
+        except Invalid as error:
+            for name, messages in error.fields.items():
+                self.add_error(name, messages)
+        if self._has_changed_custom_fields():
+            for row in CUSTOM_ROWS:
+                self._check_custom_field(row)
+        return cleaned
+
+    def collect_profile_changes(self) -> dict[str, Any]:
+        """Returns the arguments of `services.update_profile`. The form must be valid."""
+        cleaned = self.cleaned_data
+        changes = {name: cleaned[name] for name in PROFILE if name in self.changed_data}
+        if self._has_changed_custom_fields():
+            customs = (ProfileField(cleaned[name], cleaned[value]) for name, value in CUSTOM_ROWS)
+            changes["fields"] = [custom for custom in customs if custom.name]
+        return changes
+
+    def _has_changed_custom_fields(self) -> bool:
+        return any(name in self.changed_data for row in CUSTOM_ROWS for name in row)
+
+    def _check_custom_field(self, row: tuple[str, str]) -> None:
+        texts = {name: self.cleaned_data[name] for name in row if name not in self.errors}
+        for name, text in texts.items():
+            if not text and any(texts.values()):
+                self.add_error(name, "Fill in both the name and the value, or clear both.")
+            try:
+                check_profile(fields=[ProfileField(text, "")])
+            except Invalid as error:
+                self.add_error(name, error.fields["fields"])
