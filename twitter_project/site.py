@@ -38,6 +38,11 @@ _APPS = ("moderation", "accounts", "tweets", "media")
 class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]
     """Asks for a code where ADMIN_TWO_FACTOR is set, or where the user has a device."""
 
+    otp_error_messages = OTPAdminAuthenticationForm.otp_error_messages | {
+        "token_required": "Enter the one-time code from your authenticator app.",
+        "invalid_token": "The one-time code is wrong or was already used. Enter the next one.",
+    }
+
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["username"] = UsernameField(

@@ -128,3 +128,16 @@ def test_a_bulk_action_on_a_malformed_id_is_400(root: User, path: str, id: str) 
     assert answer.status_code == 400
     root.refresh_from_db()
     assert root.is_active
+
+
+@pytest.mark.usefixtures("enforced")
+@pytest.mark.parametrize(
+    ("typed", "error"), [("", "Enter the one-time code"), ("x", "The one-time code is wrong")]
+)
+def test_the_page_calls_it_a_one_time_code(root: User, typed: str, error: str) -> None:
+    enrol(root)
+    form = {"username": "root", "password": PASSWORD, "otp_token": typed}
+    page = Client().post("/admin/login/", form).text
+    assert "One-time code:" in page
+    assert error in page
+    assert "OTP" not in page
