@@ -1,6 +1,7 @@
 """The services' admin pages share these classes for large tables, and grants of private files."""
 
 from collections.abc import Callable, Container
+from datetime import datetime
 from functools import wraps
 from typing import Any, ClassVar
 
@@ -11,7 +12,9 @@ from django.db.models import Model, QuerySet
 from django.forms import BooleanField, CharField, ModelForm
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.urls import URLPattern
+from django.utils.formats import date_format
 from django.utils.functional import cached_property
+from django.utils.timezone import localtime
 
 from common.errors import ServiceError
 from common.http import multipart
@@ -127,6 +130,11 @@ def _receive_upload(view: Callable[..., HttpResponse]) -> Callable[..., HttpResp
             return HttpResponse(text, status=STATUS[type(error)], content_type=_PLAIN_TEXT)
 
     return multipart.takes_files(receive, max_bytes=MEGABYTE)
+
+
+def show_time(moment: datetime) -> str:
+    """Formats a method's result. On a row's page, Django formats only the times of columns."""
+    return date_format(localtime(moment), "DATETIME_FORMAT")
 
 
 def grant_file(request: HttpRequest, media_id: int) -> str:

@@ -3,8 +3,6 @@
 A picture that may belong to a direct message is listed without its file and its description.
 """
 
-from datetime import datetime
-
 from django.contrib import admin
 from django.core.exceptions import PermissionDenied
 from django.db.models import Q, QuerySet
@@ -12,7 +10,7 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.urls import URLPattern, path, reverse
 from django.utils.html import format_html
 
-from common.admin import is_granted
+from common.admin import is_granted, show_time
 from common.errors import NotFound, Unavailable
 from common.ids import created_at, parse_id
 from common.index_order import by_index
@@ -61,8 +59,8 @@ class MediaAdmin(ContentAdmin):
         return "(private)" if _may_be_private(media) else media.alt
 
     @admin.display
-    def uploaded_at(self, media: Media) -> datetime:
-        return created_at(media.id)
+    def uploaded_at(self, media: Media) -> str:
+        return show_time(created_at(media.id))
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Media]:
         """Without the pictures of link previews, which staff remove in the list of tweets."""

@@ -4,7 +4,7 @@ They leave out direct messages and their likes. Moderation shows those that were
 """
 
 from collections.abc import Sequence
-from datetime import datetime, timedelta
+from datetime import timedelta
 
 from django.contrib import admin, messages
 from django.contrib.admin.views.main import ChangeList
@@ -14,7 +14,7 @@ from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 
-from common.admin import MAX_ROWS, LargeTableAdmin
+from common.admin import MAX_ROWS, LargeTableAdmin, show_time
 from common.errors import Unavailable
 from common.ids import first_id_at, parse_id
 from common.index_order import newest_of
@@ -149,8 +149,8 @@ class TweetAdmin(ContentAdmin):
         self.message_user(request, "The selected tweets have no link previews any more.")
 
     @admin.display
-    def posted(self, tweet: Tweet) -> datetime:
-        return tweet.created_at
+    def posted(self, tweet: Tweet) -> str:
+        return show_time(tweet.created_at)
 
     # Short column headings leave room for the content.
     @admin.display

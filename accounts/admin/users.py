@@ -6,7 +6,6 @@ Staff suspend accounts. They cannot delete one: see `manage.py delete_account`.
 
 import re
 from collections.abc import Callable, Sequence
-from datetime import datetime
 from typing import Any
 
 from django.contrib import admin, messages
@@ -19,7 +18,7 @@ from accounts import permissions, services
 from accounts.admin.user_form import CUSTOM_ROWS, PROFILE, UserForm
 from accounts.models import Follow, User, UserQuerySet
 from accounts.profiles import load_fields
-from common.admin import LargeTableAdmin
+from common.admin import LargeTableAdmin, show_time
 from common.errors import ServiceError
 from common.ids import find_named_id
 
@@ -98,8 +97,8 @@ class UserAdmin(LargeTableAdmin):
         return user.num_following
 
     @admin.display
-    def joined(self, user: User) -> datetime:
-        return user.created_at
+    def joined(self, user: User) -> str:
+        return show_time(user.created_at)
 
     @admin.display
     def custom_fields(self, user: User) -> str:

@@ -1,7 +1,5 @@
 """The admin's list of the log."""
 
-from datetime import datetime
-
 from django.contrib import admin
 from django.db.models import OuterRef, Q, QuerySet, Subquery
 from django.http import HttpRequest
@@ -9,7 +7,7 @@ from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.text import Truncator
 
-from common.admin import LargeTableAdmin
+from common.admin import LargeTableAdmin, show_time
 from common.ids import find_named_id
 from moderation import permissions
 from moderation.admin.forms import moderator_of
@@ -26,8 +24,8 @@ class LogAdmin(LargeTableAdmin):
     search_help_text = "the id or username of an account, or the username of a moderator"
 
     @admin.display
-    def time(self, entry: LogEntry) -> datetime:
-        return entry.created_at
+    def time(self, entry: LogEntry) -> str:
+        return show_time(entry.created_at)
 
     @admin.display
     def account(self, entry: LogEntry) -> str:
