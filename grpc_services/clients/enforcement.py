@@ -72,6 +72,17 @@ def remove_tweets(tweet_ids: Collection[int], *, user_id: int | None = None) -> 
     call(tweets.stub().RemoveTweets, request, tweets.SERVICE)
 
 
+def allow_import(tweet_ids: Collection[int], *, user_id: int) -> None:
+    """Lets the author import removed tweets again. Takes `MAX_IDS` tweets at most.
+
+    Tweets keeps no row for the lift, so a `remove_tweets` that comes later prevents imports again.
+    """
+    request = tweet_service_pb2.RemoveTweetsReq(
+        tweet_ids=map(str, tweet_ids), user_id=str(user_id), is_lifted=True
+    )
+    call(tweets.stub().RemoveTweets, request, tweets.SERVICE)
+
+
 def remove_media(media_ids: Collection[int], *, is_lifted: bool) -> None:
     """Removes the uploads wherever they are, and bans their files. Lifting only ends the ban."""
     for ids in batched(media_ids, MAX_IDS):

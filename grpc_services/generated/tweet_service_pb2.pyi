@@ -1033,8 +1033,11 @@ class RemoveTweetsReq(_message.Message):
 
     TWEET_IDS_FIELD_NUMBER: _builtins.int
     USER_ID_FIELD_NUMBER: _builtins.int
+    IS_LIFTED_FIELD_NUMBER: _builtins.int
     user_id: _builtins.str
     """their author, who may have deleted some of them already"""
+    is_lifted: _builtins.bool
+    """lets the author import them again, and removes nothing"""
     @_builtins.property
     def tweet_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
     def __init__(
@@ -1042,10 +1045,11 @@ class RemoveTweetsReq(_message.Message):
         *,
         tweet_ids: _abc.Iterable[_builtins.str] | None = ...,
         user_id: _builtins.str = ...,
+        is_lifted: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["tweet_ids", b"tweet_ids", "user_id", b"user_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["is_lifted", b"is_lifted", "tweet_ids", b"tweet_ids", "user_id", b"user_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

@@ -86,7 +86,7 @@ def undo(moderator: Moderator, *, user_id: int, action_id: int) -> Action:
 def grant(moderator: Moderator, *, user_id: int, action_id: int, response: str = "") -> Action:
     """Grants an appeal, which lifts the action. Its reports stay closed.
 
-    Removed tweets and uploads do not return, but their author may post them again.
+    Removed tweets and uploads do not return, but their author may post or import them again.
     """
     action = _get_action(moderator, user_id, action_id)
     now = timezone.now()

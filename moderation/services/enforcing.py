@@ -45,7 +45,15 @@ def _apply(action: Action, *, is_lifted: bool) -> None:
     elif action.kind in FINAL:
         if action.tweet_ids and not is_lifted:
             enforcement.remove_tweets(action.tweet_ids, user_id=action.case_id)
+        elif action.tweet_ids:
+            enforcement.allow_import(_find_cleared_tweets(action), user_id=action.case_id)
         enforcement.remove_media(action.media_ids or (), is_lifted=is_lifted)
+
+
+def _find_cleared_tweets(lifted: Action) -> set[int]:
+    """Leaves out the tweets that another removal still covers."""
+    in_force = Action.objects.filter(case=lifted.case_id, kind=Kind.REMOVE, undone_at=None)
+    return set(lifted.tweet_ids).difference(*in_force.values_list("tweet_ids", flat=True))
 
 
 def _ending(now: datetime | Now) -> QuerySet[Action]:

@@ -7,7 +7,7 @@ class Origin(models.Model):
     """A tweet was imported, or a moderator removed it.
 
     The row outlives the tweet, and is deleted with the account. So a later archive does not restore
-    a deleted tweet, and no other tweet gets its id.
+    a deleted tweet, and no other tweet gets its id. A granted appeal against a removal deletes it.
     """
 
     # the tweet's

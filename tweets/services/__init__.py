@@ -16,6 +16,7 @@ from tweets.services.chats import (
 )
 from tweets.services.counters import repair_counters
 from tweets.services.deletion import (
+    allow_import,
     clear_remains,
     delete_tweet,
     publish_next_removals,

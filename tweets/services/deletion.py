@@ -222,6 +222,12 @@ def prevent_import(authors: Mapping[int, int]) -> None:
     Origin.objects.bulk_create(rows, ignore_conflicts=True)
 
 
+def allow_import(tweet_ids: Collection[int], *, user_id: int) -> None:
+    """Undoes `prevent_import`. An existing tweet keeps its row, or an import would double it."""
+    existing = Tweet.objects.filter(id__in=tweet_ids).values("id")
+    Origin.objects.filter(id__in=tweet_ids, user_id=user_id).exclude(id__in=existing).delete()
+
+
 def _event(tweet: Tweet, deleted_at: datetime, by_moderator: bool) -> TweetDeleted:
     return TweetDeleted(
         id=tweet.id,

@@ -8,9 +8,11 @@ from django.core.management import CommandError, call_command
 
 from accounts.models import User
 from common.times import format_time
+from grpc_services.clients import enforcement
 from grpc_services.clients.imports import ImportedTweet
 from moderation.models import Action
 from tests.support.jobs import export, run_jobs, start_export, start_import
+from tests.support.moderation import report
 from tests.support.uploads import make_picture, post_picture
 from tweets.models import Tweet
 from tweets.services.importing import OLDEST, import_tweets
@@ -20,9 +22,7 @@ def test_an_import_does_not_restore_removed_tweets(author, desk):
     old = ImportedTweet(key="x", created_at=OLDEST, content="old pills", visibility="public")
     import_tweets([old], user_id=author.id)
     imported, posted, deleted = Tweet.objects.get().id, author.post("pills"), author.post("fine")
-    start_export(author.client)
-    run_jobs()
-    archive = author.client.get("/users/me/export").getvalue()
+    archive = download_export(author)
     desk.select("tweets/tweet", "delete_selected", imported, posted)
     author.delete(deleted)
 
@@ -30,6 +30,74 @@ def test_an_import_does_not_restore_removed_tweets(author, desk):
     run_jobs()
 
     assert [tweet.content for tweet in Tweet.objects.all()] == ["fine"]
+
+
+def download_export(author):
+    start_export(author.client)
+    run_jobs()
+    return author.client.get("/users/me/export").getvalue()
+
+
+def grant_appeal(author, desk, removal):
+    author.client.post(f"/users/me/moderation/{removal}/answer", {"text": "It is medicine."})
+    desk.press(grant=removal)
+
+
+def test_an_import_restores_tweets_after_a_granted_appeal(author, desk, drain):
+    old = ImportedTweet(key="x", created_at=OLDEST, content="old pills", visibility="public")
+    import_tweets([old], user_id=author.id)
+    imported, posted, spam = Tweet.objects.get().id, author.post("pills"), author.post("spam")
+    archive = download_export(author)
+    removal = desk.act("remove", imported, posted)
+    desk.act("remove", spam)
+    drain()
+    grant_appeal(author, desk, removal)
+
+    start_import(author.client, archive, "alice.zip")
+    run_jobs()
+
+    assert sorted(tweet.content for tweet in Tweet.objects.all()) == ["old pills", "pills"]
+
+
+def test_an_import_restores_the_picture_after_a_granted_appeal(author, desk, drain):
+    post_picture(author.client, make_picture(author.id), content="pills")
+    drain()
+    archive = download_export(author)
+    removal = desk.act("remove", Tweet.objects.get().id)
+    drain()
+    grant_appeal(author, desk, removal)
+
+    start_import(author.client, archive, "alice.zip")
+    run_jobs()
+
+    assert Tweet.objects.get().media
+
+
+def test_a_tweet_of_two_removals_needs_both_appeals(author, reporter, desk):
+    tweet = author.post("pills")
+    report(reporter, author, tweet)
+    archive = download_export(author)
+    first, second = desk.act("remove", tweet), desk.act("remove", tweet)
+
+    grant_appeal(author, desk, first)
+    start_import(author.client, archive, "alice.zip")
+    run_jobs()
+    assert not Tweet.objects.exists()
+
+    grant_appeal(author, desk, second)
+    start_import(author.client, archive, "alice.zip")
+    run_jobs()
+    assert Tweet.objects.get().content == "pills"
+
+
+def test_a_lift_does_not_let_an_import_double_an_existing_tweet(author):
+    old = ImportedTweet(key="x", created_at=OLDEST, content="old pills", visibility="public")
+    import_tweets([old], user_id=author.id)
+
+    enforcement.allow_import([Tweet.objects.get().id], user_id=author.id)
+    import_tweets([old], user_id=author.id)
+
+    assert Tweet.objects.count() == 1
 
 
 def test_the_export_has_the_removed_texts_the_response_and_the_end(author, desk):
