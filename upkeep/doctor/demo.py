@@ -20,5 +20,5 @@ def check_demo_accounts() -> Iterator[Finding]:
     elif users := list_with_public_password():
         names = ", ".join(user.username for user in users)
         text = f"these accounts cannot log in, because they have the demo's password: {names}"
-        remedy = f"run {PROGRAM} changepassword USERNAME for each that you keep; delete the others"
+        remedy = f"run {PROGRAM} changepassword USERNAME, or suspend it and run delete_account"
         yield Finding("demo", text, remedy, is_warning=True)
