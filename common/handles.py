@@ -25,7 +25,7 @@ def is_foreign(word: AtWord) -> bool:
     return word.host is not None and not is_own_host(word.host)
 
 
-def find_whole_names(text: str) -> list[str]:
+def find_whole_names(text: str, *, with_attached: bool = False) -> list[str]:
     """Returns the `@` words of a restricted text, in order and without their signs.
 
     A word that may mean a user of this site is the username in lower case. Any other word stays as
@@ -35,7 +35,7 @@ def find_whole_names(text: str) -> list[str]:
         word.name.lower()
         if word.is_username and not is_foreign(word)
         else text[word.start + 1 : word.end]
-        for word in find_at_words(text, is_restricted=True)
+        for word in find_at_words(text, is_restricted=True, with_attached=with_attached)
     ]
 
 

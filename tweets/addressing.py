@@ -48,7 +48,8 @@ def check_mentioned(message: Tweet, *, known_ids: Collection[int] = ()) -> None:
 
 def check_hosts(content: str) -> None:
     """Refuses a text that addresses somebody on another site, who would never get the message."""
-    if word := next(filter(is_foreign, find_at_words(content, is_restricted=True)), None):
+    words = find_at_words(content, is_restricted=True, with_attached=True)
+    if word := next(filter(is_foreign, words), None):
         handle = content[word.start : word.end]
         raise Invalid.of_field("content", f"{handle} is on another site, and {_UNREACHABLE}")
 

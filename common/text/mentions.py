@@ -20,7 +20,7 @@ _FLAGS = re.IGNORECASE | re.ASCII
 # The quantifiers are possessive, so the pattern cannot back off to a shorter name.
 _WORD = re.compile(
     rf"(?<!{_SIGN}){_SIGN}(?P<name>{_SIGN}*+(?:[.-]*+{_LETTER}++)++(?:://)?+)"
-    rf"(?:{_SIGN}(?P<host>(?:[.-]*+(?:{_LETTER}|{_SIGN}))*+(?::[0-9]++)?+))?+",
+    rf"(?:{_SIGN}(?P<host>(?:[.-]*+(?:{_LETTER}|{_SIGN})|:[0-9])*+))?+",
     _FLAGS,
 )
 _USERNAME = re.compile(r"[a-z0-9_](?:[a-z0-9_.-]{0,28}[a-z0-9_])?(?![^.-])", _FLAGS)
@@ -30,7 +30,10 @@ _ACCENTED = re.compile(f"[{ACCENTED}]")
 
 # These may stand inside a name on another site, or look like a dot or a hyphen.
 _JOINERS = ".-+~\u2010\u2011\u2212\uff0d\uff0e"
-_UNUSUAL = re.compile(rf"[^\x00-\x7f]|[+~]|[.-](?={_SIGN})")
+# So may any punctuation before the end of a handle's name, as in "@o'brien@example.com".
+_IN_HANDLE = rf"(?P<in_handle>[^\w\s,.{_SIGNS}-](?=[^\s,{_SIGNS}]{{0,64}}\w{_SIGN}))"
+_UNUSUAL = re.compile(rf"{_IN_HANDLE}|[^\x00-\x7f]|[+~]|[.-](?={_SIGN})")
+_IN_ADDRESS = re.compile("(?<=[a-z0-9])", _FLAGS)
 
 
 class AtWord(NamedTuple):
@@ -53,8 +56,12 @@ class AtWord(NamedTuple):
         return _USERNAME.fullmatch(self.name) is not None
 
 
-def find_at_words(text: str, *, is_restricted: bool) -> list[AtWord]:
-    """Returns the words outside links and e-mail addresses."""
+def find_at_words(text: str, *, is_restricted: bool, with_attached: bool = False) -> list[AtWord]:
+    """Returns the words outside links and e-mail addresses.
+
+    A word that is attached to a symbol or a letter, as in "*@alice*", mentions nobody. Its author
+    may still mean somebody, so `with_attached` includes it.
+    """
     if not any(sign in text for sign in _SIGNS):
         return []
     scanned = _UNUSUAL.sub(_find_stand_in, text) if is_restricted else text
@@ -62,6 +69,7 @@ def find_at_words(text: str, *, is_restricted: bool) -> list[AtWord]:
         match.span(): _read_word(text, match)
         for match in _WORD.finditer(scanned)
         if _may_start(text, match.start(), is_restricted=is_restricted)
+        or (with_attached and not _IN_ADDRESS.match(text, match.start()))
     }
     return [words[span] for span in drop_starting_in(words, find_urls(text))] if words else []
 
@@ -80,7 +88,9 @@ def _find_stand_in(match: re.Match[str]) -> str:
     character, category = match[0], unicodedata.category(match[0])
     if character in _JOINERS or category == "Cf":  # format characters are invisible
         return "a" if match.string.startswith(tuple(_SIGNS), match.end()) else "-"
-    return "a" if category[0] in "LMN" else character
+    if category[0] in "LMN" or category == "Pc":  # the underscore and its variants
+        return "a"
+    return "-" if match["in_handle"] else character
 
 
 def _read_word(text: str, match: re.Match[str]) -> AtWord:

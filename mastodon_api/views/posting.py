@@ -182,6 +182,10 @@ def _find_answered(tweet: Json, text: str) -> Json | None:
     ]
     if _find_names(text) != _find_names(tweet["content"]):
         users += tweet.get("recipients", ())
+        hidden_ids = set(tweet.get("recipient_ids", ())) - {user["id"] for user in users}
+        if tweet["parent_user_id"] in hidden_ids:
+            problem = "must keep its @names while the answered user is unavailable"
+            raise Invalid.of_field("status", problem)
     return next((user for user in users if user["id"] == tweet["parent_user_id"]), None)
 
 

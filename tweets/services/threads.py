@@ -132,7 +132,7 @@ def _prepare_part(user_id: int, part: Json, address: Address, author: People | N
 
 def _address_part(message: TweetRecord, *, above: TweetRecord | None) -> TweetRecord:
     """A later part of a message without any `@` word gets the recipients of the part above."""
-    if above and above.recipient_ids and not find_whole_names(message.content):
+    if above and above.recipient_ids and not find_whole_names(message.content, with_attached=True):
         return replace(message, addressed_ids=above.recipient_ids)
     addressing.check_mentioned(message)
     return message

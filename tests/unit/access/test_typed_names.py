@@ -11,6 +11,8 @@ from hypothesis import settings as hypothesis_settings
 from hypothesis import strategies as st
 from pytest_django import Settings
 
+from accounts import services as accounts
+from accounts.models import User
 from tests.support.drafts import DRAFTS, SCHEDULED, body_of, later, make_due, save
 from tests.support.factories import PASSWORD, UserFactory
 from tests.support.html_forms import submit
@@ -184,6 +186,14 @@ def test_a_handle_is_a_mention_only_with_our_host(author: Author, visibility: st
     assert (mention["username"], mention["start"], mention["end"]) == ("anna.b", 0, 18)
 
 
+@pytest.mark.parametrize("write", [Author.continue_thread, Author.edit_later_post])
+def test_a_later_post_with_an_attached_name_inherits_nobody(author: Author, write: Way) -> None:
+    write(author, "*@anna* secret", MESSAGE)
+
+    assert author.find_readers() == set()
+    assert write(author, "*@anna@other.example*", MESSAGE).status_code == 422
+
+
 def test_another_host_is_text_beside_recipient_ids(author: Author) -> None:
     send(author.person, "@anna.b@other.example secret", author.others[0])
 
@@ -210,6 +220,10 @@ def test_an_app_cannot_readdress_a_reply_that_never_named_its_reader(author: Aut
     status, problem = author.app.refusal("PUT", f"statuses/{id}", status="@annab secret")
 
     assert (status, "must mention @anna," in problem) == (422, True)
+    accounts.suspend(user_id=author.others[0].id)
+    assert author.app.refusal("PUT", f"statuses/{id}", status="@annab secret")[0] == 422
+    accounts.restore(user_id=author.others[0].id)
+    author.others[0] = Person(User.objects.get(username="anna"))
     author.app.put(f"statuses/{id}", status="secret")
     assert author.find_readers() == {"anna"}
 

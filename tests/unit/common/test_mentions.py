@@ -57,6 +57,8 @@ def test_a_mention_is_a_sign_and_a_username(text: str, names: list[str]) -> None
         ("@anna.b@other.example. @anna-@x @anna@", ["anna.b@other.example", "anna-@x", "anna@"]),
         ("@anna@Our.Example. @bob＠our.example:8443", ["anna", "bob"]),
         ("@anna@our.example.org @bob@our.example:1", ["anna@our.example.org", "bob@our.example:1"]),
+        ("@o'b@x @anna%b@x @anna＿b", ["o'b@x", "anna%b@x", "anna＿b"]),
+        ("@anna@our.example:8443.b", ["anna@our.example:8443.b"]),
         ("@\u212aate @@bob", ["\u212aate", "@bob"]),
         ("@anna." + "b" * 30, ["anna." + "b" * 30]),
         ("anna@bob josé@bob иван@bob x.com/@bob @ @.", []),
