@@ -6,8 +6,6 @@ from django.conf import settings
 
 from accounts.demo_password import USERNAMES
 from accounts.models import User
-from accounts.services.revocations import end_all
-from common.db import atomic
 
 
 def list_with_public_password(usernames: Iterable[str] = USERNAMES) -> list[User]:
@@ -20,9 +18,3 @@ def find_logins(usernames: Iterable[str]) -> list[str]:
     users = list_with_public_password(usernames) if settings.DEMO_LOGINS else []
     active = User.objects.active().filter(id__in=[user.id for user in users])
     return sorted(active.values_list("username", flat=True))
-
-
-def end_sessions(users: Iterable[User]) -> None:
-    with atomic("accounts"):
-        for user in User.objects.filter(id__in=[user.id for user in users]).select_for_update():
-            end_all(user)

@@ -6,6 +6,7 @@ seconds.
 """
 
 import logging
+from collections.abc import Iterable
 
 import redis.exceptions
 from django.db.models import F
@@ -50,6 +51,12 @@ def end_all(user: User, *changed: str) -> None:
     user.session_epoch += 1
     user.save(update_fields=[*changed, "session_epoch"])
     revoke(revocation.of_user(user.id, before_epoch=user.session_epoch))
+
+
+def end_all_of(users: Iterable[User]) -> None:
+    with atomic("accounts"):
+        for user in User.objects.filter(id__in=[user.id for user in users]).select_for_update():
+            end_all(user)
 
 
 def end_all_of_everybody() -> None:

@@ -8,7 +8,7 @@ from django.core.management import call_command
 from django.db import connections
 
 from accounts import demo
-from accounts.services.revocations import end_all_of_everybody, restore_revocations
+from accounts.services.revocations import end_all_of, end_all_of_everybody, restore_revocations
 from messaging.backends.in_process import InProcessBroker
 from messaging.broker import broker, dead_queue
 from messaging.models import OutboxEvent
@@ -41,7 +41,7 @@ def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
             end_all_of_everybody()
             Session.objects.all().delete()
     if not settings.DEMO_LOGINS:
-        demo.end_sessions(demo.list_with_public_password())
+        end_all_of(demo.list_with_public_password())
     restore_revocations()
     with report.step("Rebuilding the search index"):
         _delete_embedded_index()
