@@ -12,61 +12,33 @@ from typing import Any
 
 import httpx
 
-from tests.support.app_session import register_app
-from tests.support.factories import RegistrationFactory
-from tests.support.people import Member, expect, unique_word
+from tests.chaos.setting_up import SetUp
+from tests.support.people import unique_word
 
 _PAUSE_SECONDS = 1.0
 _TIMEOUT_SECONDS = 5.0
 
 
-def register(web: str) -> Member:
-    name = unique_word()
-    identity = RegistrationFactory(username=name, email=f"{name}@example.com")
-    session = expect(200, httpx.post(f"{web}/users/register", json=identity, timeout=30))
-    return Member(session["user"]["id"], name, session["token"])
-
-
-def register_by_app(web: str) -> tuple[Member, str]:
-    """A new user, and the token of their app."""
-    app, name = register_app(web), unique_word()
-    identity = RegistrationFactory(username=name, email=f"{name}@example.com")
-    form = {key: app[key] for key in ("client_id", "client_secret")}
-    form |= {"grant_type": "client_credentials", "scope": "read write"}
-    with httpx.Client(base_url=web, timeout=30) as client:
-        own = expect(200, client.post("/oauth/token", data=form))["access_token"]
-        body = identity | {"agreement": True, "access_token": own}
-        token = expect(200, client.post("/api/v1/accounts", json=body))["access_token"]
-        credentials = {key: identity[key] for key in ("email", "password")}
-        session = expect(200, client.post("/users/login", json=credentials))
-    return Member(session["user"]["id"], name, session["token"]), token
-
-
-def follow(web: str, follower: Member, author: Member) -> None:
-    body = {"following_id": author.id}
-    expect(200, httpx.post(f"{web}/follow", json=body, headers=follower.headers, timeout=30))
-
-
 class Secrets:
     """For one outage. `begin` starts the author and the reader, and `end` stops them."""
 
-    def __init__(self, webs: Sequence[str]) -> None:
+    def __init__(self, webs: Sequence[str], set_up: SetUp) -> None:
         self.leaks: list[str] = []
         self.reads = 0  # that were answered while a secret existed
-        self._author = register(webs[0])
-        self._reader, self._app_token = register_by_app(webs[0])
+        self._author = set_up.register(webs[0])
+        self._reader, self._app_token = set_up.register_by_app(webs[0])
         self._word = unique_word()
         self._ids: list[str] = []
         self._stop = threading.Event()
         self._client = httpx.Client(timeout=_TIMEOUT_SECONDS)
         self._threads = [threading.Thread(target=self._read, args=[web]) for web in webs]
 
-        follow(webs[0], self._reader, self._author)
+        set_up.follow(webs[0], self._reader, self._author)
         body = {"content": "For my followers.", "visibility": "followers"}
-        posted = httpx.post(f"{webs[0]}/tweet", json=body, headers=self._author.headers, timeout=30)
+        posted = set_up.send("POST", f"{webs[0]}/tweet", json=body, headers=self._author.headers)
         for web in webs:
-            for path in self._list_paths(expect(200, posted)["tweet"]["id"]):
-                expect(200, httpx.get(web + path, headers=self._headers_for(path), timeout=30))
+            for path in self._list_paths(posted["tweet"]["id"]):
+                set_up.send("GET", web + path, headers=self._headers_for(path))
 
     def begin(self, surviving_webs: Sequence[str]) -> None:
         self._threads.append(threading.Thread(target=self._write, args=[surviving_webs]))

@@ -5,6 +5,7 @@ import re
 import threading
 import time
 from collections import Counter
+from functools import partial
 
 import httpx
 import pytest
@@ -25,7 +26,12 @@ from tests.chaos.newcomers import Newcomers
 from tests.chaos.outside import Outside
 from tests.chaos.people import SHORT_NODES, in_flight, seed_people
 from tests.chaos.site import START_SECONDS
-from tests.chaos.verdict import STORED, find_wrong_writes, wait_for_rest
+from tests.chaos.verdict import (
+    STORED,
+    counting_losses_after_failure,
+    find_wrong_writes,
+    wait_for_rest,
+)
 from tests.support.parts import Supervisor
 
 pytestmark = pytest.mark.chaos
@@ -68,26 +74,29 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     supervisor = Supervisor(deployment.parts, draw)
     happened: Counter[str] = Counter()
     ends_at = time.monotonic() + chaos.seconds
-    for fault in plan(deployment.targets, draw, longest_pause=6.0 if is_short else 20.0):
-        time.sleep(draw.uniform(0.5, 3.0))
-        if time.monotonic() > ends_at:
-            break
-        say(capsys, f"  {chaos.seconds - ends_at + time.monotonic():5.1f} s: {fault}")
-        fault.happen()
-        happened[fault.kind] += 1
-    assert all(person.is_alive() for person in people)
-    assert all(load.is_alive() or load.unexpected for load in newcomers)
-    stop.set()
-    for thread in (*people, *newcomers):
-        thread.join(60)
-    wait_until(lambda: all(map(is_ready, deployment.webs)), START_SECONDS)
-
-    quiet_since = time.monotonic()
-    wait_until(lambda: not in_flight(deployment), START_SECONDS)
-    drained_after = time.monotonic() - quiet_since
-    wait_for_rest(deployment)
-    supervisor.stop()
     ledgers = [person.ledger for person in people]
+    with counting_losses_after_failure(
+        deployment, [*people, *newcomers], stop, lambda: ledgers, partial(say, capsys), word="Chaos"
+    ):
+        for fault in plan(deployment.targets, draw, longest_pause=6.0 if is_short else 20.0):
+            time.sleep(draw.uniform(0.5, 3.0))
+            if time.monotonic() > ends_at:
+                break
+            say(capsys, f"  {chaos.seconds - ends_at + time.monotonic():5.1f} s: {fault}")
+            fault.happen()
+            happened[fault.kind] += 1
+        assert all(person.is_alive() for person in people)
+        assert all(load.is_alive() or load.unexpected for load in newcomers)
+        stop.set()
+        for thread in (*people, *newcomers):
+            thread.join(60)
+        wait_until(lambda: all(map(is_ready, deployment.webs)), START_SECONDS)
+
+        quiet_since = time.monotonic()
+        wait_until(lambda: not in_flight(deployment), START_SECONDS)
+        drained_after = time.monotonic() - quiet_since
+        wait_for_rest(deployment)
+    supervisor.stop()
     lost, twice, checked = compare_tweets(deployment, ledgers)
     wrongly_notified, mentions = compare_notifications(deployment, ledgers)
     wrong_pictures, pictures = compare_pictures(deployment, ledgers)

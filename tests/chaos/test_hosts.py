@@ -7,9 +7,9 @@ import time
 from collections import Counter
 from contextlib import ExitStack, closing
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 
-import httpx
 import pytest
 
 from deploy.hosts import health, machines
@@ -25,9 +25,10 @@ from tests.chaos.load import Ledger, Person
 from tests.chaos.newcomers import Newcomers
 from tests.chaos.people import seed_people
 from tests.chaos.recovery import FOLLOWERS, Probes, Times, count_lost_seconds
-from tests.chaos.secrets_kept import Secrets, follow, register
+from tests.chaos.secrets_kept import Secrets
+from tests.chaos.setting_up import SetUp
 from tests.chaos.three_hosts import FAULTS, ThreeHosts, describe_roles, web_of
-from tests.chaos.verdict import find_wrong_writes, wait_for_rest
+from tests.chaos.verdict import counting_losses_after_failure, find_wrong_writes, wait_for_rest
 from tests.support.people import unique_word
 
 pytestmark = pytest.mark.hosts
@@ -87,26 +88,28 @@ def test_the_site_survives_the_loss_of_any_host(
     newcomers = Newcomers(site, stop, seed=chaos.seed)
     threads = [*people, newcomers]
     outages = []
+    set_up = SetUp(site, partial(say, capsys))
     probed: list[Ledger] = []
-    try:
+    ledgers = [person.ledger for person in people]
+    with counting_losses_after_failure(
+        site, threads, stop, lambda: ledgers + probed, partial(say, capsys), word=word
+    ):
         for thread in threads:
             thread.start()
         # Kind by kind, so that each kind meets the primary and each other leader.
         for kind in draw.sample(kinds, len(kinds)):
             for host in draw.sample(HOSTS, len(HOSTS)):
-                with closing(_prepare_probes(site.webs[0], word)) as probes:
-                    outages.append(_lose(host, kind, site, probes))
-                probed.append(probes.ledger)
+                with closing(_prepare_probes(site.webs[0], word, set_up)) as probes:
+                    probed.append(probes.ledger)
+                    outages.append(_lose(host, kind, site, probes, set_up))
                 say(capsys, f"  {time.strftime('%X')} {outages[-1]}")
         assert all(person.is_alive() for person in people)
         assert newcomers.is_alive() or newcomers.unexpected
-    finally:
         stop.set()
-    for thread in threads:
-        thread.join(60)
-    wait_for_rest(site)
+        for thread in threads:
+            thread.join(60)
+        wait_for_rest(site)
 
-    ledgers = [person.ledger for person in people]
     lost, twice, tweets = compare_tweets(site, ledgers + probed, word=word)
     wrong_switches, switches = compare_switches(site, people)
     wrongly_notified, mentions = compare_notifications(site, ledgers)
@@ -141,19 +144,19 @@ def test_the_site_survives_the_loss_of_any_host(
     assert min(switches, mentions, pictures, newcomers.rounds) > 0
 
 
-def _prepare_probes(web: str, word: str) -> Probes:
+def _prepare_probes(web: str, word: str, set_up: SetUp) -> Probes:
     """With new accounts, because a token would not last for the whole run."""
-    author, followers = register(web), [register(web) for _ in range(FOLLOWERS)]
+    author, followers = set_up.register(web), [set_up.register(web) for _ in range(FOLLOWERS)]
     for follower in followers:
-        follow(web, follower, author)
-        httpx.get(f"{web}/feed", headers=follower.headers, timeout=30)  # builds the timeline
+        set_up.follow(web, follower, author)
+        set_up.send("GET", f"{web}/feed", headers=follower.headers)  # builds the timeline
     return Probes(author, followers, word=word)
 
 
-def _lose(host: Host, kind: str, site: ThreeHosts, probes: Probes) -> Outage:
+def _lose(host: Host, kind: str, site: ThreeHosts, probes: Probes, set_up: SetUp) -> Outage:
     fault, others = FAULTS[kind], [other for other in HOSTS if other != host]
     name = f"{kind} {host.name} ({describe_roles(host)})"
-    secrets = Secrets(site.webs)
+    secrets = Secrets(site.webs, set_up)
     before = _list_processes(others)
     webs = list(map(web_of, others))
     secrets.begin(webs)

@@ -1,10 +1,16 @@
-"""Compares the writes of `Newcomers` with the database."""
+"""Compares the writes of `Newcomers` with the database, and counts the losses of a failed run."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from threading import Event, Thread
+
+import psycopg2
 
 from deploy.local.conditions import wait_until
 from grpc_services.clients import polls
+from tests.chaos.ledgers import compare_tweets
+from tests.chaos.load import Ledger
 from tests.chaos.newcomers import PARTS, Newcomers, Write
 from tests.chaos.people import in_flight
 from tests.chaos.site import START_SECONDS, Site
@@ -43,6 +49,50 @@ def wait_for_rest(site: Site) -> None:
     """Waits for all work that is due in a table, and then for their events."""
     wait_until(lambda: not site.query(_DUE), START_SECONDS, poll_seconds=0.2)
     wait_until(lambda: not in_flight(site), START_SECONDS, poll_seconds=0.2)
+
+
+@contextmanager
+def counting_losses_after_failure(
+    site: Site,
+    load: Sequence[Thread],
+    stop: Event,
+    list_ledgers: Callable[[], list[Ledger]],
+    say: Callable[[str], None],
+    *,
+    word: str,
+) -> Iterator[None]:
+    """If the block fails or is interrupted, stops the load and still reports the lost writes."""
+    try:
+        yield
+    except BaseException:
+        stop.set()
+        for thread in filter(Thread.is_alive, load):
+            thread.join(60)
+        try:
+            wait_until(lambda: _has_database(site), START_SECONDS, poll_seconds=1)
+        except TimeoutError:
+            say("chaos: ended early; nothing was counted, because the database does not respond")
+        else:
+            lost, twice, tweets = compare_tweets(site, list_ledgers(), word=word)
+            others = [
+                line
+                for thread in load
+                if isinstance(thread, Newcomers)
+                for line in find_wrong_writes(site, thread, thread.acknowledged)
+            ]
+            say(
+                f"chaos: ended early; {tweets} tweets checked, {len(lost)} lost, {len(twice)} "
+                f"twice; {len(others)} other writes are wrong or still waiting"
+            )
+            for line in (*lost, *twice, *others):
+                say(f"  {line}")
+        raise
+
+
+def _has_database(site: Site) -> bool:
+    with suppress(psycopg2.Error):
+        return bool(site.query("SELECT 1"))
+    return False
 
 
 def find_wrong_writes(site: Site, load: Newcomers, kept: set[Write]) -> list[str]:
