@@ -5,7 +5,7 @@ ASGI handler. So a process that serves both hands its HTTP requests to the WSGI
 application, which reads bodies and streams answers as on a WSGI server.
 
 Uploads have a pool of their own, and so have downloads of stored files: a hanging storage stops no
-other request. A client that reads slowly occupies no thread.
+other request. Apart from uploads, a client that sends or reads slowly occupies no thread.
 """
 
 import asyncio
@@ -16,7 +16,7 @@ import time
 from collections.abc import Awaitable, Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import aclosing, suppress
-from io import BufferedReader, BytesIO, RawIOBase
+from io import BytesIO, RawIOBase
 from typing import Any, NamedTuple
 
 from django.conf import settings
@@ -32,7 +32,7 @@ Receive = Callable[[], Awaitable[dict[str, Any]]]
 Send = Callable[[dict[str, Any]], Awaitable[None]]
 Application = Callable[[dict[str, Any], Callable[..., Any]], Iterable[bytes]]
 
-# A client that reads or sends nothing for so long is disconnected.
+# A client that reads or sends nothing for so long is disconnected. A small body has so long in all.
 STALLED_SECONDS = 30.0
 # A thread reads the parts of a streamed answer for so long, or until it has so many bytes.
 _READ_SECONDS = 0.01
@@ -82,7 +82,7 @@ class ThreadedWSGI:
         is_upload = length != 0 and _is_upload(scope)
         # It is not asked for yet, so a client that expects `100 Continue` sends no refused file.
         is_large = is_upload and (length is None or length > settings.MAX_BODY_BYTES)
-        body = _Body(b"", receive, loop) if is_large else await _read_body(length, receive)
+        body = _Upload(receive, loop) if is_large else await _read_body(length, receive)
         if scope["method"] == "GET" and self._file_paths.search(scope["path"]):
             pool = self._file_pool
             status, headers, content = await self._open_file(scope, body)
@@ -247,14 +247,34 @@ def make_environ(scope: Scope, body: Any) -> dict[str, Any]:
 
 
 async def _read_body(length: int | None, receive: Receive) -> Any:
-    """The body as a file. A thread waits for the parts that have not arrived yet."""
+    """Waits for the body without a thread, and returns it as a file.
+
+    A body beyond the limit is cut, because the application refuses it.
+    """
     if length == 0:
         return BytesIO()
-    message = await receive()
-    first: bytes = message.get("body", b"")
-    if not message.get("more_body") or length == len(first):
-        return BytesIO(first)
-    return BufferedReader(_Body(first, receive, asyncio.get_running_loop()))
+    limit = settings.MAX_BODY_BYTES
+    wanted = limit + 1 if length is None else length if length <= limit else 1
+    body = bytearray()
+    try:
+        async with asyncio.timeout(STALLED_SECONDS):
+            while len(body) < wanted:
+                message = await receive()
+                if message["type"] == "http.disconnect":
+                    return _BrokenBody()
+                body += message.get("body", b"")
+                if not message.get("more_body"):
+                    break
+    except TimeoutError:
+        return _BrokenBody()
+    return BytesIO(body)
+
+
+class _BrokenBody(RawIOBase):
+    """The client has stalled or gone. The part that arrived must not pass for the whole."""
+
+    def readinto(self, buffer: Any) -> int:
+        raise OSError("the body is incomplete")
 
 
 def _content_length(scope: Scope) -> int | None:
@@ -271,11 +291,11 @@ async def _receive(receive: Receive) -> dict[str, Any]:
         return await receive()
 
 
-class _Body(RawIOBase):
-    """A body that is still arriving. It ends early if the client disconnects."""
+class _Upload(RawIOBase):
+    """A large body that is still arriving. It ends early if the client disconnects."""
 
-    def __init__(self, first: bytes, receive: Receive, loop: asyncio.AbstractEventLoop) -> None:
-        self._left = first
+    def __init__(self, receive: Receive, loop: asyncio.AbstractEventLoop) -> None:
+        self._left = b""
         self._receive = receive
         self._loop = loop
         self.has_more = True

@@ -10,7 +10,7 @@ import httpx
 import pytest
 
 from deploy.local.conditions import wait_until
-from tests.support.serving import Server
+from tests.support.serving import QUICK, Server, start, use_wsgi
 
 THREADS = 4  # of `serve`
 HALF_A_REQUEST = (
@@ -75,22 +75,38 @@ def stalled(served: Server, count: int) -> Iterator[list[socket.socket]]:
         yield clients
 
 
-def test_stalled_bodies_leave_a_thread_free(served: Server, dora: httpx.Client) -> None:
-    with stalled(served, THREADS + 4) as clients:
-        for path in ("/health", "/ready", "/users/me"):
-            assert dora.get(path).status_code == 200
-        refused = dora.patch("/users/me", json={"bio": "I bake."})
+def test_stalled_bodies_occupy_no_thread(served: Server, dora: httpx.Client) -> None:
+    with stalled(served, 60) as clients:
+        for _ in range(3):
+            assert dora.patch("/users/me", json={"bio": "I bake."}).status_code == 200
+        assert not any(map(is_answered, clients))
+
+
+@pytest.fixture(scope="module")
+def on_wsgi(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+    folder = tmp_path_factory.mktemp("wsgi")
+    with start("serve", folder, "--no-seed", **QUICK | use_wsgi(folder)) as server:
+        yield server
+
+
+def test_stalled_bodies_leave_a_thread_of_wsgi_free(on_wsgi: Server) -> None:
+    def refresh() -> httpx.Response:
+        return httpx.post(f"{on_wsgi.address}/users/refresh", json={"refresh": "x"}, timeout=30)
+
+    with stalled(on_wsgi, THREADS + 4) as clients:
+        wait_until(lambda: sum(map(is_answered, clients)) == len(clients) - (THREADS - 1))
+        for path in ("/health", "/ready", "/login"):
+            assert httpx.get(on_wsgi.address + path, timeout=30).status_code == 200
+        refused = refresh()
         assert refused.status_code == 503
         assert refused.headers["Retry-After"] == "1"
-        refused_clients = [client for client in clients if is_answered(client)]
-        assert len(refused_clients) == len(clients) - (THREADS - 1)
-    wait_until(lambda: dora.patch("/users/me", json={"bio": "I bake."}).status_code == 200)
+    wait_until(lambda: refresh().status_code == 401)
 
 
-def test_many_stalled_bodies_do_not_add_up_their_delays(served: Server) -> None:
-    with stalled(served, 60) as clients:  # at a quarter of a second each, 15 s
-        assert httpx.get(f"{served.address}/health", timeout=5).status_code == 200
-        assert sum(map(is_answered, clients)) == len(clients) - (THREADS - 1)
+def test_many_stalled_bodies_do_not_add_up_their_delays(on_wsgi: Server) -> None:
+    with stalled(on_wsgi, 60) as clients:  # at a quarter of a second each, 15 s
+        wait_until(lambda: sum(map(is_answered, clients)) == len(clients) - (THREADS - 1), 5)
+        assert httpx.get(f"{on_wsgi.address}/health", timeout=5).status_code == 200
 
 
 def test_a_late_body_is_read(served: Server) -> None:
@@ -103,6 +119,6 @@ def test_a_late_body_is_read(served: Server) -> None:
 def is_answered(client: socket.socket) -> bool:
     client.setblocking(False)
     try:
-        return client.recv(100).split()[1] == b"503"
+        return client.recv(100, socket.MSG_PEEK).split()[1] == b"503"
     except BlockingIOError:
         return False

@@ -13,20 +13,13 @@ from deploy.local.conditions import wait_until
 from tests.support.factories import RegistrationFactory
 from tests.support.proxy import Proxy
 from tests.support.seaweedfs import connect, seaweedfs, variables  # noqa: F401 fixture
-from tests.support.serving import QUICK, Server, start
+from tests.support.serving import QUICK, Server, start, use_wsgi
 from tests.support.uploads import tiny_image
 
 pytestmark = pytest.mark.long
 
 # Below the 20 s after which a request to the bucket gives up and frees its thread.
 TIMEOUT_SECONDS = 12
-# `serve` as it runs beside RabbitMQ and Redis: on granian's WSGI server, with one pool of threads.
-ON_WSGI = """
-from twitter_project.management.commands import serve
-
-class Command(serve.Command):
-    keeps_connections = False
-"""
 
 
 @pytest.fixture
@@ -50,17 +43,6 @@ def server(request: pytest.FixtureRequest, proxy: Proxy, tmp_path: Path) -> Iter
         proxy.resume()
         started.process.terminate()
         started.process.wait()
-
-
-def use_wsgi(folder: Path) -> dict[str, str]:
-    """Variables that put an app with another `serve` before the project's."""
-    commands = folder / "on_wsgi/management/commands"
-    commands.mkdir(parents=True)
-    (commands / "serve.py").write_text(ON_WSGI)
-    (folder / "on_wsgi/settings.py").write_text(
-        f"from {QUICK['DJANGO_SETTINGS_MODULE']} import *\nINSTALLED_APPS.insert(0, 'on_wsgi')\n"
-    )
-    return {"PYTHONPATH": str(folder), "DJANGO_SETTINGS_MODULE": "on_wsgi.settings"}
 
 
 def test_a_hanging_bucket_stops_only_files(server: Server, proxy: Proxy) -> None:

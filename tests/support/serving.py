@@ -21,6 +21,13 @@ EMBEDDED = {
 QUICK_BCRYPT = {"DJANGO_SETTINGS_MODULE": "tests.support.quick_settings"}
 # For tests that register many people.
 QUICK = {"RATE_LIMITS": "false", **QUICK_BCRYPT}
+# `serve` as it runs beside RabbitMQ and Redis: on granian's WSGI server, with one pool of threads.
+_ON_WSGI = """
+from twitter_project.management.commands import serve
+
+class Command(serve.Command):
+    keeps_connections = False
+"""
 
 
 @dataclass(frozen=True)
@@ -72,3 +79,14 @@ def start(
     environment = {**EMBEDDED, "DATA_DIR": str(data), **environment}
     process = Process(folder / f"{command}.log", *words, *options, cwd=cwd, **environment)
     return Server(process, f"http://127.0.0.1:{port}", data)
+
+
+def use_wsgi(folder: Path) -> dict[str, str]:
+    """Variables that put an app with another `serve` before the project's."""
+    commands = folder / "on_wsgi/management/commands"
+    commands.mkdir(parents=True)
+    (commands / "serve.py").write_text(_ON_WSGI)
+    (folder / "on_wsgi/settings.py").write_text(
+        f"from {QUICK['DJANGO_SETTINGS_MODULE']} import *\nINSTALLED_APPS.insert(0, 'on_wsgi')\n"
+    )
+    return {"PYTHONPATH": str(folder), "DJANGO_SETTINGS_MODULE": "on_wsgi.settings"}
