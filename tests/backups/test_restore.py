@@ -192,3 +192,26 @@ def test_a_backup_that_lacks_files_needs_a_flag_and_takes_them_from_the_site(
     source.succeed(*command, "--allow-missing-files")
     assert ("alice",) in source.query(NAMES)
     assert (source.query(MEDIA), source.list_files()) == (rows, files)
+
+
+def test_backups_go_on_after_another_site_has_replaced_this_one(
+    source: Installation, tmp_path: Path
+) -> None:
+    source.succeed("backup", tmp_path / "moved")
+    nightly, shared = tmp_path / "nightly", tmp_path / "shared"
+    site = Installation(tmp_path / "site")
+    site.succeed("migrate_databases")
+    site.succeed("backup", nightly)
+    [older] = list_backups(nightly)
+    site.succeed("restore", tmp_path / "moved", "--replace")
+    # The replaced site runs elsewhere, and still makes backups into this folder.
+    later = shutil.copytree(older, shared / older.name)
+    change_manifest(later, created_at="2100-01-01T00:00:00+00:00")
+
+    output = site.succeed("backup", nightly, "--keep=1")
+
+    aside = nightly / f"replaced-site-{older.name}"
+    assert str(aside) in output
+    for folder in (nightly, aside):
+        assert "match their checksums" in site.succeed("restore", folder, "--check")
+    assert "holds backups of another site" in site.fail("backup", shared)

@@ -4,13 +4,14 @@ import re
 import subprocess
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from tests.support.commands import ROOT
 from tests.support.programs import need
-from twitter_project.installing.system_files import Installation, render
+from twitter_project.installing.system_files import BACKUPS, Installation, render
 
 # Caddy contacts no certificate authority, and installs no root certificate.
 _CADDY_ON_LOOPBACK = """{{
@@ -36,25 +37,39 @@ http {{
 def describe_installation(domain: str = "example.com", port: int = 8000) -> Installation:
     """As docs/operations/one-server.md makes it."""
     home = Path("/srv/microblog")
-    python, script = home / ".venv/bin/python", home / "manage.py"
-    return Installation("microblog", python, script, home / ".env", [home / "var"], [domain], port)
+    return Installation(
+        user="microblog",
+        python=home / ".venv/bin/python",
+        script=home / "manage.py",
+        env_file=home / ".env",
+        data_folders=[home / "var"],
+        domains=[domain],
+        port=port,
+        static_files=home / "var/static",
+        backups=BACKUPS,
+    )
 
 
 @contextmanager
-def caddy(folder: Path, site_port: int) -> Iterator[int]:
-    """Yields the proxy's port, as the other two do."""
+def caddy(folder: Path, site_port: int, program: str = "caddy") -> Iterator[int]:
+    """Yields the proxy's port, as the others do."""
     port = ports.find_free()
     caddyfile = render(describe_installation(f"http://:{port}", site_port))["caddy/Caddyfile"]
-    with run_caddy(folder, caddyfile, port, https_port=ports.find_free()):
+    with run_caddy(folder, caddyfile, port, https_port=ports.find_free(), program=program):
         yield port
 
 
+new_caddy = partial(caddy, program="new-caddy")
+
+
 @contextmanager
-def run_caddy(folder: Path, caddyfile: str, port: int, *, https_port: int) -> Iterator[None]:
+def run_caddy(
+    folder: Path, caddyfile: str, port: int, *, https_port: int, program: str = "caddy"
+) -> Iterator[None]:
     assert "\tadmin off\n" in caddyfile
     file = folder / "Caddyfile"
     file.write_text(caddyfile.replace("{\n", _CADDY_ON_LOOPBACK.format(https_port=https_port), 1))
-    with _run([need("caddy"), "run", "--config", file], port, {"HOME": str(folder)}):
+    with _run([need(program), "run", "--config", file], port, {"HOME": str(folder)}):
         yield
 
 

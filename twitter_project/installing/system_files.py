@@ -1,12 +1,13 @@
 """The systemd units and Caddy's configuration, from the templates in `files/`."""
 
+import os
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from string import Template
 
-BACKUPS = "/var/backups/microblog"
+BACKUPS = Path("/var/backups/microblog")
 _TEMPLATES = Path(__file__).parent / "files"
 _UNITS = ("microblog.service", "microblog-backup.service", "microblog-backup.timer")
 _HOMES = ("/home", "/root", "/run/user")  # ProtectHome=yes hides these
@@ -23,6 +24,8 @@ class Installation:
     data_folders: Sequence[Path]
     domains: Sequence[str]
     port: int
+    static_files: Path
+    backups: Path
 
     @property
     def etc(self) -> Path:
@@ -35,7 +38,8 @@ def render(installation: Installation) -> dict[str, str]:
     words = {
         "user": installation.user,
         "command": _join(installation.python, installation.script),
-        "backups": BACKUPS,
+        "backups": _join(installation.backups),
+        "optional_backups": _join(f"-{installation.backups}"),
         "sandbox": _render_sandbox(installation),
     }
     files = {f"systemd/system/{unit}": _fill(unit, words) for unit in _UNITS}
@@ -43,10 +47,23 @@ def render(installation: Installation) -> dict[str, str]:
     return files | {"caddy/Caddyfile": _fill("Caddyfile", site)}
 
 
+def find_default_backups(env_file: Path) -> Path | None:
+    """Returns the folder of the nightly backup, if `init` has written its timer."""
+    timer = env_file.parent / "etc/systemd/system/microblog-backup.timer"
+    return BACKUPS if os.path.exists(timer) else None
+
+
 def _render_sandbox(installation: Installation) -> str:
     code, data = installation.script.parent, installation.data_folders
-    needed = [installation.python.resolve(), code, installation.env_file, *data]
+    needed = [
+        installation.python.resolve(),
+        code,
+        installation.env_file,
+        installation.backups,
+        *data,
+    ]
     needs_home = any(path.is_relative_to(home) for path in needed for home in _HOMES)
+    optional = [f"-{installation.etc}", f"-{installation.static_files}"]
     words = {
         "user": installation.user,
         "code": str(code).replace("%", "%%"),
@@ -54,7 +71,7 @@ def _render_sandbox(installation: Installation) -> str:
         "home": "read-only" if needs_home else "yes",
         "writable": _join(*data),
         # These may be inside the data folder. With a minus sign, the path may be missing.
-        "read_only": _join(code, installation.env_file, f"-{installation.etc}"),
+        "read_only": _join(code, installation.env_file, *optional),
     }
     return _fill("sandbox.conf", words)
 

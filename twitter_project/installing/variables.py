@@ -29,7 +29,7 @@ OF_FLAGS = {
 _LABEL = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
 _DOMAIN = re.compile(rf"localhost|(?=.{{,253}}$)({_LABEL}\.)+(?=[a-z]){_LABEL}")
 # init uses these where the shell has them, so the service must get them, too.
-_PATHS = ("DATA_DIR", "MEDIA_DIR", "TLS_CA_FILE")
+_PATHS = ("DATA_DIR", "MEDIA_DIR", "BACKUP_DIR", "TLS_CA_FILE")
 _INHERITED = re.compile(r"PORT|S3_\w+")
 
 

@@ -4,6 +4,8 @@ from django.core.exceptions import ImproperlyConfigured
 from environs import validate
 
 from common.addresses import is_loopback
+from twitter_project import env_file
+from twitter_project.installing import system_files
 
 from .base import *
 
@@ -58,6 +60,8 @@ SITE_URL = SITE_URL or f"https://{ALLOWED_HOSTS[0]}"
 ACCESS_LOG = env.bool("ACCESS_LOG", True)
 if not env.str("LOG_FORMAT", ""):
     LOGGING["handlers"]["console"]["formatter"] = "json"
+
+BACKUP_DIR = BACKUP_DIR or system_files.find_default_backups(env_file.path())
 
 STATIC_ROOT = DATA_DIR / "static"  # filled by `manage.py collectstatic`
 STORAGES["staticfiles"] = {"BACKEND": "twitter_project.static_files.HashedStorage"}

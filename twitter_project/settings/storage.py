@@ -8,6 +8,8 @@ from .environment import DATA_DIR, env
 
 _folder: str = env.str("MEDIA_DIR", "")
 MEDIA_ROOT = Path(_folder or DATA_DIR / "media")
+# Where `doctor` looks for backups.
+BACKUP_DIR = Path(_backups) if (_backups := env.str("BACKUP_DIR", "")) else None
 S3_BUCKET: str = env.str("S3_BUCKET", "")
 
 STORAGES: dict[str, dict[str, Any]] = {

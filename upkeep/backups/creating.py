@@ -18,6 +18,7 @@ from messaging.pairing import storage
 from messaging.pairing.rules import Mismatch
 from upkeep.backups import folder as folders
 from upkeep.backups import manifest as manifests
+from upkeep.backups import replaced_sites
 from upkeep.backups.copying import sync_folder
 from upkeep.backups.databases import (
     Database,
@@ -42,6 +43,20 @@ class Created:
     path: Path
     manifest: Manifest
     new_bytes: int  # that share no space with another backup
+
+
+@dataclass(frozen=True, kw_only=True)
+class History:
+    """The backups that a folder has already."""
+
+    newest: Path | None  # of this site
+    of_replaced_sites: list[Path]
+
+
+class ForeignFolder(CommandError):
+    def __init__(self, problem: str) -> None:
+        super().__init__(f"{problem}: {_WRONG_SETTINGS}, or move those backups to another folder")
+        self.problem = problem
 
 
 def check_site(folder: Path, *, allow_proxy: bool) -> None:
@@ -85,27 +100,30 @@ def _check_pairing(databases: Mapping[str, Database]) -> None:
         require_files(snapshot)
 
 
-def find_previous(folder: Path) -> Path | None:
-    """This site's newest backup. Raises `CommandError` if the folder has only those of others."""
-    earlier = folders.read_manifests(folder)
-    if not earlier:
-        return None
+def read_history(folder: Path) -> History:
+    """Raises `ForeignFolder` if the folder has only backups of sites that never ran here."""
+    found = folders.read_manifests(folder)
+    if not found:
+        return History(newest=None, of_replaced_sites=[])
     accounts = list_databases()[settings.SERVICE_DATABASES["accounts"]]
     with accounts.snapshot() as snapshot:
         identity, count = read_identity(snapshot), count_accounts(snapshot)
+    replaced = replaced_sites.select_backups(found, identity)
+    earlier = {backup: one for backup, one in found.items() if backup not in replaced}
+    if not earlier:
+        return History(newest=None, of_replaced_sites=replaced)
     own = [backup for backup, one in earlier.items() if one.identity.is_same(identity)]
     previous = max(own or earlier)
     newest = earlier[previous]
     # A move to PostgreSQL may leave a copy of the SQLite database, which has the same id.
     is_left_over = accounts.vendor not in newest.vendors and accounts.vendor == "sqlite"
     if not own or is_left_over or (newest.accounts and not count):
-        raise CommandError(
+        raise ForeignFolder(
             f"{folder} holds backups of another site ({newest.site_name}, "
             f"{describe_count(newest.accounts, 'account')}) than that in {accounts.place} "
-            f"({describe_count(count, 'account')}): {_WRONG_SETTINGS}, "
-            "or move those backups to another folder"
+            f"({describe_count(count, 'account')})"
         )
-    return previous
+    return History(newest=previous, of_replaced_sites=replaced)
 
 
 def create(folder: Path, env: Path | None, earlier: Path | None, report: Report) -> Created:

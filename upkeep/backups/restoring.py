@@ -23,7 +23,7 @@ from django.core.management.base import CommandError
 from django.db import connections
 
 from upkeep import data_lock
-from upkeep.backups import creating, media_loading, recovering, targets
+from upkeep.backups import creating, media_loading, recovering, replaced_sites, targets
 from upkeep.backups.copying import replace_text
 from upkeep.backups.databases import Commit, Database, Unreadable, list_databases, read_identity
 from upkeep.backups.manifest import KEYS, Manifest, name_database
@@ -69,6 +69,8 @@ def restore(request: Request, report: Report) -> None:
                 replace_text(request.env, request.new_env)
                 report.say(f"Wrote {request.env} from the backup.")
             has_keys = _restore_keys(request, is_same_site=existing.is_same_site)
+            if request.replace and existing.identity and not existing.is_same_site:
+                replaced_sites.record(existing.identity)
             replace_text(data_lock.find_marker(), json.dumps(asdict(marker)))
             with explaining(_AGAIN):
                 _commit(commits, marker)

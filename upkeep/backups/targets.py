@@ -14,7 +14,7 @@ from search.index import index
 from upkeep.backups import emptying, media_loading
 from upkeep.backups.creating import list_known_migrations
 from upkeep.backups.databases import Database, Snapshot, Unreadable, count_accounts, read_identity
-from upkeep.backups.manifest import Manifest
+from upkeep.backups.manifest import Identity, Manifest
 from upkeep.backups.reporting import describe_count
 from upkeep.backups.sqlite import Sqlite
 
@@ -33,7 +33,7 @@ class Existing:
     refusal: str = ""  # of a part that even `--replace` leaves alone
     has_rows: bool = False
     is_same_site: bool = False
-    site_id: str | None = None
+    identity: Identity | None = None  # unless the database of accounts is damaged
 
 
 def check(databases: Mapping[str, Database], manifest: Manifest, *, allow_proxy: bool) -> None:
@@ -129,13 +129,12 @@ def _examine(
         existing.has_rows = True
         existing.data.append(f"{database.place} is not empty")
     if database.alias == settings.SERVICE_DATABASES["accounts"]:
-        identity = read_identity(snapshot)
-        existing.is_same_site = identity.is_same(manifest.identity)
-        existing.site_id = identity.site_id
+        existing.identity = read_identity(snapshot)
+        existing.is_same_site = existing.identity.is_same(manifest.identity)
 
 
 def _examine_paired(manifest: Manifest, existing: Existing) -> None:
-    own_ids = (None, manifest.identity.site_id, existing.site_id)
+    own_ids = (None, manifest.identity.site_id, existing.identity and existing.identity.site_id)
     if settings.S3_BUCKET or manifest.bucket:  # the restore deletes no file then
         if storage.read_id() not in own_ids and any(files.iter_keys(files.FOLDER)):
             existing.refusal = (

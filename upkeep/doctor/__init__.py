@@ -10,6 +10,7 @@ from django.db import connections
 from elasticsearch import TransportError
 
 from common.errors import one_line
+from upkeep.doctor.backups import check_backups
 from upkeep.doctor.configuration import check_restore, check_secrets, check_settings
 from upkeep.doctor.databases import check_database
 from upkeep.doctor.demo import check_demo_accounts
@@ -46,6 +47,7 @@ def run_checks() -> Iterator[Finding]:
         "mail": check_mail,
         "push": check_push,
         "link previews": check_link_previews,
+        "backup": check_backups,
         "restore": check_restore,
         "demo": check_demo_accounts,
         "secrets": check_secrets,

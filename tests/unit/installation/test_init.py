@@ -160,6 +160,19 @@ def test_the_service_can_write_only_its_data() -> None:
     for unit in (written, (ROOT / "deploy/stack/microblog.service").read_text()):
         rules = [line for line in unit.splitlines() if line.startswith(("ProtectSy", "ReadWrite"))]
         assert rules == ["ProtectSystem=strict", "ReadWritePaths=/srv/microblog/var"]
+        [read_only] = [line for line in unit.splitlines() if line.startswith("ReadOnlyPaths=")]
+        assert read_only.endswith("-/srv/microblog/var/static")  # the scripts that it serves
+
+
+def test_a_site_that_init_installed_has_a_backup_folder(tmp_path: Path) -> None:
+    installation = replace(describe_installation(), env_file=tmp_path / ".env")
+    assert system_files.find_default_backups(installation.env_file) is None
+
+    for name, text in system_files.render(installation).items():
+        (installation.etc / name).parent.mkdir(parents=True, exist_ok=True)
+        (installation.etc / name).write_text(text)
+
+    assert system_files.find_default_backups(installation.env_file) == installation.backups
 
 
 def test_a_unit_can_name_an_unusual_folder_in_a_home() -> None:

@@ -9,7 +9,7 @@ from common.command_options import count
 from twitter_project import env_file
 from twitter_project.folders import refuse_root
 from upkeep import data_lock
-from upkeep.backups import creating
+from upkeep.backups import creating, replaced_sites
 from upkeep.backups import folder as folders
 from upkeep.backups.databases import Unreadable
 from upkeep.backups.manifest import MEDIA
@@ -56,14 +56,19 @@ class Command(BaseCommand):
             raise CommandError(f"{error}; {_NOT_MADE}") from None
 
     def _back_up(self, folder: Path, keep: int | None, report: Report) -> None:
-        previous = creating.find_previous(folder)
-        created = creating.create(folder, env_file.loaded(), previous and previous / MEDIA, report)
+        history = creating.read_history(folder)
+        earlier_media = history.newest and history.newest / MEDIA
+        created = creating.create(folder, env_file.loaded(), earlier_media, report)
         manifest = created.manifest
         report.say(
             f"Backed up {describe_count(manifest.accounts, 'account')} to {created.path}: "
             f"{manifest.files:,} files with {describe_size(manifest.bytes)}, "
             f"of which {describe_size(created.new_bytes)} take new space."
         )
+        if history.of_replaced_sites:
+            with explaining("the new backup is complete, but those of the replaced site stay"):
+                subfolder = replaced_sites.move_aside(history.of_replaced_sites)
+            report.say(f"Moved the backups of the site that a restore replaced to {subfolder}.")
         if manifest.bucket:
             report.say(
                 f"The images, videos and exports in the bucket {manifest.bucket} are NOT in this "

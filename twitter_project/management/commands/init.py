@@ -162,4 +162,6 @@ def _describe_installation(file: Path) -> system_files.Installation:
         data_folders=[data] if media.is_relative_to(data) else [data, media],
         domains=list(dict.fromkeys(hosts)),
         port=settings.PORT,
+        static_files=Path(settings.STATIC_ROOT).absolute(),
+        backups=(settings.BACKUP_DIR or system_files.BACKUPS).absolute(),
     )
