@@ -6,7 +6,7 @@ import shutil
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from deploy.services import install_log
+from deploy.services import install_log, programs, unpacking
 
 
 def find_installer() -> str | None:
@@ -23,3 +23,14 @@ def create(prefix: Path, package: str) -> None:
             MAMBA_ROOT_PREFIX=f"{home}/root",
             CONDA_PKGS_DIRS=f"{home}/packages",
         )
+
+
+def download_program(download: str, *, package: str, program: str) -> None:
+    """Keeps one static program of the package, under its name in `programs.DOWNLOADS`."""
+    [name] = programs.DOWNLOADS[download]
+    with TemporaryDirectory(prefix="microblog-conda-") as temporary:
+        prefix = Path(temporary, "environment")
+        create(prefix, package)
+        with unpacking.making(programs.get_folder(download)) as folder:
+            (folder / "bin").mkdir()
+            shutil.copy(prefix / "bin" / program, folder / "bin" / name)

@@ -18,7 +18,6 @@ from deploy.services import (
     patroni,
     programs,
     rabbitmq4,
-    seaweedfs,
     unpacking,
 )
 
@@ -32,6 +31,7 @@ _MEGABYTES = {
     "elasticsearch": 40,
     "haproxy": 10,
     "caddy": 40,
+    "new-caddy": 60,
     "nginx": 10,
     "systemd": 30,
     "seaweedfs": 200,
@@ -102,7 +102,9 @@ def install(names: Sequence[str], other_steps: Iterable[Step] = ()) -> dict[str,
 def _plan(names: Sequence[str], apt: packages.Apt) -> list[Step]:
     def download(name: str) -> None:
         if name == "seaweedfs":
-            seaweedfs.download()
+            conda.download_program(name, package="seaweedfs", program="weed")
+        elif name == "new-caddy":
+            conda.download_program(name, package="caddy>=2.11", program="caddy")
         elif name == "rabbitmq4":
             rabbitmq4.download()
         elif name == "toot":

@@ -50,4 +50,4 @@ FURTHER = (
     *("postgres", "redis-server", "redis-cli", "haproxy", "caddy", "pgbouncer"),
     *("promtool", "chromium", "fonts", "curl", "openssl", "ps"),
 )
-OF_LONG_TESTS = ("nginx", "systemd-analyze", "weed", "whole-chromium")
+OF_LONG_TESTS = ("new-caddy", "nginx", "systemd-analyze", "weed", "whole-chromium")

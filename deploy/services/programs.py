@@ -31,6 +31,7 @@ DOWNLOADS = {
     "maven": ("mvn",),
     "haproxy": ("haproxy",),
     "caddy": ("caddy",),
+    "new-caddy": ("new-caddy",),
     "nginx": ("nginx",),
     "systemd": ("systemd-analyze",),
     "seaweedfs": ("weed",),
@@ -55,7 +56,7 @@ DOWNLOADS = {
 BROWSERS = ("chromium", "whole-chromium")
 FROM_NPM = ("megalodon", "http_ece")
 CLIENTS = ("toot", *FROM_NPM)
-FROM_CONDA = ("seaweedfs", "rabbitmq4")
+FROM_CONDA = ("seaweedfs", "rabbitmq4", "new-caddy")
 DOWNLOAD_OF = {name: download for download, names in DOWNLOADS.items() for name in names}
 
 _ONLY_FOR_HOSTS = ("ip", "nft", "etcd")
@@ -88,6 +89,8 @@ def describe_missing(name: str) -> str:
         return f"elasticsearch is missing: {command} builds it with a JDK and Maven"
     if name == "weed":
         return f"weed is missing: put SeaweedFS on PATH, or install micromamba and run {command}"
+    if name == "new-caddy":
+        return f"a current Caddy is missing: install micromamba and run {command}"
     if DOWNLOAD_OF.get(name) == "rabbitmq4":
         return "RabbitMQ 4 is missing: install micromamba, with which `make hosts` downloads it"
     if name == "patroni":

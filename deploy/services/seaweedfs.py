@@ -1,12 +1,6 @@
-"""Gets SeaweedFS, the S3 server of tests and `make hosts`, from conda-forge. Debian lacks it."""
+"""The options of SeaweedFS, the S3 server of tests and `make hosts`."""
 
 from __future__ import annotations
-
-import shutil
-from pathlib import Path
-from tempfile import TemporaryDirectory
-
-from deploy.services import conda, programs, unpacking
 
 
 def list_options(address: str) -> list[str]:
@@ -16,13 +10,3 @@ def list_options(address: str) -> list[str]:
         *(f"-ip={address}", f"-ip.bind={address}", "-master.telemetry=false"),
         *("-master.volumeSizeLimitMB=64", "-volume.max=200", "-volume.minFreeSpace=0"),
     ]
-
-
-def download() -> None:
-    """Keeps the one program."""
-    with TemporaryDirectory(prefix="microblog-conda-") as temporary:
-        prefix = Path(temporary, "environment")
-        conda.create(prefix, "seaweedfs")
-        with unpacking.making(programs.get_folder("seaweedfs")) as folder:
-            (folder / "bin").mkdir()
-            shutil.copy(prefix / "bin/weed", folder / "bin")

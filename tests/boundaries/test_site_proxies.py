@@ -33,7 +33,10 @@ LONG = pytest.mark.long
 
 @pytest.fixture(
     scope="module",
-    params=["caddy", pytest.param("nginx", marks=LONG), pytest.param("haproxy", marks=LONG)],
+    params=[
+        "caddy",
+        *(pytest.param(name, marks=LONG) for name in ("new_caddy", "nginx", "haproxy")),
+    ],
 )
 def proxy(request: pytest.FixtureRequest) -> Proxy:
     return getattr(site_proxies, request.param)
@@ -88,7 +91,10 @@ def test_a_client_cannot_choose_its_address(echo: tuple[str, Event]) -> None:
     assert "6.6.6.6" not in received
 
 
+@LONG
+@pytest.mark.parametrize("proxy", ["nginx", "haproxy"], indirect=True)
 def test_an_unfinished_body_does_not_reach_the_site(echo: tuple[str, Event]) -> None:
+    """These two also stand before WSGI servers, whose threads would wait for it."""
     address, has_post = echo
     with ExitStack() as stack:
         for request in STALLED_REQUESTS.values():
@@ -113,7 +119,6 @@ def test_browsers_get_a_page_and_programs_json_during_a_restart(
     assert call.json()["error"]["code"] == "unavailable"
 
 
-@LONG
 @pytest.mark.parametrize("kind", STALLED_REQUESTS)
 def test_clients_that_stall_occupy_no_thread(address: str, kind: str) -> None:
     with ExitStack() as stack:
