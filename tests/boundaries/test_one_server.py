@@ -2,6 +2,8 @@
 
 import base64
 import re
+import shlex
+import shutil
 import ssl
 import stat
 import subprocess
@@ -11,6 +13,7 @@ from pathlib import Path
 
 import httpx
 import pytest
+import redis
 from django_otp.oath import totp
 
 from deploy.local.conditions import wait_until
@@ -34,6 +37,13 @@ def test_ten_commands_install_a_site() -> None:
     assert len(INSTALL) <= 10
     assert not re.search(r"[;|&]", "".join(INSTALL))
     assert INIT.endswith("manage.py init")  # Restore counts on its place
+
+
+def test_no_guide_puts_a_variable_where_sudo_drops_it() -> None:
+    before_command = re.compile(r"(?:^|`)(?:[A-Z_]+=\S* )+(?:sudo|manage\.py|microblog) ", re.M)
+    pages = (ROOT / "docs/operations").glob("*.md")
+
+    assert [page.name for page in pages if before_command.search(page.read_text())] == []
 
 
 def test_init_writes_nothing_if_the_database_is_down(tmp_path: Path) -> None:
@@ -183,6 +193,46 @@ def test_a_restore_brings_back_a_deleted_tweet_with_its_picture(site: Site) -> N
 
     assert "a zebra" in client.get(f"/tweet/{tweet['id']}", headers=sign_in(site)).text
     assert client.get(picture.url).content == picture.content
+
+
+@LONG
+def test_a_trial_of_a_restore_leaves_the_running_site_alone(site: Site) -> None:
+    server, client, dora = site.server, site.client, sign_in(site)
+    server.run_all(read_commands("Back up")[0])
+    media = client.post("/media", files={"file": noise()}, headers=dora).json()["media"]
+    post = {"content": "an okapi", "media_ids": [media["id"]]}
+    tweet = client.post("/tweet", json=post, headers=dora).json()["tweet"]
+    wait_until(lambda: "an okapi" in client.get("/search?q=okapi", headers=dora).text, 60)
+    names = sorted(path.name for path in (server.home / "var").iterdir())
+    trial, cleaning = read_commands("Try a restore", "backup.md")
+
+    with redis.Redis(port=server.at.redis) as cache:
+        cache.set("feed:1", "a restore deletes such keys")
+        output = server.run_all([*trial, *cleaning])
+        assert cache.delete("feed:1")
+
+    assert "Restored the site" in output
+    for path in (f"/tweet/{tweet['id']}", "/search?q=okapi", "/feed"):
+        assert "an okapi" in client.get(path, headers=dora).text
+    assert client.get(tweet["media"][0]["url"]).status_code == 200
+    assert sorted(path.name for path in (server.home / "var").iterdir()) == names
+    assert server.run("git status --porcelain") == ""
+    assert f"the newest in {server.backups} is" in server.run(read_commands("Check the site")[0][1])
+
+
+@LONG
+def test_the_copy_of_a_backup_is_verified_where_it_is(site: Site, tmp_path: Path) -> None:
+    site.server.run_all(read_commands("Back up")[0])
+    [_, check] = read_commands("Copy it to another machine", "backup.md")[0]
+    copy = shutil.copytree(site.server.backups, tmp_path / "microblog")
+    [ssh, _, remote] = shlex.split(check)
+
+    def verify() -> int:
+        return subprocess.run(["/bin/sh", "-c", remote], cwd=tmp_path, check=False).returncode
+
+    assert (ssh, verify()) == ("ssh", 0)
+    max(copy.glob("*/databases/*")).write_text("cut")
+    assert verify() == 1
 
 
 @LONG

@@ -25,14 +25,14 @@ from tests.support.parts import server_part
 from tests.support.programs import need
 from tests.support.site_proxies import run_caddy
 
-GUIDE = (ROOT / "docs/operations/one-server.md").read_text()
 _NEED_ROOT = re.compile(r"(apt|adduser|chown) |.*[ >]/etc|/etc/|systemctl reenable")
 _SECONDS = 300
 
 
-def read_commands(section: str) -> list[list[str]]:
+def read_commands(section: str, page: str = "one-server.md") -> list[list[str]]:
     """The lines of each block of commands under this heading."""
-    text = re.split(r"\n#+ ", GUIDE.split(f"# {section}\n")[1])[0]
+    guide = (ROOT / "docs/operations" / page).read_text()
+    text = re.split(r"\n#+ ", guide.split(f"# {section}\n")[1])[0]
     return [block.splitlines() for block in re.findall(r"```sh\n(.*?)```", text, re.DOTALL)]
 
 
@@ -47,7 +47,8 @@ class OneServer:
         self._environment = {"PATH": os.pathsep.join([*programs, os.defpath]), "HOME": str(folder)}
         # init stores these. No command can reach the default servers of the machine.
         self.variables = {
-            "DATABASE_URL": f"postgres://microblog:{PASSWORD}@127.0.0.1:{at.postgres}/microblog",
+            "DATABASE_URL": self._relocate("postgres:///microblog"),
+            "BACKUP_DIR": str(self.backups),
             "REDIS_URL": f"redis://127.0.0.1:{at.redis}/0",
             "PORT": str(self.port),
         }
@@ -57,7 +58,7 @@ class OneServer:
         return "".join(map(self.run, commands))
 
     def run(self, command: str, *, status: int = 0) -> str:
-        """Returns the output."""
+        """Returns the output. As under sudo, the command gets none of the shell's variables."""
         if _NEED_ROOT.match(command) or command.startswith("cd "):
             return ""
         if command.startswith("systemctl "):
@@ -79,6 +80,8 @@ class OneServer:
 
     def _relocate(self, command: str) -> str:
         command = command.replace("REPOSITORY_URL", str(self.folder / "repository"))
+        postgres = f"postgres://microblog:{PASSWORD}@127.0.0.1:{self.at.postgres}/"
+        command = command.replace("postgres:///", postgres)
         return command.replace("/var/backups/microblog", str(self.backups))
 
     def _lend_environment(self) -> None:
