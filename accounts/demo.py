@@ -3,18 +3,21 @@
 from collections.abc import Iterable
 
 from django.conf import settings
+from django.db.models import Q
 
-from accounts.demo_password import USERNAMES
+from accounts.demo_password import GRAPH_PREFIX, USERNAMES
 from accounts.models import User
 
 
-def list_with_public_password(usernames: Iterable[str] = USERNAMES) -> list[User]:
-    users = User.objects.filter(username__in=usernames).order_by("username")
-    return [user for user in users if user.has_public_password]
+def list_with_public_password() -> list[User]:
+    """Includes the users of an imported graph. They share one hash, which is checked once."""
+    named = User.objects.filter(Q(username__in=USERNAMES) | Q(username__startswith=GRAPH_PREFIX))
+    return [user for user in named.order_by("username") if user.has_public_password]
 
 
 def find_logins(usernames: Iterable[str]) -> list[str]:
     """Returns the usernames whose demo e-mail address and password work, in alphabetical order."""
-    users = list_with_public_password(usernames) if settings.DEMO_LOGINS else []
-    active = User.objects.active().filter(id__in=[user.id for user in users])
-    return sorted(active.values_list("username", flat=True))
+    if not settings.DEMO_LOGINS:
+        return []
+    users = User.objects.active().filter(username__in=usernames)
+    return sorted(user.username for user in users if user.has_public_password)

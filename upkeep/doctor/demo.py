@@ -8,6 +8,8 @@ from accounts.demo import list_with_public_password
 from upkeep.doctor.findings import Finding
 from upkeep.program import PROGRAM
 
+_MAX_NAMES = 20
+
 
 def check_demo_accounts() -> Iterator[Finding]:
     if not settings.IS_PRODUCTION:
@@ -18,7 +20,9 @@ def check_demo_accounts() -> Iterator[Finding]:
             "demo", text, "remove DEMO_LOGINS unless this is a test site", is_warning=True
         )
     elif users := list_with_public_password():
-        names = ", ".join(user.username for user in users)
+        names = ", ".join(user.username for user in users[:_MAX_NAMES])
+        if len(users) > _MAX_NAMES:
+            names += f", and {len(users) - _MAX_NAMES:,} more"
         text = f"these accounts cannot log in, because they have the demo's password: {names}"
         remedy = f"run {PROGRAM} changepassword USERNAME, or suspend it and run delete_account"
         yield Finding("demo", text, remedy, is_warning=True)

@@ -78,6 +78,15 @@ def test_doctor_names_the_accounts_and_the_remedy() -> None:
     assert demo.find_logins(["alice"]) == []
 
 
+def test_doctor_counts_the_users_of_a_graph() -> None:
+    for number in range(10, 32):
+        create(f"node-{number}")
+
+    [finding] = check_demo_accounts()
+
+    assert finding.text.endswith("node-28, node-29, and 2 more")
+
+
 def test_doctor_warns_of_demo_logins(settings: Settings) -> None:
     settings.DEMO_LOGINS = True
 
