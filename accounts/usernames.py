@@ -3,8 +3,9 @@
 import re
 
 from common.ids import MAX_USERNAME_DIGITS
+from common.text.mentions import USERNAME
 
-_USERNAME = re.compile(r"[A-Za-z0-9_](?:[A-Za-z0-9_.-]{0,28}[A-Za-z0-9_])?", re.ASCII)
+_USERNAME = re.compile(USERNAME, re.IGNORECASE | re.ASCII)
 
 MAX_LENGTH = 30
 # No mail reaches this domain (RFC 2606), and nobody can register with it.

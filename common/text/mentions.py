@@ -12,6 +12,9 @@ from typing import NamedTuple
 from common.text.links import ACCENTED, find_urls
 from common.text.spans import Span, drop_starting_in
 
+# The syntax of a username, for patterns that ignore case.
+USERNAME = r"[a-z0-9_](?:[a-z0-9_.-]{0,28}[a-z0-9_])?"
+
 _SIGNS = "@＠"  # noqa: RUF001 a sign of East Asian keyboards
 _SIGN = f"[{_SIGNS}]"
 _LETTER = f"[a-z0-9_{ACCENTED}]"
@@ -23,13 +26,13 @@ _WORD = re.compile(
     rf"(?:{_SIGN}(?P<host>(?:[.-]*+(?:{_LETTER}|{_SIGN})|:[0-9])*+))?+",
     _FLAGS,
 )
-_USERNAME = re.compile(r"[a-z0-9_](?:[a-z0-9_.-]{0,28}[a-z0-9_])?(?![^.-])", _FLAGS)
+_USERNAME = re.compile(rf"{USERNAME}(?![^.-])", _FLAGS)
 _MAY_PRECEDE = re.compile(r"(?<![a-z0-9_!#$%&*])", _FLAGS)
 _RETWEET = re.compile(r"(?<![a-z0-9_+~.-])RT", _FLAGS)  # "RT@alice"
 _ACCENTED = re.compile(f"[{ACCENTED}]")
 
 # These may stand inside a name on another site, or look like a dot or a hyphen.
-_JOINERS = ".-+~\u2010\u2011\u2212\uff0d\uff0e"
+_JOINERS = ".-+~\u2010\u2011\u2012\u2013\u2212\ufe63\uff0d\uff0e"
 # So may any punctuation before the end of a handle's name, as in "@o'brien@example.com".
 _IN_HANDLE = rf"(?P<in_handle>[^\w\s,.{_SIGNS}-](?=[^\s,{_SIGNS}]{{0,64}}\w{_SIGN}))"
 _UNUSUAL = re.compile(rf"{_IN_HANDLE}|[^\x00-\x7f]|[+~]|[.-](?={_SIGN})")

@@ -52,6 +52,7 @@ def test_a_mention_is_a_sign_and_a_username(text: str, names: list[str]) -> None
     [
         ("@Anna.B. (@anna-b) ＠anna, @anna's .@bob", ["anna.b", "anna-b", "anna", "anna", "bob"]),
         ("@anna.bé @anna.б @annaです @annaि", ["anna.bé", "anna.б", "annaです", "annaि"]),
+        ("@anna\u2013b @anna\u2014and so", ["anna\u2013b", "anna"]),
         ("@anna\u2011b @anna\u200bb @anna+b", ["anna\u2011b", "anna\u200bb", "anna+b"]),
         ("@anna👋 @bob、@carol\u200e の@dora", ["anna", "bob", "carol", "dora"]),
         ("@anna.b@other.example. @anna-@x @anna@", ["anna.b@other.example", "anna-@x", "anna@"]),
