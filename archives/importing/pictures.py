@@ -32,6 +32,15 @@ def upload_all(tweet: Tweet, user_id: int) -> tuple[list[imports.Upload], list[s
     return kept, [f"a picture or video is left out: {cause}" for cause in causes]
 
 
+def list_cuts(tweet: Tweet) -> list[str]:
+    """Returns a problem if a description is too long to be kept whole."""
+    most = media_limits.MAX_ALT_LENGTH
+    is_cut = any(len(storable(picture.alt)) > most for picture in tweet.pictures)
+    return (
+        [f"the description of a picture or video is cut to {most:,} characters"] if is_cut else []
+    )
+
+
 def group(uploaded: Sequence[imports.Upload], present_ids: Collection[int]) -> list[list[int]]:
     """The ids for each post, which shows four images or one video.
 

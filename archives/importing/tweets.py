@@ -64,7 +64,7 @@ def apply(
             media = _bring_media(tweet, user.id, repaired, were_any_removed)
             is_ready &= media.is_ready
             posts += _split(_with_links(post, tweet, media), media.groups)
-            sent.append((tweet, [*tweet.losses, *media.losses]))
+            sent.append((tweet, [*tweet.losses, *media.losses, *pictures.list_cuts(tweet)]))
         else:
             # The response says whether it was deleted.
             posts.append(replace(post, content=post.content[:MAX_CONTENT]))

@@ -72,7 +72,12 @@ class _List:
 
 class _Writer:
     def __init__(self, names: Mapping[str, str]) -> None:
-        self._names = names
+        # A link leads to the account's page, which may differ from its URL in `names`.
+        self._names = {
+            f"{name.split('@')[1]}@{url.split('/')[2]}".lower(): name
+            for url, name in names.items()
+            if url.startswith(("https://", "http://")) and name.count("@") == 2
+        } | dict(names)
         self._pieces: list[str] = []
         self._spans: list[_Span] = []
         self._lists: list[_List] = []
@@ -157,9 +162,9 @@ class _Writer:
         if text.startswith("#") or not target.startswith(("https://", "http://")):
             return text
         if text.startswith("@"):
-            if 0 < len(name := self._names.get(target, "")) <= _MAX_NAME_LENGTH:
-                return name
-            return text if "@" in text[1:] else f"{text}@{target.split('/')[2]}"
+            on_web_host = text if "@" in text[1:] else f"{text}@{target.split('/')[2]}"
+            name = self._names.get(target) or self._names.get(on_web_host[1:].lower(), "")
+            return name if 0 < len(name) <= _MAX_NAME_LENGTH else on_web_host
         is_url = unquote(text.rstrip("…")) in unquote(target)
         return target if is_url else f"{text} ({target})"
 

@@ -41,6 +41,11 @@ def test_unusual_html_keeps_its_text(html, text):
     assert as_text(html, {}) == text
 
 
+def test_a_mention_has_the_domain_of_the_account_and_not_that_of_its_page():
+    names = {"https://social.a.org/users/Bob": "@Bob@a.org", "https://b.org/u/1": "@bob@b.org"}
+    assert as_text('<a href="https://social.a.org/@bob">@bob</a>', names) == "@Bob@a.org"
+
+
 def test_a_huge_name_is_not_copied_into_each_mention():
     names = {"https://a.org/bob": "@" + "b" * 1000}
     assert as_text('<a href="https://a.org/bob">@bob</a>', names) == "@bob@a.org"

@@ -111,6 +111,17 @@ def test_a_post_keeps_its_warning_its_media_and_whom_it_answers(alice):
     assert (picture.alt, picture.focus_x, picture.focus_y) == ("Bread", 0.5, -1)
 
 
+def test_a_description_that_is_cut_is_listed(alice):
+    post = toot(1, attachment=[{"url": "/media_attachments/a.jpg", "name": "a" * 1501}])
+    archive = zipped({"outbox.json": outbox(post), "media_attachments/a.jpg": photo()})
+
+    assert import_file(alice, archive) == (
+        1,
+        ["the description of a picture or video is cut to 1,500 characters"],
+    )
+    assert Tweet.objects.get().content == "hello"
+
+
 def test_nothing_is_lost_silently(alice):
     options = [{"name": "rye", "replies": {"totalItems": 3}}, {"name": "wheat"}]
     activities = [
