@@ -14,6 +14,7 @@ from itertools import pairwise
 from typing import Any, NamedTuple
 
 from common.text import folding
+from common.text.normalizing import to_normal_form
 from search import segmentation, spellings
 
 # Increase it when a tweet gets other tokens. `search.outdated` then writes all documents again.
@@ -35,7 +36,7 @@ class Word(NamedTuple):
 
 def normalise(text: str) -> str:
     """Composes letters and accents."""
-    return unicodedata.normalize("NFC", text)
+    return to_normal_form("NFC", text)
 
 
 def tokens(text: str) -> list[str]:

@@ -143,4 +143,6 @@ def _is_within(start: int, end: int, spans: list[tuple[int, int]]) -> bool:
 
 
 def _find_span(start: int, end: int, spans: list[tuple[int, int]]) -> tuple[int, int] | None:
-    return next((span for span in spans if span[0] <= start and end <= span[1]), None)
+    """The spans are in order, and do not overlap."""
+    index = bisect(spans, start, key=lambda span: span[0])
+    return spans[index - 1] if index and end <= spans[index - 1][1] else None

@@ -5,7 +5,6 @@ Each row is parsed by itself, so a stray quote costs one row at most.
 
 import csv
 import re
-import unicodedata
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import chain, islice
@@ -22,6 +21,7 @@ from archives.reading.records import (
     problem,
 )
 from common.media_limits import MEGABYTE
+from common.text.normalizing import to_normal_form
 
 UNKNOWN = "must be an archive of X, Mastodon or this site (a ZIP), or a list as CSV"
 
@@ -192,7 +192,7 @@ def find_account(cell: str) -> re.Match[str] | None:
 
 
 def _normalised(text: str) -> str:
-    return _INVISIBLE.sub("", unicodedata.normalize("NFKC", text))
+    return _INVISIBLE.sub("", to_normal_form("NFKC", text))
 
 
 def _match(cell: str, kind: Kind) -> re.Match[str] | None:

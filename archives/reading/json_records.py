@@ -5,13 +5,13 @@ The parser sees a window of the text, which bounds a record's size and the memor
 
 import json
 import re
-import unicodedata
 from collections.abc import Iterator
 from contextlib import suppress
 from typing import IO, Any, TypeAlias
 
 from archives.reading.decoding import as_text
 from archives.reading.records import MAX_RECORD_LENGTH, MAX_TWEETS, Unreadable
+from common.text.normalizing import to_normal_form
 
 Json: TypeAlias = dict[str, Any]
 
@@ -162,7 +162,7 @@ def objects_of(value: object) -> list[Json]:
 
 def word_of(value: object) -> str:
     """A keyword, in lower case and without what typing leaves around it."""
-    return unicodedata.normalize("NFKC", text_of(value)).strip(" \t\n.").lower()
+    return to_normal_form("NFKC", text_of(value)).strip(" \t\n.").lower()
 
 
 def is_true(value: object) -> bool:

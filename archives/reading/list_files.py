@@ -2,12 +2,12 @@
 
 import csv
 import re
-import unicodedata
 from collections.abc import Iterator
 from typing import IO
 
 from archives.reading import csv_files
 from archives.reading.records import Listed, Preference, Record, problem
+from common.text.normalizing import to_normal_form
 from common.text.storable import storable
 
 # Our export puts an apostrophe before anything that a spreadsheet would compute.
@@ -19,7 +19,7 @@ def read(file: IO[bytes]) -> Iterator[Record]:
     name = ""
     for number, text, typed in csv_files.read_rows(file):
         where = f"line {number}"
-        cells = _split(unicodedata.normalize("NFC", typed or text))
+        cells = _split(to_normal_form("NFC", typed or text))
         member = csv_files.find_account(cells[-1]) if cells else None
         if _TITLES.match(text.strip('"')) and "@" not in text:
             continue

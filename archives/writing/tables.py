@@ -13,7 +13,8 @@ from grpc_services.clients.own_data import Row
 
 # A spreadsheet computes a cell that begins with one of these signs. Depending on its language, it
 # also begins a cell after a semicolon or a tab.
-_BEFORE_FORMULA = re.compile(r"""(^|[;\t\r\n])(?=[\s"]*[-+=@\uff0d\uff0b\uff1d\uff20])""")
+_FORMULA = re.compile(r"""(?<![\s"])[\s"]*+[-+=@\uff0d\uff0b\uff1d\uff20]""")
+_SEPARATOR = re.compile(r"[\t\r\n]")
 
 
 class Table(NamedTuple):
@@ -58,6 +59,13 @@ TABLES = {
 def format_lines(lines: Iterable[Sequence[str]]) -> bytes:
     """An apostrophe keeps a formula a text."""
     text = io.StringIO()
-    cells = ([_BEFORE_FORMULA.sub(r"\1'", cell) for cell in line] for line in lines)
+    cells = ([_FORMULA.sub(_keep_as_text, cell) for cell in line] for line in lines)
     csv.writer(text, lineterminator="\n").writerows(cells)
     return text.getvalue().encode()
+
+
+def _keep_as_text(formula: re.Match[str]) -> str:
+    """Puts an apostrophe at each place before the sign where a cell may begin."""
+    start = formula.start()
+    begins_cell = start == 0 or formula.string[start - 1] == ";"
+    return ("'" if begins_cell else "") + _SEPARATOR.sub(r"\g<0>'", formula[0])

@@ -4,7 +4,11 @@ import re
 import unicodedata
 
 from common.text.links import find_urls
+from common.text.normalizing import to_normal_form
 from common.text.spans import Span, drop_starting_in
+
+# A longer word is text. A letter with its accents counts once, as in a tweet.
+MAX_LENGTH = 280
 
 _SIGN = re.compile("[#＃]")  # noqa: RUF001 a sign of East Asian keyboards
 _SPECIAL = frozenset("_\u200c\u200d\ua67e\u05be\u05f3\u05f4～〜\u309b\u309c゠・〃\u0f0b\u0f0c·")  # noqa: RUF001
@@ -34,6 +38,8 @@ def _read(text: str, sign: int) -> Span | None:
     if text[start : start + 1] in _KEYCAP or text.startswith(("#", "＃", "://"), end):  # noqa: RUF001
         return None
     if not any(unicodedata.category(character)[0] in "LM" for character in text[start:end]):  # "#1"
+        return None
+    if end - start > MAX_LENGTH and len(to_normal_form("NFC", text[start:end])) > MAX_LENGTH:
         return None
     return sign, end
 

@@ -4,11 +4,11 @@ A link counts 23, an emoji 2, a character of most scripts 1 and a Chinese, Japan
 """
 
 import re
-import unicodedata
 
 from common.text import emoji
 from common.text.lines import with_lf
 from common.text.links import find_links
+from common.text.normalizing import to_normal_form
 
 _LINK_WEIGHT = 23
 _EMOJI_WEIGHT = 2
@@ -27,14 +27,11 @@ _MAY_BE_LINK = re.compile(r"\.\w")
 
 
 def measure(content: str) -> int:
-    """The sum of the weights.
-
-    Takes time linear in the length, and quadratic in the length of a run of combining marks.
-    """
+    """The sum of the weights. Takes linear time."""
     content = with_lf(content)
     if content.isascii() and not _MAY_BE_LINK.search(content):
         return len(content)
-    content = unicodedata.normalize("NFC", content)
+    content = to_normal_form("NFC", content)
     length = position = 0
     for start, end in find_links(content):
         length += _measure_words(content[position:start]) + _LINK_WEIGHT

@@ -9,6 +9,7 @@ from common.text.emoji import SEQUENCE
 from common.text.folding import fold
 from common.text.hashtags import find_addresses
 from common.text.links import find_urls
+from common.text.normalizing import to_normal_form
 
 _JOINER = "\u200d"  # within an emoji
 # Scripts without spaces between all words, by the beginning of their characters' names.
@@ -35,7 +36,7 @@ def normalise(text: str) -> str:
     """
     if not text.isascii():
         text = _BEFORE_HASHTAG.sub(" ", SEQUENCE.sub(r" \g<0> ", text))
-        text = unicodedata.normalize("NFKC", text)
+        text = to_normal_form("NFKC", text)
     return " ".join(fold(text).split())
 
 

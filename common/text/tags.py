@@ -1,13 +1,11 @@
 """The hashtags of a text, folded."""
 
-import unicodedata
 from typing import NamedTuple
 
 from common.errors import no_such
 from common.text import folding
 from common.text import hashtags as text_hashtags
-
-MAX_LENGTH = 280  # of a tweet, which counts a letter with its accents once
+from common.text.normalizing import to_normal_form
 
 
 class Hashtag(NamedTuple):
@@ -24,7 +22,7 @@ def hashtags(text: str) -> list[str]:
 def require_hashtag(text: str) -> str:
     """The folded hashtag, from its name without a sign. Raises `NotFound` for any other text."""
     match find_hashtags(f"#{text}"):
-        case [Hashtag(name, 0, end)] if end == len(text) + 1 and len(_compose(text)) <= MAX_LENGTH:
+        case [Hashtag(name, 0, end)] if end == len(text) + 1:
             return name
     raise no_such("hashtag")
 
@@ -40,4 +38,4 @@ def find_hashtags(text: str) -> list[Hashtag]:
 
 def _compose(text: str) -> str:
     """Keyboards send a letter and its marks as one character or as several."""
-    return unicodedata.normalize("NFC", text)
+    return to_normal_form("NFC", text)

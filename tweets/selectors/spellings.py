@@ -1,12 +1,12 @@
 """How people write a hashtag: `Größe` for the folded `grosse`."""
 
-import unicodedata
 from collections import Counter, defaultdict
 from collections.abc import Collection
 
 from django.db import connections
 
 from common.db import alias
+from common.text.normalizing import to_normal_form
 from common.text.tags import find_hashtags
 from grpc_services.clients.calls import MAX_IDS
 from hydration.read import load_people
@@ -39,7 +39,7 @@ def find_spellings(tags: Collection[str], *, viewer_id: int | None) -> dict[str,
     for (tag, author_id), content in contents.items():
         used = next((one for one in find_hashtags(content) if one.name == tag), None)
         if used and people.may_see(None, author_id=author_id):
-            votes[tag][unicodedata.normalize("NFC", content[used.start + 1 : used.end])] += 1
+            votes[tag][to_normal_form("NFC", content[used.start + 1 : used.end])] += 1
     return {tag: counted.most_common(1)[0][0] for tag, counted in votes.items()}
 
 

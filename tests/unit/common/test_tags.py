@@ -71,3 +71,8 @@ def test_any_text_is_taken(text: str) -> None:
 )
 def test_time_is_linear_in_the_length(unit: str) -> None:
     assert_linear(find_hashtags, lambda length: (unit * length)[:length])
+
+
+def test_a_word_that_no_tweet_has_room_for_is_text() -> None:
+    assert hashtags(f"#{'a' * 281} #{'b' * 6000} #c") == ["c"]
+    assert hashtags("#" + "e\u0301" * 280) == ["e" * 280]
