@@ -9,12 +9,13 @@ MAX_VIDEO_BYTES = 250 * MEGABYTE  # animated GIFs, too
 
 # Checked before decoding, in whole megapixels and seconds: a "64 megapixel" camera makes 64.2.
 MAX_MEGAPIXELS = 64
-MAX_LINK_MEGAPIXELS = 5  # of a link preview's picture; most JPEGs may have more
 MAX_VIDEO_MEGAPIXELS = 20  # a 6K screen
 MAX_VIDEO_SECONDS = 140  # as on X
 MAX_FRAMES = 7500  # of an animation, and of a video that exceeds MAX_FRAME_RATE
 MAX_FRAME_RATE = 250
 MAX_ANIMATION_MEGAPIXELS = 10_000  # in all frames of a WebP, PNG or AVIF, which decode slowly
+
+MAX_LINK_PIXELS = 4096 * 4096  # of a link preview's picture; most JPEGs may have more
 
 # The results, in pixels. Nothing is enlarged.
 IMAGE_SIDE = 4096

@@ -63,7 +63,8 @@ class Response(NamedTuple):
 
 
 class Download(NamedTuple):
-    url: str  # after redirects, in ASCII
+    urls: list[str]  # the requested one and those of its redirects, in ASCII
+    media_type: str
     charset: str  # of the header Content-Type, or empty
     is_cut: bool
 
@@ -136,15 +137,23 @@ class Client:
         return self._submit([self._post(*post) for post in posts])
 
     def download(
-        self, url: str, file: Path, *, types: Sequence[str], max_bytes: int, user_agent: str
+        self,
+        url: str,
+        file: Path,
+        *,
+        max_bytes: Mapping[str, int],
+        user_agent: str,
+        max_redirects: int = MAX_REDIRECTS,
     ) -> Future[Download]:
-        """Writes the body of a GET to the file, and cuts it at `max_bytes` after decompression.
+        """Writes the body of a GET to the file, and cuts it at its limit after decompression.
 
-        It fails unless the status is 200, and the media type matches one of `types`, such as
-        `image/*`.
+        `max_bytes` has the limit of each media type, such as `image/*`, and the first type is the
+        preferred one. The download fails for another type, and unless the status is 200.
         """
-        headers = {"Accept": ", ".join(types), "Accept-Encoding": "gzip", "User-Agent": user_agent}
-        return self._submit([self._download(url, file, headers, types, max_bytes)])[0]
+        preferred, *others = max_bytes
+        accept = ", ".join([preferred, *(f"{type};q=0.9" for type in others)])
+        headers = {"Accept": accept, "Accept-Encoding": "gzip", "User-Agent": user_agent}
+        return self._submit([self._download(url, file, headers, max_bytes, max_redirects)])[0]
 
     def close(self) -> None:
         """Abandons the requests in progress."""
@@ -231,11 +240,12 @@ class Client:
         text: str,
         file: Path,
         headers: Mapping[str, str],
-        types: Sequence[str],
-        max_bytes: int,
+        max_bytes: Mapping[str, int],
+        max_redirects: int,
     ) -> Download:
-        url = _parse_url(text)
-        for _ in range(1 + MAX_REDIRECTS):
+        url, urls = _parse_url(text), []
+        for _ in range(1 + max_redirects):
+            urls.append(str(url))
             request = self._session.get(_check(url), headers=headers, allow_redirects=False)
             async with request as response:
                 _check_parsed_headers(response)
@@ -245,10 +255,11 @@ class Client:
                 if response.status != 200:
                     raise Failed(f"status {response.status}")
                 media_type, charset = _read_type(response)
-                if not any(fnmatchcase(media_type, type) for type in types):
+                limits = [max_bytes[type] for type in max_bytes if fnmatchcase(media_type, type)]
+                if not limits:
                     raise Failed("it has another media type")
-                is_cut = await _save(response, file, max_bytes)
-                return Download(str(url), charset, is_cut)
+                is_cut = await _save(response, file, limits[0])
+                return Download(urls, media_type, charset, is_cut)
         raise Failed("too many redirects")
 
 

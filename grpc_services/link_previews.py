@@ -5,7 +5,8 @@
 3. Tweets stores the copy if the tweet still has that link, and publishes `tweet.preview_changed`.
 """
 
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, fields, replace
+from urllib.parse import urlsplit
 
 import orjson
 
@@ -22,9 +23,24 @@ class LinkPreview:
     width: int = 0
     height: int = 0
     blurhash: str = ""
+    last_url: str = ""  # the end of the redirects, if there were any
 
 
 _FIELDS = frozenset(field.name for field in fields(LinkPreview))
+
+
+def as_card(preview: LinkPreview) -> LinkPreview:
+    """Gives `url` the address that readers open, and `host` the host of that same address.
+
+    A site can redirect the fetcher to a trusted page, and readers elsewhere. So a card skips the
+    redirects. A stored copy that does not know their end names the posted host.
+    """
+    url = preview.last_url or preview.url
+    labels = (urlsplit(url).hostname or "").split(".")
+    host = ".".join(
+        label if label.isascii() else f"xn--{label.encode('punycode').decode()}" for label in labels
+    )
+    return replace(preview, url=url, host=host)
 
 
 def dump(preview: LinkPreview | None) -> str:

@@ -15,6 +15,7 @@ from common.times import format_time
 from grpc_services.attributes import ATTRIBUTES
 from grpc_services.clients.accounts import Relation, User
 from grpc_services.clients.tweets import PUBLIC, Tweet, Visibility
+from grpc_services.link_previews import as_card
 
 Json: TypeAlias = dict[str, Any]
 
@@ -233,8 +234,8 @@ _ATTACHMENTS = Kind(
 
 
 LINK_PREVIEW = (
-    Field("url", TEXT, help_text="the link in the content, with a scheme"),
-    Field("host", TEXT, help_text="where the link led, after redirects"),
+    Field("url", TEXT, help_text="where the link in the content led, after redirects"),
+    Field("host", TEXT, help_text="of `url`"),
     Field("title", TEXT),
     Field("description", TEXT_OR_EMPTY),
     Field("image_url", TEXT, help_text=_PATH, is_nullable=True),
@@ -295,7 +296,7 @@ FACTS = (
     Field("media", _ATTACHMENTS, []),
     Field(
         "link_preview",
-        Kind(partial(show, LINK_PREVIEW), LinkPreviewSerializer),
+        Kind(lambda preview: show(LINK_PREVIEW, as_card(preview)), LinkPreviewSerializer),
         None,
         "of the first link; it comes a moment after the post",
         is_nullable=True,

@@ -79,8 +79,13 @@ def show_previews(uses: Collection[LinkUse]) -> dict[int, LinkPreview]:
 
 def show_preview(use: LinkUse, picture: Attachment | None) -> LinkPreview:
     stored = use.preview
+    posted, mark, fragment = use.url.partition("#")
     shown = LinkPreview(
-        url=use.url, host=stored.host, title=stored.title, description=stored.description
+        url=use.url,
+        last_url="" if stored.url == posted else stored.url + mark + fragment,
+        host=stored.host,
+        title=stored.title,
+        description=stored.description,
     )
     if picture is None:
         return shown

@@ -3,7 +3,7 @@
 Only child processes import the decoders (`child.py`), so a bad file cannot end a server.
 """
 
-from .pool import encode_video, make_preview, process, read_page, stop_idle_decoders
+from .pool import encode_video, make_preview, process, read_oembed, read_page, stop_idle_decoders
 from .results import CONTENT_TYPES, Busy, Crop, Interrupted, Page, Pending, Processed, Refused
 
 __all__ = [
@@ -18,6 +18,7 @@ __all__ = [
     "encode_video",
     "make_preview",
     "process",
+    "read_oembed",
     "read_page",
     "stop_idle_decoders",
 ]

@@ -41,8 +41,8 @@ def _answer(job: dict[str, Any]) -> dict[str, Any]:
     try:
         if job["task"] == "encode":
             return asdict(_encode(source, folder))
-        if job["task"] == "page":
-            return {"page": _read_page(source, folder, job["charset"])}
+        if job["task"] in ("page", "oembed"):
+            return {"page": _read_page(source, folder, job)}
         if job["task"] == "preview":
             return {"preview": _preview(source, folder)}
         return asdict(_process(source, folder, job["purpose"], job["crop"]))
@@ -113,12 +113,16 @@ def _preview(source: Path, folder: Path) -> Path:
     return videos.describe("video", source, folder).preview
 
 
-def _read_page(source: Path, folder: Path, charset: str) -> Path:
+def _read_page(source: Path, folder: Path, job: dict[str, Any]) -> Path:
     """The result is a file, because it may be too long for an answer."""
     from . import pages
 
+    if job["task"] == "oembed":
+        page = pages.read_oembed(source, job["site_names"])
+    else:
+        page = pages.read(source, job["charset"], job["url"])
     result = folder / "page.json"
-    result.write_text(json.dumps(asdict(pages.read(source, charset))))
+    result.write_text(json.dumps(asdict(page)))
     return result
 
 

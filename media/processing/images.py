@@ -54,9 +54,8 @@ def convert_for_link(source: Path, format: str, folder: Path) -> Processed:
         raise Refused("is too small or too narrow")
     if format == "jpeg" and "progressive" not in image.info:  # a progressive one is held in full
         image.draft(None, size)
-    megapixels = limits.MAX_LINK_MEGAPIXELS / (2 if format == "webp" else 1)  # its decoder copies
-    if image.width * image.height > megapixels * 1_000_000:
-        raise Refused(f"has more than {megapixels:g} megapixels")
+    if image.width * image.height > limits.MAX_LINK_PIXELS:
+        raise Refused(f"has more than {limits.MAX_LINK_PIXELS:,} pixels")
 
     image = in_plain_mode(image).resize(size, Image.Resampling.LANCZOS)
     if turn is not None:

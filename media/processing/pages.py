@@ -1,144 +1,130 @@
-"""Reads the title, the description and the picture's URL of a stranger's HTML page."""
+"""Reads the title, the description and the pictures' URLs of a stranger's page."""
 
-import html
+import codecs
 import re
-from collections.abc import Iterable, Iterator
-from html.entities import html5
+from collections import defaultdict
+from collections.abc import Iterable
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import webencodings
 from selectolax.lexbor import LexborHTMLParser
 
-from common.text.invisible import to_line
-
+from . import charsets, page_data
+from .page_excerpts import Excerpt, take_excerpt
+from .page_texts import MAX_TITLE_LENGTH, choose_description, choose_title
 from .results import Page
 
-MAX_TITLE_LENGTH = 200
-MAX_DESCRIPTION_LENGTH = 300
+MAX_IMAGES = 4
+_MAX_NAMES = 5
 _MAX_URL_LENGTH = 2000
+_IMAGE_TAGS = (
+    "og:image",
+    "og:image:secure_url",
+    "og:image:url",
+    "twitter:image",
+    "twitter:image:src",
+)
 _CHARSET = re.compile(r"""charset\s*=\s*["']?([\w.:-]+)""", re.IGNORECASE)
-
-_MAX_TAG_LENGTH = 20_000
-_MAX_EXCERPT_LENGTH = 100_000
-# A comment, or a start tag and its name. Each also ends with the text, so the search is linear.
-_TAG = re.compile(
-    r"<!(?=--).*?(?:--!?>|\Z)"
-    r"""|<([a-z][^\s/>]*)(?:[^>=]+|=\s*(?:"[^"]*"?|'[^']*'?)?)*+>?""",
-    re.IGNORECASE | re.DOTALL | re.ASCII,
+_REFRESH = re.compile(
+    r"""\s*+(\d{1,9})[\d.]*+[\s;,]++(?:url\s*+=\s*+)?(?:'([^']*)|"([^"]*)|(.*))""",
+    re.IGNORECASE | re.DOTALL,
 )
-_USEFUL_META = re.compile("title|description|image|charset", re.IGNORECASE)
-# The tags within these elements do not describe the page. An SVG may have a title, too.
-_END_TAGS = {
-    name: re.compile(rf"</{name}[\s/>]|\Z", re.IGNORECASE | re.ASCII)
-    for name in ("title", "script", "style", "noscript", "textarea", "template", "svg")
-}
+# A page that leaves later is meant to be read, and leaves for a reason such as an ended session.
+_MAX_REFRESH_SECONDS = 10
 
-_ENTITY = re.compile(r"&(?:#[0-9]{1,7}|#[xX][0-9a-fA-F]{1,6}|([a-zA-Z0-9]+));")
-_BLOCKS = "p|br|hr|div|h[1-6]|ul|ol|li|blockquote|pre|figure|figcaption|table|tbody|tr|td|th"
-_ELEMENTS = f"{_BLOCKS}|a|b|i|u|s|em|strong|span|code|small|sub|sup|font|img"
-# A site may cut its description within a tag.
-_TEXT_TAG = re.compile(rf"</?(?:({_BLOCKS})|{_ELEMENTS})(?:[\s/][^<>]*)?(?:>|\Z)", re.IGNORECASE)
-# A start tag within a sentence is no evidence of HTML, as in "The <p> element".
-_SIGN_OF_HTML = re.compile(
-    rf"\A<(?:{_ELEMENTS})>|</(?:{_ELEMENTS})>|<br ?/?>|<(?:{_ELEMENTS})\s+[\w-]+=[\"']",
-    re.IGNORECASE,
-)
+_BYTE_ORDER_MARKS = (codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
 
 
-def read(source: Path, charset: str) -> Page:
+def read(source: Path, charset: str, url: str) -> Page:
     """`charset` is that of the HTTP header, or empty."""
-    document = _parse(source.read_bytes(), charset)
-    tags: dict[str, str] = {}
-    for meta in document.css("meta[content]"):
-        content = (meta.attributes["content"] or "").strip()
-        for name in filter(None, map(meta.attributes.get, ("property", "name"))):
-            if content:
-                tags.setdefault(name.strip().lower(), content)
-    element = document.css_first("title")
-    titles = [tags.get("og:title"), tags.get("twitter:title"), element.text() if element else None]
-    descriptions = [tags.get(f"{prefix}description") for prefix in ("og:", "twitter:", "")]
-    images = (
-        "og:image",
-        "og:image:secure_url",
-        "og:image:url",
-        "twitter:image",
-        "twitter:image:src",
-    )
-    image = next(filter(None, map(tags.get, images)), "")
-    base = document.css_first("base[href]")
+    excerpt = _parse(source.read_bytes(), charset)
+    document = excerpt.document
+    tags = _read_tags(document)
+    described = page_data.read_json_ld(excerpt.json_ld)
+    stated = tags["og:site_name"] + tags["application-name"] + described.site_names
+    site_names = [name[:MAX_TITLE_LENGTH] for name in stated[:_MAX_NAMES]] + _list_host_names(url)
+
+    titles = tags["og:title"] + tags["twitter:title"]
+    titles += [element.text() for element in document.css("title")[:1]] + described.titles
+    title = choose_title(titles, site_names) or (choose_title(titles) if _is_front(url) else "")
+    descriptions = tags["og:description"] + tags["twitter:description"] + tags["description"]
+    images = [image for name in _IMAGE_TAGS for image in tags[name]] + described.images
     return Page(
-        title=_first_line(map(_unescape, filter(None, titles)), MAX_TITLE_LENGTH),
-        description=_first_line(map(_to_text, filter(None, descriptions)), MAX_DESCRIPTION_LENGTH),
-        image=image if len(image) <= _MAX_URL_LENGTH else "",
-        base=(base.attributes["href"] or "")[:_MAX_URL_LENGTH] if base else "",
+        title=title,
+        description=choose_description(descriptions),
+        images=_choose_urls(images)[:MAX_IMAGES],
+        site_names=site_names,
+        base=_find_href(document, "base"),
+        oembed=_find_href(document, 'link[type="application/json+oembed" i]'),
+        refresh=_find_refresh(excerpt, has_title=bool(title)),
+        has_password_field=document.css_first('input[type="password" i]') is not None,
     )
 
 
-def _parse(data: bytes, charset: str) -> LexborHTMLParser:
-    """A byte order mark decides the charset, or else the header, a meta tag, or UTF-8."""
+def read_oembed(source: Path, site_names: list[str]) -> Page:
+    described = page_data.read_oembed(source.read_bytes())
+    return Page(
+        title=choose_title(described.titles, site_names + described.site_names),
+        images=_choose_urls(described.images)[:1],
+    )
+
+
+def _read_tags(document: LexborHTMLParser) -> defaultdict[str, list[str]]:
+    tags = defaultdict(list)
+    for meta in document.css("meta[content]"):
+        for name in filter(None, map(meta.attributes.get, ("property", "name"))):
+            tags[name.strip().lower()].append(meta.attributes["content"] or "")
+    return tags
+
+
+def _list_host_names(url: str) -> list[str]:
+    host = urlsplit(url).hostname or ""
+    return [host, host.removeprefix("www."), *host.split(".")[:-1]]
+
+
+def _is_front(url: str) -> bool:
+    """The site's name is the right title of its front page."""
+    parts = urlsplit(url)
+    return parts.path in ("", "/") and not parts.query
+
+
+def _choose_urls(urls: Iterable[str]) -> list[str]:
+    return [url for url in dict.fromkeys(map(str.strip, urls)) if 0 < len(url) <= _MAX_URL_LENGTH]
+
+
+def _find_href(document: LexborHTMLParser, selector: str) -> str:
+    urls = (element.attributes.get("href") or "" for element in document.css(selector))
+    return next(iter(_choose_urls(urls)), "")
+
+
+def _find_refresh(excerpt: Excerpt, *, has_title: bool) -> str:
+    """A page with a title keeps it despite a late refresh, or one for browsers without scripts."""
+    selector = 'meta[http-equiv="refresh" i]'
+    hidden = [] if has_title else take_excerpt(excerpt.noscript).document.css(selector)
+    for meta in excerpt.document.css(selector) + hidden:
+        refresh = _REFRESH.match(meta.attributes.get("content") or "")
+        if refresh and (not has_title or int(refresh[1]) <= _MAX_REFRESH_SECONDS):
+            return (refresh[2] or refresh[3] or refresh[4] or "").strip()
+    return ""
+
+
+def _parse(data: bytes, charset: str) -> Excerpt:
+    """A byte order mark decides the charset, or else the header, a meta tag, or `charsets`."""
     named = webencodings.lookup(charset)
-    text, _ = webencodings.decode(data, named or webencodings.UTF8)
-    document = _parse_excerpt(text)
-    if named is None and (declared := _find_declared(document)):
-        return _parse_excerpt(webencodings.decode(data, declared)[0])
-    return document
-
-
-def _parse_excerpt(text: str) -> LexborHTMLParser:
-    """The tree of a whole page takes 20 times its size, and that of a contrived one gigabytes."""
-    excerpt = ""
-    for element in _find_elements(text):
-        if len(excerpt) + len(element) > _MAX_EXCERPT_LENGTH:
-            break
-        excerpt += element
-    return LexborHTMLParser(excerpt)
-
-
-def _find_elements(text: str) -> Iterator[str]:
-    """The source of each element that `read` may need."""
-    position = 0
-    while tag := _TAG.search(text, position):
-        name, position = (tag[1] or "").lower(), tag.end()
-        if name in _END_TAGS and not (name == "svg" and tag[0].endswith("/>")):
-            end = _END_TAGS[name].search(text, position)
-            assert end is not None  # it also matches the end of the text
-            if name == "title":
-                yield f"<title>{text[position : end.start()][:_MAX_TAG_LENGTH]}</title>"
-            position = end.end()
-        elif len(tag[0]) <= _MAX_TAG_LENGTH and (
-            name == "base" or (name == "meta" and _USEFUL_META.search(tag[0]))
-        ):
-            yield tag[0]
+    excerpt = take_excerpt(webencodings.decode(data, named or webencodings.UTF8)[0])
+    if named or data.startswith(_BYTE_ORDER_MARKS):
+        return excerpt
+    encoding = _find_declared(excerpt.document) or charsets.find_undeclared(data)
+    if encoding.name == "utf-8":
+        return excerpt
+    return take_excerpt(webencodings.decode(data, encoding)[0])
 
 
 def _find_declared(document: LexborHTMLParser) -> webencodings.Encoding | None:
-    """None also for UTF-8. A tag that could be read as ASCII cannot be right about UTF-16."""
     for meta in document.css('meta[charset], meta[http-equiv="content-type" i]'):
         within = _CHARSET.search(meta.attributes.get("content") or "")
         label = meta.attributes.get("charset") or (within[1] if within else "")
-        if encoding := webencodings.lookup(label):
-            return None if encoding.name.startswith("utf-") else encoding
+        if encoding := charsets.look_up_declared(label):
+            return encoding
     return None
-
-
-def _unescape(text: str) -> str:
-    """Decodes the entities of a text that was escaped twice. The `&copy=1` of a URL stays."""
-
-    def decode(entity: re.Match[str]) -> str:
-        return html5.get(f"{entity[1]};", entity[0]) if entity[1] else html.unescape(entity[0])
-
-    return _ENTITY.sub(decode, text)
-
-
-def _to_text(description: str) -> str:
-    """Makes plain text of a description that may be HTML, or HTML that was escaped twice."""
-    if not _SIGN_OF_HTML.search(description):
-        description = _unescape(description)
-    if not _SIGN_OF_HTML.search(description):
-        return description
-    return _unescape(_TEXT_TAG.sub(lambda tag: " " if tag[1] else "", description))
-
-
-def _first_line(texts: Iterable[str], length: int) -> str:
-    line = next(filter(None, map(to_line, texts)), "")
-    return line if len(line) <= length else f"{line[: length - 1].rstrip()}…"

@@ -58,11 +58,14 @@ def make_preview(source: Path, folder: Path) -> Path:
     return folder / Path(answer["preview"]).name
 
 
-def read_page(source: Path, folder: Path, *, charset: str) -> Page:
+def read_page(source: Path, folder: Path, *, charset: str, url: str) -> Page:
     """Read an HTML page for a link preview. Raises Refused or Busy."""
-    answer = _run_quick_job({"task": "page", "charset": charset}, source, folder, _PAGE_SECONDS)
-    _raise_failure(answer)
-    return Page(**json.loads((folder / Path(answer["page"]).name).read_text()))
+    return _run_page_job({"task": "page", "charset": charset, "url": url}, source, folder)
+
+
+def read_oembed(source: Path, folder: Path, *, page: Page) -> Page:
+    """Read the title and the image in a page's oEmbed. Raises Refused or Busy."""
+    return _run_page_job({"task": "oembed", "site_names": page.site_names}, source, folder)
 
 
 def stop_idle_decoders() -> None:
@@ -147,6 +150,12 @@ class _Decoder:
             return b""
         finally:
             timer.cancel()
+
+
+def _run_page_job(job: dict[str, Any], source: Path, folder: Path) -> Page:
+    answer = _run_quick_job(job, source, folder, _PAGE_SECONDS)
+    _raise_failure(answer)
+    return Page(**json.loads((folder / Path(answer["page"]).name).read_text()))
 
 
 def _run_quick_job(

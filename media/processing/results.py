@@ -1,6 +1,6 @@
 """The outcomes of processing."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 # Left, top, width and height, as fractions of the upright image.
@@ -50,9 +50,13 @@ class Processed:
 
 @dataclass(frozen=True)
 class Page:
-    """The texts are single lines. Each value is empty if the page has none."""
+    """The texts are single lines, and URLs may be relative. A missing value is empty."""
 
-    title: str
-    description: str
-    image: str  # a URL, maybe a relative one
-    base: str  # the URL that the page names as the base of relative ones
+    title: str = ""
+    description: str = ""
+    images: list[str] = field(default_factory=list)  # URLs, the best one first
+    site_names: list[str] = field(default_factory=list)
+    base: str = ""  # the URL that the page names as the base of relative ones
+    oembed: str = ""  # the URL of its description in JSON
+    refresh: str = ""  # the URL to which a meta tag redirects
+    has_password_field: bool = False

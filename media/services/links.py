@@ -121,9 +121,8 @@ def finish(preview: LinkPreview) -> None:
     Its picture is an unused upload until then, so it is pruned if the result is never stored.
     """
     own = LinkPreview.objects.filter(id=preview.id, attempts=preview.attempts, due_at__isnull=False)
-    result = {
-        name: getattr(preview, name) for name in ("host", "title", "description", "picture_id")
-    }
+    names = ("url", "host", "title", "description", "picture_id")
+    result = {name: getattr(preview, name) for name in names}
     with atomic("media"):
         if own.update(**result, due_at=None, released_at=timezone.now()):
             Media.objects.filter(id=preview.picture_id or 0).update(unused_since=None)

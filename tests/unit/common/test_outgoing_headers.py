@@ -41,7 +41,7 @@ def client(site: Site) -> Iterator[Client]:
 
 def download(client: Client, site: Site, file: Path) -> Download:
     return client.download(
-        site.url, file, types=["text/html"], max_bytes=2_000_000, user_agent="bot"
+        site.url, file, max_bytes={"text/html": 2_000_000}, user_agent="bot"
     ).result()
 
 

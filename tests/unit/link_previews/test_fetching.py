@@ -22,13 +22,8 @@ from common.outgoing import Client
 from deploy.local.conditions import wait_until
 from media.models import NOBODY, LinkPreview, Media
 from media.services import links, previewing
-from media.services.link_fetcher import (
-    MAX_ATTEMPTS,
-    MAX_PAGE_BYTES,
-    MAX_PICTURE_BYTES,
-    MOST_RUNNING,
-    Fetcher,
-)
+from media.services.link_fetcher import MAX_ATTEMPTS, MOST_RUNNING, Fetcher
+from media.services.link_reading import MAX_PAGE_BYTES, MAX_PICTURE_BYTES
 from tests.support import media_samples
 from tests.support.link_previews import TITLE, LinkedSite, card_of, html, page, picture, redirect
 from tests.support.loopback_sites import Route, Site, hang, repeat, respond
@@ -83,7 +78,7 @@ def test_other_responses_make_no_card(
     assert LinkPreview.objects.get().due_at is None
 
 
-def test_the_card_has_the_posted_link_and_the_last_host(
+def test_the_card_ignores_the_url_that_the_page_claims(
     linked_site: LinkedSite, author: Person
 ) -> None:
     linked_site.serve(redirect(linked_site.serve(page(url="https://bank.example/"))), "/short")
@@ -91,7 +86,7 @@ def test_the_card_has_the_posted_link_and_the_last_host(
 
     card = linked_site.preview(author, posted)
 
-    assert (card["url"], card["host"]) == (posted, "127.0.0.1")
+    assert (card["url"], card["host"]) == (linked_site.url, "127.0.0.1")
 
 
 @pytest.mark.parametrize(("num_redirects", "has_card"), [(5, True), (6, False)])
@@ -252,9 +247,8 @@ BAD_PICTURES = {
     "damaged": lambda: respond(200, b"no picture", JPEG),
     "SVG": lambda: respond(200, b"<svg><script/></svg>", {"Content-Type": "image/svg+xml"}),
     "too long": lambda: respond(200, media_samples.photo() + bytes(MAX_PICTURE_BYTES), JPEG),
-    "too many pixels": lambda: blank("PNG"),
-    "a large WebP": lambda: blank("WEBP", 3),
-    "too many progressive pixels": lambda: blank("JPEG", progressive=True),
+    "too many pixels": lambda: blank("PNG", 17),
+    "too many progressive pixels": lambda: blank("JPEG", 17, progressive=True),
     "a strip": lambda: picture((60, 2000)),
     "an icon": lambda: picture((32, 32)),
     "a video": lambda: respond(200, media_samples.video(), JPEG),
@@ -353,3 +347,19 @@ def test_hanging_pages_do_not_hold_up_another(
     assert card_of(tweet_id, author)["title"] == TITLE
     assert LinkPreview.objects.filter(due_at=None).count() == 1
     assert LinkPreview.objects.filter(url=url, attempts=1).count() == num_running
+
+
+def test_one_user_does_not_hold_up_another_at_the_same_host(
+    linked_site: LinkedSite, author: Person, reader: Person
+) -> None:
+    for number in range(MOST_RUNNING["origin"] + 1):
+        author.post(linked_site.serve(hang, f"/hang/{number}"))
+    linked_site.drain()
+    tweet_id = reader.post(linked_site.url)
+    linked_site.drain()
+
+    wait_until(lambda: linked_site.fetcher.run() or LinkPreview.objects.filter(due_at=None))
+    linked_site.drain()
+
+    assert LinkPreview.objects.filter(due_at=None).count() == 1
+    assert card_of(tweet_id, reader)["title"] == TITLE

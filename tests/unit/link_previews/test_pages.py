@@ -10,7 +10,7 @@ import pytest
 from common.media_limits import MEGABYTE
 from media import processing
 from media.processing import Page, pool
-from media.services.link_fetcher import MAX_PAGE_BYTES
+from media.services.link_reading import MAX_PAGE_BYTES
 from tests.support.programs import need_proc
 
 RUSSIAN = "<title>Привет</title>"
@@ -21,7 +21,7 @@ TWITTER_TITLE = '<meta name="twitter:title" content="Bird">'
 def read(folder: Path, content: str | bytes, charset: str = "") -> Page:
     file = folder / "page"
     file.write_bytes(content.encode() if isinstance(content, str) else content)
-    return processing.read_page(file, folder, charset=charset)
+    return processing.read_page(file, folder, charset=charset, url="https://site.example/page")
 
 
 @pytest.mark.parametrize(
@@ -49,6 +49,10 @@ def test_the_charset_is_found(tmp_path: Path, beginning: bytes, encoding: str, h
     assert read(tmp_path, beginning + RUSSIAN.encode(encoding), header).title == "Привет"
 
 
+def json_ld(content: str) -> str:
+    return f"<script type=application/ld+json>{content}</script>"
+
+
 TITLES = {
     "Open Graph first": (f"<title>Plain</title>{TWITTER_TITLE}{OG_TITLE}", "Graph"),
     "then Twitter": (f"<title>Plain</title>{TWITTER_TITLE}", "Bird"),
@@ -62,8 +66,8 @@ TITLES = {
     "escaped twice": ('<meta name=og:title content="Tom&amp;#39;s">', "Tom's"),
     "direction escaped twice": ("<title>&amp;#x202e;gpj.exe</title>", "gpj.exe"),
     "entities in a tag": ('<meta name=og:title content="&quot;a&quot; > b">', '"a" > b'),
-    "half a character": ("<title>a&#xD800;</title>", "a\ufffd"),
-    "broken UTF-8": (b"<title>caf\xe9</title>", "caf\ufffd"),
+    "half a character": ("<title>a&#xD800;</title>", ""),
+    "broken UTF-8": (b"<meta charset=utf-8><title>caf\xe9</title>", ""),
     "markup": ("<title>a <b>b</b></title>", "a <b>b</b>"),
     "lines": ("<title>\n  one\r\n\ttwo\u2028three </title>", "one two three"),
     "direction and control": ("<title>\u202egpj.exe\u2069\x1b\x07</title>", "gpj.exe"),
@@ -78,6 +82,12 @@ TITLES = {
     "without scripts": ("<noscript><title>No</title></noscript><title>Plain</title>", "Plain"),
     "of an SVG": ("<svg><title>Icon</title></svg><svg/><title>Plain</title>", "Plain"),
     "cut in a tag": ('<title>Plain</title><meta property="og:title" content="Gra', "Plain"),
+    "in a graph": (json_ld('{"@graph": [{"@type": ["NewsArticle"], "headline": "a\nb"}]}'), "a b"),
+    "of an author": (json_ld('[{"@type": "Person", "name": "Ann"}, 1, null]'), ""),
+    "of another type": (json_ld('{"@type": "Article", "name": {"a": 1}, "image": [[2]]}'), ""),
+    "beside broken JSON": (json_ld("[" * 50_000) + json_ld("{") + OG_TITLE, "Graph"),
+    "after the site's name": ("<meta name=og:title content=Site><title>Plain</title>", "Plain"),
+    "with the site's name": ("<title>Trains - Site</title>", "Trains - Site"),
     "no tags": ("only words", ""),
     "empty": ("", ""),
     "binary": (bytes(range(256)), ""),
@@ -100,7 +110,7 @@ def test_the_best_description_and_image_are_chosen(tmp_path: Path, names: tuple[
 
     page = read(tmp_path, "".join(tags))
 
-    assert (page.description, page.image) == ("better", "better")
+    assert (page.description, page.images[0]) == ("better", "better")
 
 
 @pytest.mark.parametrize(
@@ -140,7 +150,7 @@ def test_long_texts_are_shortened(tmp_path: Path) -> None:
 
     page = read(tmp_path, f"{tags}<title>{'t' * MEGABYTE}")
 
-    assert (page.title, page.description, page.image) == ("t" * 199 + "…", "d" * 299 + "…", "")
+    assert (page.title, page.description, page.images) == ("t" * 199 + "…", "d" * 299 + "…", [])
 
 
 def read_megabytes(pid: int, name: str) -> float:
@@ -154,6 +164,7 @@ def read_megabytes(pid: int, name: str) -> float:
         pytest.param("", "<p a b c d e f g h i j k l m n o p q r s>", id="attributes"),
         pytest.param("", "<blockquote>", id="nesting"),
         pytest.param("", "<meta name=title content=a b c d e f g h i j k>", id="useful tags"),
+        pytest.param("<script type=application/ld+json>[", "{},", id="JSON"),
         pytest.param("<meta ", "title='a' ", id="one tag"),
         pytest.param(
             "<p>" + "".join(f"<b id={n}>" for n in range(500)),

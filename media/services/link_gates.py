@@ -1,0 +1,57 @@
+"""Recognizes a gate: a log-in or consent page to which a site redirects in place of its content."""
+
+import re
+from collections.abc import Sequence
+from contextlib import suppress
+from urllib.parse import parse_qsl, unquote, urlsplit
+
+from media.processing import Page
+
+_WORDS = "log[-_]?(?:in|on)|sign[-_]?in|(?:cookie[-_]?)?consent|authwall|sso"
+_GATE_HOST = re.compile(rf"(?:{_WORDS})\.[^.]+\.")
+# Only a language or an account's folder may come first, because /wiki/Consent is an article.
+_GATE_PATH = re.compile(
+    rf"(?:/(?:\w\w(?:-\w\w)?|accounts?|users?|auth))*/(?:{_WORDS})(?:\.\w+)?(?:/|\Z)", re.IGNORECASE
+)
+_GATE_TITLE = re.compile(
+    r"(?:log ?in|sign[ -]?in|before you continue)(?:\W*\Z| to | ?[-|:·•\u2013\u2014] )",
+    re.IGNORECASE,
+)
+# Ordinary redirects name the earlier URL in such parameters, for their statistics.
+_SOURCE_PARAMETER = re.compile("utm_|ref|from|source|src|via", re.IGNORECASE)
+
+
+def is_gate(urls: Sequence[str], page: Page) -> bool:
+    """`urls` are the posted link and its redirects. A gate that was posted itself is none."""
+    *earlier, last = urls
+    if _identify(urls[0]) == _identify(last) or _names_gate(urls[0]):
+        return False
+    return (
+        _names_gate(last)
+        or any(_leads_back(last, url) for url in earlier)
+        or _GATE_TITLE.match(page.title) is not None
+        or (page.has_password_field and not page.description)
+    )
+
+
+def _identify(url: str) -> tuple[str, str]:
+    """Ignores the changes that only make a URL canonical."""
+    parts = urlsplit(url)
+    return (parts.hostname or "").removeprefix("www."), unquote(parts.path).rstrip("/")
+
+
+def _names_gate(url: str) -> bool:
+    host, path = _identify(url)
+    return bool(_GATE_HOST.match(host) or _GATE_PATH.match(path))
+
+
+def _leads_back(url: str, earlier: str) -> bool:
+    """A gate keeps the wanted URL or its path in a parameter, to send the visitor on later."""
+    host, path = _identify(earlier)
+    wanted = [(host, path), ("", path)] if path else [(host, path)]
+    for name, value in parse_qsl(urlsplit(url).query):
+        if value.startswith(("/", "http")) and not _SOURCE_PARAMETER.search(name):
+            with suppress(ValueError):
+                if _identify(value) in wanted:
+                    return _identify(url) != (host, path)
+    return False

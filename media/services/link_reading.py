@@ -1,0 +1,174 @@
+"""The requests for one link preview: its page, and then its oEmbed and its pictures as needed."""
+
+import logging
+import time
+from collections.abc import Generator, Iterator, Mapping
+from concurrent.futures import Future
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import TypeAlias, TypeVar
+from urllib.parse import quote, unquote, urldefrag, urljoin, urlsplit
+
+from django.conf import settings
+from django.utils import timezone
+
+from common import media_limits, outgoing
+from common.ids import new_id
+from media import processing
+from media.models import LINK, NOBODY, LinkPreview, Media, State
+from media.processing.page_texts import choose_title
+from media.services.link_gates import is_gate
+from media.services.storing import in_progress, store
+
+log = logging.getLogger(__name__)
+
+MAX_PAGE_BYTES = 2 * media_limits.MEGABYTE  # the rest is not read
+MAX_PICTURE_BYTES = 8 * media_limits.MEGABYTE
+MAX_OEMBED_BYTES = 100_000
+MAX_SECONDS = 60  # after which no further request begins, so that the fetch ends within its lease
+_MAX_URL_LENGTH = 2000  # of the last redirect, because each tweet keeps a copy
+
+_LINKED = {
+    "text/html": MAX_PAGE_BYTES,
+    "application/xhtml+xml": MAX_PAGE_BYTES,
+    "image/*": MAX_PICTURE_BYTES,
+}
+# Some storages name no type for a picture. The decoder tells it from the content.
+_PICTURES = dict.fromkeys(
+    ("image/*", "application/octet-stream", "binary/octet-stream"), MAX_PICTURE_BYTES
+)
+_OEMBEDS = dict.fromkeys(
+    ("application/json", "application/json+oembed", "text/json"), MAX_OEMBED_BYTES
+)
+
+T = TypeVar("T")
+# The steps of a fetch. They yield each download, and go on when it is done.
+Steps: TypeAlias = Generator[Future[outgoing.Download], None, T]
+
+
+class Reading:
+    def __init__(self, client: outgoing.Client, preview: LinkPreview, folder: Path) -> None:
+        self._client, self._preview, self._folder = client, preview, folder
+        self._file = folder / "download"
+        self._urls: list[str] = []  # the link and its redirects
+        self._deadline = time.monotonic() + MAX_SECONDS
+
+    def describe(self) -> Steps[None]:
+        """Sets the preview's fields. If only the pictures fail, the texts stay.
+
+        Raises `Busy` or `Unavailable` for an outage of this site.
+        """
+        with self._tolerating("page"):
+            download, page = yield from self._follow()
+            if page is None:
+                self._keep_picture(download)
+                last = urlsplit(self._urls[-1])
+                name = unquote(last.path.rpartition("/")[2])
+                self._keep_texts(choose_title([name]) or last.hostname or "")
+            elif is_gate(self._urls, page):
+                raise outgoing.Failed("it redirects to a log-in or consent page")
+            else:
+                yield from self._describe_page(page)
+
+    def _follow(self) -> Steps[tuple[outgoing.Download, processing.Page | None]]:
+        """Follows both kinds of redirects. There is no page if they end at a picture."""
+        url = self._preview.url
+        while True:
+            download = yield from self._download(
+                url, _LINKED, max_redirects=outgoing.MAX_REDIRECTS - len(self._urls)
+            )
+            self._urls += download.urls
+            url = self._urls[-1]
+            if len(self._urls) > 1 and len(url) > _MAX_URL_LENGTH:
+                raise outgoing.Failed("it redirects to a URL that is too long")
+            if download.media_type.startswith("image/"):
+                return download, None
+
+            page = processing.read_page(self._file, self._folder, charset=download.charset, url=url)
+            target = urldefrag(self._resolve(page, page.refresh)).url if page.refresh else url
+            if target == url:
+                return download, page
+            url = target
+
+    def _describe_page(self, page: processing.Page) -> Steps[None]:
+        embedded = None if page.title else (yield from self._read_oembed(page))
+        title = embedded.title if embedded else page.title
+        if not title:
+            return
+        self._keep_texts(title, page.description)
+
+        yield from self._try_pictures(page, page.images)
+        if self._preview.picture_id is None:
+            embedded = embedded or (yield from self._read_oembed(page))
+            untried = [image for image in embedded.images if image not in page.images]
+            yield from self._try_pictures(page, untried)
+
+    def _read_oembed(self, page: processing.Page) -> Steps[processing.Page]:
+        """The result is empty if the page has no oEmbed, or if that fails."""
+        if page.oembed:
+            with self._tolerating("oEmbed"):
+                yield from self._download(self._resolve(page, page.oembed), _OEMBEDS)
+                return processing.read_oembed(self._file, self._folder, page=page)
+        return processing.Page()
+
+    def _try_pictures(self, page: processing.Page, images: list[str]) -> Steps[None]:
+        for image in images:
+            with self._tolerating("picture"):
+                download = yield from self._download(self._resolve(page, image), _PICTURES)
+                self._keep_picture(download)
+                return
+
+    def _keep_texts(self, title: str, description: str = "") -> None:
+        preview, url = self._preview, self._urls[-1]
+        preview.title, preview.description = title, description
+        preview.host = urlsplit(url).hostname or ""
+        if len(self._urls) > 1:
+            preview.url = url
+
+    def _keep_picture(self, download: outgoing.Download) -> None:
+        if download.is_cut:
+            raise outgoing.Failed("it is too long")
+        self._preview.picture_id = _store_picture(self._file, self._folder)
+
+    def _resolve(self, page: processing.Page, reference: str) -> str:
+        base = self._urls[-1]
+        with suppress(ValueError):  # browsers ignore an invalid base, too
+            base = urljoin(base, page.base)
+        return urljoin(base, reference)
+
+    def _download(
+        self, url: str, max_bytes: Mapping[str, int], max_redirects: int = outgoing.MAX_REDIRECTS
+    ) -> Steps[outgoing.Download]:
+        if self._urls and time.monotonic() >= self._deadline:
+            raise outgoing.Failed("the earlier requests took too long")
+        site = quote(settings.SITE_URL or settings.SITE_NAME, safe=":/ ")
+        user_agent = f"Mozilla/5.0 (compatible; Microblog link preview bot; +{site})"
+        future = self._client.download(
+            url, self._file, max_bytes=max_bytes, user_agent=user_agent, max_redirects=max_redirects
+        )
+        yield future
+        return future.result()
+
+    @contextmanager
+    def _tolerating(self, subject: str) -> Iterator[None]:
+        """Logs a failure that is the linked site's fault, without a URL."""
+        try:
+            yield
+        except (outgoing.Refused, outgoing.Failed, processing.Refused) as error:
+            log.info("the %s for a preview of %s failed: %s", subject, self._preview.origin, error)
+        except ValueError:
+            log.info("the %s for a preview of %s has an invalid URL", subject, self._preview.origin)
+
+
+def _store_picture(source: Path, folder: Path) -> int:
+    result = processing.process(source, folder, purpose=LINK)
+    assert isinstance(result, processing.Processed)
+    picture = Media.objects.create(
+        id=new_id(),
+        user_id=NOBODY,
+        purpose=LINK,
+        state=State.PROCESSING,
+        unused_since=timezone.now(),
+    )
+    in_progress(picture).update(**store(picture, result))
+    return picture.id
