@@ -154,6 +154,7 @@ def _describe_installation(file: Path) -> system_files.Installation:
     hosts = [host.strip(".") for host in settings.ALLOWED_HOSTS if host != "*"]
     if not hosts:
         raise CommandError(f"ALLOWED_HOSTS: names no domain; add the site's domain in {file}")
+    assert settings.STATIC_ROOT  # the production settings have one
     return system_files.Installation(
         user=folders.name_user(os.geteuid()),
         python=Path(sys.executable),
@@ -162,6 +163,6 @@ def _describe_installation(file: Path) -> system_files.Installation:
         data_folders=[data] if media.is_relative_to(data) else [data, media],
         domains=list(dict.fromkeys(hosts)),
         port=settings.PORT,
-        static_files=Path(settings.STATIC_ROOT).absolute(),
+        static_files=settings.STATIC_ROOT.absolute(),
         backups=(settings.BACKUP_DIR or system_files.BACKUPS).absolute(),
     )
