@@ -1,14 +1,23 @@
 """The preview of a tweet's link. Media makes it, and the tweet keeps a copy.
 
 1. Tweets publishes `tweet.link_changed` after a post or an edit.
-2. Media asks for the link (`clients.links`), fetches its page, and publishes `link.previewed`.
+2. Media asks for the links (`clients.links`), fetches their pages until one has a preview, and
+   publishes `link.previewed`.
 3. Tweets stores the copy if the tweet still has that link, and publishes `tweet.preview_changed`.
 """
 
 from dataclasses import dataclass, fields, replace
+from hashlib import sha256
 from urllib.parse import urlsplit
 
 import orjson
+from django.conf import settings
+
+from common.ids import parse_id
+from common.text.links import find_urls
+
+MAX_LINKS = 3  # of one text that are tried
+_MAX_URL_LENGTH = 2000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -24,6 +33,15 @@ class LinkPreview:
     height: int = 0
     blurhash: str = ""
     last_url: str = ""  # the end of the redirects, if there were any
+
+    @property
+    def image_id(self) -> int | None:
+        """Media's id, with which the name of the file begins."""
+        return parse_id((self.image_url or "").rpartition("/")[2].partition("-")[0])
+
+    def describe(self) -> str:
+        """For moderators, and for the author of something that they removed."""
+        return f"Link preview ({self.host}): {self.title}\n{self.description}".strip()
 
 
 _FIELDS = frozenset(field.name for field in fields(LinkPreview))
@@ -54,3 +72,34 @@ def load(stored: str | None) -> LinkPreview | None:
         return None
     values = orjson.loads(stored)
     return LinkPreview(**{name: values[name] for name in _FIELDS & values.keys()})
+
+
+def key_of(url: str) -> str:
+    """Links that differ only in their fragment share a preview, and have the same key."""
+    return sha256(url.partition("#")[0].encode()).hexdigest()
+
+
+def list_links(text: str) -> tuple[str, ...]:
+    """The first links to other sites, with a scheme, in the order in which they are tried."""
+    urls = dict.fromkeys(_with_scheme(text[start:end]) for start, end in find_urls(text))
+    return tuple(url for url in urls if len(url) <= _MAX_URL_LENGTH and _is_foreign(url))[
+        :MAX_LINKS
+    ]
+
+
+def _with_scheme(url: str) -> str:
+    """As the pages link it."""
+    return url if url.lower().startswith(("http://", "https://")) else f"http://{url}"
+
+
+def _is_foreign(url: str) -> bool:
+    try:
+        return _find_place(url) != _find_place(settings.SITE_URL)
+    except ValueError:
+        return False
+
+
+def _find_place(url: str) -> tuple[str, int | None]:
+    """The host and the port. The usual ports count as one, because one redirects to the other."""
+    parts = urlsplit(url)
+    return (parts.hostname or "").removesuffix("."), None if parts.port in (80, 443) else parts.port

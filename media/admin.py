@@ -98,7 +98,7 @@ class MediaAdmin(ContentAdmin):
         """Also shows the files of suspended users, and reveals no public name."""
         if not self.has_view_permission(request):
             raise PermissionDenied
-        media = self.get_object(request, object_id)
+        media = Media.objects.filter(id=parse_id(object_id) or 0).first()
         if media is None or media.state != State.READY:
             raise Http404
         if _may_be_private(media) and not is_granted(request, media.id):

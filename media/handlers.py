@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from grpc_services.clients import accounts
 from media.models import Ban, Media
-from media.services import bans, changes, links, url_rotation
+from media.services import bans, changes, link_pictures, links, url_rotation
 from messaging import events
 from messaging.worker import Handler, Worker
 
@@ -52,7 +52,10 @@ def release_from_profiles(batch: Sequence[events.UserUpdated]) -> None:
 
 def apply_suspensions(batch: Sequence[events.UserSuspended | events.UserRestored]) -> None:
     changes.apply_suspensions({event.id for event in batch})
-    for user_id in {event.id for event in batch if isinstance(event, events.UserSuspended)}:
+    link_pictures.apply_suspensions({event.id for event in batch})
+    suspended_ids = {event.id for event in batch if isinstance(event, events.UserSuspended)}
+    links.withdraw_unposted(suspended_ids)
+    for user_id in suspended_ids:
         url_rotation.rename_for_followers(list(accounts.iter_following_ids(user_id)))
 
 
@@ -64,6 +67,7 @@ def remove_of_users(batch: Sequence[events.UserDeleted]) -> None:
     user_ids = {event.id for event in batch}
     changes.remove(Media.objects.filter(user_id__in=user_ids))
     Ban.objects.filter(user_id__in=user_ids).delete()
+    links.withdraw_unposted(user_ids)
     links.forget_users(user_ids)
 
 
@@ -87,6 +91,7 @@ WORKER = Worker(
     periodic=(
         "media.services.claims.confirm_claims",
         "media.services.encoding.encode_videos",
+        "media.services.link_pictures.complete_uses",
         "media.services.links.prune_previews",
         "media.services.previewing.fetch_previews",
         "media.services.pruning.prune_media",

@@ -131,7 +131,7 @@ class LinkPreview(models.Model):
     url = models.TextField()
     # SHA-256 of the posted URL. It becomes null when new tweets must not use this fetch any more.
     key = models.CharField(max_length=64, null=True, unique=True)  # noqa: DJ001
-    # the URL's host and port, and the user whose tweet caused the fetch, for the limits
+    # the URL's host and port, and the user who caused the fetch, for the limits
     origin = models.TextField()
     user_id = models.BigIntegerField()
     asked_at = models.DateTimeField()
@@ -170,6 +170,38 @@ class LinkUse(models.Model):
     id = models.BigIntegerField(primary_key=True)  # the tweet's
     url = models.TextField()  # as it was posted
     preview = models.ForeignKey(LinkPreview, models.PROTECT, related_name="uses")
+    # the tweet's earlier links, which gave no preview; a line each
+    skipped = models.TextField(default="", db_default="")
+    # accounts' id of the tweet's author; null in rows of format 4, until the worker completes them
+    user_id = models.BigIntegerField(null=True)
+    is_hidden = models.BooleanField("author is suspended", default=False, db_default=False)
+
+    class Meta:
+        indexes = (models.Index(fields=("user_id", "is_hidden"), name="media_link_use_of_user"),)
 
     def __str__(self) -> str:
         return f"the link of tweet {self.id}"
+
+    @property
+    def tried_urls(self) -> tuple[str, ...]:
+        return (*filter(None, self.skipped.split("\n")), self.url)
+
+
+class LinkBan(models.Model):
+    """Moderators removed the preview of a link, so further tweets do not get it."""
+
+    id = models.BigAutoField(primary_key=True)
+    # as in `LinkPreview`
+    key = models.CharField(max_length=64)
+    # moderation's id
+    action_id = models.BigIntegerField()
+    # The row stays, so that a late call cannot impose the ban again.
+    is_lifted = models.BooleanField(default=False)
+
+    class Meta:
+        constraints = (
+            models.UniqueConstraint(fields=("key", "action_id"), name="media_link_ban_once"),
+        )
+
+    def __str__(self) -> str:
+        return f"ban of a link by action {self.action_id}"

@@ -1,13 +1,16 @@
-"""Uploading a picture or a video, and describing it."""
+"""Uploading a picture or a video, describing it, and previewing a link before posting."""
 
 from common import media_limits as limits
 from common.idempotency import key_header
 from common.ids import require_id
 from grpc_services.clients.media import Attachment
+from grpc_services.confirmed_email import check_may_post
+from grpc_services.link_previews import LinkPreview
+from hydration.shapes import LINK_PREVIEW, show
 from media import selectors
 from media import serializers as shapes
 from media.models import Media, State
-from media.services import changes, uploading
+from media.services import changes, links, uploading
 from operations.declaring import Json, SignedIn, operation
 
 _PHOTO = Attachment(
@@ -21,6 +24,7 @@ _PHOTO = Attachment(
     alt="A heron in the snow",
 )
 _EXAMPLE = {"media": _PHOTO.show() | {"state": "ready", "error": None}}
+_PREVIEW = LinkPreview(url="https://example.org/trains", host="example.org", title="Night trains")
 _WAITING = {"kind": "video", "state": "processing", "url": None, "preview_url": None}
 
 
@@ -84,6 +88,30 @@ def update_media(
     """
     id = require_id(media_id, "upload")
     return _show(changes.describe(media_id=id, user_id=caller.viewer_id, alt=alt, focus=focus))
+
+
+@operation(
+    "POST /link-previews",
+    scope="write",
+    body=shapes.LinkPreviewBody,
+    response=shapes.LinkPreviewAnswer,
+    errors=[403],
+    is_unfinished=lambda response: response["state"] == "waiting",
+    request_example={"content": f"Worth reading: {_PREVIEW.url}"},
+    response_example={"state": "ready", "link_preview": show(LINK_PREVIEW, _PREVIEW)},
+)
+def preview_link(caller: SignedIn, content: str) -> Json:
+    """See a link preview before posting.
+
+    The site requests the linked page, so call this only when the author asks for it. While the
+    status is 202, repeat the call every second. The fetches count for your hourly limit, as those
+    of your tweets do.
+    """
+    check_may_post(caller.viewer_id)
+    found = links.request_preview(content, user_id=caller.viewer_id)
+    if isinstance(found, LinkPreview):
+        return {"state": "ready", "link_preview": show(LINK_PREVIEW, found)}
+    return {"state": "waiting" if found else "none", "link_preview": None}
 
 
 def _show(media: Media) -> Json:

@@ -7,7 +7,8 @@ from rest_framework import serializers
 from common import media_limits
 from common.http.multipart import FileField
 from common.http.serializers import OptionField, StrictSerializer, TextField
-from hydration.shapes import AttachmentSerializer
+from common.text.length import MAX_CHARACTERS
+from hydration.shapes import AttachmentSerializer, LinkPreviewSerializer
 from media.services.claims import FIELDS
 
 
@@ -70,3 +71,12 @@ class UploadSerializer(AttachmentSerializer):
 
 class MediaAnswer(serializers.Serializer[Any]):
     media = UploadSerializer()
+
+
+class LinkPreviewBody(StrictSerializer):
+    content = TextField(max_length=MAX_CHARACTERS, help_text="the text of a tweet, or only a link")
+
+
+class LinkPreviewAnswer(serializers.Serializer[Any]):
+    state = serializers.CharField(help_text="waiting, ready, or none if the text gets no preview")
+    link_preview = LinkPreviewSerializer(allow_null=True, help_text="null unless it is ready")

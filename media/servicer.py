@@ -1,5 +1,7 @@
 """The gRPC service `Media`: translates between protobuf, and services and selectors."""
 
+import re
+
 import grpc
 
 from common import uploads
@@ -62,3 +64,11 @@ class MediaServicer(Base):
     ) -> pb.RemoveMediaRes:
         (bans.lift if request.is_lifted else bans.remove_and_ban)(read_ids("ids", request.ids))
         return pb.RemoveMediaRes()
+
+    def BanLinks(self, request: pb.BanLinksReq, context: grpc.ServicerContext) -> pb.BanLinksRes:
+        check_size("keys", request.keys)
+        if not all(re.fullmatch("[0-9a-f]{64}", key) for key in request.keys):
+            raise Invalid("keys: must be SHA-256 digests in hexadecimal")
+        action_id = require_id(request.action_id, "action")
+        bans.ban_links(list(request.keys), action_id=action_id, is_lifted=request.is_lifted)
+        return pb.BanLinksRes()

@@ -15,12 +15,13 @@ _TEXTS, _TEXT_LENGTH = 20, 300
 
 
 class Removed(NamedTuple):
-    """A tweet or an upload."""
+    """A tweet, its link preview, or an upload."""
 
     id: int
     user_id: int
     text: str = ""
     media_ids: Sequence[int] = ()
+    link_key: str = ""
 
 
 def publish_removals(
@@ -39,6 +40,7 @@ def publish_removals(
             subject_ids=tuple(subject.id for subject in subjects),
             texts=tuple(subject.text[:_TEXT_LENGTH] for subject in subjects[:_TEXTS]),
             media_ids=tuple(id for subject in subjects for id in subject.media_ids),
+            link_keys=tuple(subject.link_key for subject in subjects if subject.link_key),
             at=timezone.now(),
         )
         for user_id, subjects in by_owner.items()

@@ -32,9 +32,10 @@ class Kind(models.TextChoices):
     SUSPEND = "suspend", "Suspend"
     REMOVE = "remove", "Remove tweets"
     REMOVE_MEDIA = "remove_media", "Remove pictures"
+    REMOVE_PREVIEW = "remove_preview", "Remove link previews"
 
 
-ON_TWEETS = (Kind.SENSITIVE, Kind.REMOVE)
+ON_TWEETS = (Kind.SENSITIVE, Kind.REMOVE, Kind.REMOVE_PREVIEW)
 FINAL = (Kind.REMOVE, Kind.REMOVE_MEDIA)
 ON_ACCOUNT = (Kind.LIMIT, Kind.SUSPEND)  # these may have an end
 # The actions whose appeal waits for a moderator.
@@ -94,6 +95,8 @@ class Action(Dated):
     # for a removal: the uploads that it bans, and the texts of its first tweets by their ids
     media_ids = models.JSONField(null=True)
     texts = models.JSONField(null=True)
+    # for a removal of previews: the links that it bans, see `grpc_services.link_previews.key_of`
+    link_keys = models.JSONField(null=True)
     undone_at = models.DateTimeField(null=True)
     # when a suspension or a limit ends by itself, and whether accounts has lifted it
     ends_at = models.DateTimeField(null=True)
@@ -180,6 +183,8 @@ class Snapshot(models.Model):
     posted_at = models.DateTimeField(null=True)
     # the tweets that it replies to and quotes: see `services.copying`
     context = models.JSONField(null=True)
+    # the tweet's, as JSON: see `grpc_services.link_previews`
+    link_preview = models.TextField(default="", db_default="")
 
     def __str__(self) -> str:
         return self.text[:50]

@@ -16,6 +16,7 @@ STAFF_MAY: Mapping[str, Container[str]] = {
 _NEEDS: Mapping[str, str] = {
     Kind.SUSPEND: "accounts.change_user",
     Kind.REMOVE: "tweets.delete_tweet",
+    Kind.REMOVE_PREVIEW: "tweets.delete_tweet",
 }
 
 

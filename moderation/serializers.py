@@ -38,7 +38,12 @@ _REMOVED = Kind(
 )
 ACTION = (
     Field("id", ID, "923456789012345692"),
-    Field("kind", TEXT, "warn", "warn, sensitive, limit, suspend, remove or remove_media"),
+    Field(
+        "kind",
+        TEXT,
+        "warn",
+        "warn, sensitive, limit, suspend, remove, remove_media or remove_preview",
+    ),
     Field("reason", TEXT, "spam", "as in a report"),
     Field("explanation", TEXT_OR_EMPTY, "Please post each link once.", "by the moderator"),
     Field("tweet_ids", _IDS, ["923456789012345678"]),

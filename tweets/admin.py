@@ -142,7 +142,7 @@ class TweetAdmin(ContentAdmin):
     @admin.action(description="Remove the link previews of selected tweets", permissions=["delete"])
     def remove_link_previews(self, request: HttpRequest, queryset: QuerySet[Tweet]) -> None:
         tweets = list(queryset)
-        services.remove_previews([tweet.id for tweet in tweets])
+        services.remove_previews_as_staff([one.id for one in tweets], moderator=str(request.user))
         for tweet in tweets:
             if tweet.link_preview:
                 self.log_change(request, tweet, "Removed the link preview.")

@@ -10,6 +10,7 @@ from markupsafe import Markup
 
 from hydration.messages import is_in_chat
 from hydration.shapes import Json
+from web.linked_tweets import add_linked
 from web.lookups import find_users
 
 Undo = Literal["unlike", "undo_repost", "remove_bookmark"]
@@ -25,6 +26,7 @@ _MEMOIZED = 4096
 def show_cards(tweets: Iterable[Json | None], *, viewer_id: int | None, **options: str) -> Markup:
     """With the options of `show_card`."""
     shown = list(tweets)
+    add_linked(shown)
     names = {} if options.get("among") else find_parent_authors(shown)
     cards = [
         show_card(

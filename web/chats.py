@@ -12,7 +12,7 @@ from hydration.shapes import Json
 
 # After such a pause, the next message shows its time. chat_log.js has the same.
 _PAUSE = timedelta(minutes=15)
-_TEXT = ("content", "content_warning", "sensitive", "media", "poll", "quoted", "filtered")
+_TEXT = ("content", "content_warning", "sensitive", "media", "poll", "quoted", "linked", "filtered")
 
 
 def present_row(chat: Json) -> Json:
@@ -58,6 +58,7 @@ def present_messages(
                 "is_own": tweet["user_id"] == viewer_id,
                 "is_later": is_later,
                 "is_joined": before and not is_later and before["user_id"] == tweet["user_id"],
+                "is_trusted": is_trusted,
                 "withheld": [] if is_trusted else _list_media(tweet),
                 "links_parent": tweet["parent_id"] and tweet["parent_id"] not in shown_ids,
                 "text_checksum": checksum(text),
@@ -72,7 +73,7 @@ def checksum(*values: object) -> int:
 
 
 def _list_media(tweet: Json) -> list[Json]:
-    return [*tweet["media"], *(tweet.get("quoted") or {}).get("media", ())]
+    return [*tweet["media"], *(tweet.get("quoted") or tweet.get("linked") or {}).get("media", ())]
 
 
 def without_names(tweet: Json) -> Json:

@@ -48,6 +48,7 @@ def read_part(request: Request, attached: list[Json]) -> Json:
         "media_ids": [one["id"] for one in attached],
         "poll": poll,
         "sensitive": bool(attached and said.get("sensitive")),
+        "without_preview": bool(said.get("without_preview")),
     }
     content = said.get("content", "").replace("\r\n", "\n").strip()
     unshown = _read_unshown(said)

@@ -11,10 +11,12 @@ from common.text.hashtags import find_hashtags
 from common.text.links import find_urls
 from common.text.mentions import find_mentions
 from hydration.shapes import Json
+from web.linked_tweets import find_own_tweet_id
 from web.lookups import get_users_named
 
 _SHOWN_URL = 34  # characters
 _URL_START = re.compile(r"(https?://)?(www\.)?", re.IGNORECASE)
+_EXTERNAL = SafeString(' rel="nofollow noopener ugc" target="_blank"')
 _EMPTY_LINES = re.compile(r"\n(\s*\n){2,}")  # one is enough to separate paragraphs
 
 
@@ -93,17 +95,25 @@ _LINKS = {"mentions": _mention, "hashtags": _hashtag, "urls": _url}
 
 
 def external_link(url: str) -> SafeString:
-    """Looks shortened and is copied whole. Passes on neither reputation nor the referring page."""
-    target = url if url.lower().startswith(("http://", "https://")) else f"http://{url}"
+    """Looks shortened and is copied whole. Passes on neither reputation nor the referring page.
+
+    A link to a tweet of this site opens in the same tab.
+    """
+    if tweet_id := find_own_tweet_id(url):
+        target, attributes = f"/t/{tweet_id}", SafeString()
+    else:
+        target = url if url.lower().startswith(("http://", "https://")) else f"http://{url}"
+        attributes = _EXTERNAL
     rest = _URL_START.sub("", url, count=1)
     shown = rest.rstrip("/")
     is_long = len(shown) > _SHOWN_URL
     if is_long:
         shown = shown[: _SHOWN_URL - 1]
     return format_html(
-        '<a href="{}" class="{}" dir="auto" rel="nofollow noopener ugc" target="_blank">{}{}{}</a>',
+        '<a href="{}" class="{}" dir="auto"{}>{}{}{}</a>',
         target,
         "shortened" if is_long else "",
+        attributes,
         _unseen(url.removesuffix(rest)),
         shown,
         _unseen(rest.removeprefix(shown)),

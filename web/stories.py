@@ -6,6 +6,7 @@ from markupsafe import Markup
 
 from hydration.shapes import Json
 from web.cards import find_parent_authors, show_card
+from web.linked_tweets import add_linked
 
 _GAP = Markup('<a class="rest" href="/t/{}">Show this thread</a>')
 
@@ -13,6 +14,7 @@ _GAP = Markup('<a class="rest" href="/t/{}">Show this thread</a>')
 def show_stories(feed: Json, *, viewer_id: int | None) -> Markup:
     """Takes an answer of `GET /feed?view=conversations`."""
     tweets = {tweet["id"]: tweet for tweet in feed["tweets"]}
+    add_linked(feed["tweets"])
     names = find_parent_authors(feed["tweets"])
     # During an upgrade, an older feed service ignores the view.
     conversations = feed.get("conversations") or [

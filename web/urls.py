@@ -162,6 +162,7 @@ FORMS = {
 }
 ACTIONS = {
     "compose/lengths": composing.lengths,
+    "compose/preview": composing.preview_link,
     "compose/recipients": composing.name_recipients,
     "compose/media": uploads.upload,
     "drafts/<draft:draft_id>/publish": drafts.post_now,

@@ -192,8 +192,8 @@ WHERE text ~ '://' AND visibility = 'public' AND kind IN ('tweet', 'reply') AND 
 INSERT INTO media_linkpreview (url, key, origin, user_id, asked_at, host, title)
 SELECT url, encode(sha256(url::bytea), 'hex'), 'example.com', uid(u), CASE i WHEN 0 THEN now() ELSE at(tid(i)) END,
   'example.com', 'A page' FROM (SELECT * FROM linking UNION ALL VALUES (0, 3, 'https://example.com/0')) l ORDER BY i;
-INSERT INTO media_linkuse (id, url, preview_id) SELECT tid(i), url, id FROM linking JOIN media_linkpreview USING (url)
-    ORDER BY i;
+INSERT INTO media_linkuse (id, url, preview_id, user_id)
+SELECT tid(i), url, id, uid(u) FROM linking JOIN media_linkpreview USING (url) ORDER BY i;
 
 INSERT INTO moderation_case (id, username, waiting_since, num_reports, reasons)
 SELECT uid(n), name_of(n), CASE WHEN n = 1 THEN now() END, CASE WHEN n = 1 THEN $N / 10 ELSE 0 END, 'spam'

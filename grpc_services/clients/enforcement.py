@@ -90,6 +90,21 @@ def remove_media(media_ids: Collection[int], *, is_lifted: bool) -> None:
         call(media.stub().RemoveMedia, request, media.SERVICE)
 
 
+def remove_previews(tweet_ids: Collection[int]) -> None:
+    """Takes `MAX_IDS` tweets at most. They never get a link preview again."""
+    request = tweet_service_pb2.RemovePreviewsReq(tweet_ids=map(str, tweet_ids))
+    call(tweets.stub().RemovePreviews, request, tweets.SERVICE)
+
+
+def ban_links(keys: Collection[str], *, action_id: int, is_lifted: bool) -> None:
+    """Further tweets get no preview of the links with these keys."""
+    for batch in batched(keys, MAX_IDS):
+        request = media_service_pb2.BanLinksReq(
+            action_id=str(action_id), keys=batch, is_lifted=is_lifted
+        )
+        call(media.stub().BanLinks, request, media.SERVICE)
+
+
 def alert_moderators(user_ids: Collection[int]) -> None:
     """Lets accounts mail the moderators that reports or appeals about these users wait."""
     for ids in batched(user_ids, MAX_IDS):

@@ -8,12 +8,12 @@ from grpc_services.clients.calls import call_batches
 from grpc_services.generated import tweet_service_pb2 as pb
 
 
-class Link(NamedTuple):
+class Links(NamedTuple):
     user_id: int  # the tweet's author
-    url: str
+    urls: tuple[str, ...]  # at least one
 
 
-def get_links(tweet_ids: Collection[int]) -> dict[int, Link]:
+def get_links(tweet_ids: Collection[int]) -> dict[int, Links]:
     """By tweet, without the tweets that are deleted or should have no preview."""
     responses = call_batches(
         tweets.stub().GetLinks,
@@ -22,7 +22,7 @@ def get_links(tweet_ids: Collection[int]) -> dict[int, Link]:
         tweets.SERVICE,
     )
     return {
-        int(link.tweet_id): Link(int(link.user_id), link.url)
+        int(link.tweet_id): Links(int(link.user_id), (link.url, *link.later_urls))
         for response in responses
         for link in response.links
     }

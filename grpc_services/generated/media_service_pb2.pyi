@@ -230,3 +230,47 @@ class RemoveMediaRes(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___RemoveMediaRes: _TypeAlias = RemoveMediaRes  # noqa: Y015
+
+@_typing.final
+class BanLinksReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    ACTION_ID_FIELD_NUMBER: _builtins.int
+    KEYS_FIELD_NUMBER: _builtins.int
+    IS_LIFTED_FIELD_NUMBER: _builtins.int
+    action_id: _builtins.str
+    is_lifted: _builtins.bool
+    """ends the action's bans for good"""
+    @_builtins.property
+    def keys(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
+        """see grpc_services/link_previews.py"""
+
+    def __init__(
+        self,
+        *,
+        action_id: _builtins.str = ...,
+        keys: _abc.Iterable[_builtins.str] | None = ...,
+        is_lifted: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["action_id", b"action_id", "is_lifted", b"is_lifted", "keys", b"keys"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___BanLinksReq: _TypeAlias = BanLinksReq  # noqa: Y015
+
+@_typing.final
+class BanLinksRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    def __init__(
+        self,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___BanLinksRes: _TypeAlias = BanLinksRes  # noqa: Y015

@@ -66,6 +66,11 @@ class MediaStub:
                 request_serializer=grpc__services_dot_generated_dot_media__service__pb2.RemoveMediaReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.RemoveMediaRes.FromString,
                 _registered_method=True)
+        self.BanLinks = channel.unary_unary(
+                '/media_service.Media/BanLinks',
+                request_serializer=grpc__services_dot_generated_dot_media__service__pb2.BanLinksReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.BanLinksRes.FromString,
+                _registered_method=True)
 
 
 class MediaServicer:
@@ -115,6 +120,13 @@ class MediaServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def BanLinks(self, request, context):
+        """Keeps links from getting a preview in further tweets, for a moderator; 1,000 keys at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
 
 def add_MediaServicer_to_server(servicer, server):
     rpc_method_handlers = {
@@ -147,6 +159,11 @@ def add_MediaServicer_to_server(servicer, server):
                     servicer.RemoveMedia,
                     request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.RemoveMediaReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_media__service__pb2.RemoveMediaRes.SerializeToString,
+            ),
+            'BanLinks': grpc.unary_unary_rpc_method_handler(
+                    servicer.BanLinks,
+                    request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.BanLinksReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_media__service__pb2.BanLinksRes.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -312,6 +329,33 @@ class Media:
             '/media_service.Media/RemoveMedia',
             grpc__services_dot_generated_dot_media__service__pb2.RemoveMediaReq.SerializeToString,
             grpc__services_dot_generated_dot_media__service__pb2.RemoveMediaRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def BanLinks(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/media_service.Media/BanLinks',
+            grpc__services_dot_generated_dot_media__service__pb2.BanLinksReq.SerializeToString,
+            grpc__services_dot_generated_dot_media__service__pb2.BanLinksRes.FromString,
             options,
             channel_credentials,
             insecure,

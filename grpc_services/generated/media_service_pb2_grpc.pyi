@@ -48,6 +48,8 @@ class MediaStub:
     """
     RemoveMedia: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.RemoveMediaReq, _media_service_pb2.RemoveMediaRes]
     """Removes uploads for a moderator, and bans their files for their owners; 1,000 ids at most."""
+    BanLinks: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.BanLinksReq, _media_service_pb2.BanLinksRes]
+    """Keeps links from getting a preview in further tweets, for a moderator; 1,000 keys at most."""
 
 @_typing.type_check_only
 class MediaAsyncStub(MediaStub):
@@ -68,6 +70,8 @@ class MediaAsyncStub(MediaStub):
     """
     RemoveMedia: _aio.UnaryUnaryMultiCallable[_media_service_pb2.RemoveMediaReq, _media_service_pb2.RemoveMediaRes]  # type: ignore[assignment]
     """Removes uploads for a moderator, and bans their files for their owners; 1,000 ids at most."""
+    BanLinks: _aio.UnaryUnaryMultiCallable[_media_service_pb2.BanLinksReq, _media_service_pb2.BanLinksRes]  # type: ignore[assignment]
+    """Keeps links from getting a preview in further tweets, for a moderator; 1,000 keys at most."""
 
 class MediaServicer(metaclass=_abc_1.ABCMeta):
     """Gives tweets and profiles their pictures. Ids are decimal strings."""
@@ -121,5 +125,13 @@ class MediaServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_media_service_pb2.RemoveMediaRes, _abc.Awaitable[_media_service_pb2.RemoveMediaRes]]:
         """Removes uploads for a moderator, and bans their files for their owners; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def BanLinks(
+        self,
+        request: _media_service_pb2.BanLinksReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_media_service_pb2.BanLinksRes, _abc.Awaitable[_media_service_pb2.BanLinksRes]]:
+        """Keeps links from getting a preview in further tweets, for a moderator; 1,000 keys at most."""
 
 def add_MediaServicer_to_server(servicer: MediaServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

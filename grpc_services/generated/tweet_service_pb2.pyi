@@ -57,6 +57,7 @@ class TweetStruct(_message.Message):
     PARENT_URL_FIELD_NUMBER: _builtins.int
     PARENT_NAME_FIELD_NUMBER: _builtins.int
     LINK_PREVIEW_FIELD_NUMBER: _builtins.int
+    IS_PREVIEW_REMOVED_FIELD_NUMBER: _builtins.int
     id: _builtins.str
     user_id: _builtins.str
     content: _builtins.str
@@ -110,6 +111,8 @@ class TweetStruct(_message.Message):
     parent_name: _builtins.str
     link_preview: _builtins.str
     """JSON, or empty: see grpc_services/link_previews.py"""
+    is_preview_removed: _builtins.bool
+    """it gets no link preview"""
     @_builtins.property
     def entities(self) -> Global___EntitiesStruct: ...
     @_builtins.property
@@ -154,10 +157,11 @@ class TweetStruct(_message.Message):
         parent_url: _builtins.str | None = ...,
         parent_name: _builtins.str | None = ...,
         link_preview: _builtins.str = ...,
+        is_preview_removed: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "entities", b"entities", "liked", b"liked", "muted", b"muted", "parent_name", b"parent_name", "parent_url", b"parent_url", "pinned", b"pinned", "reposted", b"reposted"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "choices", b"choices", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "imported", b"imported", "language", b"language", "liked", b"liked", "link_preview", b"link_preview", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_name", b"parent_name", "parent_url", b"parent_url", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "poll", b"poll", "quote_of", b"quote_of", "quote_user_id", b"quote_user_id", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "choices", b"choices", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "imported", b"imported", "is_preview_removed", b"is_preview_removed", "language", b"language", "liked", b"liked", "link_preview", b"link_preview", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_name", b"parent_name", "parent_url", b"parent_url", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "poll", b"poll", "quote_of", b"quote_of", "quote_user_id", b"quote_user_id", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__addressed_ids: _TypeAlias = _typing.Literal["addressed_ids"]  # noqa: Y015
     _WhichOneofArgType__addressed_ids: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids"]  # noqa: Y015
@@ -375,19 +379,25 @@ class LinkStruct(_message.Message):
     TWEET_ID_FIELD_NUMBER: _builtins.int
     USER_ID_FIELD_NUMBER: _builtins.int
     URL_FIELD_NUMBER: _builtins.int
+    LATER_URLS_FIELD_NUMBER: _builtins.int
     tweet_id: _builtins.str
     user_id: _builtins.str
     url: _builtins.str
+    @_builtins.property
+    def later_urls(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
+        """tried in this order if `url` has no preview"""
+
     def __init__(
         self,
         *,
         tweet_id: _builtins.str = ...,
         user_id: _builtins.str = ...,
         url: _builtins.str = ...,
+        later_urls: _abc.Iterable[_builtins.str] | None = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["tweet_id", b"tweet_id", "url", b"url", "user_id", b"user_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["later_urls", b"later_urls", "tweet_id", b"tweet_id", "url", b"url", "user_id", b"user_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -1069,6 +1079,41 @@ class RemoveTweetsRes(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___RemoveTweetsRes: _TypeAlias = RemoveTweetsRes  # noqa: Y015
+
+@_typing.final
+class RemovePreviewsReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    TWEET_IDS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def tweet_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        tweet_ids: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["tweet_ids", b"tweet_ids"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___RemovePreviewsReq: _TypeAlias = RemovePreviewsReq  # noqa: Y015
+
+@_typing.final
+class RemovePreviewsRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    def __init__(
+        self,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___RemovePreviewsRes: _TypeAlias = RemovePreviewsRes  # noqa: Y015
 
 @_typing.final
 class OldTweetStruct(_message.Message):

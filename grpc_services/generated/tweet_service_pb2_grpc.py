@@ -111,6 +111,11 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemoveTweetsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemoveTweetsRes.FromString,
                 _registered_method=True)
+        self.RemovePreviews = channel.unary_unary(
+                '/tweet_service.Tweet/RemovePreviews',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemovePreviewsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemovePreviewsRes.FromString,
+                _registered_method=True)
         self.GetInvolvedIds = channel.unary_unary(
                 '/tweet_service.Tweet/GetInvolvedIds',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetInvolvedIdsReq.SerializeToString,
@@ -262,6 +267,13 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def RemovePreviews(self, request, context):
+        """Removes the link previews of tweets for a moderator; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def GetInvolvedIds(self, request, context):
         """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
         be there twice. With among_ids, the voters of a poll that was reset count, too.
@@ -389,6 +401,11 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.RemoveTweets,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemoveTweetsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemoveTweetsRes.SerializeToString,
+            ),
+            'RemovePreviews': grpc.unary_unary_rpc_method_handler(
+                    servicer.RemovePreviews,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemovePreviewsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemovePreviewsRes.SerializeToString,
             ),
             'GetInvolvedIds': grpc.unary_unary_rpc_method_handler(
                     servicer.GetInvolvedIds,
@@ -832,6 +849,33 @@ class Tweet:
             '/tweet_service.Tweet/RemoveTweets',
             grpc__services_dot_generated_dot_tweet__service__pb2.RemoveTweetsReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.RemoveTweetsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def RemovePreviews(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/RemovePreviews',
+            grpc__services_dot_generated_dot_tweet__service__pb2.RemovePreviewsReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.RemovePreviewsRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -74,6 +74,8 @@ class TweetStub:
     """The first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids at most."""
     RemoveTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.RemoveTweetsReq, _tweet_service_pb2.RemoveTweetsRes]
     """Deletes tweets for a moderator; 1,000 ids at most."""
+    RemovePreviews: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.RemovePreviewsReq, _tweet_service_pb2.RemovePreviewsRes]
+    """Removes the link previews of tweets for a moderator; 1,000 ids at most."""
     GetInvolvedIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetInvolvedIdsReq, _tweet_service_pb2.GetInvolvedIdsRes]
     """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
     be there twice. With among_ids, the voters of a poll that was reset count, too.
@@ -136,6 +138,8 @@ class TweetAsyncStub(TweetStub):
     """The first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids at most."""
     RemoveTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.RemoveTweetsReq, _tweet_service_pb2.RemoveTweetsRes]  # type: ignore[assignment]
     """Deletes tweets for a moderator; 1,000 ids at most."""
+    RemovePreviews: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.RemovePreviewsReq, _tweet_service_pb2.RemovePreviewsRes]  # type: ignore[assignment]
+    """Removes the link previews of tweets for a moderator; 1,000 ids at most."""
     GetInvolvedIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetInvolvedIdsReq, _tweet_service_pb2.GetInvolvedIdsRes]  # type: ignore[assignment]
     """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
     be there twice. With among_ids, the voters of a poll that was reset count, too.
@@ -285,6 +289,14 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.RemoveTweetsRes, _abc.Awaitable[_tweet_service_pb2.RemoveTweetsRes]]:
         """Deletes tweets for a moderator; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def RemovePreviews(
+        self,
+        request: _tweet_service_pb2.RemovePreviewsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.RemovePreviewsRes, _abc.Awaitable[_tweet_service_pb2.RemovePreviewsRes]]:
+        """Removes the link previews of tweets for a moderator; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def GetInvolvedIds(

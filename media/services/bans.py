@@ -11,15 +11,19 @@ from django.db.models import Q, QuerySet
 from common.batches import batched
 from common.db import atomic
 from media import files, permissions
-from media.models import Ban, Media
+from media.models import LINK, Ban, LinkBan, Media
 from media.services.changes import BATCH, remove
 from messaging.staff import Removed, publish_removals
 
 
 def remove_and_ban(media_ids: Collection[int]) -> None:
-    """Also removes the owners' other uploads of these files. Idempotent."""
-    for ids in batched(media_ids, BATCH):
-        uploads = list(Media.objects.filter(id__in=ids))
+    """Also removes the owners' other uploads of these files. Idempotent.
+
+    It ignores the pictures of link previews, because other users' tweets share them.
+    """
+    for batch in batched(media_ids, BATCH):
+        uploads = list(Media.objects.filter(id__in=batch).exclude(purpose=LINK))
+        ids = [upload.id for upload in uploads]
         Ban.objects.bulk_create(
             (
                 Ban(id=one.id, user_id=one.user_id, upload_digest=one.upload_digest)
@@ -49,6 +53,14 @@ def lift(media_ids: Collection[int]) -> None:
         (Ban(id=id, user_id=0, is_lifted=True) for id in media_ids), ignore_conflicts=True
     )
     Ban.objects.filter(id__in=media_ids).update(is_lifted=True)
+
+
+def ban_links(keys: Collection[str], *, action_id: int, is_lifted: bool) -> None:
+    """Imposes or lifts an action: see `grpc_services.clients.enforcement`."""
+    bans = (LinkBan(key=key, action_id=action_id, is_lifted=is_lifted) for key in keys)
+    LinkBan.objects.bulk_create(bans, ignore_conflicts=True)
+    if is_lifted:
+        LinkBan.objects.filter(key__in=keys, action_id=action_id).update(is_lifted=True)
 
 
 def check_file(digest: str, *, user_id: int) -> None:

@@ -4,30 +4,39 @@ Writers of a preview's uses lock the preview, so a new use either finds the resu
 the worker that stores it.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
-from hashlib import sha256
 from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from common.batches import batched
 from common.db import atomic
+from common.errors import TooMany
 from common.observability.metrics import LINK_FETCHES, ROWS_PRUNED
 from grpc_services import link_previews
-from grpc_services.clients.links import Link, get_links
-from media.models import NOBODY, LinkPreview, LinkUse, Media
+from grpc_services.clients.links import Links, get_links
+from grpc_services.link_previews import key_of
+from media.models import NOBODY, LinkBan, LinkPreview, LinkUse, Media
 from media.selectors import show_previews
 from media.services.changes import BATCH, remove
+from media.services.link_pictures import apply_suspensions, lock_previews, update_pictures
 from messaging import periodic
-from messaging.events import LinkPreviewed
+from messaging.events import LinkChanged, LinkPreviewed
 from messaging.outbox import publish
 from messaging.watches import Now
 
 FRESH = timedelta(weeks=1)
 FAILURE_FRESH = timedelta(hours=1)
-MAX_FETCHES = 60  # that one user's tweets cause in an hour
+MAX_FETCHES = 60  # that one user causes in an hour
+_RETRY_SECONDS = 600
+
+
+class Waiting:
+    """The page has not been fetched yet."""
 
 
 def refresh_links(tweet_ids: Collection[int]) -> None:
@@ -38,11 +47,22 @@ def refresh_links(tweet_ids: Collection[int]) -> None:
     """
     written = None
     while (links := get_links(tweet_ids)) != written:
-        uses = LinkUse.objects.in_bulk(tweet_ids)
-        kept = {id for id, use in uses.items() if id in links and links[id].url == use.url}
+        uses = LinkUse.objects.select_related("preview").in_bulk(tweet_ids)
+        current = {
+            id: use
+            for id, use in uses.items()
+            if id in links and links[id].urls[: len(use.tried_urls)] == use.tried_urls
+        }
+        kept = {
+            id
+            for id, use in current.items()
+            if use.tried_urls == links[id].urls or not _has_failed(use.preview)
+        }
         release_links(uses.keys() - kept)
-        for id in sorted(links.keys() - kept) if settings.LINK_PREVIEWS else ():
-            _add_use(id, links[id])
+        added = sorted(links.keys() - kept) if settings.LINK_PREVIEWS else []
+        for id in added:
+            _add_use(id, links[id], num_tried=len(current[id].tried_urls) if id in current else 0)
+        apply_suspensions({links[id].user_id for id in added})
         if kept:
             with atomic("media"):
                 _publish(list(LinkUse.objects.filter(id__in=kept).select_related("preview")))
@@ -53,12 +73,12 @@ def release_links(tweet_ids: Collection[int]) -> None:
     uses = LinkUse.objects.filter(id__in=tweet_ids)
     if preview_ids := list(uses.values_list("preview_id", flat=True)):
         with atomic("media"):
-            locked = LinkPreview.objects.filter(id__in=preview_ids).order_by("id")
-            ids = list(locked.select_for_update().values_list("id", flat=True))
+            ids = lock_previews(preview_ids)
             uses.filter(preview_id__in=ids).delete()
             released = LinkPreview.objects.filter(id__in=ids)
             released.update(released_at=timezone.now())
             _withdraw(released.filter(uses=None))
+            update_pictures(ids)
 
 
 def _withdraw(unused: QuerySet[LinkPreview]) -> None:
@@ -75,34 +95,86 @@ def forget_users(user_ids: Collection[int]) -> None:
     LinkPreview.objects.filter(user_id__in=user_ids).update(user_id=NOBODY)
 
 
-def key_of(url: str) -> str:
-    return sha256(url.encode()).hexdigest()
+def withdraw_unposted(user_ids: Collection[int]) -> None:
+    """Withdraws the previews that these users asked for and that no tweet has."""
+    recent = LinkPreview.objects.filter(
+        user_id__in=user_ids, asked_at__gt=timezone.now() - 2 * FRESH, uses=None
+    )
+    for batch in batched(list(recent.values_list("id", flat=True)), BATCH):
+        with atomic("media"):
+            _withdraw(LinkPreview.objects.filter(id__in=lock_previews(batch), uses=None))
 
 
-def _add_use(tweet_id: int, link: Link) -> None:
-    url, now = link.url.partition("#")[0], timezone.now()
-    current = LinkPreview.objects.filter(key=key_of(url))
-    with atomic("media"):
-        preview = current.select_for_update().first()
-        if preview is None or _is_stale(preview, now):
-            if _has_asked_enough(link.user_id, now):
-                LINK_FETCHES.labels("limited").inc()
+def request_preview(content: str, *, user_id: int) -> link_previews.LinkPreview | Waiting | None:
+    """The preview that a tweet with this content would get. Queues a fetch if it needs one."""
+    urls = link_previews.list_links(content) if settings.LINK_PREVIEWS else ()
+    for url in _without_banned(urls):
+        with atomic("media"):
+            preview = _lock_or_queue(url, user_id)
+        if preview is None:
+            problem = f"you have requested {MAX_FETCHES} link previews within an hour"
+            raise TooMany(f"{problem}; try again later", retry_after=_RETRY_SECONDS)
+        if preview.due_at:
+            return Waiting()
+        if shown := show_previews([LinkUse(id=0, url=url, preview=preview)]).get(0):
+            is_hidden = Media.objects.filter(id=shown.image_id or 0, is_hidden=True).exists()
+            return replace(shown, image_url=None, width=0, height=0) if is_hidden else shown
+    return None
+
+
+def _add_use(tweet_id: int, links: Links, *, num_tried: int) -> None:
+    """Uses the first link that is not known to give no preview, or else the last one."""
+    urls = _without_banned(links.urls[num_tried:])
+    for url in urls:
+        with atomic("media"):
+            preview = _lock_or_queue(url, links.user_id)
+            if preview is None:
                 return
-            if preview:
-                current.filter(id=preview.id).update(key=None)
-            preview, _ = current.select_for_update().get_or_create(
-                key=key_of(url),
-                defaults={
-                    "url": url,
-                    "origin": urlsplit(url).netloc.lower(),
-                    "user_id": link.user_id,
-                    "asked_at": now,
-                    "due_at": now,
-                },
+            if _has_failed(preview) and url != urls[-1]:
+                continue
+            skipped = "\n".join(links.urls[: links.urls.index(url)])
+            use = LinkUse(
+                id=tweet_id, url=url, preview=preview, skipped=skipped, user_id=links.user_id
             )
-        use = LinkUse(id=tweet_id, url=link.url, preview=preview)
-        LinkUse.objects.bulk_create([use], ignore_conflicts=True)
-        _publish([use])
+            LinkUse.objects.bulk_create([use], ignore_conflicts=True)
+            update_pictures([preview.id])
+            _publish([use])
+            return
+
+
+def _without_banned(urls: Sequence[str]) -> list[str]:
+    bans = LinkBan.objects.filter(key__in=[key_of(url) for url in urls], is_lifted=False)
+    banned = set(bans.values_list("key", flat=True))
+    return [url for url in urls if key_of(url) not in banned]
+
+
+def _lock_or_queue(link: str, user_id: int) -> LinkPreview | None:
+    """The link's fresh or waiting row. None if it needs a fetch beyond the user's limit."""
+    url, now = link.partition("#")[0], timezone.now()
+    current = LinkPreview.objects.filter(key=key_of(url))
+    preview = current.select_for_update().first()
+    if preview and not _is_stale(preview, now):
+        return preview
+    if _has_asked_enough(user_id, now):
+        LINK_FETCHES.labels("limited").inc()
+        return None
+    if preview:
+        current.filter(id=preview.id).update(key=None)
+    preview, _ = current.select_for_update().get_or_create(
+        key=key_of(url),
+        defaults={
+            "url": url,
+            "origin": urlsplit(url).netloc.lower(),
+            "user_id": user_id,
+            "asked_at": now,
+            "due_at": now,
+        },
+    )
+    return preview
+
+
+def _has_failed(preview: LinkPreview) -> bool:
+    return preview.due_at is None and not preview.title
 
 
 def _is_stale(preview: LinkPreview, now: datetime) -> bool:
@@ -126,7 +198,12 @@ def finish(preview: LinkPreview) -> None:
     with atomic("media"):
         if own.update(**result, due_at=None, released_at=timezone.now()):
             Media.objects.filter(id=preview.picture_id or 0).update(unused_since=None)
-            _publish(list(LinkUse.objects.filter(preview=preview).select_related("preview")))
+            update_pictures([preview.id])
+            uses = list(LinkUse.objects.filter(preview=preview).select_related("preview"))
+            _publish(uses)
+            if not preview.title:  # their tweets may have further links
+                now = timezone.now()
+                publish(*(LinkChanged(tweet_id=use.id, at=now) for use in uses), service="media")
 
 
 def _publish(uses: Collection[LinkUse]) -> None:
@@ -149,7 +226,7 @@ def prune_previews() -> None:
     if not ids:
         return
     with atomic("media"):
-        list(LinkPreview.objects.filter(id__in=ids).order_by("id").select_for_update().only("id"))
+        lock_previews(ids)
         checked = LinkPreview.objects.filter(id__in=ids)
         unused = checked.filter(uses=None)
         remove(

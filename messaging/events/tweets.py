@@ -141,7 +141,7 @@ class MediaChanged(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class LinkChanged(Event):
-    """The link of a tweet that should have a preview came, changed or went."""
+    """The link of a tweet that should have a preview came, changed, went or gave no preview."""
 
     routing_key = "tweet.link_changed"
     tweet_id: int

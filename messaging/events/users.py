@@ -53,10 +53,11 @@ class StaffActed(Event):
     id: int  # of the action
     user_id: int
     moderator: str  # a username
-    kind: str  # suspend, restore, remove or remove_media
+    kind: str  # suspend, restore, remove, remove_media or remove_preview
     subject_ids: tuple[int, ...] = ()  # the tweets, the pictures, or the suspensions that end
     texts: tuple[str, ...] = ()  # of the first of those tweets
     media_ids: tuple[int, ...] = ()  # of those tweets
+    link_keys: tuple[str, ...] = ()  # of their removed previews
     at: datetime
 
 

@@ -15,6 +15,7 @@ CHOICES = {
     Kind.DISMISS: "Dismiss the reports. The person is not told.",
     Kind.WARN: "Warn.",
     Kind.SENSITIVE: "Mark the tweets as sensitive.",
+    Kind.REMOVE_PREVIEW: "Remove the link previews. New tweets with these links get none.",
     Kind.LIMIT: "Hide the account from search, trends and public lists.",
     Kind.SUSPEND: "Suspend the account.",
     Kind.REMOVE: "Remove the tweets. This cannot be undone.",

@@ -44,7 +44,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigIntegerField(primary_key=True, serialize=False)),
                 ('moderator', models.CharField(max_length=30)),
-                ('kind', models.CharField(choices=[('dismiss', 'Dismiss'), ('warn', 'Warn'), ('sensitive', 'Mark tweets as sensitive'), ('limit', 'Hide from search, trends and public lists'), ('suspend', 'Suspend'), ('remove', 'Remove tweets'), ('remove_media', 'Remove pictures')], max_length=16)),
+                ('kind', models.CharField(choices=[('dismiss', 'Dismiss'), ('warn', 'Warn'), ('sensitive', 'Mark tweets as sensitive'), ('limit', 'Hide from search, trends and public lists'), ('suspend', 'Suspend'), ('remove', 'Remove tweets'), ('remove_media', 'Remove pictures'), ('remove_preview', 'Remove link previews')], max_length=16)),
                 ('reason', models.CharField(choices=[('spam', 'Spam or fraud'), ('abuse', 'Harassment or hate'), ('violence', 'Threats or violence'), ('sensitive', 'Unmarked sexual or graphic content'), ('impersonation', 'Pretending to be somebody else'), ('illegal', 'Illegal content'), ('other', 'Another breach of the rules')], default='other', max_length=16)),
                 ('explanation', models.TextField(default='')),
                 ('tweet_ids', models.JSONField(default=list)),

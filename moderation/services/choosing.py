@@ -7,10 +7,16 @@ from typing import NamedTuple
 from django.utils.text import Truncator
 
 from common.errors import Invalid, Unavailable
+from grpc_services import link_previews
 from grpc_services.clients import tweets
 from moderation.models import MAX_TEXT, ON_TWEETS, Kind, Snapshot
 from moderation.selectors import MAX_TWEETS
-from moderation.services.copying import describe, is_open_to_moderators, with_attachments
+from moderation.services.copying import (
+    PREVIEW_IMAGE,
+    describe,
+    is_open_to_moderators,
+    with_attachments,
+)
 
 # The tweets of one removal whose text their author can read.
 MAX_TEXTS = 100
@@ -22,6 +28,7 @@ class Subjects(NamedTuple):
     tweet_ids: list[int]
     media_ids: list[int] | None = None
     texts: dict[str, str] | None = None
+    link_keys: list[str] | None = None
 
 
 def choose(kind: str, *, user_id: int, chosen: Collection[int] | None, seen: int) -> Subjects:
@@ -46,6 +53,8 @@ def choose(kind: str, *, user_id: int, chosen: Collection[int] | None, seen: int
     if kind in ON_TWEETS and not 0 < len(ids) <= MAX_TWEETS:
         raise Invalid(f"this action needs 1 to {MAX_TWEETS:,} tweets; tick them first")
     tweet_ids = sorted(ids, reverse=True)[:MAX_TWEETS]
+    if kind == Kind.REMOVE_PREVIEW:
+        return _copy_previews(user_id, tweet_ids)
     return _copy_removed(user_id, tweet_ids) if kind == Kind.REMOVE else Subjects(tweet_ids)
 
 
@@ -55,7 +64,7 @@ def _copy_removed(user_id: int, tweet_ids: list[int]) -> Subjects:
     texts, media_ids = {}, set()
     for id, text, pictures in copies.values_list("tweet_id", "text", "pictures").distinct():
         texts[id] = with_attachments(text, pictures)
-        media_ids |= {picture["id"] for picture in pictures}
+        media_ids |= {picture["id"] for picture in pictures if picture["kind"] != PREVIEW_IMAGE}
     with suppress(Unavailable):  # the event `tweet.deleted` names their uploads, too
         for tweet in tweets.get_tweets(tweet_ids):
             texts.setdefault(tweet.id, describe(tweet))
@@ -63,3 +72,21 @@ def _copy_removed(user_id: int, tweet_ids: list[int]) -> Subjects:
     first = [id for id in tweet_ids if id in texts][:MAX_TEXTS]
     shortened = {str(id): Truncator(texts[id]).chars(MAX_TEXT) for id in first}
     return Subjects(tweet_ids, sorted(media_ids), shortened)
+
+
+def _copy_previews(user_id: int, tweet_ids: list[int]) -> Subjects:
+    """Prefers the reports' copies, so an author cannot swap the link that is banned."""
+    copies = Snapshot.objects.filter(report__case=user_id, tweet_id__in=tweet_ids)
+    reported = copies.exclude(link_preview="").values_list("tweet_id", "link_preview").distinct()
+    found = [(id, preview) for id, copy in reported if id and (preview := link_previews.load(copy))]
+    others = tweets.get_tweets(set(tweet_ids) - {id for id, _ in found})
+    found += [(tweet.id, tweet.link_preview) for tweet in others if tweet.link_preview]
+    if not found:
+        raise Invalid("none of these tweets has a link preview")
+    previews = dict(found)
+    ids = sorted(previews, reverse=True)
+    return Subjects(
+        ids,
+        texts={str(id): previews[id].describe() for id in ids[:MAX_TEXTS]},
+        link_keys=sorted({link_previews.key_of(preview.url) for _, preview in found}),
+    )

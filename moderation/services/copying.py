@@ -5,12 +5,16 @@ from typing import Any
 
 from common.errors import NotFound
 from common.times import format_time
+from grpc_services import link_previews
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.tweets import MENTIONED, Tweet
 from grpc_services.clients.versions import EarlierVersion, get_earlier_versions
 from hydration.visibility import audience_of, may_report_under_block
 from moderation.models import Snapshot
+
+# The kind of a copied picture that is no upload of the author.
+PREVIEW_IMAGE = "image of the link preview"
 
 
 def copy_profile(user: accounts.User) -> Snapshot:
@@ -48,7 +52,8 @@ def copy_tweets(
                 [_text_of(tweet), *_describe_versions(tweet, (versions or {}).get(tweet.id, ()))]
             ),
             is_message=tweet.visibility == MENTIONED,
-            pictures=_list_pictures(tweet.media),
+            pictures=_pictures_of(tweet),
+            link_preview=link_previews.dump(tweet.link_preview),
             posted_at=tweet.created_at,
             context=contexts[tweet.id],
         )
@@ -57,7 +62,7 @@ def copy_tweets(
 
 
 def describe(tweet: Tweet) -> str:
-    return with_attachments(_text_of(tweet), _list_pictures(tweet.media))
+    return with_attachments(_text_of(tweet), _pictures_of(tweet))
 
 
 def with_attachments(text: str, pictures: Iterable[Mapping[str, Any]]) -> str:
@@ -69,7 +74,7 @@ def _text_of(tweet: Tweet) -> str:
     options = tweet.poll.options if tweet.poll else ()
     lines = _lines(tweet.content_warning, tweet.content, options)
     if preview := tweet.link_preview:
-        lines.append(f"Link preview ({preview.host}): {preview.title}")
+        lines.append(preview.describe())
     return _join(lines)
 
 
@@ -142,6 +147,13 @@ def _lines(warning: str, content: str, options: Iterable[str]) -> list[str]:
 
 def _join(lines: Iterable[str]) -> str:
     return "\n".join(filter(None, lines))
+
+
+def _pictures_of(tweet: Tweet) -> list[dict[str, Any]]:
+    pictures = _list_pictures(tweet.media)
+    if tweet.link_preview and (id := tweet.link_preview.image_id):
+        pictures.append({"id": id, "kind": PREVIEW_IMAGE, "alt": ""})
+    return pictures
 
 
 def _list_pictures(media: Iterable[Attachment]) -> list[dict[str, Any]]:

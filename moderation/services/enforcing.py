@@ -42,6 +42,10 @@ def _apply(action: Action, *, is_lifted: bool) -> None:
         )
     elif action.kind == Kind.SENSITIVE:
         enforcement.mark_sensitive(action.tweet_ids, action_id=action.id, is_lifted=is_lifted)
+    elif action.kind == Kind.REMOVE_PREVIEW:
+        enforcement.ban_links(action.link_keys or (), action_id=action.id, is_lifted=is_lifted)
+        if not is_lifted:
+            enforcement.remove_previews(action.tweet_ids)
     elif action.kind in FINAL:
         if action.tweet_ids and not is_lifted:
             enforcement.remove_tweets(action.tweet_ids, user_id=action.case_id)

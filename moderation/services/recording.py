@@ -5,8 +5,9 @@ from collections.abc import Sequence
 from common.db import atomic
 from grpc_services.clients import enforcement
 from messaging.events import StaffActed
-from moderation.models import Case, Kind, LogEntry
+from moderation.models import Action, Case, Kind, LogEntry
 from moderation.services.cases import lock_case, log, open_case, summarize
+from moderation.services.enforcing import enforce
 
 
 def record(events: Sequence[StaffActed]) -> None:
@@ -28,14 +29,19 @@ def record(events: Sequence[StaffActed]) -> None:
                 user_id=event.user_id,
                 notifies=standing is not None,
             )
+    for action in Action.objects.filter(id__in=[one.id for one in events]).exclude(due_at=None):
+        enforce(action)
 
 
 def _write_actions(case: Case, event: StaffActed) -> None:
     if event.kind != "restore":
         values: dict[str, object] = {"moderator": event.moderator, "kind": event.kind}
+        texts = dict(zip(map(str, event.subject_ids), event.texts, strict=False))
         if event.kind == Kind.REMOVE:
-            texts = dict(zip(map(str, event.subject_ids), event.texts, strict=False))
             values |= {"tweet_ids": event.subject_ids, "media_ids": event.media_ids, "texts": texts}
+        elif event.kind == Kind.REMOVE_PREVIEW:
+            values |= {"tweet_ids": event.subject_ids, "link_keys": event.link_keys, "texts": texts}
+            values["due_at"] = event.at  # its links are not banned yet
         elif event.kind == Kind.REMOVE_MEDIA:
             values["media_ids"] = event.subject_ids
         case.actions.update_or_create(id=event.id, defaults=values)

@@ -81,6 +81,54 @@ def test_a_preview_arrives_on_open_pages_and_moves_nothing(
 
 
 @pytest.mark.long
+def test_an_author_sees_and_declines_a_preview_before_posting(
+    open_browser: OpenBrowser,
+    linked: tuple[Site, threading.Event],
+    tmp_path: Path,
+    empty_data: Path,
+    shots: Path,
+) -> None:
+    site, may_answer = linked
+    may_answer.set()
+    with start(
+        "serve", tmp_path, "--no-seed", copy_of=empty_data, **QUICK, **ONLY_LOOPBACK
+    ) as server:
+        author = open_browser(base_url=server.address).register()
+        page, form = author.page, author.page.locator("main .composer")
+        page.goto("/home")
+        text, button = form.locator("[name=content]"), form.get_by_text("Preview link")
+        text.fill("No link yet")
+        expect(form.get_by_label("No link preview")).to_be_hidden()
+        text.fill(f"Only typed: {site.url}/typed")
+        expect(button).to_be_visible()
+        form.get_by_label("Who can see it").select_option("followers")
+        expect(button).to_be_hidden()
+        form.get_by_label("Who can see it").select_option("unlisted")
+
+        text.fill(f"Declined: {site.url}/page")
+        button.click()
+        expect(form.locator(".link-preview b")).to_have_text(TITLE)
+        examine(author, shots / "link-preview-composer")
+        form.get_by_label("No link preview").check()
+        expect(form.locator(".link-preview")).to_be_hidden()
+        page.reload()
+        expect(form.get_by_label("No link preview")).to_be_checked()
+        form.get_by_role("button", name="Post", exact=True).click()
+        expect(text).to_have_value("")
+
+        shown = author.post(f"Shown: {site.url}/page")
+        expect(shown.locator(".link-preview")).to_be_visible()
+        linking = author.post(f"Linking: {server.address}/t/{shown.get_attribute('data-id')}")
+        expect(linking.locator(".quoted .link-preview b")).to_have_text(TITLE)
+        page.reload()
+        expect(author.tweet("Declined:")).to_be_visible()
+        expect(author.tweet("Declined:").locator(".link-preview")).to_have_count(0)
+        examine(author, shots / "link-preview-linked-tweet")
+        assert [request.path for request in site.received] == ["/page", "/snow.png"]
+        page.close()  # before its stream breaks
+
+
+@pytest.mark.long
 @pytest.mark.parametrize("word", ["Timetables", "feeder", "idempotency"])
 def test_the_previews_of_the_demo_fit(open_browser: OpenBrowser, shots: Path, word: str) -> None:
     visitor = open_browser().register()

@@ -65,7 +65,7 @@ class Tweet(models.Model):
     poll = models.TextField(blank=True, default="", db_default="")
     # a copy of its link's preview, as JSON: see `grpc_services.link_previews`
     link_preview = models.TextField(blank=True, default="", db_default="")
-    # its author or a moderator removed the preview, so it gets none again
+    # its author declined or removed the preview, or a moderator removed it, so it gets none
     is_preview_removed = models.BooleanField(default=False, db_default=False)
     # hides the content until the reader asks for it
     content_warning = models.CharField(max_length=100, blank=True, default="", db_default="")

@@ -42,7 +42,12 @@ from tweets.services.marks import (
     unmute_thread,
     unpin,
 )
-from tweets.services.moderation import mark_sensitive, remove_as_staff, remove_for_moderator
+from tweets.services.moderation import (
+    mark_sensitive,
+    remove_as_staff,
+    remove_for_moderator,
+    remove_previews_as_staff,
+)
 from tweets.services.polls import end_polls, remove_votes, repair_polls, vote
 from tweets.services.posting import post_tweet, prune_idempotency_keys, reply
 from tweets.services.reposts import repost, undo_repost

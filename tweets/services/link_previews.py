@@ -14,14 +14,14 @@ from hydration.invalidate import Change, drop_after_commit
 from messaging.events import LinkChanged, PreviewChanged
 from messaging.outbox import publish, publish_alone
 from tweets import permissions, selectors
-from tweets.links import find_link
+from tweets.links import find_links
 from tweets.models import Tweet
 
 
 def announce_links(tweet_ids: Collection[int]) -> None:
     """For new tweets. The worker calls it, so posting pays nothing for previews."""
     if settings.LINK_PREVIEWS and tweet_ids:
-        linking = filter(find_link, Tweet.objects.filter(id__in=tweet_ids))
+        linking = filter(find_links, Tweet.objects.filter(id__in=tweet_ids))
         now = timezone.now()
         publish_alone(*(LinkChanged(tweet_id=one.id, at=now) for one in linking), service="tweets")
 
@@ -30,18 +30,29 @@ def follow_edit(tweet: Tweet, content: str) -> None:
     """In the transaction that gives the locked tweet this content."""
     if not (settings.LINK_PREVIEWS or tweet.link_preview):
         return
-    if find_link(tweet, content) != find_link(tweet):
+    before, after = find_links(tweet), find_links(tweet, content)
+    if before == after:
+        return
+    shown = link_previews.load(tweet.link_preview)
+    num_tried = before.index(shown.url) + 1 if shown and shown.url in before else None
+    if before[:num_tried] != after[:num_tried]:
         _write(tweet, None)
-        publish(LinkChanged(tweet_id=tweet.id, at=timezone.now()), service="tweets")
+    publish(LinkChanged(tweet_id=tweet.id, at=timezone.now()), service="tweets")
 
 
 def store_previews(previews: Mapping[int, LinkPreview | None]) -> None:
-    """By tweet. Ignores the preview of a link that its tweet no longer has."""
+    """By tweet. Ignores a preview that an edit has outdated."""
     with atomic("tweets"):
         for tweet in Tweet.objects.lock(previews).values():
             preview = previews[tweet.id]
-            if preview is None or preview.url == find_link(tweet):
+            if preview is None or _is_wanted(preview, tweet):
                 _write(tweet, preview)
+
+
+def _is_wanted(preview: LinkPreview, tweet: Tweet) -> bool:
+    """Whether the tweet has its link, and shows no preview of an earlier link."""
+    urls, shown = find_links(tweet), link_previews.load(tweet.link_preview)
+    return preview.url in urls and not (shown and shown.url in urls[: urls.index(preview.url)])
 
 
 def remove_own_preview(*, tweet_id: int, user_id: int) -> TweetRecord:
@@ -57,12 +68,17 @@ def remove_previews(tweet_ids: Collection[int]) -> None:
     """For good. It also stops a preview that is still being fetched."""
     with atomic("tweets"):
         tweets = Tweet.objects.lock(tweet_ids).values()
-        linking = [tweet for tweet in tweets if tweet.link_preview or find_link(tweet)]
-        Tweet.objects.filter(id__in=[one.id for one in linking]).update(is_preview_removed=True)
-        for tweet in linking:
-            if settings.LINK_PREVIEWS or tweet.link_preview:
-                publish(LinkChanged(tweet_id=tweet.id, at=timezone.now()), service="tweets")
-            _write(tweet, None)
+        decline_previews([tweet for tweet in tweets if tweet.link_preview or find_links(tweet)])
+
+
+def decline_previews(tweets: Collection[Tweet]) -> None:
+    """In the transaction that has locked the tweets. They never get a preview again."""
+    Tweet.objects.filter(id__in=[tweet.id for tweet in tweets]).update(is_preview_removed=True)
+    for tweet in tweets:
+        if settings.LINK_PREVIEWS or tweet.link_preview:
+            publish(LinkChanged(tweet_id=tweet.id, at=timezone.now()), service="tweets")
+        _write(tweet, None)
+        tweet.is_preview_removed, tweet.link_preview = True, ""
 
 
 def _write(tweet: Tweet, preview: LinkPreview | None) -> None:

@@ -4,11 +4,13 @@ from collections.abc import Collection
 
 from common.batches import batched
 from common.db import atomic
+from grpc_services import link_previews
 from grpc_services.clients import media
 from hydration.invalidate import Change, drop
 from messaging.staff import Removed, publish_removals
 from tweets.models import SensitiveMark, Tweet
 from tweets.services.deletion import BATCH, prevent_import, remove_tweets
+from tweets.services.link_previews import decline_previews
 
 
 def mark_sensitive(tweet_ids: Collection[int], *, action_id: int, is_lifted: bool) -> None:
@@ -48,10 +50,34 @@ def remove_as_staff(tweet_ids: Collection[int], *, moderator: str) -> None:
                 Removed(
                     id=tweet.id,
                     user_id=tweet.user_id,
-                    text=tweet.content,
+                    text=_describe(tweet),
                     media_ids=[attachment.id for attachment in media.load(tweet.media)],
                 )
                 for tweet in Tweet.objects.tweets().filter(id__in=ids).order_by("-id")
             ]
             publish_removals("remove", removed, moderator=moderator, service="tweets")
             remove_tweets(ids, by_moderator=True)
+
+
+def remove_previews_as_staff(tweet_ids: Collection[int], *, moderator: str) -> None:
+    """For the admin's list. Moderation logs it, notifies the authors, and bans the links."""
+    for ids in batched(tweet_ids, BATCH):
+        with atomic("tweets"):
+            tweets = [tweet for tweet in Tweet.objects.lock(ids).values() if tweet.link_preview]
+            removed = [
+                Removed(
+                    id=tweet.id,
+                    user_id=tweet.user_id,
+                    text=preview.describe(),
+                    link_key=link_previews.key_of(preview.url),
+                )
+                for tweet in tweets
+                if (preview := link_previews.load(tweet.link_preview))
+            ]
+            publish_removals("remove_preview", removed, moderator=moderator, service="tweets")
+            decline_previews(tweets)
+
+
+def _describe(tweet: Tweet) -> str:
+    preview = link_previews.load(tweet.link_preview)
+    return f"{tweet.content}\n{preview.describe()}" if preview else tweet.content

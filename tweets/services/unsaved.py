@@ -25,6 +25,7 @@ class Options(AttributeArguments, total=False):
     recipient_ids: Sequence[int]  # makes it a direct message
     media_ids: list[int]
     poll: AskedPoll | None
+    without_preview: bool
 
 
 def unsaved_of(user_id: int, content: str, parent_id: int | None, options: Options) -> Tweet:
@@ -54,6 +55,7 @@ def unsaved_of(user_id: int, content: str, parent_id: int | None, options: Optio
         addressed_ids=tuple(sorted(recipient_ids)) if recipient_ids else None,
         quote_of=options.get("quote_of"),
         poll=start_poll(asked) if (asked := options.get("poll")) else None,
+        is_preview_removed=bool(options.get("without_preview")),
         **attributes,
     )
 

@@ -4,9 +4,11 @@ from collections.abc import Collection, Iterator, Sequence
 
 from common.batches import batched
 from grpc_services import link_previews
+from grpc_services.clients import accounts
 from grpc_services.link_previews import LinkPreview
 from media.models import LinkUse
 from media.selectors import show_previews
+from media.services.link_pictures import apply_suspensions
 from media.services.links import refresh_links
 from tweets.links import get_links
 from tweets.models import Tweet
@@ -31,7 +33,9 @@ def recheck(findings: Sequence[Finding]) -> list[Finding]:
 def repair(findings: Sequence[Finding]) -> None:
     for ids in batched(_ids_of(findings), PAGE):
         refresh_links(ids)
-        store_previews({**dict.fromkeys(ids), **_find_expected(ids)})
+        apply_suspensions({links.user_id for links in get_links(ids).values()})
+        store_previews(dict.fromkeys(ids))  # a wrong copy may be that of an earlier link
+        store_previews(_find_expected(ids))
 
 
 def _ids_of(findings: Sequence[Finding]) -> list[int]:
@@ -44,12 +48,15 @@ def _find_expected(ids: Collection[int]) -> dict[int, LinkPreview]:
 
 def _compare(ids: Collection[int]) -> list[Finding]:
     links, expected = get_links(ids), _find_expected(ids)
-    used = dict(LinkUse.objects.filter(id__in=ids).values_list("id", "url"))
+    used = LinkUse.objects.in_bulk(ids)
+    hidden = accounts.find_hidden({use.user_id for use in used.values() if use.user_id}).user_ids
     copies = dict(Tweet.objects.filter(id__in=ids).values_list("id", "link_preview"))
     findings = []
     for id in ids:
-        if id in used and (id not in links or links[id].url != used[id]):
+        if id in used and (id not in links or used[id].url not in links[id].urls):
             findings.append(Finding(f"tweet {id}", "no longer has the link of its preview", id))
+        elif id in used and used[id].is_hidden != (used[id].user_id in hidden):
+            findings.append(Finding(f"tweet {id}", "differs from its author's suspension", id))
         elif link_previews.load(copies.get(id)) != expected.get(id):
             findings.append(Finding(f"tweet {id}", "has a wrong copy of its link preview", id))
     return findings

@@ -106,13 +106,13 @@ def _compare_rows(rows: Collection[Media]) -> list[Finding]:
         return []
     owners = {one.user_id for one in rows} - {NOBODY}
     deleted, hidden = accounts.find_deleted(owners), accounts.find_hidden(owners).user_ids
-    uses = selectors.find_uses(rows)
+    existing, uses = owners - deleted, selectors.find_uses(rows)
     findings = []
     for one in rows:
         use = uses.get(one.id)
         problems = {
             _LEFT: one.user_id in deleted,
-            _SUSPENSION: one.user_id not in deleted and one.is_hidden != (one.user_id in hidden),
+            _SUSPENSION: one.user_id in existing and one.is_hidden != (one.user_id in hidden),
             _HOLDER if use and use.holder_id else _UNUSED: (
                 use and not one.claimed_at and use.holder_id != one.holder_id
             ),

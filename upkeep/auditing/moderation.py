@@ -46,6 +46,8 @@ def _compare(actions: Collection[Action]) -> list[Finding]:
     users = User.objects.in_bulk({action.case_id for action in actions})
     tweet_ids = {id for action in actions if action.kind in ON_TWEETS for id in action.tweet_ids}
     sensitive = dict(Tweet.objects.filter(id__in=tweet_ids).values_list("id", "sensitive"))
+    previewing = Tweet.objects.filter(id__in=tweet_ids).exclude(link_preview="")
+    with_preview = set(previewing.values_list("id", flat=True))
     marks = SensitiveMark.objects.filter(tweet_id__in=sensitive, is_lifted=False)
     restrictions = Restriction.objects.filter(user_id__in=users, is_lifted=False)
     uploads = Media.objects.filter(id__in={id for one in actions for id in one.media_ids or ()})
@@ -62,6 +64,7 @@ def _compare(actions: Collection[Action]) -> list[Finding]:
             Kind.SUSPEND: not user.is_active,
             Kind.LIMIT: user.limited,
             Kind.SENSITIVE: all(sensitive.get(id, True) for id in action.tweet_ids),
+            Kind.REMOVE_PREVIEW: with_preview.isdisjoint(action.tweet_ids),
             Kind.REMOVE: sensitive.keys().isdisjoint(action.tweet_ids),
         }
         return has_effect.get(action.kind, True) and kept.isdisjoint(action.media_ids or ())

@@ -74,7 +74,8 @@ def attach(tweets: Sequence[Tweet]) -> Prepared:
             prepared.contents.update(encode(page.draw(), row))
             prepared.pictures.append(row)
             preview.picture_id, picture = row.id, attachment_of(row)
-        prepared.uses.append(use := LinkUse(id=tweet.id, url=page.url, preview=preview))
+        use = LinkUse(id=tweet.id, url=page.url, preview=preview, user_id=tweet.user_id)
+        prepared.uses.append(use)
         tweet.content += f" {page.url}"
         tweet.link_preview = link_previews.dump(show_preview(use, picture))
     return prepared

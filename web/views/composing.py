@@ -13,6 +13,7 @@ from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
 from common.text.length import MAX_CHARACTERS, measure
 from hydration.shapes import Json
+from media import operations as media
 from tweets import operations as tweets
 from web import languages, recipients, uploading
 from web.cards import show_card
@@ -26,6 +27,7 @@ from web.composer_form import (
     read_address,
     read_part,
 )
+from web.linked_tweets import add_linked
 from web.pages import is_part, problems, show, signed_in
 from web.templating import place_of
 from web.unsent import LOST_FILES, form_page
@@ -61,6 +63,15 @@ def lengths(request: Request) -> HttpResponse:
     if len(words) > MAX_CHARACTERS:
         raise Invalid(f"words: must be at most {MAX_CHARACTERS} characters long")
     return JsonResponse({"lengths": [measure(word) for word in words.split(" ")]})
+
+
+@signed_in
+def preview_link(request: Request) -> HttpResponse:
+    """For the button "Preview link". Its script asks again while the status is 202."""
+    found = media.preview_link(request.POST.get("content", ""))
+    if found["state"] != "ready":
+        return HttpResponse(status=202 if found["state"] == "waiting" else 204)
+    return show(request, "link_preview.html", link=found["link_preview"])
 
 
 @signed_in
@@ -135,6 +146,7 @@ def _post_now(request: Request, part: Json, address: Address) -> HttpResponse:
 
 def _show_posted(request: Request, tweet: Json) -> HttpResponse:
     if is_part(request):  # only a thread shows a new reply at once
+        add_linked([tweet])
         among = "thread" if tweet["parent_id"] else ""
         card = show_card(tweet, viewer_id=request.viewer_id, among=among)
         return HttpResponse(card, headers={"X-Posted": place_of(tweet)})

@@ -16,6 +16,7 @@ from hydration.shapes import Json
 from tweets import operations as tweets
 from web import uploading
 from web.chats import checksum, present_chat, present_messages
+from web.linked_tweets import add_linked
 from web.lookups import get_users_named
 from web.pages import is_part, problems, show, signed_in
 from web.unsent import form_page
@@ -117,6 +118,7 @@ def _show_or_send(
             raise
         error = next(iter(problems(refusal).values()))[0]
 
+    add_linked(page)
     revealed_ids = request.GET.get("reveal", "").split(",")
     context: Json = {
         "chat": chat,

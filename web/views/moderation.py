@@ -45,6 +45,10 @@ _KINDS = {
     "suspend": ("Your account was suspended", "Nobody sees your profile and tweets."),
     "remove": ("Tweets were removed", "They cannot be restored."),
     "remove_media": ("Pictures were removed", "They cannot be restored."),
+    "remove_preview": (
+        "Link previews were removed",
+        "The tweets and their links stay. New tweets with these links get no preview.",
+    ),
 }
 
 

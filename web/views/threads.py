@@ -15,6 +15,7 @@ from tweets import operations as tweets
 from web.cards import show_card
 from web.chats import present_chat
 from web.composer import composer
+from web.linked_tweets import add_linked
 from web.pages import is_part, page, show_list
 from web.templating import address
 from web.visitors import Request
@@ -31,6 +32,7 @@ def by_id(request: Request, tweet_id: str) -> HttpResponse:
     """A script gets the tweet's card."""
     tweet = tweets.get_thread(tweet_id, limit=1)["tweet"]
     if is_part(request):
+        add_linked([tweet])
         among = "thread" if "thread" in request.GET else ""
         return HttpResponse(show_card(tweet, viewer_id=request.viewer_id, among=among))
     if tweet["author"]:
@@ -52,6 +54,7 @@ def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
     tweet, viewer_id = found["tweet"], request.viewer_id
     if tweet["author"] and address(tweet) != request.path and not is_part(request):
         return redirect(address(tweet))
+    add_linked([tweet, *found["ancestors"], *found["replies"]])
     tweet = mark_read_only(tweet)
     parts, replies = ([], found["replies"]) if is_rest else _split(found["replies"], tweet)
     above = found["ancestors"]

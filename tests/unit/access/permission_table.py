@@ -152,6 +152,7 @@ POST    /suspension/actions/<action_id>/answer              401     401    401  
 POST    /media                                              401     200    200    401        200
 GET     /media/<media_id>                                   401     200    404    401        404
 PATCH   /media/<media_id>                                   401     200    404    401        404
+POST    /link-previews                                      401     200    200    401        200
 GET     /media/files/<file_name>                            200     200    200    200        200
 
 POST    /users/me/export                                    401     202    202    401        202
@@ -254,6 +255,7 @@ tweet_service.Tweet/FindImported       UNAUTHENTICATED  none   none   none      
 tweet_service.Tweet/ImportBookmarks    UNAUTHENTICATED  found  found  found      found
 tweet_service.Tweet/MarkSensitive      UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetEarlierVersions UNAUTHENTICATED  none   none   none       none
+tweet_service.Tweet/RemovePreviews     UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/RemoveTweets       UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindUndone         UNAUTHENTICATED  none   found  found      found
 tweet_service.Tweet/FindFailedDrafts   UNAUTHENTICATED  none   none   none       none
@@ -272,6 +274,7 @@ moderation_service.Moderation/FindReportedMedia UNAUTHENTICATED  none   none   n
 media_service.Media/Claim              UNAUTHENTICATED  found  invalid invalid   invalid
 media_service.Media/ImportUpload       UNAUTHENTICATED  invalid invalid invalid  invalid
 moderation_service.Moderation/CountWaiting UNAUTHENTICATED  none   none   none       none
+media_service.Media/BanLinks           UNAUTHENTICATED  none   none   none       none
 media_service.Media/RemoveMedia        UNAUTHENTICATED  none   none   none       none
 media_service.Media/GetFileKeys        UNAUTHENTICATED  found  found  found      found
 media_service.Media/GetAttachments                 UNAUTHENTICATED found found found found

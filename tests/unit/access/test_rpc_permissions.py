@@ -108,6 +108,8 @@ def _ask(
         ids["tweet_ids"] = ["1"]
     if method.name == "RemoveMedia":
         ids["ids"] = ["1"]
+    if method.name == "BanLinks":
+        ids["action_id"] = "1"
     asked = method.input_type
     for field in asked.fields:
         if field.type == FieldDescriptor.TYPE_FIXED64 and field.is_repeated:

@@ -22,7 +22,7 @@ from tests.support.timelines import Person
 from tests.support.uploads import loads, make_picture
 from tests.unit.web.conftest import Visit
 from tweets import handlers as tweet_handlers
-from tweets.links import find_link
+from tweets.links import find_links
 from tweets.models import Tweet, TweetVersion
 from tweets.services.scheduling import post_due_drafts
 
@@ -45,7 +45,7 @@ def test_the_first_link_to_another_site_is_chosen(
 ) -> None:
     settings.SITE_URL = "https://example.com"
 
-    assert find_link(Tweet(content=content)) == link
+    assert next(iter(find_links(Tweet(content=content))), None) == link
 
 
 @pytest.mark.parametrize(

@@ -177,8 +177,9 @@ def audit(**options: bool) -> None:
         (lambda: LinkUse.objects.all().delete(), "has a wrong copy", True),
         (lambda: Tweet.objects.update(content="no link"), "no longer has the link", False),
         (lambda: Tweet.objects.all().delete(), "no longer has the link", False),
+        (lambda: LinkUse.objects.update(is_hidden=True), "differs from its author's", True),
     ],
-    ids=["lost copy", "outdated copy", "lost use", "lost edit", "lost deletion"],
+    ids=["lost copy", "outdated copy", "lost use", "lost edit", "lost deletion", "lost restoring"],
 )
 def test_the_audit_finds_and_repairs(
     linked_site: LinkedSite,

@@ -23,7 +23,15 @@ from tweets.services.scheduling import post_due_drafts
 
 BODY = {"content": "first", **SAMPLES}
 # The fields of a request that are no attributes, because each has code of its own.
-OTHER_FIELDS = {"content", "poll", "visibility", "recipient_ids", "quote_of", "media_ids"}
+OTHER_FIELDS = {
+    "content",
+    "poll",
+    "visibility",
+    "recipient_ids",
+    "quote_of",
+    "media_ids",
+    "without_preview",
+}
 
 DECLARED: dict[str, Collection[str]] = {
     "grpc_services/attributes.py:Attributes": ATTRIBUTES,

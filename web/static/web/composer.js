@@ -34,6 +34,7 @@ function restore(form, key) {
   }
   if ("to" in autosave) fillNames(form, autosave.to);
   form.elements.sensitive.checked = Boolean(autosave.sensitive);
+  if (form.elements.without_preview) form.elements.without_preview.checked = Boolean(autosave.without_preview);
   fillPoll(form, autosave.poll);
   restorePictures(form, autosave.pictures);
 }
@@ -44,7 +45,7 @@ function keep(form, key) {
   const poll = readPoll(form);
   if (!pictures.length && !poll && (!text.value.trim() || text.value === text.dataset.opening)) return dropAutosave(key);
   const autosave = Object.fromEntries(KEPT.map((name) => [name, form.elements[name].value]));
-  writeAutosave(key, { ...autosave, to: readNames(form), pictures, poll, sensitive: form.elements.sensitive.checked });
+  writeAutosave(key, { ...autosave, to: readNames(form), pictures, poll, sensitive: form.elements.sensitive.checked, without_preview: form.elements.without_preview?.checked });
 }
 
 // The new tweet goes where the page would show it: into the home feed, or among the thread's replies.
@@ -147,6 +148,19 @@ function waitForUploads(form) {
   });
 }
 
+// If its module does not load, the author can still decline the preview.
+function offerPreview(form) {
+  const choice = form.querySelector(".link-choice");
+  if (!choice) return;
+  let loading;
+  function update() {
+    choice.hidden = !/:\/\/|[^\s.]\.\p{L}{2}/u.test(form.elements.content.value) && !form.elements.without_preview.checked;
+    if (!choice.hidden) loading ||= import("./link_choice.js").then(({ startLinkChoice }) => startLinkChoice(form), () => {});
+  }
+  form.addEventListener("input", update);
+  update();
+}
+
 // Suggestions, the counter and the direction, for a new text or an edited one.
 function assist(form) {
   const text = form.elements.content;
@@ -166,11 +180,13 @@ function assist(form) {
   });
   form.addEventListener("input", update);
   update();
+  offerPreview(form);
 }
 
 function clear(form) {
   const language = form.elements.language.value;
   form.reset();
+  form.querySelector(".link-choice")?.toggleAttribute("hidden", true);
   fillPoll(form);
   form.elements.language.value = language;
   form.querySelector("details.warning").open = false;

@@ -1,5 +1,6 @@
 // Adds and removes link previews on an open page, without moving what the reader is looking at.
 const tweetsOf = (id) => document.querySelectorAll(`.tweet[data-id="${id}"]`);
+const OWN = ":not(.quoted) > .link-preview";
 const waiting = new WeakMap(); // the observer of each tweet whose change waits
 
 // The visitor's own tweet changes at once, because they expect its preview. Others wait until they are out of sight.
@@ -19,8 +20,8 @@ function whenHarmless(tweet, change) {
 }
 
 function replace(tweet, loaded) {
-  tweet.querySelector(".link-preview")?.remove();
-  const preview = loaded?.querySelector(".link-preview");
+  tweet.querySelector(OWN)?.remove();
+  const preview = loaded?.querySelector(OWN);
   // A preview with a muted word stays away from a tweet that is not folded.
   if (!preview || (loaded.querySelector(".filtered") && !tweet.querySelector(".filtered"))) return;
   tweet.querySelector(".text .content").after(preview.cloneNode(true));

@@ -131,7 +131,7 @@ export const handlers = {
   },
   counts({ id, num_likes, num_replies, num_reposts, num_quotes, poll, link_preview }) {
     if (poll) import("./polls.js").then(({ showPoll }) => showPoll(id, poll));
-    if ([...tweets(id)].some((tweet) => tweet.querySelector(".link-preview")?.getAttribute("href") !== link_preview?.url)) {
+    if ([...tweets(id)].some((tweet) => tweet.querySelector(":not(.quoted) > .link-preview")?.getAttribute("href") !== link_preview?.url)) {
       import("./link_previews.js").then(({ showPreview }) => showPreview(id, link_preview));
     }
     for (const link of document.querySelectorAll(`[data-stats="${id}"] a`)) {

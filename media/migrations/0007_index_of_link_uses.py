@@ -1,0 +1,16 @@
+from django.db import migrations, models
+
+from common.indexes import AddIndexOnline
+
+
+class Migration(migrations.Migration):
+    atomic = False
+
+    dependencies = [("media", "0006_link_bans")]
+
+    operations = [
+        AddIndexOnline(
+            model_name="linkuse",
+            index=models.Index(fields=["user_id", "is_hidden"], name="media_link_use_of_user"),
+        ),
+    ]
