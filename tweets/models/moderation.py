@@ -1,4 +1,4 @@
-"""Moderators' marks on tweets."""
+"""Moderators' marks on tweets and hashtags."""
 
 from django.db import models
 
@@ -22,3 +22,18 @@ class SensitiveMark(models.Model):
 
     def __str__(self) -> str:
         return f"{self.tweet_id} by action {self.action_id}"
+
+
+class HiddenTrend(models.Model):
+    """Moderators keep a hashtag out of the trends."""
+
+    id = models.BigAutoField(primary_key=True)
+    # folded, see `common.text.folding`
+    tag = models.TextField("hashtag", unique=True)
+
+    class Meta:
+        verbose_name = "hashtag kept out of trends"
+        verbose_name_plural = "hashtags kept out of trends"
+
+    def __str__(self) -> str:
+        return f"#{self.tag}"

@@ -85,7 +85,7 @@ LEFT_OUT = {
     "belongs to no account": [
         *("accounts.Application", "accounts.FormerUsername", "accounts.SitePage"),
         *("accounts.Invitation", "accounts.RefusedDomain", "messaging.SiteId"),
-        *("accounts.App", "notifications.PushKey", "media.LinkBan"),
+        *("accounts.App", "notifications.PushKey", "media.LinkBan", "tweets.HiddenTrend"),
     ],
 }
 IMPORTED = {
