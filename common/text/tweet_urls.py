@@ -1,4 +1,4 @@
-"""Reads the URL of a tweet's page, such as https://example.com/@alice/924469964716852614."""
+"""Reads the URLs of tweets and profiles, such as https://example.com/@alice/924469964716852614."""
 
 import re
 from typing import NamedTuple
@@ -9,6 +9,15 @@ _URL = re.compile(
     r"(?:https?://)?(?P<host>[^/\s\"]+)/(?:@[\w.-]+|t)/(?P<id>[0-9]{10,19})/?(?:[?#]\S*)?",
     re.IGNORECASE | re.ASCII,
 )
+_PROFILE_URL = re.compile(
+    r"(?:https?://)?(?P<host>[^/\s\"]+)/@(?P<name>[\w.-]+)(?:/[a-z]+)?/?(?:[?#]\S*)?",
+    re.IGNORECASE | re.ASCII,
+)
+
+
+class ProfileUrl(NamedTuple):
+    host: str  # in lower case, with the port
+    username: str
 
 
 class TweetUrl(NamedTuple):
@@ -22,3 +31,9 @@ def parse_tweet_url(text: str) -> TweetUrl | None:
     if match is None or (tweet_id := parse_id(match["id"].lstrip("0"))) is None:
         return None
     return TweetUrl(match["host"].lower(), tweet_id)
+
+
+def parse_profile_url(text: str) -> ProfileUrl | None:
+    """Also accepts the URL of a profile's tab, on every host."""
+    match = _PROFILE_URL.fullmatch(text)
+    return ProfileUrl(match["host"].lower(), match["name"]) if match else None

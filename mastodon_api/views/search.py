@@ -6,8 +6,9 @@ from typing import TypedDict
 
 from accounts import operations as accounts
 from common.errors import NotFound, Unavailable
+from common.handles import is_own_host
 from common.http.pagination import MAX_LIMIT
-from common.text.tweet_urls import parse_tweet_url
+from common.text.tweet_urls import parse_profile_url, parse_tweet_url
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, show_account
@@ -63,7 +64,9 @@ def _read_window(call: Call, limits: Limits) -> slice:
 
 
 def _find_accounts(call: Call, text: str, limits: Limits) -> list[Account]:
-    if _URL.fullmatch(text):
+    if (profile := parse_profile_url(text)) and is_own_host(profile.host, call.site):
+        text = f"@{profile.username}"
+    elif _URL.fullmatch(text):
         text = text.split("/", 3)[-1].rstrip("/") if is_own_url(text, call.site) else ""
         text = (
             f"@{name}" if text.startswith("@") and (name := find_username(text, call.site)) else ""

@@ -7,7 +7,7 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import Invalid
-from common.text.tweet_urls import parse_tweet_url
+from common.text.tweet_urls import parse_profile_url, parse_tweet_url
 from hydration.shapes import Json
 from search import operations as search
 from tweets import operations as tweets
@@ -36,6 +36,8 @@ def explore(request: Request) -> HttpResponse:
         return _show_news(request)
     if (url := parse_tweet_url(words)) and url.host == request.get_host().lower():
         return redirect(f"/t/{url.tweet_id}")  # also a tweet that no search finds
+    if (profile := parse_profile_url(words)) and profile.host == request.get_host().lower():
+        return redirect(f"/@{profile.username}")
     if request.visitor is None:
         return show(request, "search.html", words=words)
     response = _show_results(request, words)

@@ -116,6 +116,7 @@ def test_search_finds_by_words_and_by_our_urls(
         == [status["id"]]
     )
     assert find(status["account"]["url"], "accounts") == find("@ali", "accounts") == [str(alice.id)]
+    assert find(f"{status['account']['url']}/media?from=share", "accounts") == [str(alice.id)]
     assert find(status["url"].replace("testserver", "other.example"), "statuses") == []
     assert (
         find("@alice@other.example", "accounts") == find("ali", "accounts", following="true") == []

@@ -72,6 +72,15 @@ def test_the_page_says_how_it_read_a_search(alice: User, visit: Visit) -> None:
     assert opened["Location"] == f"/t/{tweet.id}"
 
 
+@pytest.mark.parametrize("url", ["http://testserver/@bob", "testserver/@bob/media?from=share"])
+def test_the_url_of_a_profile_opens_it(client: Client, url: str) -> None:
+    assert client.get("/explore", {"q": url})["Location"] == "/@bob"
+
+
+def test_the_url_of_a_profile_on_another_site_is_searched_for(client: Client) -> None:
+    assert client.get("/explore", {"q": "https://other.example/@bob"}).status_code == 200
+
+
 def test_recent_searches_can_be_removed(alice: User, visit: Visit) -> None:
     client = visit(alice)
     search(client, "snow", "<b>", "rain", "Snow")
