@@ -4,10 +4,14 @@ from collections.abc import Iterable
 
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.polls import Poll
+from grpc_services.link_previews import LinkPreview
 
 
 def list_other_texts(
-    content_warning: str, media: Iterable[Attachment], poll: Poll | None
+    content_warning: str,
+    media: Iterable[Attachment],
+    poll: Poll | None,
+    preview: LinkPreview | None = None,
 ) -> tuple[str, ...]:
     texts = (content_warning, *(one.alt for one in media), *(poll.options if poll else ()))
-    return tuple(filter(None, texts))
+    return tuple(filter(None, (*texts, preview.title if preview else "")))

@@ -18,7 +18,7 @@ from common.text.normalizing import to_normal_form
 from search import segmentation, spellings
 
 # Increase it when a tweet gets other tokens. `search.outdated` then writes all documents again.
-VERSION = 2
+VERSION = 3
 # No query has this token, so no phrase is found across it.
 _GAP = " | "
 

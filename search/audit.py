@@ -1,4 +1,4 @@
-"""The index, compared with the existing tweets and with the visibility of their authors."""
+"""Both indexes, compared with the existing tweets and with the visibility of their authors."""
 
 from collections.abc import Collection, Iterator, Sequence
 
@@ -7,8 +7,9 @@ from django.utils import timezone
 from common.batches import batched
 from grpc_services.clients import tweets
 from grpc_services.clients.calls import MAX_IDS
-from grpc_services.clients.tweets import PUBLIC, Tweet
-from search.index import SURPLUS, TOMBSTONED, Tombstone, index
+from grpc_services.clients.tweets import PUBLIC
+from search import routing
+from search.index import SURPLUS, TOMBSTONED, Tombstone
 from search.rebuild import documents_of, read_documents
 
 __all__ = ["TOMBSTONED", "find", "recheck", "rewrite"]
@@ -21,39 +22,44 @@ def find() -> Iterator[tuple[int, dict[int, str]]]:
     """
     after_id = None
     while page := tweets.list_tweets(after_id=after_id, limit=MAX_IDS):
-        yield len(page), index().differences(documents_of(page))
+        yield len(page), routing.find_differences(documents_of(page))
         after_id = page[-1].id
-    for batch in batched(index().iter_ids(), MAX_IDS):
-        yield len(batch), _surplus(batch)
+    for target, is_restricted in routing.list_indexes():
+        for batch in batched(target.iter_ids(), MAX_IDS):
+            yield len(batch), _surplus(batch, is_restricted=is_restricted)
 
 
 def recheck(ids: Sequence[int]) -> dict[int, str]:
     """The differences of these tweets or documents."""
     found: dict[int, str] = {}
     for batch in batched(ids, MAX_IDS):
-        found |= index().differences(documents_of(_existing(batch)))
-        found |= _surplus(index().find_indexed(batch))
+        found |= routing.find_differences(documents_of(tweets.get_tweets(batch)))
+        for target, is_restricted in routing.list_indexes():
+            found |= _surplus(target.find_indexed(batch), is_restricted=is_restricted)
     return found
 
 
 def rewrite(ids: Sequence[int]) -> None:
-    """Writes the documents of these tweets, and tombstones for ids without a tweet."""
+    """Writes the documents of these tweets, and tombstones for ids without a tweet.
+
+    A document that is in the wrong index gets a tombstone there.
+    """
     for batch in batched(ids, MAX_IDS):
         documents = read_documents(batch)
         gone = set(batch).difference(document.id for document in documents)
-        index().write(documents)
-        index().write(Tombstone(id=id, deleted_at=timezone.now()) for id in gone)
+        routing.write(documents)
+        for target, is_restricted in routing.list_indexes():
+            others = [one.id for one in documents if one.is_restricted != is_restricted]
+            surplus = gone | target.find_indexed(others)
+            target.write(Tombstone(id=id, deleted_at=timezone.now()) for id in surplus)
 
 
-def _surplus(ids: Collection[int]) -> dict[int, str]:
-    existing = {tweet.id for tweet in _existing(ids)}
-    return {id: SURPLUS for id in ids if id not in existing}
-
-
-def _existing(ids: Collection[int]) -> list[Tweet]:
-    """The tweets for everyone among the ids, without reposts."""
-    return [
-        tweet
+def _surplus(ids: Collection[int], *, is_restricted: bool) -> dict[int, str]:
+    """The ids without a tweet that belongs in this index. A repost belongs in none."""
+    visibilities = routing.RESTRICTED if is_restricted else (PUBLIC,)
+    existing = {
+        tweet.id
         for tweet in tweets.get_tweets(ids)
-        if tweet.reposted_by_id is None and tweet.visibility == PUBLIC
-    ]
+        if tweet.reposted_by_id is None and tweet.visibility in visibilities
+    }
+    return {id: SURPLUS for id in ids if id not in existing}

@@ -127,7 +127,7 @@ def read(source: dict[str, Any]) -> Entry | None:
     if id is None or user_id is None:
         return None
     traits, texts = source.get("traits"), source.get("other_texts", [])
-    has_texts = "analysis" in source and isinstance(texts, list)
+    has_texts = source.get("analysis") == analysis.VERSION and isinstance(texts, list)
     return Document(
         id=id,
         user_id=user_id,

@@ -18,6 +18,7 @@ from grpc_services.clients.tweets import PUBLIC
 from messaging.events import (
     AuthorCheckDeferred,
     AuthorSliced,
+    PreviewChanged,
     TweetCreated,
     TweetDeleted,
     TweetEdited,
@@ -30,7 +31,7 @@ from messaging.events import (
 )
 from messaging.outbox import publish_alone
 from messaging.worker import Handler, Worker
-from search import traits
+from search import routing, traits
 from search.index import Document, Tombstone, index
 from search.rebuild import read_documents
 
@@ -45,7 +46,7 @@ log = logging.getLogger(__name__)
 
 
 def add(events: Sequence[TweetCreated]) -> None:
-    """Only tweets for everyone are in the index."""
+    """Direct messages are not indexed."""
     documents = [
         Document(
             id=event.id,
@@ -54,11 +55,12 @@ def add(events: Sequence[TweetCreated]) -> None:
             created_at=event.created_at,
             traits=traits.of_event(event),
             other_texts=event.other_texts,
+            is_restricted=event.visibility != PUBLIC,
         )
         for event in events
-        if event.visibility == PUBLIC
+        if event.visibility in (PUBLIC, *routing.RESTRICTED)
     ]
-    index().write(documents)
+    routing.write(documents)
     _hide_unseen(documents)
     now = time.time()
     for event in events:
@@ -74,6 +76,10 @@ def write_amended(events: Sequence[TweetsAmended]) -> None:
         _write_current(event.ids)
 
 
+def write_previewed(events: Sequence[PreviewChanged]) -> None:
+    _write_current({event.tweet_id for event in events})
+
+
 def _write_current(tweet_ids: Collection[int]) -> None:
     """Writes the tweets as they are now, so a late event changes nothing.
 
@@ -81,19 +87,24 @@ def _write_current(tweet_ids: Collection[int]) -> None:
     version, as it read them in the index. It either read the first write, or loses to the second.
     """
     for _ in range(2):
-        index().write(read_documents(tweet_ids))
+        routing.write(read_documents(tweet_ids))
 
 
 def add_imported(events: Sequence[TweetImported]) -> None:
     """An event has hundreds of tweets, so each is a request of its own."""
     for event in events:
         documents = read_documents(event.ids)
-        index().write(documents)
+        routing.write(documents)
         _hide_unseen(documents)
 
 
 def write_tombstones(events: Sequence[TweetDeleted]) -> None:
     index().write(Tombstone(id=event.id, deleted_at=event.deleted_at) for event in events)
+    index().restricted.write(
+        Tombstone(id=event.id, deleted_at=event.deleted_at)
+        for event in events
+        if event.visibility in routing.RESTRICTED
+    )
 
 
 def show_or_hide(
@@ -131,12 +142,13 @@ def _update(after_ids: Mapping[int, int | None]) -> None:
 
 
 def _hide_unseen(documents: Sequence[Document]) -> None:
-    """Hides new tweets of authors who are suspended already.
+    """Hides new public tweets of authors who are suspended already.
 
     Asks accounts after the tweets are in the index. Either this answer includes the suspension, or
     `show_or_hide` finds the tweets. If accounts is down, the check waits in the queue of `SLICES`,
     so that this queue goes on indexing.
     """
+    documents = [document for document in documents if not document.is_restricted]
     user_ids = tuple({document.user_id for document in documents})
     try:
         hidden = accounts.find_hidden(user_ids, with_limited=True)
@@ -177,6 +189,10 @@ WORKER = Worker(
     handlers=HANDLERS,
     batch=BATCH,
     periodic=("search.outdated.rewrite_outdated",),
+)
+# A queue of its own, because its handler waits for tweets and accounts, and new tweets must not.
+PREVIEWS = Worker(
+    queue="search_previews", handlers={"tweet.preview_changed": write_previewed}, batch=BATCH
 )
 SLICES = Worker(
     queue="search_slices",

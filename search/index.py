@@ -52,10 +52,11 @@ class Document:
     content: str
     created_at: datetime
     traits: tuple[str, ...] = ()  # sorted; see `search.traits`
-    # The content warning, alt texts and poll options. None if an earlier version indexed the tweet.
+    # See `grpc_services.other_texts`. None if an earlier version indexed the tweet.
     other_texts: tuple[str, ...] | None = ()
     version: int = CREATED
     hidden: bool = False  # its author is suspended or deleted
+    is_restricted: bool = False  # it belongs in `Index.restricted`
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -75,6 +76,7 @@ class Hit:
     key: str  # the document's id in the index
     source: dict[str, Any]  # the document as indexed, by us or by another program
     score: float
+    is_restricted: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -108,6 +110,10 @@ class Index(Protocol):
     An index that doesn't exist is empty. The first write creates it.
     """
 
+    @property
+    def restricted(self) -> "Index":
+        """The second index, of unlisted and followers-only tweets: see `search.routing`."""
+
     def prepare(self) -> None:
         """Sets the mappings that apply when another program creates the index."""
 
@@ -117,7 +123,7 @@ class Index(Protocol):
     def search(self, query: Query, *, position: Position, limit: int) -> Found:
         """The hits by score, equal scores by time of creation and id, newest first.
 
-        With `query.newest` all scores are 0.
+        With `query.newest` all scores are 0. With `query.restricted` it also reads `restricted`.
         Raises `Malformed` if the position's snapshot has expired.
         """
 
@@ -160,7 +166,7 @@ class Index(Protocol):
         """Creates no index in Elasticsearch, where another program may be about to."""
 
     def clear(self) -> None:
-        """Deletes everything, the site id included."""
+        """Deletes everything, the site id and `restricted` included."""
 
 
 class Rebuild(Protocol):

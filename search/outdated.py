@@ -3,10 +3,13 @@
 Those lack tokens or traits, so some searches miss them. The events of earlier versions lack some
 texts and traits, and nothing in them tells so. Therefore new tweets are compared with the index for
 a day after an upgrade.
+
+Workers of earlier versions ignore the events of restricted tweets. So the restricted index is
+filled from all tweets once, and is compared with them again at the end of that day.
 """
 
 import logging
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from django.core.cache import cache
 from django.utils import timezone
@@ -18,9 +21,9 @@ from common.observability.metrics import SITE_MISMATCHES
 from grpc_services.clients import tweets
 from grpc_services.clients.calls import MAX_IDS
 from messaging.pairing.rules import Mismatch
-from search import analysis, pairing
-from search.audit import rewrite
-from search.index import index
+from search import analysis, pairing, routing
+from search.audit import recheck, rewrite
+from search.index import CREATED, index
 from search.rebuild import documents_of
 
 log = logging.getLogger(__name__)
@@ -33,6 +36,9 @@ _SECONDS = 600
 # During an upgrade: its end, and the time up to which tweets are compared.
 _UPGRADE_KEY = f"search:upgrade:{analysis.VERSION}"
 _UPGRADE = timedelta(days=1)
+_KEPT = 7 * _UPGRADE  # its key, so that the last comparison survives an outage
+# The id of the last tweet that an unfinished filling of the restricted index has read.
+_FILLED_KEY = "search:filled"
 # Tweets are committed and indexed out of order by less than this.
 _OVERLAP = timedelta(minutes=5)
 
@@ -43,6 +49,7 @@ def rewrite_outdated() -> None:
         return
     try:
         pairing.require()  # documents without a tweet get tombstones
+        _fill_restricted()
         if index().read_site_id() is None:  # no index yet: it gets the id right after its creation
             cache.delete(_KEY)
             return
@@ -56,15 +63,38 @@ def rewrite_outdated() -> None:
         raise
 
 
+def _fill_restricted() -> None:
+    """The restricted index gets the site id when it is complete."""
+    site_id, _ = tweets.get_site_id()
+    if index().restricted.read_site_id() == site_id:
+        return
+    started_at, after_id = timezone.now(), cache.get(_FILLED_KEY)
+    while page := tweets.list_tweets(after_id=after_id):
+        if restricted := [tweet for tweet in page if tweet.visibility in routing.RESTRICTED]:
+            routing.write(documents_of(restricted, version=CREATED))
+        after_id = page[-1].id
+        cache.set(_FILLED_KEY, after_id, _UPGRADE.total_seconds())
+        cache.touch(_KEY, _SECONDS)
+    if after_id:
+        _begin_upgrade(compared_until=started_at)
+    index().restricted.write_site_id(site_id)
+    cache.delete(_FILLED_KEY)
+
+
 def _rewrite_documents() -> None:
     newest_id = 0
-    for ids in batched(index().iter_outdated_ids(), MAX_IDS):
-        rewrite(ids)
-        newest_id = max(newest_id, *ids)
-        cache.touch(_KEY, _SECONDS)
+    for target, _ in routing.list_indexes():
+        for ids in batched(target.iter_outdated_ids(), MAX_IDS):
+            rewrite(ids)
+            newest_id = max(newest_id, *ids)
+            cache.touch(_KEY, _SECONDS)
     if newest_id:
-        upgrade = (timezone.now() + _UPGRADE, created_at(newest_id))
-        cache.add(_UPGRADE_KEY, upgrade, _UPGRADE.total_seconds())
+        _begin_upgrade(compared_until=created_at(newest_id))
+
+
+def _begin_upgrade(*, compared_until: datetime) -> None:
+    """Changes nothing during an upgrade."""
+    cache.add(_UPGRADE_KEY, (timezone.now() + _UPGRADE, compared_until), _KEPT.total_seconds())
 
 
 def _compare_new_tweets() -> None:
@@ -74,7 +104,13 @@ def _compare_new_tweets() -> None:
     now = timezone.now()
     after_id = first_id_at(compared_until - _OVERLAP)
     while after_id < first_id_at(now) and (page := tweets.list_tweets(after_id=after_id)):
-        rewrite(list(index().differences(documents_of(page))))
+        rewrite(list(routing.find_differences(documents_of(page))))
         after_id = page[-1].id
         cache.touch(_KEY, _SECONDS)
-    cache.set(_UPGRADE_KEY, (ends_at, now), (ends_at - now).total_seconds())
+    if now < ends_at:
+        cache.set(_UPGRADE_KEY, (ends_at, now), _KEPT.total_seconds())
+        return
+    for ids in batched(index().restricted.iter_ids(), MAX_IDS):
+        rewrite(list(recheck(ids)))
+        cache.touch(_KEY, _SECONDS)
+    cache.delete(_UPGRADE_KEY)

@@ -68,6 +68,8 @@ class Query:
     since_ms: int | None = None  # included
     until_ms: int | None = None  # excluded
     newest: bool = False  # ordered by time alone; a query without words must be
+    # Unlisted and followers-only tweets can match only if they pass it, and none can without it.
+    restricted: Filter | None = None
 
     @property
     def in_a_row(self) -> list[str]:

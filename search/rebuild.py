@@ -11,8 +11,8 @@ from grpc_services.clients.accounts import Hidden
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.tweets import PUBLIC, Tweet
 from grpc_services.other_texts import list_other_texts
-from search import traits
-from search.index import CREATED, Document, Rebuild, index
+from search import routing, traits
+from search.index import CREATED, Document, Rebuild
 
 # Tweets, and therefore authors, in one call.
 PAGE = MAX_IDS
@@ -22,6 +22,8 @@ RETRY_SECONDS = 120.0
 log = logging.getLogger(__name__)
 
 Report = Callable[[Sequence[Tweet]], None]
+# The rebuild of each index, by whether it is the restricted one.
+_Rebuilds = dict[bool, Rebuild]
 
 
 def rebuild(report: Report = lambda page: None) -> int:
@@ -31,8 +33,10 @@ def rebuild(report: Report = lambda page: None) -> int:
     read therefore reaches the new index as an event, whose version is above the page's.
     Raises `search.index.Superseded` if another rebuild has started.
     """
-    building = index().rebuild()
+    building: _Rebuilds = {}
     try:
+        for target, is_restricted in routing.list_indexes():
+            building[is_restricted] = target.rebuild()
         loaded = 0
         page = _load_page(building, after_id=None)  # fails at once if a server is down already
         while page:
@@ -40,21 +44,25 @@ def rebuild(report: Report = lambda page: None) -> int:
             report(page)
             # A page that is not full is the last one. The worker indexes tweets posted later.
             page = _retry_page(building, after_id=page[-1].id) if len(page) == PAGE else []
-        building.finish()
+        for started in building.values():
+            started.finish()
     except BaseException:
-        _abandon(building)
+        for started in building.values():
+            _abandon(started)
         raise
     return loaded
 
 
-def _load_page(building: Rebuild, *, after_id: int | None) -> Sequence[Tweet]:
+def _load_page(building: _Rebuilds, *, after_id: int | None) -> Sequence[Tweet]:
     page = tweets.list_tweets(after_id=after_id, limit=PAGE)
     if page:
-        building.load(documents_of(page, version=CREATED))
+        documents = documents_of(page, version=CREATED)
+        for is_restricted, started in building.items():
+            started.load(one for one in documents if one.is_restricted == is_restricted)
     return page
 
 
-def _retry_page(building: Rebuild, *, after_id: int) -> Sequence[Tweet]:
+def _retry_page(building: _Rebuilds, *, after_id: int) -> Sequence[Tweet]:
     gives_up_at, pauses = time.monotonic() + RETRY_SECONDS, waits()
     while True:
         try:
@@ -76,7 +84,7 @@ def _abandon(building: Rebuild) -> None:
 
 
 def documents_of(page: Sequence[Tweet], *, version: int | None = None) -> list[Document]:
-    """The documents of the tweets for everyone, hidden if accounts says that the author is."""
+    """The documents of the tweets. A public one is hidden if accounts says that the author is."""
     hidden = accounts.find_hidden({tweet.user_id for tweet in page}, with_limited=True)
     return _documents(page, hidden, hidden.as_of_us if version is None else version)
 
@@ -100,10 +108,13 @@ def _documents(page: Sequence[Tweet], hidden: Hidden, version: int) -> list[Docu
             content=tweet.content,
             created_at=tweet.created_at,
             traits=traits.of_tweet(tweet),
-            other_texts=list_other_texts(tweet.content_warning, tweet.media, tweet.poll),
+            other_texts=list_other_texts(
+                tweet.content_warning, tweet.media, tweet.poll, tweet.link_preview
+            ),
             version=version,
-            hidden=tweet.user_id in hidden.user_ids,
+            hidden=tweet.visibility == PUBLIC and tweet.user_id in hidden.user_ids,
+            is_restricted=tweet.visibility != PUBLIC,
         )
         for tweet in page
-        if tweet.visibility == PUBLIC and tweet.reposted_by_id is None
+        if tweet.visibility in (PUBLIC, *routing.RESTRICTED) and tweet.reposted_by_id is None
     ]

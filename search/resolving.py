@@ -13,6 +13,7 @@ from hydration.read import load_people
 from search.expressions import Choice, Node, iter_terms, parse_expression
 from search.operators import Term
 from search.query import Condition, Filter, Query, parse
+from search.restricted_scope import find_readable_ids
 from search.traits import trait
 
 _OF_PEOPLE = ("from", "to", "mentions")
@@ -32,7 +33,8 @@ def resolve(text: str, *, viewer_id: int, newest: bool = False, zone: tzinfo = U
         plain = parse(text)
         return replace(plain, newest=True) if newest else plain
 
-    query = _Resolver(viewer_id, _find_user_ids(iter_terms(nodes), viewer_id), zone).resolve(nodes)
+    resolver = _Resolver(viewer_id, _find_user_ids(iter_terms(nodes), viewer_id), zone)
+    query = replace(resolver.resolve(nodes), restricted=resolver.find_restricted(nodes))
     # Without words, no tweet is more relevant than another.
     return replace(query, newest=newest or not query.has_words)
 
@@ -86,6 +88,17 @@ class _Resolver:
                 alternatives = tuple(filter(None, map(self.resolve, node.alternatives)))
                 query = _add_choice(query, alternatives, is_negated=node.is_negated)
         return query
+
+    def find_restricted(self, nodes: Sequence[Node]) -> Filter | None:
+        """`from:me` adds the viewer's own tweets that are not public, `in:bookmarks` others'."""
+        wanted = [term for term in iter_terms(nodes) if not term.is_negated]
+        authors = {self._user_ids.get(term.value) for term in wanted if term.operator == "from"}
+        own = (self._viewer_id,) if self._viewer_id in authors else ()
+        if any((term.operator, term.value) == ("in", "bookmarks") for term in wanted):
+            readable = find_readable_ids(self._bookmarks.tweet_ids, viewer_id=self._viewer_id)
+        else:
+            readable = ()
+        return Filter(author_ids=own, tweet_ids=readable) if own or readable else None
 
     def _is_words(self, term: Term) -> bool:
         """`@name` of no account is a word, as it is in a tweet."""

@@ -110,15 +110,14 @@ def skeleton(query: Query, position: Position, limit: int) -> Found:
 
 
 def hydrate(hits: Sequence[Hit], viewer_id: int) -> list[Result]:
-    """Loads the tweets, or takes them from the index if tweets is down."""
+    """Loads the tweets, or takes the public ones from the index if tweets is down."""
     ids = [find_tweet_id(hit) for hit in hits]
     ours = [id for id in ids if id is not None]
     try:
         loaded = load(ours, viewer_id=viewer_id)
     except Unavailable:
-        loaded = _show_indexed(
-            [hit for hit, id in zip(hits, ids, strict=True) if id is not None], viewer_id
-        )
+        indexed = [hit for hit, id in zip(hits, ids, strict=True) if id is not None]
+        loaded = _show_indexed([hit for hit in indexed if not hit.is_restricted], viewer_id)
     allowed = [tweet for tweet in loaded if tweet.is_visible and tweet.is_listed]
     kept = apply_filters(allowed, "public", viewer_id=viewer_id)
     shown = {tweet.entry_id: tweet.json for tweet in kept}

@@ -12,7 +12,7 @@ from common.ids import created_at
 from grpc_services.clients import media, polls
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.polls import Poll
-from grpc_services.clients.tweets import PUBLIC, Mention
+from grpc_services.clients.tweets import MENTIONED, Mention
 from grpc_services.other_texts import list_other_texts
 from messaging.events import TweetCreated, TweetReposted
 from tweets.entities import has_link
@@ -66,7 +66,7 @@ def tweet_created(tweet: Written, mentions: Iterable[Mention]) -> TweetCreated:
         mentioned_ids=tweet.addressed_ids or tuple(sorted({one.user_id for one in mentions})),
         language=tweet.language,
         has=tuple(name for name, part in parts.items() if part),
-        other_texts=_other_texts(tweet) if tweet.visibility == PUBLIC else (),
+        other_texts=_other_texts(tweet) if tweet.visibility != MENTIONED else (),
     )
 
 

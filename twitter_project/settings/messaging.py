@@ -27,6 +27,7 @@ WORKERS = {
     "feed.bulk": "feed.handlers.BULK",
     "search": "search.handlers.WORKER",
     "search.slices": "search.handlers.SLICES",
+    "search.previews": "search.handlers.PREVIEWS",
     "notifications": "notifications.handlers.WORKER",
     "media": "media.handlers.WORKER",
     "media.slices": "media.handlers.SLICES",

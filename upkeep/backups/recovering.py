@@ -16,6 +16,7 @@ from messaging.pairing import databases, storage
 from messaging.relay import relay_all
 from messaging.worker import workers
 from search import pairing as index_pairing
+from search.backends.sqlite.index import restricted_path
 from search.rebuild import rebuild
 from upkeep.auditing import runner
 from upkeep.backups import emptying
@@ -77,8 +78,9 @@ def _analyze(report: Report) -> None:
 def _delete_embedded_index() -> None:
     """It may be damaged."""
     if path := settings.SEARCH_INDEX.get("path"):
-        for suffix in ("-wal", "-shm", ""):
-            Path(f"{path}{suffix}").unlink(missing_ok=True)
+        for file in (path, restricted_path(path)):
+            for suffix in ("-wal", "-shm", ""):
+                Path(f"{file}{suffix}").unlink(missing_ok=True)
 
 
 def _publish_again(since: datetime) -> None:

@@ -8,7 +8,7 @@ import orjson
 from elasticsearch import Elasticsearch
 
 from common.errors import Unavailable
-from search.backends.elasticsearch.client import BUILDING, GONE
+from search.backends.elasticsearch.client import BUILDING_SUFFIX, GONE
 from search.documents import TweetDocument
 from search.index import Entry
 
@@ -56,5 +56,5 @@ def _address(target: str, entry: Entry) -> dict[str, Any]:
         "_id": str(entry.id),
         "version": entry.version,
         "version_type": "external",
-        "require_alias": target == BUILDING,
+        "require_alias": target.endswith(BUILDING_SUFFIX),
     }

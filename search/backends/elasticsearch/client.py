@@ -14,8 +14,11 @@ from common.errors import Unavailable
 
 # A concrete index until the first rebuild, then an alias.
 NAME: str = settings.ELASTICSEARCH_INDEX
-# The alias of the new index during a rebuild.
-BUILDING = f"{NAME}-building"
+# The same for `Index.restricted`. The template of `NAME` applies to it.
+RESTRICTED = f"{NAME}-restricted"
+# Ends the alias of a new index during a rebuild.
+BUILDING_SUFFIX = "-building"
+BUILDING = NAME + BUILDING_SUFFIX
 
 # How long Elasticsearch keeps a snapshot for the next page.
 KEEP_ALIVE = "2m"
@@ -28,10 +31,10 @@ GONE = "index_not_found_exception"
 log = logging.getLogger(__name__)
 
 
-def read_meta(client: Elasticsearch) -> dict[str, Any]:
+def read_meta(client: Elasticsearch, name: str) -> dict[str, Any]:
     """The `_meta` of the mappings of the index in use. It holds the site id."""
-    found = client.indices.get_mapping(index=NAME, ignore_unavailable=True)
-    return next((found[name]["mappings"].get("_meta", {}) for name in found), {})
+    found = client.indices.get_mapping(index=name, ignore_unavailable=True)
+    return next((found[index]["mappings"].get("_meta", {}) for index in found), {})
 
 
 def whole(answer: Any) -> Any:

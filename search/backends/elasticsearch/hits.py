@@ -7,7 +7,7 @@ from zlib import crc32
 
 from elasticsearch import ApiError, Elasticsearch
 
-from search.backends.elasticsearch.client import KEEP_ALIVE, NAME
+from search.backends.elasticsearch.client import KEEP_ALIVE, NAME, RESTRICTED
 from search.backends.elasticsearch.query import render
 from search.index import WINDOW, Found, Hit, Position, expired
 from search.query import Query
@@ -22,17 +22,20 @@ _BY_TIME: list[dict[str, Any]] = [
 _BY_SCORE = [{"_score": "desc"}, *_BY_TIME]
 
 
-def find_hits(client: Elasticsearch, query: Query, position: Position, limit: int) -> Found:
+def find_hits(
+    client: Elasticsearch, query: Query, position: Position, limit: int, name: str = NAME
+) -> Found:
+    names = [name] if query.restricted is None else [name, RESTRICTED]
     source: dict[str, Any]
     if position.seen:
-        pit = position.snapshot or _open_snapshot(client, query)
+        pit = position.snapshot or _open_snapshot(client, query, names)
         source = {"pit": {"id": pit, "keep_alive": KEEP_ALIVE}}
     else:
-        source = {"index": NAME, "ignore_unavailable": True, "preference": _preference(query)}
+        source = {"index": names, "ignore_unavailable": True, "preference": _preference(query)}
     try:
         answer = client.search(
             **source,
-            query=render(query, position),
+            query=render(query, position, name),
             sort=_BY_TIME if query.newest else _BY_SCORE,
             search_after=position.after or None,
             from_=None if position.after else position.offset,
@@ -49,9 +52,9 @@ def find_hits(client: Elasticsearch, query: Query, position: Position, limit: in
     return _read_page(answer.body, query, position, limit)
 
 
-def _open_snapshot(client: Elasticsearch, query: Query) -> str:
+def _open_snapshot(client: Elasticsearch, query: Query, names: list[str]) -> str:
     pit = client.open_point_in_time(
-        index=NAME, keep_alive=KEEP_ALIVE, ignore_unavailable=True, preference=_preference(query)
+        index=names, keep_alive=KEEP_ALIVE, ignore_unavailable=True, preference=_preference(query)
     )
     return str(pit["id"])
 
@@ -65,7 +68,12 @@ def _read_page(answer: dict[str, Any], query: Query, position: Position, limit: 
     rows = answer["hits"]["hits"]
     total = min(answer["hits"]["total"]["value"] + len(position.seen), WINDOW)
     hits = [
-        Hit(key=row["_id"], source=row["_source"], score=row["_score"] or 0.0)
+        Hit(
+            key=row["_id"],
+            source=row["_source"],
+            score=row["_score"] or 0.0,
+            is_restricted=row["_index"].startswith(RESTRICTED),
+        )
         for row in rows[:limit]
     ]
     # The window's last page can't ask for one hit more than its limit.

@@ -15,7 +15,14 @@ from common.http.pagination import Page
 from common.ids import parse_id
 from search import analysis, documents
 from search.backends.elasticsearch import bulk, sources
-from search.backends.elasticsearch.client import BREAKER, BUILDING, NAME, read_meta, translated
+from search.backends.elasticsearch.client import (
+    BREAKER,
+    BUILDING_SUFFIX,
+    NAME,
+    RESTRICTED,
+    read_meta,
+    translated,
+)
 from search.backends.elasticsearch.hits import find_hits
 from search.backends.elasticsearch.rebuild import ElasticsearchRebuild
 from search.backends.elasticsearch.starting import retry_until_started
@@ -28,10 +35,15 @@ _ATTEMPTS = 5
 
 
 class ElasticsearchIndex:
-    def __init__(self, **options: Any) -> None:
+    def __init__(self, name: str = NAME, **options: Any) -> None:
         """Options make a client of its own, in place of django-elasticsearch-dsl's."""
         self._options = options
+        self._name, self._building = name, name + BUILDING_SUFFIX
         self._is_prepared = False
+
+    @cached_property
+    def restricted(self) -> "ElasticsearchIndex":
+        return ElasticsearchIndex(RESTRICTED, **self._options)
 
     @cached_property
     def client(self) -> Elasticsearch:
@@ -60,7 +72,9 @@ class ElasticsearchIndex:
         with translated(), BREAKER.guard():
             if not self._is_prepared:
                 self._prepare(self.client)
-            return retry_until_started(lambda: find_hits(self.client, query, position, limit))
+            return retry_until_started(
+                lambda: find_hits(self.client, query, position, limit, self._name)
+            )
 
     def find_by_author(
         self, user_id: int, *, after_id: int | None = None, limit: int
@@ -68,7 +82,7 @@ class ElasticsearchIndex:
         """In the order of the ids as strings."""
         with translated():
             answer = self.background_client.search(
-                index=[NAME, BUILDING],
+                index=[self._name, self._building],
                 ignore_unavailable=True,
                 allow_partial_search_results=False,
                 query={"term": {"user_id": str(user_id)}},
@@ -83,19 +97,21 @@ class ElasticsearchIndex:
         return Page(items, items[-1].id if items and len(hits) == limit else None)
 
     def refresh(self) -> None:
-        sources.refresh(self.background_client, NAME, BUILDING)
+        sources.refresh(self.background_client, self._name, self._building)
 
     def differences(self, expected: Iterable[Document]) -> dict[int, str]:
         found: dict[int, str] = {}
         for batch in batched(expected, bulk.BULK):
-            indexed = sources.fetch(self.background_client, NAME, [entry.id for entry in batch])
+            indexed = sources.fetch(
+                self.background_client, self._name, [entry.id for entry in batch]
+            )
             for document in batch:
                 if problem := documents.compare(document, indexed.get(document.id)):
                     found[document.id] = problem
         return found
 
     def find_indexed(self, ids: Collection[int]) -> set[int]:
-        found = sources.fetch(self.background_client, NAME, ids)
+        found = sources.fetch(self.background_client, self._name, ids)
         return {id for id, source in found.items() if documents.is_indexed(source)}
 
     def iter_ids(self) -> Iterator[int]:
@@ -104,11 +120,11 @@ class ElasticsearchIndex:
     def iter_outdated_ids(self) -> Iterator[int]:
         with translated():
             indices = self.background_client.indices
-            if not indices.exists(index=NAME):
+            if not indices.exists(index=self._name):
                 return iter(())
             fields = documents.template()["template"]["mappings"]["properties"]
             added = {name: fields[name] for name in ("words", "traits", "analysis")}
-            indices.put_mapping(index=NAME, properties=added)
+            indices.put_mapping(index=self._name, properties=added)
         current = [
             {"exists": {"field": "traits"}},
             {"range": {"analysis": {"gte": analysis.VERSION}}},
@@ -119,40 +135,46 @@ class ElasticsearchIndex:
         """The ids of our documents that match none of these queries, without tombstones."""
         others = [{"exists": {"field": "deleted_at"}}, *excluded]
         matching = {"bool": {"filter": {"exists": {"field": "hidden"}}, "must_not": others}}
-        for source in sources.scan(self.background_client, NAME, matching):
+        for source in sources.scan(self.background_client, self._name, matching):
             id = parse_id(str(source.get("id")))
             if id is not None:
                 yield id
 
     def rebuild(self) -> ElasticsearchRebuild:
         self.prepare()
-        return ElasticsearchRebuild(self.background_client)
+        return ElasticsearchRebuild(self.background_client, self._name)
 
     def read_site_id(self) -> str | None:
         with translated():
-            site_id: str | None = read_meta(self.background_client).get("site_id")
+            site_id: str | None = read_meta(self.background_client, self._name).get("site_id")
         return site_id
 
     def write_site_id(self, site_id: str) -> None:
         with translated(), suppress(NotFoundError):
-            meta = read_meta(self.background_client) | {"site_id": site_id}
+            if self._name == RESTRICTED:  # no other program creates it
+                self._create()
+            meta = read_meta(self.background_client, self._name) | {"site_id": site_id}
             self.background_client.indices.put_mapping(
-                index=[NAME, BUILDING], meta=meta, ignore_unavailable=True
+                index=[self._name, self._building], meta=meta, ignore_unavailable=True
             )
 
     def clear(self) -> None:
         with translated():
             indices = self.background_client.indices
-            if names := list(indices.get(index=f"{NAME},{NAME}-*", ignore_unavailable=True)):
+            if names := list(
+                indices.get(index=f"{self._name},{self._name}-*", ignore_unavailable=True)
+            ):
                 indices.delete(index=names, ignore_unavailable=True)
 
     def targets(self) -> list[str]:
         """The names that writes go to. Creates the index if it doesn't exist."""
-        found = self.client.indices.get_alias(index=[NAME, BUILDING], ignore_unavailable=True)
+        found = self.client.indices.get_alias(
+            index=[self._name, self._building], ignore_unavailable=True
+        )
         names = {name for index in found for name in (index, *found[index]["aliases"])}
-        if NAME not in names:
+        if self._name not in names:
             self._create()
-        return [NAME, BUILDING] if BUILDING in names else [NAME]
+        return [self._name, self._building] if self._building in names else [self._name]
 
     def _prepare(self, client: Elasticsearch) -> None:
         client.indices.put_index_template(name=NAME, **documents.template())
@@ -168,8 +190,8 @@ class ElasticsearchIndex:
     def _create(self) -> None:
         self.prepare()
         try:
-            self.background_client.indices.create(index=NAME)
+            self.background_client.indices.create(index=self._name)
         except ApiError:
             # Another writer may have created it meanwhile, or a rebuild made its name an alias.
-            if not self.background_client.indices.exists(index=NAME):
+            if not self.background_client.indices.exists(index=self._name):
                 raise

@@ -7,9 +7,9 @@ from search.index import FRESHNESS_DECAY, FRESHNESS_SCALE, IN_A_ROW, OLD, Positi
 from search.query import Condition, Filter, Phrase, Query
 
 
-def render(query: Query, position: Position) -> dict[str, Any]:
+def render(query: Query, position: Position, name: str) -> dict[str, Any]:
     """Scores by relevance times freshness, unless the order is by time."""
-    matching = _matches(query, position)
+    matching = _matches(query, position, name)
     if query.newest:
         return matching
     gauss = {
@@ -30,9 +30,13 @@ def render(query: Query, position: Position) -> dict[str, Any]:
     }
 
 
-def _matches(query: Query, position: Position) -> dict[str, Any]:
+def _matches(query: Query, position: Position, name: str) -> dict[str, Any]:
     clauses = _clauses(query)
     clauses["must_not"].append({"term": {"hidden": True}})
+    # A snapshot may include the restricted index although this viewer's query does not.
+    if query.restricted or position.snapshot:
+        allowed = [{"term": {"_index": name}}, _has_any(query.restricted or Filter())]
+        clauses.setdefault("filter", []).append({"bool": {"should": allowed}})
     if position.seen:
         clauses["must_not"].append({"ids": {"values": list(position.seen)}})
     if rows := query.in_a_row:

@@ -11,23 +11,26 @@ from common.batches import batched
 from common.times import format_time
 from search import documents
 from search.backends.elasticsearch import bulk, sources
-from search.backends.elasticsearch.client import BUILDING, NAME, read_meta, translated
+from search.backends.elasticsearch.client import BUILDING_SUFFIX, NAME, read_meta, translated
 from search.index import TOMBSTONES_KEPT, Document, Entry, Superseded
 
 _NAME_IS_TAKEN = "invalid_alias_name_exception"
 
 
 class ElasticsearchRebuild:
-    def __init__(self, client: Elasticsearch) -> None:
+    def __init__(self, client: Elasticsearch, in_use: str = NAME) -> None:
         self._client = client
-        self._name = f"{NAME}-{timezone.now():%Y%m%d-%H%M%S-%f}"
+        self._in_use, self._building = in_use, in_use + BUILDING_SUFFIX
+        self._name = f"{self._in_use}-{timezone.now():%Y%m%d-%H%M%S-%f}"
         with translated():
-            for name in self._client.indices.get_alias(index=BUILDING, ignore_unavailable=True):
+            for name in self._client.indices.get_alias(
+                index=self._building, ignore_unavailable=True
+            ):
                 self._delete_unfinished(name)
             self._client.indices.create(
                 index=self._name,
-                aliases={BUILDING: {}},
-                mappings={"_meta": read_meta(client)},
+                aliases={self._building: {}},
+                mappings={"_meta": read_meta(client, in_use)},
                 # A process with another value may have written the template meanwhile.
                 settings={"number_of_shards": settings.ELASTICSEARCH_SHARDS},
             )
@@ -46,7 +49,7 @@ class ElasticsearchRebuild:
 
     def find_old(self) -> list[str]:
         """The index in use, which the new one replaces."""
-        return list(self._client.indices.get_alias(index=NAME, ignore_unavailable=True))
+        return list(self._client.indices.get_alias(index=self._in_use, ignore_unavailable=True))
 
     def abandon(self) -> None:
         with translated():
@@ -55,7 +58,7 @@ class ElasticsearchRebuild:
     def _write(self, entries: Iterable[Entry]) -> None:
         with translated():
             for batch in batched(entries, bulk.BULK):
-                if not bulk.write(self._client, [BUILDING], batch):
+                if not bulk.write(self._client, [self._building], batch):
                     raise Superseded
 
     def _delete_unfinished(self, name: str) -> None:
@@ -64,18 +67,18 @@ class ElasticsearchRebuild:
         A swap whose answer was lost may still happen. Without the alias it fails.
         """
         try:
-            self._client.indices.update_aliases(actions=[_take_alias(name)])
+            self._client.indices.update_aliases(actions=[self._take_alias(name)])
         except NotFoundError:
             return
         self._client.indices.delete(index=name, ignore_unavailable=True)
 
     def _swap(self) -> None:
-        """Fails if another rebuild has taken the alias `BUILDING`."""
+        """Fails if another rebuild has taken the alias of the new index."""
         old = self.find_old()
         actions = [
-            _take_alias(self._name),
+            self._take_alias(self._name),
             *({"remove_index": {"index": name}} for name in old),
-            {"add": {"index": self._name, "alias": NAME}},
+            {"add": {"index": self._name, "alias": self._in_use}},
         ]
         try:
             self._client.indices.update_aliases(actions=actions)
@@ -87,12 +90,11 @@ class ElasticsearchRebuild:
     def _copy_tombstones(self) -> None:
         oldest = format_time(timezone.now() - TOMBSTONES_KEPT)
         recent = {"range": {"deleted_at": {"gte": oldest}}}
-        found = map(documents.read, sources.scan(self._client, NAME, recent))
+        found = map(documents.read, sources.scan(self._client, self._in_use, recent))
         for batch in batched((entry for entry in found if entry), bulk.BULK):
-            loaded = sources.fetch(self._client, BUILDING, [entry.id for entry in batch])
+            loaded = sources.fetch(self._client, self._building, [entry.id for entry in batch])
             self._write(e for e in batch if not documents.is_indexed(loaded.get(e.id, {})))
 
-
-def _take_alias(name: str) -> dict[str, Any]:
-    """Fails if the index has no alias `BUILDING`."""
-    return {"remove": {"index": name, "alias": BUILDING, "must_exist": True}}
+    def _take_alias(self, name: str) -> dict[str, Any]:
+        """Fails if the index lacks the alias of a rebuild."""
+        return {"remove": {"index": name, "alias": self._building, "must_exist": True}}

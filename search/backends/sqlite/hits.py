@@ -3,6 +3,7 @@
 import sqlite3
 from collections.abc import Sequence
 from dataclasses import replace
+from typing import NamedTuple
 
 from common.ids import parse_id
 from common.times import format_time, from_ms
@@ -18,11 +19,24 @@ _BM25 = "-bm25(words, 1.0, 0.0)"
 _HAS_ROW = "instr(' ' || words.content || ' ', ?)"
 
 
-def rank(connection: sqlite3.Connection, query: Query, position: Position) -> Ranked:
+class Source(NamedTuple):
+    """The file of an index, and the query for it."""
+
+    connection: sqlite3.Connection
+    query: Query
+    is_restricted: bool = False
+
+
+def rank(sources: Sequence[Source], position: Position) -> Ranked:
     """The hits, best first, without those that the position has seen.
 
-    Ranks the newest `WINDOW` hits only.
+    Ranks only the newest `WINDOW` hits of each source.
     """
+    ranked = [hit for one in sources for hit in _score(one.connection, one.query, position)]
+    return sorted(ranked, reverse=True)[:WINDOW]
+
+
+def _score(connection: sqlite3.Connection, query: Query, position: Position) -> Ranked:
     now_ms = end_of_hour_ms(position.hour)
     seen = {parse_id(key) for key in position.seen}
     relevance = _BM25
@@ -32,30 +46,25 @@ def rank(connection: sqlite3.Connection, query: Query, position: Position) -> Ra
     rows = connection.execute(
         f"SELECT {relevance}, words.created_ms, words.rowid {hits} LIMIT ?", (*row, *values, WINDOW)
     )
-    return sorted(
-        (
-            ((relevance + len(query.hashtags)) * freshness(now_ms - created_ms), created_ms, id)
-            for relevance, created_ms, id in rows
-            if id not in seen
-        ),
-        reverse=True,
-    )
+    return [
+        ((relevance + len(query.hashtags)) * freshness(now_ms - created_ms), created_ms, id)
+        for relevance, created_ms, id in rows
+        if id not in seen
+    ]
 
 
-def find_newest(
-    connection: sqlite3.Connection, query: Query, position: Position, limit: int
-) -> Found:
+def find_newest(sources: Sequence[Source], position: Position, limit: int) -> Found:
     """Sorts the hits with the highest ids by time. Only some imported tweets change places."""
     end = position.offset + limit + 1
     if position.after:
         older = Sql("(entries.created_ms, entries.id) < (?, ?)", position.after)
-        newest = _read_newest(connection, query, end + WINDOW, older)
-        total = _count(connection, query)
+        newest = [hit for one in sources for hit in _read_newest(one, end + WINDOW, older)]
+        total = min(sum(_count(one.connection, one.query) for one in sources), WINDOW)
     else:
-        newest = _read_newest(connection, query, max(WINDOW, end))
+        newest = [hit for one in sources for hit in _read_newest(one, max(WINDOW, end))]
         total = min(len(newest), WINDOW)
     ranked = sorted(newest, reverse=True)[position.offset : end]
-    hits = read_hits(connection, ranked[:limit])
+    hits = read_hits(sources, ranked[:limit])
     if len(ranked) <= limit:
         return Found(hits=hits, total=total)
     _, created_ms, id = ranked[limit - 1]
@@ -68,9 +77,8 @@ def _count(connection: sqlite3.Connection, query: Query) -> int:
     return int(connection.execute(counting, (*values, WINDOW)).fetchone()[0])
 
 
-def _read_newest(
-    connection: sqlite3.Connection, query: Query, limit: int, *conditions: Sql
-) -> Ranked:
+def _read_newest(source: Source, limit: int, *conditions: Sql) -> Ranked:
+    connection, query, _ = source
     hits, values = select_hits(connection, query, *conditions)
     columns = (
         "words.created_ms, words.rowid" if query.has_words else "entries.created_ms, entries.id"
@@ -78,16 +86,21 @@ def _read_newest(
     return connection.execute(f"SELECT 0.0, {columns} {hits} LIMIT ?", (*values, limit)).fetchall()
 
 
-def read_hits(connection: sqlite3.Connection, ranked: Ranked) -> list[Hit]:
+def read_hits(sources: Sequence[Source], ranked: Ranked) -> list[Hit]:
     """The hits that still exist and are not hidden."""
+    found = {hit.key: hit for source in sources for hit in _read_hits(source, ranked)}
+    return [found[str(id)] for _, _, id in ranked if str(id) in found]
+
+
+def _read_hits(source: Source, ranked: Ranked) -> list[Hit]:
     ids = [id for _, _, id in ranked]
     placeholders = ", ".join("?" * len(ids))
     columns = "id, user_id, content, created_ms"
-    rows = connection.execute(
+    rows = source.connection.execute(
         f"SELECT {columns} FROM entries WHERE id IN ({placeholders}) AND NOT hidden",  # noqa: S608
         ids,
     )
-    sources = {
+    documents = {
         id: {
             "id": str(id),
             "user_id": str(user_id),
@@ -97,7 +110,7 @@ def read_hits(connection: sqlite3.Connection, ranked: Ranked) -> list[Hit]:
         for id, user_id, content, created_ms in rows
     }
     return [
-        Hit(key=str(id), source=sources[id], score=score)
+        Hit(key=str(id), source=documents[id], score=score, is_restricted=source.is_restricted)
         for score, _, id in ranked
-        if id in sources
+        if id in documents
     ]

@@ -1,7 +1,9 @@
 """The index in use, and writes to it."""
 
 from collections.abc import Collection, Iterable, Iterator
+from contextlib import contextmanager
 from dataclasses import replace
+from pathlib import Path
 
 from common import embedded_parts
 from common.batches import batched
@@ -9,7 +11,7 @@ from common.http.pagination import Page, cut
 from common.times import from_ms
 from search import analysis
 from search.backends.sqlite.database import Database
-from search.backends.sqlite.hits import find_newest, rank, read_hits
+from search.backends.sqlite.hits import Source, find_newest, rank, read_hits
 from search.backends.sqlite.rebuild import SqliteRebuild
 from search.backends.sqlite.snapshots import Snapshots
 from search.backends.sqlite.tables import (
@@ -36,9 +38,20 @@ deleted_ms IS NULL AND NOT EXISTS (
 """  # noqa: S608 a constant
 
 
+def restricted_path(path: str) -> str:
+    """The file of the restricted index lies beside that of the public one."""
+    return str(Path(path).with_stem(f"{Path(path).stem}-restricted"))
+
+
 class SqliteIndex:
-    def __init__(self, path: str) -> None:
-        embedded_parts.register("search", self)
+    restricted: "SqliteIndex"
+
+    def __init__(self, path: str, *, is_restricted: bool = False) -> None:
+        if not is_restricted:
+            embedded_parts.register("search", self)
+        self.restricted = (
+            self if is_restricted else SqliteIndex(restricted_path(path), is_restricted=True)
+        )
         self._database = Database(path)
         self._snapshots = Snapshots()
         self._may_be_outdated = True
@@ -59,14 +72,14 @@ class SqliteIndex:
         if not query:
             return Found()
         if query.newest:
-            with self._database.read() as connection:
-                return find_newest(connection, query, position, limit)
+            with self._open_sources(query) as sources:
+                return find_newest(sources, position, limit)
         if position.seen:
             return self._search_snapshot(query, position, limit)
-        with self._database.read() as connection:
-            ranked = rank(connection, query, position)
+        with self._open_sources(query) as sources:
+            ranked = rank(sources, position)
             page = ranked[position.offset : position.offset + limit]
-            hits = read_hits(connection, page)
+            hits = read_hits(sources, page)
         if position.offset + limit >= len(ranked):
             return Found(hits=hits, total=len(ranked))
         seen = tuple(str(id) for _, _, id in page)
@@ -157,16 +170,29 @@ class SqliteIndex:
             execute(connection, [*CURRENT.drop, *NEW.drop, *CURRENT.create, "DELETE FROM site"])
         self._snapshots.clear()
         self._may_be_outdated = True
+        if self.restricted is not self:
+            self.restricted.clear()
+
+    @contextmanager
+    def _open_sources(self, query: Query) -> Iterator[list[Source]]:
+        with self._database.read() as connection:
+            own = Source(connection, query, is_restricted=self.restricted is self)
+            if query.restricted is None:
+                yield [own]
+                return
+            allowed = replace(query, filters=(*query.filters, query.restricted))
+            with self.restricted._database.read() as second:
+                yield [own, Source(second, allowed, is_restricted=True)]
 
     def _search_snapshot(self, query: Query, position: Position, limit: int) -> Found:
         start = position.after[0] if position.after else position.offset
-        with self._database.read() as connection:
+        with self._open_sources(query) as sources:
             if position.snapshot:
                 name, ranked = position.snapshot, self._snapshots.get(position.snapshot)
             else:
-                ranked = rank(connection, query, position)
+                ranked = rank(sources, position)
                 name = self._snapshots.add(ranked)
-            hits = read_hits(connection, ranked[start : start + limit])
+            hits = read_hits(sources, ranked[start : start + limit])
         total = min(len(ranked) + len(position.seen), WINDOW)
         if start + limit >= len(ranked):
             return Found(hits=hits, total=total)

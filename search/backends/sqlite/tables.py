@@ -157,7 +157,9 @@ def read_traits(connection: sqlite3.Connection, id: int) -> Traits:
 def read_other_texts(connection: sqlite3.Connection, id: int) -> OtherTexts:
     """None if an earlier version wrote the entry."""
     found = connection.execute(
-        "SELECT other_texts FROM texts JOIN entries USING (id, version) WHERE id = ?", (id,)
+        "SELECT other_texts FROM texts JOIN entries USING (id, version)"
+        " WHERE id = ? AND analysis = ?",
+        (id, analysis.VERSION),
     ).fetchone()
     return tuple(orjson.loads(found[0])) if found else None
 

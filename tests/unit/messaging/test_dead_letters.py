@@ -36,6 +36,7 @@ def test_list_shows_the_number_of_each_queue(dead_letter, capsys):
         "moderation\t0",
         "archives\t0",
         "notifications\t1",
+        "search_previews\t0",
         "search_slices\t0",
         "search_tweets\t1",
         "tweet_counters\t1",

@@ -119,6 +119,7 @@ def test_every_bound_queue_gets_the_event(db, empty_queues):
         "media": 2,
         "moderation": 0,
         "archives": 0,
+        "search_previews": 0,
         "search_slices": 0,
         "search_tweets": 2,
         "tweet_counters": 2,

@@ -293,7 +293,8 @@ def test_a_rebuild_replaces_the_index_by_an_alias_and_leaves_no_other_index(
     for _ in range(2):
         rebuild()
 
-        [name] = client.indices.get(index=INDICES)
+        name, restricted = sorted(client.indices.get(index=INDICES))
+        assert restricted.startswith(f"{INDEX}-restricted-2")
         assert name.startswith(f"{INDEX}-2")
         aliases = client.indices.get_alias(index=name)[name]["aliases"]
         assert list(aliases) == [INDEX]

@@ -12,10 +12,12 @@ from rest_framework.test import APIClient
 from accounts import services as accounts
 from accounts.models import User
 from common.errors import Unavailable
+from grpc_services.link_previews import LinkPreview
 from media.models import Media
 from media.services import changes
-from search import audit, handlers
+from search import analysis, audit, handlers
 from search.backends.sqlite import SqliteIndex
+from search.backends.sqlite.tables import CURRENT
 from search.index import index
 from search.outdated import rewrite_outdated
 from tests.support.factories import TweetFactory
@@ -24,6 +26,7 @@ from tests.support.search import document
 from tests.support.uploads import make_picture
 from tweets.events import tweet_created
 from tweets.services.backfill import backfill_tweets
+from tweets.services.link_previews import remove_previews, store_previews
 
 Count = Callable[[str], int]
 
@@ -80,6 +83,43 @@ def test_other_texts_follow_every_change(count: Count, as_alice: APIClient, alic
     assert count("beaver") == 0
     accounts.restore(user_id=alice.id)
     assert count("beaver") == 1
+
+
+def add_preview(tweet_id: int) -> None:
+    preview = LinkPreview(url="https://example.com/a", host="example.com", title="Otters return")
+    store_previews({tweet_id: preview})
+
+
+def test_a_preview_is_found_by_its_title_until_it_is_removed(count: Count, alice: User) -> None:
+    tweet = TweetFactory.create(user_id=alice.id, content="https://example.com/a")
+
+    add_preview(tweet.id)
+    assert count("otters") == 1
+    assert audit.recheck([tweet.id]) == {}
+
+    remove_previews([tweet.id])
+    assert (count("otters"), count("example.com")) == (0, 1)
+
+
+def test_documents_of_earlier_versions_get_the_titles_of_previews(
+    count: Count, alice: User, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    tweet = TweetFactory.create(user_id=alice.id, content="https://example.com/a")
+    add_preview(tweet.id)
+    count("otters")
+    index().clear()
+    with monkeypatch.context() as earlier:
+        earlier.setattr(analysis, "VERSION", 2)
+        earlier.setattr(CURRENT, "write_texts", "REPLACE INTO texts VALUES (?, ?, 2, ?)")
+        handlers.add([tweet_created(tweet, ())])
+    accounts.suspend(user_id=alice.id)  # copies the document, which stays outdated
+    accounts.restore(user_id=alice.id)
+    assert count("otters") == 0
+    assert list(index().iter_outdated_ids()) == [tweet.id]
+
+    rewrite_outdated()
+
+    assert count("otters") == 1
 
 
 def test_documents_and_events_of_earlier_versions_get_other_texts(

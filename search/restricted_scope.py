@@ -1,0 +1,29 @@
+"""Decides which unlisted and followers-only tweets a viewer's query may match.
+
+The decision comes before the search, because a total would reveal the words of a tweet that the
+results leave out.
+"""
+
+from collections.abc import Sequence
+
+from common.errors import Unavailable
+from hydration.read import load
+from search.index import Position, index, this_hour
+from search.query import Filter, Query
+
+# Of the bookmarked tweets that are not public, only the newest are searched.
+MAX_BOOKMARKS = 1000
+
+
+def find_readable_ids(bookmarked_ids: Sequence[int], *, viewer_id: int) -> tuple[int, ...]:
+    """The restricted ones that the viewer may read. Empty while tweets is down."""
+    if not bookmarked_ids:
+        return ()
+    query = Query((), (), filters=(Filter(tweet_ids=tuple(bookmarked_ids)),), newest=True)
+    position = Position(hour=this_hour())
+    found = index().restricted.search(query, position=position, limit=MAX_BOOKMARKS)
+    try:
+        loaded = load([int(hit.key) for hit in found.hits], viewer_id=viewer_id)
+    except Unavailable:
+        return ()
+    return tuple(tweet.entry_id for tweet in loaded if tweet.is_visible and tweet.is_listed)

@@ -1,0 +1,36 @@
+"""Chooses the index of a tweet. Direct messages are in none.
+
+Public tweets are in `index()`. Unlisted and followers-only tweets are in `index().restricted`, so
+they change neither the totals nor the scores of other searches, and earlier versions never read
+them. Their documents are never hidden, because each search checks who may read them.
+"""
+
+from collections.abc import Collection, Iterator
+
+from grpc_services.clients.tweets import FOLLOWERS, UNLISTED
+from search.index import Document, Index, index
+
+RESTRICTED = (UNLISTED, FOLLOWERS)
+
+
+def list_indexes() -> list[tuple[Index, bool]]:
+    """Each index, and whether it is the restricted one."""
+    return [(index(), False), (index().restricted, True)]
+
+
+def write(documents: Collection[Document]) -> None:
+    for target, own in _split(documents):
+        target.write(own)
+
+
+def find_differences(expected: Collection[Document]) -> dict[int, str]:
+    """As `Index.differences`."""
+    found: dict[int, str] = {}
+    for target, own in _split(expected):
+        found |= target.differences(own)
+    return found
+
+
+def _split(documents: Collection[Document]) -> Iterator[tuple[Index, list[Document]]]:
+    for target, is_restricted in list_indexes():
+        yield target, [one for one in documents if one.is_restricted == is_restricted]
