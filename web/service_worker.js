@@ -25,11 +25,23 @@ async function load({ request, preloadResponse }) {
 }
 
 // Every push shows a notification, even an unreadable one: Safari ends a subscription after silent ones.
+let showing = Promise.resolve(); // one push at a time, so each finds the notification of the one before
 addEventListener("push", (event) => {
-  const { id, title = "You have a new notification", body, icon, url = "/notifications" } = read(event.data);
-  // A repeated push has the same tag, so it replaces the first.
-  event.waitUntil(registration.showNotification(title, { body, icon, tag: id, data: { url } }));
+  const push = read(event.data);
+  showing = showing.catch(() => {}).then(() => notify(push));
+  event.waitUntil(showing);
 });
+
+// The pushes of a chat or a sender have one tag, so each replaces the one before. Only a chat's new message rings again.
+async function notify({ id, tag = id, title = "You have a new notification", body, icon, url = "/notifications" }) {
+  const [shown] = tag ? await registration.getNotifications({ tag }).catch(() => []) : [];
+  // Pushes arrive in any order, and some arrive twice.
+  if (shown?.data.id && BigInt(shown.data.id) > BigInt(id)) {
+    return registration.showNotification(shown.title, { body: shown.body, icon: shown.icon, tag, data: shown.data });
+  }
+  const renotify = Boolean(tag?.startsWith("chat-")) && shown?.data.id !== id;
+  return registration.showNotification(title, { body, icon, tag, renotify, data: { id, url } });
+}
 
 function read(data) {
   try {

@@ -103,7 +103,7 @@ def _prepare_limit(
             URL(one.endpoint),
             from_text(one.p256dh),
             from_text(one.auth),
-            sealer.seal(_PAYLOAD, one, notification_id=one.id)[1],
+            sealer.seal(_PAYLOAD, one, tag=str(one.id))[1],
         )
         for one in subscriptions
     ]

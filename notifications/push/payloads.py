@@ -25,6 +25,10 @@ _TITLES = {
     "moderation": "Moderators made a decision that concerns you",
     "report": "Moderators have handled your report",
 }
+_IN_A_GROUP = "{name} wrote to your group"
+# These kinds have no sender, so none of their notifications replaces another.
+_WITHOUT_SENDER = ("poll", "draft_failed", "moderation", "report")
+_ATTACHMENTS = {"image": "An image", "video": "A video", "gif": "A GIF"}
 _PAGES = {
     "follow_request": "/requests",
     "draft_failed": "/drafts",
@@ -40,13 +44,27 @@ def kind_of(notification: Json) -> str:
     return str(notification.get("about") or notification["kind"])
 
 
+def find_sender_id(notification: Json) -> int | None:
+    if kind_of(notification) in _WITHOUT_SENDER:
+        return None
+    return int(notification["actors"][0]["id"])
+
+
+def tag_of(notification: Json) -> str:
+    """A device shows one notification for each tag: the newest of a chat, or of a sender."""
+    if kind_of(notification) == "message":
+        return f"chat-{notification['tweet']['conversation_id']}"
+    sender_id = find_sender_id(notification)
+    return f"sender-{sender_id}" if sender_id else str(notification["id"])
+
+
 def site_of(subscription: Subscription) -> str:
     return settings.SITE_URL or subscription.site
 
 
 def for_browser(notification: Json, subscription: Subscription) -> bytes:
     """`web/service_worker.js` reads it."""
-    own = {"id": notification["id"], "url": _find_page(notification)}
+    own = {"id": notification["id"], "tag": tag_of(notification), "url": _find_page(notification)}
     return orjson.dumps(own | _describe(notification, subscription))
 
 
@@ -66,9 +84,16 @@ def _describe(notification: Json, subscription: Subscription) -> Json:
     body = _preview(notification["tweet"]) if notification["tweet"] else ""
     return {
         "icon": site_of(subscription) + (actor["avatar_url"] or f"/avatars/{actor['id']}.png"),
-        "title": _TITLES[kind_of(notification)].format(name=name),
+        "title": _find_title(notification).format(name=name),
         "body": body if len(body) <= MAX_BODY_LENGTH else f"{body[: MAX_BODY_LENGTH - 1]}…",
     }
+
+
+def _find_title(notification: Json) -> str:
+    kind = kind_of(notification)
+    if kind == "message" and len(notification["tweet"]["recipient_ids"]) > 1:
+        return _IN_A_GROUP
+    return _TITLES[kind]
 
 
 def _preview(tweet: Json) -> str:
@@ -79,7 +104,14 @@ def _preview(tweet: Json) -> str:
         return f"Content warning: {tweet['content_warning']}"
     if tweet["sensitive"] and not tweet.get("media"):
         return "Content warning: Sensitive"
-    return str(tweet["content"])
+    return str(tweet["content"]) or _name_attachments(tweet.get("media") or [])
+
+
+def _name_attachments(media: list[Json]) -> str:
+    """An alt text is left out, because it may describe a sensitive image."""
+    if len(media) > 1:
+        return f"{len(media)} attachments"
+    return _ATTACHMENTS[media[0]["kind"]] if media else ""
 
 
 def _find_page(notification: Json) -> str:

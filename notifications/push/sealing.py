@@ -28,7 +28,7 @@ class Sealer:
         self._sign = lru_cache(1024)(self._sign_anew)
 
     def seal(
-        self, payload: bytes, subscription: Subscription, *, notification_id: int
+        self, payload: bytes, subscription: Subscription, *, tag: str
     ) -> tuple[bytes, dict[str, str]]:
         """The body and the headers of the request."""
         encoding = "aes128gcm" if subscription.is_standard else "aesgcm"
@@ -49,11 +49,9 @@ class Sealer:
             "Content-Encoding": encoding,
             "TTL": str(int(TTL.total_seconds())),
             "Urgency": "normal",
-            # A repeated message replaces the one that still waits. The topic differs by device, so
-            # a push service cannot tell which devices have one owner.
-            "Topic": to_text(
-                sha256(f"{subscription.auth} {notification_id}".encode()).digest()[:24]
-            ),
+            # A message replaces the one with its tag that still waits. The topic differs by
+            # device, so a push service cannot tell which devices have one owner.
+            "Topic": to_text(sha256(f"{subscription.auth} {tag}".encode()).digest()[:24]),
         }
         if subscription.is_standard:
             return body, headers | {"Authorization": f"vapid t={token},k={self._public_key}"}

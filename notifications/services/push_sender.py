@@ -16,8 +16,10 @@ from django.utils import timezone
 from common import outgoing
 from common.ids import created_at
 from common.observability.metrics import PUSH_LAG, PUSHES
+from grpc_services.clients import accounts
 from grpc_services.clients.tweets import ThreadMute, find_thread_mutes
 from hydration.shapes import Json
+from hydration.visibility import NO_RELATION, is_listed
 from notifications.models import Push, Subscription
 from notifications.pages import show_to_recipients
 from notifications.push import app_tokens, payloads
@@ -80,11 +82,11 @@ class Sender:
         posts = [
             outgoing.Post(
                 subscription.endpoint,
-                *self._sealer.seal(payload, subscription, notification_id=push.notification_id),
+                *self._sealer.seal(payload, subscription, tag=tag),
             )
-            for (push, subscription), payload in prepared
+            for (_, subscription), payload, tag in prepared
         ]
-        requests = (request for request, _ in prepared)
+        requests = (request for request, _, _ in prepared)
         started = dict(zip(self._client.post_all(posts), requests, strict=True))
         self._requests |= started
         started_ids = {request.push.id for request in started.values()}
@@ -102,13 +104,16 @@ class Sender:
             PUSHES.labels(result).inc(count)
 
 
-def _prepare(pushes: Sequence[Push]) -> Iterator[tuple[_Request, bytes]]:
-    """Reads each notification as its recipient would now. Leaves out those that are no news."""
+def _prepare(pushes: Sequence[Push]) -> Iterator[tuple[_Request, bytes, str]]:
+    """Yields each payload and its tag, as the recipient would read the notification now.
+
+    Leaves out the notifications that are no news.
+    """
     subscriptions = find_subscriptions({push.subscription_id for push in pushes})
     ended_ids = find_ended_ids(subscriptions.values())
     found = show_to_recipients({push.notification_id for push in pushes}, is_brief=True)
     shown = {id: orjson.loads(json) for id, json in found.items()}
-    muted = _find_muted(pushes, shown)
+    muted = _find_muted(pushes, shown) | _find_from_hidden(pushes, shown)
     too_old = timezone.now() - TTL
     for push in pushes:
         subscription = subscriptions.get(push.subscription_id)
@@ -118,7 +123,7 @@ def _prepare(pushes: Sequence[Push]) -> Iterator[tuple[_Request, bytes]]:
         if notification["read"] or push.id in muted or created_at(push.notification_id) < too_old:
             continue
         if payload := _write_payload(notification, subscription):
-            yield _Request(push, subscription), payload
+            yield _Request(push, subscription), payload, payloads.tag_of(notification)
         else:
             ended_ids.add(subscription.id)
     if ended_ids:
@@ -136,6 +141,24 @@ def _find_muted(pushes: Sequence[Push], shown: Mapping[int, Json]) -> set[int]:
     }
     muted = find_thread_mutes(set(pairs.values()))
     return {id for id, pair in pairs.items() if pair in muted}
+
+
+def _find_from_hidden(pushes: Sequence[Push], shown: Mapping[int, Json]) -> set[int]:
+    """The ids of the pushes from an account that moderators hide, to users who do not follow it."""
+    pairs = {
+        push.id: (push.user_id, sender_id)
+        for push in pushes
+        if (notification := shown.get(push.notification_id))
+        if (sender_id := payloads.find_sender_id(notification))
+    }
+    if not pairs:
+        return set()
+    hidden = accounts.find_hidden({id for _, id in pairs.values()}, with_limited=True).user_ids
+    asked = {id: pair for id, pair in pairs.items() if pair[1] in hidden}
+    relations = accounts.find_relations(set(asked.values()), facts=("following",))
+    return {
+        id for id, pair in asked.items() if not is_listed(True, relations.get(pair, NO_RELATION))
+    }
 
 
 def _write_payload(notification: Json, subscription: Subscription) -> bytes | None:

@@ -1,6 +1,8 @@
 """Push notifications in Chromium. The test supplies the subscription, and delivers the pushes."""
 
 import json
+import re
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -66,13 +68,8 @@ def find_registration(page: Page) -> tuple[CDPSession, str]:
     return session, found[0]["registrationId"]
 
 
-@pytest.mark.long
-@pytest.mark.usefixtures("whole_browser")
-def test_a_push_is_shown_once_and_opens_its_tweet(open_browser: OpenBrowser, shots: Path) -> None:
-    visitor = open_settings(open_browser, script="", permissions=["notifications"])
-    page, worker = visitor.page, turn_on(visitor.page)
-    examine(visitor, shots / "push")
-    path = visitor.post("The first snow").locator("a.when").get_attribute("href")
+def prepare_delivery(page: Page, worker: Worker) -> Callable[[str], list[list[str]]]:
+    """The function delivers a push, and returns the title and body of each shown notification."""
     session, registration_id = find_registration(page)
     origin = page.evaluate("location.origin")
     worker.evaluate(COUNT_SHOWN)
@@ -84,6 +81,18 @@ def test_a_push_is_shown_once_and_opens_its_tweet(open_browser: OpenBrowser, sho
         wait_until(lambda: worker.evaluate("numShown") > before)
         return worker.evaluate(LIST_SHOWN)
 
+    return deliver
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("whole_browser")
+def test_a_push_is_shown_once_and_opens_its_tweet(open_browser: OpenBrowser, shots: Path) -> None:
+    visitor = open_settings(open_browser, script="", permissions=["notifications"])
+    page, worker = visitor.page, turn_on(visitor.page)
+    examine(visitor, shots / "push")
+    path = visitor.post("The first snow").locator("a.when").get_attribute("href")
+    deliver = prepare_delivery(page, worker)
+
     for body in ("Tea?", "<b>Tea?</b>"):
         push = {"id": "1", "title": "Bob replied to you", "body": body, "url": path}
         assert deliver(json.dumps(push)) == [["Bob replied to you", body]]
@@ -94,6 +103,28 @@ def test_a_push_is_shown_once_and_opens_its_tweet(open_browser: OpenBrowser, sho
     page.goto("/settings")
     page.get_by_role("main").get_by_role("button", name="Log out").click()
     wait_until(lambda: worker.evaluate(LIST_SHOWN) == [])
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("whole_browser")
+def test_a_chat_shows_its_newest_push_until_it_is_read(open_browser: OpenBrowser) -> None:
+    page = open_settings(open_browser, script="", permissions=["notifications"]).page
+    worker = turn_on(page)
+    page.goto("/messages/@bob")
+    page.locator("#chat-box [name=content]").fill("Tea?")
+    page.keyboard.press("Enter")
+    page.wait_for_url(re.compile(r"/messages/\d+"))
+    chat = page.evaluate("location.pathname")
+    page.goto("/home")
+    deliver = prepare_delivery(page, worker)
+
+    for id, newest in (("9", "9"), ("11", "11"), ("10", "11")):
+        push = {"id": id, "tag": "chat-1", "title": "Bob", "body": id, "url": chat}
+        assert deliver(json.dumps(push)) == [["Bob", newest]]
+    deliver(json.dumps({"id": "12", "tag": "sender-1", "title": "Carol", "url": "/@carol"}))
+
+    page.goto(chat)
+    wait_until(lambda: worker.evaluate(LIST_SHOWN) == [["Carol", ""]])
 
 
 def test_pages_renew_a_lost_subscription_until_it_is_turned_off(open_browser: OpenBrowser) -> None:

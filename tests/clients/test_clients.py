@@ -89,7 +89,7 @@ def test_another_implementation_decrypts_a_push(tmp_path: Path, is_standard: boo
     subscription = Subscription(endpoint=ENDPOINT, is_standard=is_standard, **device.keys)
     sealer = Sealer(ec.generate_private_key(ec.SECP256R1()))
 
-    body, headers = sealer.seal(payload.encode(), subscription, notification_id=1)
+    body, headers = sealer.seal(payload.encode(), subscription, tag="1")
 
     push = {
         "body": body.hex(),

@@ -109,6 +109,7 @@ async function catchUp() {
   for (const id of ["chat-bar", "reach"]) replaceIfChanged(byId(id), pages[0].getElementById(id));
   byId("newer")?.remove();
   showUrl();
+  closeNotifications();
   document.dispatchEvent(new CustomEvent("refreshed", { detail: startedAt }));
   if (wasAtEnd) scrollToEnd();
   else if (added.some((bubble) => !bubble.matches(".own"))) toNewest.hidden = false;
@@ -121,6 +122,11 @@ function showUrl() {
   url = byId("chat-bar").dataset.url;
   if (!byId("dialog").open) history.replaceState(history.state, "", url);
   document.forms.act.elements.next.value = url;
+}
+
+function closeNotifications() {
+  if (!localStorage.getItem("push")) return;
+  import("./push.js").then(({ closeShown }) => closeShown(url)).catch((error) => console.warn("push is off:", error));
 }
 
 function refreshList() {
@@ -154,6 +160,7 @@ function press(event) {
 export function startLog() {
   arrange();
   if (!byId("newer")) showUrl();
+  closeNotifications();
   // After a block the messages stay, and the chat says that it is read-only.
   Object.assign(handlers, { tweet_edited: reload, counts: reload, hidden: refresh });
   handlers.tweet_deleted = ({ id }) => {

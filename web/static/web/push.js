@@ -33,6 +33,12 @@ export async function forget() {
   for (const shown of (await registration?.getNotifications?.()) ?? []) shown.close();
 }
 
+// Closes the shown notifications that lead to this path.
+export async function closeShown(path) {
+  const registration = await navigator.serviceWorker?.getRegistration();
+  for (const shown of (await registration?.getNotifications?.()) ?? []) if (shown.data?.url === path) shown.close();
+}
+
 // The browser or the server may have lost the subscription, and the server ends one that is not renewed.
 export async function keepAlive() {
   const stored = JSON.parse(localStorage.getItem(STORED));
