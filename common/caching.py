@@ -25,3 +25,12 @@ def once_a_minute(name: str, calculate: Callable[[], T]) -> T:
     found = calculate()
     shared.set(name, found, _KEPT_SECONDS)
     return found
+
+
+def forget(name: str) -> None:
+    """The next request calculates the result.
+
+    A calculation that is in progress, or an outage of Redis, may keep the old one for a minute.
+    """
+    caches["default"].delete_many([name, f"{name}:fresh"])
+    caches["process"].delete(name)

@@ -218,9 +218,9 @@ class LogEntry(Dated):
     """
 
     moderator = models.CharField(max_length=30, db_index=True)
-    # accounts' id of the person concerned
+    # accounts' id of the person concerned; 0 for a step on a hashtag
     user_id = models.BigIntegerField(db_index=True)
-    # a `Kind`, or undo, uphold, grant, restore, note, open_messages
+    # a `Kind`, or undo, uphold, grant, restore, note, open_messages, hide_trend, show_trend
     step = models.CharField(max_length=16)
     detail = models.TextField(default="")
 

@@ -23,9 +23,12 @@ from grpc_services.clients import enforcement, media, polls
 from grpc_services.clients.tweets import MENTIONED
 from grpc_services.staff_content import ContentAdmin
 from tweets import permissions, services
-from tweets.models import Like, Tweet, TweetQuerySet
+from tweets.models import HiddenTrend, Like, Tweet, TweetQuerySet
 from tweets.models.tweets import TABS
 from tweets.selectors.listings import select_replies
+from tweets.trends_admin import HiddenTrendAdmin
+
+admin.site.register(HiddenTrend, HiddenTrendAdmin)
 
 
 class KindFilter(admin.SimpleListFilter):

@@ -15,7 +15,10 @@ from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED, Visibility
 STAFF_MAY: Mapping[str, Container[str]] = {
     "tweet": {"view", "delete"},  # staff never edit a user's words
     "like": {"view"},
+    "hiddentrend": {"view", "add", "delete"},
 }
+# Django's permission for hidden trends. Existing groups of moderators have it.
+HIDES_TRENDS = "tweets.delete_tweet"
 
 
 @Rule

@@ -2,7 +2,7 @@
 
 A hashtag's score is the number of its authors, each weighted by the age of the newest use: half
 after six hours. So one author cannot make a trend by many tweets, nor two. Imported tweets don't
-count.
+count, and neither do the hashtags that moderators hide.
 """
 
 import logging
@@ -14,7 +14,7 @@ from typing import NamedTuple
 from django.db import connections
 from django.utils import timezone
 
-from common.caching import once_a_minute
+from common.caching import forget, once_a_minute
 from common.db import alias
 from common.errors import Unavailable
 from common.ids import first_id_at
@@ -32,6 +32,8 @@ OLDEST = timedelta(days=7)
 _MOST_USES = 200_000
 # Rounds in which hidden authors are found and left out.
 _ROUNDS = 5
+# Earlier versions write "named-trends", and their result includes hidden hashtags.
+_KEY = "shown-trends"
 
 # Each trend with its newest authors, the highest score first.
 _FIND = """
@@ -45,6 +47,7 @@ uses AS (
     SELECT tag, user_id, max(tweet_id) AS tweet_id
     FROM newest JOIN tweets_tweet ON tweets_tweet.id = tweet_id
     WHERE NOT sensitive AND user_id NOT IN ({hidden})
+        AND tag NOT IN (SELECT tag FROM tweets_hiddentrend)
     GROUP BY tag, user_id
 ),
 scored AS (
@@ -68,7 +71,11 @@ class Trend(NamedTuple):
 
 def read() -> dict[str, Trend]:
     """By the hashtag as most people write it, the highest score first."""
-    return once_a_minute("named-trends", _calculate_named)
+    return once_a_minute(_KEY, _calculate_named)
+
+
+def invalidate() -> None:
+    forget(_KEY)
 
 
 def _calculate_named() -> dict[str, Trend]:

@@ -33,6 +33,7 @@ from messaging.events.tweets import (
     PollEnded,
     PollVoted,
     PreviewChanged,
+    TrendModerated,
     TweetCreated,
     TweetDeleted,
     TweetEdited,

@@ -21,7 +21,7 @@ class TweetCreated(Event):
     mentioned_ids: tuple[int, ...] = ()  # or the stored recipients of a message
     language: str = ""
     has: tuple[str, ...] = ()  # link, media, poll
-    other_texts: tuple[str, ...] = ()  # of a public tweet: its warning, alt texts and poll options
+    other_texts: tuple[str, ...] = ()  # its warning, alt texts and poll options; none of a message
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -162,6 +162,18 @@ class PreviewChanged(Event):
 
     routing_key = "tweet.preview_changed"
     tweet_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class TrendModerated(Event):
+    """A moderator took a hashtag out of the trends, or put it back."""
+
+    routing_key = "trend.moderated"
+    id: int  # of the log's entry
+    moderator: str  # a username
+    kind: str  # hide_trend or show_trend
+    tag: str  # folded
     at: datetime
 
 

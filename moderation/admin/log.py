@@ -29,6 +29,8 @@ class LogAdmin(LargeTableAdmin):
 
     @admin.display
     def account(self, entry: LogEntry) -> str:
+        if not entry.user_id:
+            return self.get_empty_value_display()
         name = getattr(entry, "username", None)
         if name is None:
             return f"{entry.user_id} (deleted)"
@@ -54,5 +56,6 @@ class LogAdmin(LargeTableAdmin):
         if not term:
             return queryset, False
         named = Case.objects.filter(username__iexact=term).values_list("id", flat=True)
-        user_id = find_named_id(term) or named.first() or 0
-        return queryset.filter(Q(user_id=user_id) | Q(moderator=term)), False
+        user_id = find_named_id(term) or named.first()
+        of_account = Q(user_id=user_id) if user_id else Q()
+        return queryset.filter(of_account | Q(moderator=term)), False

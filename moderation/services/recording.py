@@ -1,10 +1,10 @@
-"""Records the actions that staff took on the admin's pages of users, tweets and pictures."""
+"""Records the actions that staff took on the admin's pages of users, tweets, media and trends."""
 
 from collections.abc import Sequence
 
 from common.db import atomic
 from grpc_services.clients import enforcement
-from messaging.events import StaffActed
+from messaging.events import StaffActed, TrendModerated
 from moderation.models import Action, Case, Kind, LogEntry
 from moderation.services.cases import lock_case, log, open_case, summarize
 from moderation.services.enforcing import enforce
@@ -31,6 +31,22 @@ def record(events: Sequence[StaffActed]) -> None:
             )
     for action in Action.objects.filter(id__in=[one.id for one in events]).exclude(due_at=None):
         enforce(action)
+
+
+def record_trends(events: Sequence[TrendModerated]) -> None:
+    """As `record`. These entries concern no account."""
+    for event in events:
+        with atomic("moderation"):
+            lock_case(0)
+            if not LogEntry.objects.filter(id=event.id).exists():
+                log(
+                    event.kind,
+                    f"#{event.tag}",
+                    id=event.id,
+                    moderator=event.moderator,
+                    user_id=0,
+                    notifies=False,
+                )
 
 
 def _write_actions(case: Case, event: StaffActed) -> None:

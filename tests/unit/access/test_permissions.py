@@ -36,7 +36,7 @@ from tests.support.rollback import rolled_back
 from tests.support.uploads import make_picture, send_file
 from tests.unit.access import admin_table, permission_table
 from tests.unit.access.permission_table import ROLES
-from tweets.models import Like, Tweet
+from tweets.models import HiddenTrend, Like, Tweet
 from tweets.polls import start_poll
 from tweets.services import post_tweet
 from tweets.services.drafts import save_draft
@@ -131,6 +131,7 @@ class Scenario:
         self.page = SitePage.objects.create(name="rules")
         self.invitation = Invitation.objects.create()
         self.domain = RefusedDomain.objects.create(name="spam.example")
+        self.trend = HiddenTrend.objects.create(tag="spam")
         self.friend = FollowFactory.create(follower=self.owner, following__username="friend")
         post_tweet(user_id=self.friend.following_id, content="@owner hi", visibility="mentioned")
         poll = polls.dump(start_poll({"options": ["a", "b"]}))
@@ -187,6 +188,7 @@ class Scenario:
             "/admin/accounts/invitation/": self.invitation.id,
             "/admin/accounts/refuseddomain/": self.domain.id,
             "/admin/accounts/follow/": self.friend.id,
+            "/admin/tweets/hiddentrend/": self.trend.id,
             "/admin/tweets/tweet/": self.tweet.id,
             "/admin/tweets/like/": self.like.id,
             "/admin/notifications/notification/": self.notification.id,

@@ -32,6 +32,7 @@ from messaging.events import (
     LinkPreviewed,
     NotificationsSliced,
     StaffActed,
+    TrendModerated,
     TweetDeleted,
     TweetImported,
 )
@@ -185,7 +186,7 @@ def readable(draw: Callable[..., Any]) -> Event:
     }
     event = EVENTS[draw(st.sampled_from(sorted(EVENTS)))]
     values = {field.name: draw(within[field.type]) for field in fields(event)}
-    if event is StaffActed:  # the log stores both texts; one that is too long for it is poison
+    if event in (StaffActed, TrendModerated):  # a text that is too long for the log is poison
         values["moderator"] = draw(st.from_regex(r"[a-z_]{1,30}", fullmatch=True))
         values["kind"] = draw(st.sampled_from(["suspend", "restore", "remove", "remove_media"]))
     if event is LinkPreviewed:  # any other text is poison

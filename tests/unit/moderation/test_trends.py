@@ -1,0 +1,85 @@
+"""Moderators take a hashtag out of the trends, and put it back."""
+
+import pytest
+from django.core.cache import cache
+from django.test import Client
+
+from accounts.models import User
+from tests.support.factories import UserFactory
+from tests.support.fixture_types import Drain
+from tests.support.moderation import Desk
+from tests.support.third_party import app_of
+from tests.support.timelines import Person
+from tweets.models import HiddenTrend
+from tweets.trends import Trend
+
+ADD = "/admin/tweets/hiddentrend/add/"
+LOG = "/admin/moderation/logentry/"
+
+
+@pytest.fixture
+def trending(author: Person, reporter: Person, reader: Person, drain: Drain) -> None:
+    for person in (author, reporter, reader):
+        person.post("#Café #snow")
+    drain()
+
+
+def read_trends(person: Person) -> set[str]:
+    return {trend["tag"] for trend in person.client.get("/trends").json()["trends"]}
+
+
+@pytest.mark.django_db(transaction=True)  # the cache is invalidated after the commit
+@pytest.mark.usefixtures("trending")
+def test_a_hashtag_leaves_all_trends_at_once_and_returns(
+    desk: Desk, reader: Person, carol: User
+) -> None:
+    assert read_trends(reader) == {"cafe", "snow"}
+
+    desk.client.post(ADD, {"tag": "#CAFÉ"})
+
+    assert read_trends(reader) == {"snow"}
+    assert [tag["name"] for tag in app_of(carol).get("trends/tags")] == ["snow"]
+    page = Client().get("/sidebar").text
+    assert ("snow" in page, "Café" in page) == (True, False)
+    assert len(reader.client.get("/tags/cafe/tweets").json()["tweets"]) == 3
+
+    desk.select("tweets/hiddentrend", "delete_selected", HiddenTrend.objects.get().id)
+
+    assert read_trends(reader) == {"cafe", "snow"}
+
+
+@pytest.mark.usefixtures("trending")
+def test_an_earlier_version_cannot_cache_the_hashtag_again(desk: Desk, reader: Person) -> None:
+    desk.client.post(ADD, {"tag": "cafe"})
+
+    cache.set_many({"named-trends": {"Café": Trend("cafe", 3)}, "named-trends:fresh": 1})
+
+    assert read_trends(reader) == {"snow"}
+
+
+def test_both_steps_are_logged(desk: Desk, drain: Drain) -> None:
+    for _ in range(2):
+        desk.client.post(ADD, {"tag": "#Snow"})
+    id = HiddenTrend.objects.get().id
+    desk.client.post(f"/admin/tweets/hiddentrend/{id}/delete/", {"post": "yes"})
+    drain()
+
+    page = desk.client.get(LOG)
+
+    assert [(one.moderator, one.step, one.detail) for one in page.context["cl"].result_list] == [
+        ("mona", "show_trend", "#snow"),
+        ("mona", "hide_trend", "#snow"),
+    ]
+    assert "(deleted)" not in page.text
+    assert not desk.client.get(LOG, {"q": "nobody"}).context["cl"].result_list
+
+
+@pytest.mark.parametrize("text", ["#", "two words", "<b>", "x" * 6000], ids=lambda text: text[:9])
+def test_only_a_hashtag_is_accepted(desk: Desk, text: str) -> None:
+    assert "Enter one hashtag" in desk.client.post(ADD, {"tag": text}).text
+
+
+def test_staff_need_the_permission_to_delete_tweets(alice: User) -> None:
+    helper = Desk(UserFactory.create(is_staff=True), alice.id)
+
+    assert helper.client.post(ADD, {"tag": "snow"}).status_code == 403
