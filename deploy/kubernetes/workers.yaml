@@ -286,6 +286,8 @@ spec:
       metadata: {hostFromEnv: RABBITMQ_URL, protocol: amqp, queueName: search_tweets, mode: QueueLength, value: "1000"}
     - type: rabbitmq
       metadata: {hostFromEnv: RABBITMQ_URL, protocol: amqp, queueName: search_slices, mode: QueueLength, value: "100"}
+    - type: rabbitmq
+      metadata: {hostFromEnv: RABBITMQ_URL, protocol: amqp, queueName: search_previews, mode: QueueLength, value: "1000"}
 ---
 apiVersion: apps/v1
 kind: Deployment
