@@ -157,7 +157,7 @@ def test_one_request_a_minute_calculates_the_trends(
     use("rain", *people)
     with django_assert_num_queries(0):
         assert api.get("/trends").json() == first
-    caches["default"].delete("named-trends:fresh")  # as after a minute
+    caches["default"].delete("shown-trends:fresh")  # as after a minute
     assert len(api.get("/trends").json()["trends"]) == 2
     with django_assert_num_queries(0):
         assert len(api.get("/trends").json()["trends"]) == 2
