@@ -5,7 +5,7 @@ from common.idempotency import key_header
 from common.ids import require_id
 from grpc_services.clients.media import Attachment
 from grpc_services.confirmed_email import check_may_post
-from grpc_services.link_previews import LinkPreview
+from grpc_services.link_previews import LinkPreview, as_card
 from hydration.shapes import LINK_PREVIEW, show
 from media import selectors
 from media import serializers as shapes
@@ -110,7 +110,7 @@ def preview_link(caller: SignedIn, content: str) -> Json:
     check_may_post(caller.viewer_id)
     found = links.request_preview(content, user_id=caller.viewer_id)
     if isinstance(found, LinkPreview):
-        return {"state": "ready", "link_preview": show(LINK_PREVIEW, found)}
+        return {"state": "ready", "link_preview": show(LINK_PREVIEW, as_card(found))}
     return {"state": "waiting" if found else "none", "link_preview": None}
 
 

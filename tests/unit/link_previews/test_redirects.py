@@ -27,7 +27,8 @@ def test_a_card_opens_the_host_that_it_names(
 ) -> None:
     """The first host could send readers elsewhere than the fetcher."""
     linked_site.serve(lead(linked_site.url), "/short")
-    tweet_id = linked_site.post(author, f"http://localhost:{linked_site.site.server_port}/short#a")
+    posted_url = f"http://localhost:{linked_site.site.server_port}/short#a"
+    tweet_id = linked_site.post(author, posted_url)
 
     card = card_of(tweet_id, author)
     of_app = app_of(bob).get(f"statuses/{tweet_id}")["card"]
@@ -35,6 +36,8 @@ def test_a_card_opens_the_host_that_it_names(
 
     expected = (f"{linked_site.url}#a", "127.0.0.1")
     assert (card["url"], card["host"]) == expected
+    before_posting = author.client.post("/link-previews", {"content": posted_url}).json()
+    assert before_posting["link_preview"] == card
     assert (of_app["url"], of_app["provider_name"]) == expected
     assert (of_page.attributes["href"], of_page.css_first(".host").text()) == expected
     assert not any(checked.findings for checked in find())
