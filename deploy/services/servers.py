@@ -327,7 +327,8 @@ def _make_folder(folder: Path, *, owner: int | None = None) -> None:
 
 
 def _is_reachable_by_all(folder: Path) -> bool:
-    return all(step.stat().st_mode & 0o001 for step in (folder, *folder.parents))
+    """`folder` does not exist in a clone whose tests use servers that another clone started."""
+    return all(step.stat().st_mode & 0o001 for step in (folder, *folder.parents) if step.exists())
 
 
 def _answers_ok(port: int, path: str, *, headers: dict[str, str] | None = None) -> bool:
