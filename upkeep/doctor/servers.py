@@ -8,6 +8,7 @@ from urllib.request import urlopen
 from django.conf import settings
 from elasticsearch import Elasticsearch, NotFoundError
 
+from search.backends.elasticsearch.client import RESTRICTED
 from search.documents import template
 from upkeep import embedded_database, probes
 from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding, check_version
@@ -49,8 +50,9 @@ def check_elasticsearch() -> Iterator[Finding]:
         for index in client.indices.get_mapping(index=name).values():
             if not fields <= set(index["mappings"].get("properties", {})):
                 yield Finding(name, "the index lacks new fields", "start run_search_worker")
-        yield from check_index(client, name)
-        yield Finding(name, f"{client.count(index=name)['count']} documents")
+        for existing in (one for one in (name, RESTRICTED) if client.indices.exists(index=one)):
+            yield from check_index(client, existing)
+            yield Finding(existing, f"{client.count(index=existing)['count']} documents")
 
 
 def check_grpc() -> Iterator[Finding]:
