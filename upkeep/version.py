@@ -7,7 +7,7 @@ formats.
 
 VERSION = "0.5.0"
 # The first change to the stored data after a release raises this number.
-DATA_FORMAT = 4
+DATA_FORMAT = 5
 
 
 def describe_version() -> str:
