@@ -18,6 +18,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 TITLE = "<b>Snow</b> & ice"
 PAGE = b"""<meta property="og:title" content="&lt;b&gt;Snow&lt;/b&gt; &amp; ice">
 <meta property="og:image" content="snow.png">"""
+GREY = "rgb(148, 148, 148)"  # behind a transparent picture
 ONLY_LOOPBACK = {"OUTGOING_ALLOW": "127.0.0.1/32", "LINK_PREVIEWS": "on"}
 
 
@@ -30,7 +31,9 @@ def linked(tmp_path: Path) -> Iterator[tuple[Site, threading.Event]]:
         may_answer.wait()
         respond(200, PAGE, {"Content-Type": "text/html"})(exchange)
 
-    landscape("day", size=(640, 336)).save(picture := tmp_path / "snow.png")
+    drawing = landscape("day", size=(640, 336))
+    drawing.putalpha(128)
+    drawing.save(picture := tmp_path / "snow.png")
     with Site() as site:
         site.routes["/page"] = page
         site.routes["/snow.png"] = respond(200, picture.read_bytes(), {"Content-Type": "image/png"})
@@ -70,6 +73,7 @@ def test_a_preview_arrives_on_open_pages_and_moves_nothing(
         expect(tweet.locator(".link-preview b")).to_have_text(TITLE)
         assert reader.tweet("Older tweet 3").bounding_box()["y"] == pytest.approx(top, abs=1)
         expect(own.locator(".link-preview img")).to_have_js_property("naturalWidth", 640)
+        expect(own.locator(".link-preview img")).to_have_css("background-color", GREY)
         assert [request.path for request in site.received] == ["/page", "/snow.png"]
 
         own.get_by_label("More").click()
