@@ -8,6 +8,7 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import NotFound
+from common.ids import parse_id
 from grpc_services.words import MAX_RECIPIENTS
 from hydration.shapes import Json
 from tweets import operations as tweets
@@ -87,8 +88,14 @@ def choose(request: Request) -> HttpResponse:
         people=people,
         query=query,
         chosen=chosen,
+        tweet_id=find_shared_id(request),
         is_full=len(chosen) == MAX_RECIPIENTS,
     )
+
+
+def find_shared_id(request: Request) -> int | None:
+    """The tweet of "Send in a message", which the URLs carry from its menu to the chat."""
+    return parse_id(request.GET.get("tweet", ""))
 
 
 def _has_unread() -> bool:

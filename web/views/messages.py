@@ -20,7 +20,7 @@ from web.linked_tweets import add_linked
 from web.lookups import get_users_named
 from web.pages import is_part, problems, show, signed_in
 from web.unsent import form_page
-from web.views.chats import read_list
+from web.views.chats import find_shared_id, read_list
 from web.visitors import Request, remember_unread_chats
 
 _PAGE_SIZE = 30
@@ -78,7 +78,8 @@ def _open_with(request: Request, user_ids: Collection[str]) -> HttpResponse:
     except NotFound:
         return _show_or_send(request, chat)
     if request.method != "POST" and not request.unsent and not is_part(request):
-        return redirect(f"/messages/{chat['id']}")
+        tweet_id = find_shared_id(request)
+        return redirect(f"/messages/{chat['id']}" + (f"?tweet={tweet_id}" if tweet_id else ""))
     return _open(request, found)
 
 
@@ -138,13 +139,19 @@ def _show_or_send(
         "chat.html",
         status=422 if error else 200,
         error=error,
-        content=typed.get("content", ""),
+        content=typed.get("content", _link_to_shared(request)),
         sensitive="sensitive" in typed,
         max_length=MAX_MESSAGE_LENGTH,
         key=typed.get("key") or f"{random.getrandbits(64):016x}",  # as the composer's
         **context,
     )
     return remember_unread_chats(request, response, context["unread_messages"])
+
+
+def _link_to_shared(request: Request) -> str:
+    """Only fills the form. The link shows its tweet to nobody who could not read it before."""
+    tweet_id = find_shared_id(request)
+    return request.build_absolute_uri(f"/t/{tweet_id}") if tweet_id else ""
 
 
 def _send(request: Request, recipient_ids: list[str], attached: list[Json]) -> Json:

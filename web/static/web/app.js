@@ -23,6 +23,7 @@ for (const start of parts) {
 
 // These modules load at their first use. If that fails, the page does what it does without scripts.
 function startOnDemand() {
+  if (navigator.share) import("./share.js");
   if (hasAutosave("outbox")) import("./outbox.js"); // messages that an earlier page has not sent yet
   document.addEventListener("click", (event) => {
     const link = event.target.closest("[data-view]");
@@ -66,7 +67,7 @@ function startMenus() {
     if (!target.matches("details.menu")) return;
     target.classList.remove("up");
     const items = target.open && target.querySelector(":scope > div").getBoundingClientRect();
-    target.classList.toggle("up", items && items.bottom > innerHeight - 64 && items.height < items.top);
+    target.classList.toggle("up", items && items.bottom > innerHeight - 64 && items.height < target.getBoundingClientRect().top);
   }, true);
   document.addEventListener("keydown", (event) => {
     if (event.key !== "Escape") return;

@@ -139,6 +139,7 @@ if (!isBlank(autosave) && !isBlank(read()) && autosave.content !== content.value
   enqueue({ ...autosave, to, url: location.pathname, error: "You wrote it earlier." });
 } else if (!isBlank(autosave)) fill(autosave);
 keep();
+if (location.search.includes("tweet=")) history.replaceState(null, "", location.pathname); // a reload keeps the text
 if (!isTouch && !location.hash) content.focus();
 
 window.addEventListener("pageshow", ({ persisted }) => {

@@ -1,0 +1,66 @@
+"""A phone's bar, its first screen, and passing a tweet on."""
+
+import re
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.test_chats import PHONE, box, said, send
+from tests.support.accessibility import examine
+from tests.support.browsing import OpenBrowser
+
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
+
+SHEET = "navigator.share = async data => { window.shared = data.url; }"
+
+
+def test_more_shows_unread_messages(open_browser: OpenBrowser) -> None:
+    reader, writer = open_browser(viewport=PHONE).register(), open_browser().register()
+    reader.page.goto("/home")
+    mark = reader.page.locator(".side summary .dot")
+    expect(mark).to_be_hidden()
+
+    send(writer, reader, "Hello")
+
+    expect(mark).to_be_visible()
+    reader.page.locator(".side summary").click()
+    dot = reader.page.get_by_role("link", name="Messages unread").locator(".dot")
+    expect(dot).to_be_visible()
+    assert dot.bounding_box()["width"] < 20
+
+
+@pytest.mark.demo
+def test_suggestions_leave_room_for_tweets(open_browser: OpenBrowser, shots: Path) -> None:
+    visitor = open_browser(viewport=PHONE).register()
+    page = visitor.page
+    page.goto("/explore")
+
+    expect(page.locator(".suggested .who").nth(2)).to_be_attached()
+    assert page.locator("#feed").evaluate("it => it.offsetTop") < PHONE["height"] * 0.6
+    examine(visitor, shots / "explore-suggestions")
+
+
+def test_a_tweet_is_shared_and_sent(open_browser: OpenBrowser) -> None:
+    friend, visitor = open_browser().register(), open_browser(viewport=PHONE).register()
+    page = visitor.page
+    tweet = visitor.post("Worth passing on")
+    ending = re.compile(f"^http.*/{tweet.get_attribute('data-id')}$")
+    tweet.get_by_label("More").click()
+    expect(tweet.get_by_text("Share via")).to_be_hidden()
+
+    page.add_init_script(SHEET)
+    page.goto(f"/@{visitor.username}")
+    tweet.get_by_label("More").click()
+    tweet.get_by_text("Share via").click()
+    assert ending.match(page.evaluate("shared"))
+
+    tweet.get_by_label("More").click()
+    tweet.get_by_text("Send in a message").click()
+    page.get_by_label("Search people").fill(friend.username)
+    page.locator(".chat-row", has_text=friend.username).click()
+    expect(box(page)).to_have_value(ending)
+    expect(page).not_to_have_url(re.compile("tweet="))
+    expect(said(page)).to_have_count(0)
+    page.get_by_role("button", name="Send", exact=True).click()
+    expect(said(page)).to_have_count(1)
