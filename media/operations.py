@@ -99,6 +99,7 @@ def update_media(
     is_unfinished=lambda response: response["state"] == "waiting",
     request_example={"content": f"Worth reading: {_PREVIEW.url}"},
     response_example={"state": "ready", "link_preview": show(LINK_PREVIEW, _PREVIEW)},
+    response_examples={"waiting": {"state": "waiting", "link_preview": None}},
 )
 def preview_link(caller: SignedIn, content: str) -> Json:
     """See a link preview before posting.
