@@ -4,7 +4,7 @@ import { closeDialog } from "./dialog.js";
 import { dropAutosave, hasAutosave, readAutosave, readOwnAutosave, writeAutosave } from "./autosave.js";
 import { askLengths, measure } from "./length.js";
 import { fillPoll, readPoll } from "./poll_fields.js";
-import { showOwnReply } from "./threads.js";
+import { showOwnReply } from "./new_replies.js";
 import { toast } from "./toast.js";
 
 const MOST = 280;

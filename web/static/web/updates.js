@@ -1,6 +1,6 @@
 // Changes the page when live events arrive. Nothing moves while one reads: new tweets wait behind a button,
 // and a tweet that is gone leaves its place empty.
-import { conversation, showReplies } from "./threads.js";
+import { conversation } from "./threads.js";
 import { showTimes } from "./times.js";
 import { toast } from "./toast.js";
 
@@ -180,7 +180,9 @@ function placeReplies(event) {
   if (event.target !== button() || !conversation() || waiting.others || waiting.ids.size > MOST_PLACED) return;
   event.preventDefault();
   const ids = [...waiting.ids.keys()];
-  showReplies(ids).then(() => waiting.remove(...ids), () => toast("The replies could not be loaded. Try again."));
+  import("./new_replies.js")
+    .then(({ showReplies }) => showReplies(ids))
+    .then(() => waiting.remove(...ids), () => toast("The replies could not be loaded. Try again."));
 }
 
 // The button still offers tweets that arrive while the page loads earlier ones.
