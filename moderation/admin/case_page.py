@@ -69,8 +69,8 @@ def _submit(
     """Returns whether the request had a valid form."""
     moderator = moderator_of(request)
     if form.is_valid():
-        action = deciding.act(moderator, user_id=case.id, tweet_ids=chosen, **form.cleaned_data)
-        confirm(request, case, action)
+        for action in form.apply(moderator, case.id, chosen):
+            confirm(request, case, action)
     elif note_form.is_valid():
         deciding.write_note(moderator, case, note_form.cleaned_data["text"])
         messages.success(request, "The note is saved.")

@@ -1,5 +1,6 @@
 """The forms of the queue."""
 
+from collections.abc import Collection
 from datetime import timedelta
 from typing import Any
 
@@ -8,9 +9,11 @@ from django.http import HttpRequest
 
 from common.admin import MultilineField
 from common.ids import MAX_ID
-from moderation.models import MAX_TEXT, Kind, Reason
+from moderation.models import MAX_TEXT, Action, Kind, Reason
 from moderation.permissions import Moderator
+from moderation.services import deciding
 
+# A choice of several kinds has spaces between them.
 CHOICES = {
     Kind.DISMISS: "Dismiss the reports. The person is not told.",
     Kind.WARN: "Warn.",
@@ -19,6 +22,9 @@ CHOICES = {
     Kind.LIMIT: "Hide the account from search, trends and public lists.",
     Kind.SUSPEND: "Suspend the account.",
     Kind.REMOVE: "Remove the tweets. This cannot be undone.",
+    f"{Kind.REMOVE} {Kind.SUSPEND}": (
+        "Remove the tweets and suspend the account. Only the suspension can be undone."
+    ),
 }
 _DURATIONS = {
     "": "Until a moderator undoes it",
@@ -70,6 +76,13 @@ class DecisionForm(forms.Form):
         if not reason and self.cleaned_data.get("kind") != Kind.DISMISS:
             raise forms.ValidationError("Choose a reason. The person reads it.")
         return reason or Reason.OTHER
+
+    def apply(
+        self, moderator: Moderator, user_id: int, tweet_ids: Collection[int] | None = None
+    ) -> list[Action]:
+        values = self.cleaned_data.copy()
+        kinds = values.pop("kind").split()
+        return deciding.act(moderator, *kinds, user_id=user_id, tweet_ids=tweet_ids, **values)
 
 
 class AppealForm(forms.Form):

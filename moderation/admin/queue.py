@@ -21,7 +21,6 @@ from moderation import permissions
 from moderation.admin import case_page, messages_page
 from moderation.admin.forms import DecisionForm, moderator_of
 from moderation.models import OPEN_APPEAL, Action, Case, Reason, Snapshot
-from moderation.services import deciding
 
 _EXCERPT = 140
 
@@ -180,11 +179,12 @@ class QueueAdmin(LargeTableAdmin):
         moderator = moderator_of(request)
         for case in cases:
             try:
-                action = deciding.act(moderator, user_id=case.id, **form.cleaned_data)
+                actions = form.apply(moderator, case.id)
             except ServiceError as error:
                 messages.error(request, f"{case}: {error.message}.")
             else:
-                case_page.confirm(request, case, action)
+                for action in actions:
+                    case_page.confirm(request, case, action)
         return None
 
 

@@ -23,47 +23,51 @@ from moderation.services.enforcing import enforce
 
 def act(
     moderator: Moderator,
-    kind: str,
-    *,
+    *kinds: str,
     user_id: int,
     reason: str = Reason.OTHER,
     explanation: str = "",
     tweet_ids: Collection[int] | None = None,
     seen: int = MAX_ID,
     duration: timedelta | None = None,
-) -> Action:
-    """Takes an action and closes the open reports. Its `due_at` is set if the effect is delayed.
+) -> list[Action]:
+    """Takes one action of each kind, or none at all. The first closes the open reports.
 
+    An action's `due_at` is set if its effect is delayed.
     `seen` is an id of the time when the moderator read the case. Later reports stay open, and a
     later action raises `Conflict`. `tweet_ids` are by default those of the reports that it closes.
     A suspension or a limit ends after `duration`, and other actions ignore it.
     """
-    username = _check(moderator, kind, user_id)
-    subjects = choose(kind, user_id=user_id, chosen=tweet_ids, seen=seen)
+    username = _check(moderator, *kinds, user_id=user_id)
+    subjects = {kind: choose(kind, user_id=user_id, chosen=tweet_ids, seen=seen) for kind in kinds}
+    actions = []
     with atomic("moderation"):
         case = open_case(user_id, username)
         if later := case.actions.filter(id__gt=seen).first():
             raise Conflict(f"{later.moderator} has just decided on this account; read that first")
         now = timezone.now()
-        action = case.actions.create(
-            id=new_id(),
-            moderator=moderator.username,
-            kind=kind,
-            reason=reason,
-            explanation=explanation,
-            **subjects._asdict(),
-            ends_at=now + duration if duration and kind in ON_ACCOUNT else None,
-            due_at=now,
-        )
-        reports = case.reports.filter(closed_at=None, id__lte=seen)
-        closed = reports.update(closed_at=now, closed_by=action)
-        if kind == Kind.DISMISS and not closed:
-            raise Conflict("there is no open report to dismiss")
+        for kind in kinds:
+            action = case.actions.create(
+                id=new_id(),
+                moderator=moderator.username,
+                kind=kind,
+                reason=reason,
+                explanation=explanation,
+                **subjects[kind]._asdict(),
+                ends_at=now + duration if duration and kind in ON_ACCOUNT else None,
+                due_at=now,
+            )
+            reports = case.reports.filter(closed_at=None, id__lte=seen)
+            closed = reports.update(closed_at=now, closed_by=action)
+            if kind == Kind.DISMISS and not closed:
+                raise Conflict("there is no open report to dismiss")
+            _log(moderator, kind, action, _describe(action, closed))
+            _notify_reporters(action)
+            actions.append(action)
         summarize(case)
-        _log(moderator, kind, action, _describe(action, closed))
-        _notify_reporters(action)
-    enforce(action)
-    return action
+    for action in actions:
+        enforce(action)
+    return actions
 
 
 def undo(moderator: Moderator, *, user_id: int, action_id: int) -> Action:
@@ -153,12 +157,13 @@ def _notify_reporters(action: Action) -> None:
     publish(*events, service="moderation")
 
 
-def _check(moderator: Moderator, kind: str, user_id: int) -> str:
+def _check(moderator: Moderator, *kinds: str, user_id: int) -> str:
     """Returns the username."""
     standing = enforcement.get_standings([user_id]).get(user_id)
     of_staff = standing is not None and standing.is_staff
-    permissions.decide.check(moderator, kind, user_id=user_id, of_staff=of_staff)
-    if standing is None and kind != Kind.DISMISS:
+    for kind in kinds:
+        permissions.decide.check(moderator, kind, user_id=user_id, of_staff=of_staff)
+    if standing is None and kinds != (Kind.DISMISS,):
         raise Conflict("this account is deleted; dismiss its reports")
     return standing.username if standing else ""
 
@@ -167,7 +172,7 @@ def _get_action(moderator: Moderator, user_id: int, action_id: int) -> Action:
     action = Action.objects.filter(id=action_id, case=user_id).first()
     if action is None:
         raise no_such("action")
-    _check(moderator, action.kind, user_id)
+    _check(moderator, action.kind, user_id=user_id)
     return action
 
 

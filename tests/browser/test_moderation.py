@@ -95,7 +95,7 @@ def test_a_newcomers_picture_is_reported_and_removed(open_browser: OpenBrowser, 
     look(moderator, "evidence")
     preview.click(position={"x": 5, "y": 5})
     expect(preview).to_have_css("filter", "none")
-    admin.get_by_label("Remove the tweets").check()
+    admin.get_by_label("Remove the tweets. This").check()
     press(admin, "Apply and close 1 report")
     expect(admin.get_by_text("It no longer exists")).to_be_visible()
     for path in ("", "accounts/user/", "accounts/invitation/add/", "tweets/tweet/"):

@@ -179,4 +179,4 @@ def test_racing_reports_are_counted_and_one_of_racing_moderators_decides(
 
     root = Moderator(id=1, username="root", is_superuser=True)
     act = partial(deciding.act, root, "suspend", user_id=alice.id, seen=new_id())
-    assert kinds(at_once([act] * 3)) == ["Action", "Conflict", "Conflict"]
+    assert kinds(at_once([act] * 3)) == ["Conflict", "Conflict", "list"]
