@@ -97,3 +97,44 @@ def test_a_draft_waits_for_its_picture_and_is_scheduled_in_local_time(
     page.keyboard.press("Control+Enter")  # saves, and must not post early
     press(page, "Post now")
     expect(page.locator("article.tweet", has_text="For now").locator(".gallery")).to_be_visible()
+
+
+@pytest.mark.parametrize("is_stored", [False, True])
+def test_a_draft_opens_at_the_part_that_was_left_unsaved(
+    open_browser: OpenBrowser, is_stored: bool
+) -> None:
+    page = open_browser().register().page
+    page.goto("/home")
+    page.get_by_label("What is happening?").fill("First")
+    press(page, "Add to thread")
+    text = page.get_by_label("Continue your thread")
+    if is_stored:
+        text.fill("Stored")
+        press(page, "Edit part 1")
+        press(page, "Edit part 2")
+        page.wait_for_url("**?part=1")
+    text.fill("Second")
+    page.locator(".warning summary").click()
+    page.locator("[name=content_warning]").fill("Spoiler")
+    choose(page.locator("main .composer"), noise(64))
+    page.get_by_placeholder("Describe it").fill("Noise")
+    expect(page.locator("[name=media_id]")).not_to_have_value("")
+    page.locator(".polling summary").click()
+    page.get_by_label("Option 1").fill("Yes")
+    page.get_by_label("Option 2").fill("No")
+
+    page.goto("/drafts")  # as by the address bar, so no link saves the part
+    page.get_by_role("link", name="Edit").click()
+
+    expect(text).to_have_value("Second")
+    expect(page.locator("[name=content_warning]")).to_have_value("Spoiler")
+    expect(page.get_by_placeholder("Describe it")).to_have_value("Noise")
+    expect(page.get_by_label("Option 2")).to_have_value("No")
+    expect(page.locator(".parts .content")).to_have_text(["First"])
+    page.goto("/drafts")
+    check_page(page)
+    page.get_by_role("link", name="Open the unsaved text").click()
+    press(page, "Remove poll")
+    press(page, "Save draft")
+    expect(page.get_by_text("A thread of 2 parts")).to_be_visible()
+    expect(page.get_by_role("link", name="Open the unsaved text")).to_be_hidden()

@@ -37,6 +37,7 @@ from web.views.drafts import post
 from web.visitors import Request
 
 _NEW = "new"  # the field `opened` of a part that is not stored yet; others have their digest
+_OPENED = re.compile(_NEW + "|[0-9a-f]{12}")
 _INHERITED = ("content_warning", "language")  # by a new part
 _EMPTY = "write something first"
 _GONE = "That draft has been posted or deleted meanwhile. Your text is kept in this new one."
@@ -167,8 +168,10 @@ def _open(request: Request, draft: Json) -> HttpResponse:
         "lost_quote": said["quote"] and not context["quoted"],
         "is_stored": True,
     }
-    opened = {"part": str(place), "opened": _NEW if is_new else _digest(part)}
-    return _show(request, draft, opened, context)
+    if _OPENED.fullmatch(request.GET.get("opened", "")):
+        # The address names an autosave, which may be older than the draft's present parts.
+        return _show(request, draft, request.GET, context)
+    return _show(request, draft, {"part": str(place), "opened": _digest(part)}, context)
 
 
 def _show(
@@ -186,7 +189,7 @@ def _show(
         "before": before,
         "after": after,
         "is_full": len(before + after) + 1 >= MAX_PARTS,
-        "autosave": f"{draft['id']}-{place}-{opened}",
+        "autosave": f"{draft['id']}-{_read_place(said, MAX_PARTS)}-{opened}",
     }
     if place:
         context["label"] = "Continue your thread"

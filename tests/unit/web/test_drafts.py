@@ -146,3 +146,16 @@ def test_a_failure_leads_from_the_notification_to_the_text(
     assert "no longer a reply" in page.text
     press(page)
     assert posted() == ["late"]
+
+
+@pytest.mark.parametrize("opened", ["new", "0123456789ab"])
+def test_an_autosave_of_an_outdated_part_can_be_opened(
+    alice: User, visit: Visit, opened: str
+) -> None:
+    client = visit(alice)
+    client.post("/compose", {"content": "The only part", "do": "save"})
+    draft_id = Draft.objects.get().id
+
+    html = client.get(f"/drafts/{draft_id}?part=3&opened={opened}").text
+
+    assert f'data-autosave="{draft_id}-3-{opened}"' in html
