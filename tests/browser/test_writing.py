@@ -4,8 +4,10 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from common.text.length import measure
+from tests.support.accessibility import violations
 from tests.support.browsing import OpenBrowser, Visitor
 
+PHONE = {"width": 390, "height": 740}
 LENGTHS = {
     "見てhttps://example.com/abcこれはすごい記事です": 47,
     "end.Next sentence": 32,
@@ -119,3 +121,17 @@ def test_buttons_below_open_suggestions_take_the_first_press(alice: Visitor) -> 
     expect(dialog.get_by_role("listbox")).to_be_visible()
     dialog.get_by_role("button", name="Post").click()
     expect(alice.tweet("Hello")).to_be_visible()
+
+
+def test_emoji_are_completed_by_key_and_by_touch(open_browser: OpenBrowser) -> None:
+    page = open_browser(has_touch=True, viewport=PHONE).register().page
+    text = open_composer(page)
+
+    text.press_sequentially("At 10:10 :D :thumbs")
+    expect(page.get_by_role("option", name="thumbsup", exact=True)).to_be_visible()
+    assert violations(page, ["wcag2a"]) == []
+    text.press("Enter")
+    text.press_sequentially(":tada")
+    page.get_by_role("option", name="tada").tap()
+
+    expect(text).to_have_value("At 10:10 :D 👍 🎉 ")

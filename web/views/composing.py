@@ -27,6 +27,7 @@ from web.composer_form import (
     read_address,
     read_part,
 )
+from web.emoji_names import search_emoji
 from web.linked_tweets import add_linked
 from web.pages import is_part, problems, show, signed_in
 from web.templating import place_of
@@ -88,7 +89,7 @@ def name_recipients(request: Request) -> HttpResponse:
 
 @signed_in
 def complete(request: Request) -> HttpResponse:
-    """Options for the composer: people who begin with `@al`, or hashtags that begin with `#sn`."""
+    """Options for the composer: people for `@al`, hashtags for `#sn`, and emoji for `:thumbs`."""
     text = request.GET.get("text", "")
     sign, name = text[:1], text[1:]
     return show(
@@ -98,6 +99,7 @@ def complete(request: Request) -> HttpResponse:
         if sign == "@" and name
         else (),
         tags=tweets.search_tags(name, limit=_OPTIONS)["names"] if sign == "#" and name else (),
+        emoji=search_emoji(name, limit=_OPTIONS) if sign == ":" else {},
     )
 
 

@@ -99,3 +99,28 @@ def test_a_hashtag_without_visible_uses_is_spelled_as_followed(
     client = visit(alice)
     client.post("/tags/DogsOf")
     assert "#DogsOf" in client.get("/tags").text
+
+
+@pytest.mark.parametrize(
+    ("typed", "first"),
+    [
+        (":thumbs", ["👍", "👎"]),
+        (":+1", ["👍"]),
+        (":-1", ["👎"]),
+        (":Heart", ["\N{HEAVY BLACK HEART}\N{VARIATION SELECTOR-16}"]),
+        (":germany", ["🇩🇪"]),
+        (":melting", ["\N{MELTING FACE}"]),
+        (":popper", ["🎉"]),
+    ],
+)
+def test_emoji_are_found_by_name(alice: User, visit: Visit, typed: str, first: list[str]) -> None:
+    html = visit(alice).get("/complete", {"text": typed}).text
+
+    offered = re.findall('data-text="(.+?)"', html)
+    assert offered[: len(first)] == first
+    assert len(offered) <= 6
+
+
+@pytest.mark.parametrize("typed", [":", ":humbs", ":<b>"])
+def test_other_words_find_no_emoji(alice: User, visit: Visit, typed: str) -> None:
+    assert visit(alice).get("/complete", {"text": typed}).text.strip() == ""

@@ -1,6 +1,8 @@
-// Offers people after "@" and hashtags after "#" while one types. The focus stays in the text.
+// Offers people after "@", hashtags after "#" and emoji after ":" while one types. The focus stays in the text.
 const MENTION = /(?<![\w@＠#＃/&!$%*\p{sc=Latin}])[@＠][\p{L}\p{N}_][\p{L}\p{N}\p{M}_.-]{0,49}$/u;
 const HASHTAG = /(?<![\w@＠#＃/&\p{sc=Latin}])[#＃][\p{L}\p{N}_][\p{L}\p{N}\p{M}_]{0,99}$/u;
+// Not in a time, an address or a smiley such as ":D" and ":-)".
+const EMOJI = /(?<![\w:/\p{sc=Latin}])[:：](?:[a-z][\w-]{1,49}|[+-]1|100)$/iu;
 const ENDS_IN_WORD = /[\p{L}\p{M}\p{N}]$/u;
 const COMPOSING = 229; // the only sign of Safari's Enter that ends a composition
 const PAUSE = 150;
@@ -26,7 +28,7 @@ export function startCompleting(text, typing) {
   function typed() {
     if (text.selectionStart !== text.selectionEnd) return undefined;
     const before = text.value.slice(0, text.selectionEnd);
-    return (MENTION.exec(before) || HASHTAG.exec(before))?.[0];
+    return (MENTION.exec(before) || HASHTAG.exec(before) || EMOJI.exec(before))?.[0];
   }
 
   const chosen = () => list.querySelector("[aria-selected=true]");
@@ -77,7 +79,7 @@ export function startCompleting(text, typing) {
     // A mark after a name usually ends the sentence. Only names that have it there are offered.
     const endsInMark = /[._-]$/.test(plain);
     const hasStart = ({ dataset }) => dataset.text.toLowerCase().startsWith(plain.toLowerCase());
-    const options = [...list.children].filter((option) => !endsInMark || plain[0] === "#" || hasStart(option));
+    const options = [...list.children].filter((option) => !endsInMark || plain[0] !== "@" || hasStart(option));
     list.replaceChildren(...options);
     if (!options.length) return close();
     options.forEach((option, number) => (option.id = `${list.id}-${number}`));
@@ -85,7 +87,7 @@ export function startCompleting(text, typing) {
     list.hidden = false;
     text.setAttribute("aria-controls", list.id);
     // Enter must not replace a word that may be finished.
-    const isFinished = plain[0] === "#" || endsInMark || options.some(({ dataset }) => dataset.text.toLowerCase() === plain.toLowerCase());
+    const isFinished = plain[0] === "#" || (plain[0] === ":" && plain.length < 4) || endsInMark || options.some(({ dataset }) => dataset.text.toLowerCase() === plain.toLowerCase());
     if (!isFinished) choose(options[0]);
     status.textContent = `${options.length} suggestions; choose with the arrow keys and Enter`;
   }

@@ -176,7 +176,7 @@ function assist(form) {
   let typing, completing;
   text.addEventListener("input", (event) => {
     typing = event;
-    if (/[@#＠＃]/.test(text.value)) completing ||= import("./complete.js").then(({ startCompleting }) => startCompleting(text, typing), () => {});
+    if (/[@#＠＃]|[:：][\w+-]/.test(text.value)) completing ||= import("./complete.js").then(({ startCompleting }) => startCompleting(text, typing), () => {});
   });
   form.addEventListener("input", update);
   update();
