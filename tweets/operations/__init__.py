@@ -47,4 +47,12 @@ from tweets.operations.marks import (
     unpin,
 )
 from tweets.operations.polls import vote
-from tweets.operations.tweets import delete, edit, get_thread, list_own, post, reply
+from tweets.operations.tweets import (
+    delete,
+    edit,
+    get_preview_choice,
+    get_thread,
+    list_own,
+    post,
+    reply,
+)

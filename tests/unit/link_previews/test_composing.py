@@ -77,6 +77,21 @@ def test_an_edit_declines_the_preview(
     assert "/page/new" not in linked_site.requested
 
 
+@pytest.mark.parametrize("way", ["declined", "removed"])
+def test_the_edit_form_tells_only_the_author_that_no_preview_comes(
+    linked_site: LinkedSite, author: Person, alice: User, bob: User, visit: Visit, way: str
+) -> None:
+    tweet_id = author.post(linked_site.url, without_preview=way == "declined")
+    if way == "removed":
+        visit(alice).post(f"/t/{tweet_id}/remove_link_preview")
+
+    own, other = (visit(user).get(f"/@alice/{tweet_id}/edit").text for user in (alice, bob))
+
+    assert "declined or removed" in own
+    assert CHECKBOX not in own
+    assert "declined or removed" not in other
+
+
 @pytest.mark.parametrize(
     ("is_on", "field"),
     [(True, f"{CHECKBOX} checked"), (False, 'type="hidden" name="without_preview"')],
