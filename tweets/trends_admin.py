@@ -4,7 +4,7 @@ from typing import Any
 
 from django import forms
 from django.db.models import Model, QuerySet
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse
 
 from common.admin import LargeTableAdmin
 from common.errors import NotFound
@@ -36,6 +36,21 @@ class HiddenTrendAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["hiddentrend"]
     form = HiddenTrendForm
     list_display_links = None
+
+    def changelist_view(
+        self, request: HttpRequest, extra_context: dict[str, Any] | None = None
+    ) -> HttpResponse:
+        headings = {
+            "title": "Hashtags kept out of trends",
+            "subtitle": "Delete a hashtag from this list to let it trend again.",
+        }
+        return super().changelist_view(request, headings)
+
+    def add_view(
+        self, request: HttpRequest, form_url: str = "", extra_context: dict[str, Any] | None = None
+    ) -> HttpResponse:
+        context = {"title": "Keep a hashtag out of trends", "show_save_and_continue": False}
+        return super().add_view(request, form_url, context)
 
     def has_module_permission(self, request: HttpRequest) -> bool:
         return self._may(request, "view")
