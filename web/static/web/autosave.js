@@ -8,12 +8,6 @@ const copyOf = (key) => `${key} ${(sessionStorage.draftsTab ||= String(Math.rand
 export const readOwnAutosave = (name) => read(sessionStorage, keyOf(name));
 export const hasAutosave = (name) => Object.keys(readAutosave(name)).length > 0;
 
-// The whole name of an autosave that `readAutosave` would give this tab, if one begins so.
-export function findAutosave(start) {
-  const keys = [...Object.keys(sessionStorage), ...Object.keys(localStorage)].filter((key) => key.startsWith(keyOf(start)));
-  return keys.map((key) => key.split(" ")[2]).find(hasAutosave);
-}
-
 export function readAutosave(name) {
   const key = keyOf(name);
   const own = readOwnAutosave(name);

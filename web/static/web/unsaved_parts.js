@@ -1,9 +1,11 @@
 // Leads to a draft's part that is only in an autosave, because its page was closed or left by the address bar.
-import { findAutosave, hasAutosave } from "./autosave.js";
+import { hasAutosave } from "./autosave.js";
 
 // views/drafting.py names the autosaves.
 function findAddress(draft) {
-  const [, part, opened] = findAutosave(`${draft}-`)?.split("-") ?? [];
+  const keys = [...Object.keys(sessionStorage), ...Object.keys(localStorage)];
+  const names = keys.map((key) => key.split(" ")[2]).filter((name) => name?.startsWith(`${draft}-`));
+  const [, part, opened] = names.find(hasAutosave)?.split("-") ?? []; // not one that another open tab holds
   return opened && `/drafts/${draft}?part=${part}&opened=${opened}`;
 }
 
