@@ -56,7 +56,8 @@ def test_keys_typed_while_a_part_is_added_are_kept(open_browser: OpenBrowser, pl
         press(form, "Add to thread")
         page.keyboard.type(text)
         expect(form.get_by_label("Continue your thread")).to_have_value(text)
-    assert form.locator(".tools").evaluate("tools => tools.offsetHeight") < 2 * 36  # one row
+    tops = form.locator(".tools .tool").evaluate_all("tools => tools.map(tool => tool.offsetTop)")
+    assert len(set(tops)) == 1  # one row
     press(form, "Post all")
 
     parts = page.locator(":is(#focus, .conversation) .content")

@@ -124,14 +124,39 @@ def test_buttons_below_open_suggestions_take_the_first_press(alice: Visitor) -> 
 
 
 def test_emoji_are_completed_by_key_and_by_touch(open_browser: OpenBrowser) -> None:
-    page = open_browser(has_touch=True, viewport=PHONE).register().page
+    visitor = open_browser(has_touch=True, viewport=PHONE).register()
+    page = visitor.page
     text = open_composer(page)
 
     text.press_sequentially("At 10:10 :D :thumbs")
     expect(page.get_by_role("option", name="thumbsup", exact=True)).to_be_visible()
+    assert visitor.problems == []
     assert violations(page, ["wcag2a"]) == []
+    visitor.problems.clear()  # the examination adds styles, which the page forbids
     text.press("Enter")
     text.press_sequentially(":tada")
     page.get_by_role("option", name="tada").tap()
 
     expect(text).to_have_value("At 10:10 :D 👍 🎉 ")
+
+
+@pytest.mark.parametrize("has_scripts", [True, False])
+def test_a_phone_shows_one_line_until_the_composer_is_used(
+    open_browser: OpenBrowser, has_scripts: bool
+) -> None:
+    page = open_browser(viewport=PHONE, java_script_enabled=has_scripts).register().page
+    text, form = open_composer(page), page.locator("main .composer")
+    assert form.bounding_box()["height"] < 70
+
+    text.click()
+    expect(form.get_by_label("Who can see it")).to_be_visible()
+    text.fill("Hello")
+    text.blur()
+
+    names = ["Pictures", "Poll", "Warning", "Thread", "Schedule", "Draft"]
+    expect(form.locator(".tool:visible")).to_have_text(names)
+    assert form.locator(".tool:visible").evaluate_all(
+        "tools => tools.every(tool => tool.scrollWidth <= tool.clientWidth)"
+    )
+    form.get_by_role("button", name="Post").click()
+    expect(page.locator("article.tweet", has_text="Hello").first).to_be_visible()

@@ -27,6 +27,7 @@ function restore(form, key) {
   if (isFilled && !form.matches("[data-stored]")) return; // the server brought back what was typed
   const autosave = readAutosave(key);
   if (!("content" in autosave)) return;
+  form.classList.add("used");
   for (const name of KEPT) {
     const field = form.elements[name];
     const isOffered = !field.options || [...field.options].some(({ value }) => value === autosave[name]);
@@ -252,6 +253,8 @@ function prepare(form) {
   if (form.closest("dialog") && !form.elements.opened) form.dataset.autosave += IN_DIALOG;
   const key = form.dataset.autosave;
   if (form.elements.opened?.value === "new") import("./next_part.js").then(({ saveOnLeaving }) => saveOnLeaving(form));
+  // On a phone it stays unfolded, or the page would move under the next press.
+  for (const name of ["focusin", "input", "uploads"]) form.addEventListener(name, () => form.classList.add("used"));
   startTools(form);
   startAttaching(form);
   form.dataset.names = readNames(form);
