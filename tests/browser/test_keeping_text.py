@@ -123,6 +123,7 @@ def test_an_edit_is_discarded_only_after_a_question(open_browser: OpenBrowser) -
 def test_leaving_warns_while_a_tweet_waits_for_its_upload(alice: Visitor) -> None:
     page, form = alice.page, alice.page.locator("main .composer")
     page.route("**/compose/media/*", lambda route: None)
+    form.locator("[name=content]").click()  # unfolds it
     with page.expect_request("**/compose/media/*"):
         choose(form, animated_gif())
     press(form, "Post")

@@ -185,6 +185,7 @@ def test_pictures_need_no_scripts(open_browser: OpenBrowser) -> None:
 
 def test_a_refusal_uses_the_width_of_a_phone(alice: Visitor) -> None:
     alice.page.set_viewport_size({"width": 360, "height": 800})
+    alice.page.locator("main [name=content]").click()  # unfolds it
 
     choose(alice.page.locator("main .composer"), *[stripes("red")] * 5)
 
