@@ -62,7 +62,7 @@ def search(
     """With `partial`, a query without hits is loosened. Its later pages stay loosened."""
     query = resolve(text, viewer_id=viewer_id, newest=newest, zone=zone)
     if cursor:
-        position = cursors.decode(cursor, text, newest=query.newest)
+        position = cursors.decode(cursor, text, newest=query.newest, viewer_id=viewer_id)
     else:
         position = Position(hour=this_hour(), offset=offset)
 
@@ -72,7 +72,13 @@ def search(
         is_partial = asked is not query and found.total > 0
         next = None
         if found.next:
-            next = cursors.encode(found.next, text, newest=query.newest, is_partial=is_partial)
+            next = cursors.encode(
+                found.next,
+                text,
+                newest=query.newest,
+                is_partial=is_partial,
+                owner_id=viewer_id if query.restricted else None,
+            )
         return ResultPage(results=results, total=found.total, next=next, is_partial=is_partial)
 
     if cursor:

@@ -28,11 +28,9 @@ def get_users_named(names: Iterable[str]) -> dict[str, Json]:
     return {user["username"].lower(): user for response in responses for user in response["users"]}
 
 
-def get_tweets(ids: Iterable[str], *, mark_muted: bool = False) -> list[Json]:
+def get_tweets(ids: Iterable[str]) -> list[Json]:
     """In the order given, without those that the visitor may not see."""
-    options = {"mark_muted": "true"} if mark_muted else {}
-    responses = [tweets.look_up_tweets(batch, **options) for batch in _join(ids)]
-    return [tweet for response in responses for tweet in response["tweets"]]
+    return [tweet for batch in _join(ids) for tweet in tweets.look_up_tweets(batch)["tweets"]]
 
 
 def _join(items: Iterable[str]) -> Iterator[str]:

@@ -5,6 +5,7 @@ from contextlib import suppress
 from typing import TypedDict
 
 from accounts import operations as accounts
+from common import scopes
 from common.errors import NotFound, Unavailable
 from common.handles import is_own_host
 from common.http.pagination import MAX_LIMIT
@@ -104,4 +105,6 @@ def _find_tweets(call: Call, text: str) -> list[Json]:
     results = search.search(text, window.stop - window.start, window.start)["results"]
     if any(tweet["num_likes"] is None for tweet in results):
         raise Unavailable("statuses cannot be read now: try again in a moment")
-    return list(results)
+    if call.session and scopes.covers(call.session.scopes, "read:statuses"):
+        return list(results)
+    return [tweet for tweet in results if tweet["visibility"] == "public"]

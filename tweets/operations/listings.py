@@ -15,7 +15,7 @@ from common.text.folding import fold
 from common.text.tags import require_hashtag
 from common.times import format_time
 from grpc_services.clients import accounts
-from hydration.filters import apply_filters, drop_muted_hashtags
+from hydration.filters import drop_muted_hashtags
 from hydration.read import load, load_people
 from hydration.shapes import TWEET_EXAMPLE, Json
 from operations.declaring import OptionalAuth, SignedIn, operation
@@ -294,13 +294,11 @@ def list_public(
     response=shapes.TweetLookupAnswer,
     response_example={"tweets": [TWEET_EXAMPLE]},
 )
-def look_up_tweets(caller: OptionalAuth, ids: str, mark_muted: str = "false") -> bytes:
+def look_up_tweets(caller: OptionalAuth, ids: str) -> bytes:
     """Look up several tweets.
 
     In the order given, without those that do not exist or that you may not see. The id of a repost
     gives the reposted tweet with `reposted_by`.
     """
     found = reveal_kept(load(read_ids(ids), viewer_id=caller.viewer_id), caller.viewer_id)
-    if mark_muted == "true":
-        found = apply_filters(found, "threads", viewer_id=caller.viewer_id, may_hide=False)
     return b'{"tweets":%b}' % join([tweet.json for tweet in found if tweet.is_visible])

@@ -18,7 +18,6 @@ NAME: str = settings.ELASTICSEARCH_INDEX
 RESTRICTED = f"{NAME}-restricted"
 # Ends the alias of a new index during a rebuild.
 BUILDING_SUFFIX = "-building"
-BUILDING = NAME + BUILDING_SUFFIX
 
 # How long Elasticsearch keeps a snapshot for the next page.
 KEEP_ALIVE = "2m"

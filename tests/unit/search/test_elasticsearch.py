@@ -13,7 +13,7 @@ from common.errors import Unavailable
 from common.times import format_time
 from search import documents
 from search.backends.elasticsearch import ElasticsearchIndex
-from search.backends.elasticsearch.client import BUILDING
+from search.backends.elasticsearch.client import BUILDING_SUFFIX
 from search.backends.elasticsearch.hits import SHOWN, find_hits
 from search.backends.elasticsearch.rebuild import ElasticsearchRebuild
 from search.backends.elasticsearch.starting import retry_until_started
@@ -34,6 +34,7 @@ from tests.support.search import (
 from tweets.models import Tweet
 from upkeep import probes
 
+BUILDING = INDEX + BUILDING_SUFFIX
 pytestmark = pytest.mark.real
 
 # A document's id chooses its shard. Ids that are made from the time may all fall on one.

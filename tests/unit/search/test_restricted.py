@@ -17,6 +17,7 @@ from search.rebuild import read_documents, rebuild
 from tests.support.channels import outage_of
 from tests.support.factories import TweetFactory
 from tests.support.fixture_types import Drain
+from tests.support.third_party import app_of
 from tests.support.timelines import Person
 from tweets.models import Tweet
 
@@ -117,6 +118,25 @@ def test_pages_have_each_tweet_once(
 
     assert sorted(int(tweet["id"]) for page in pages for tweet in page["results"]) == ids[:3]
     assert [page["total"] for page in pages] == [3, 3, 3]
+
+
+def test_nobody_else_can_use_their_cursor(
+    search: Search, author: Person, follower: Person, ids: list[int]
+) -> None:
+    cursor = search(author, "tea from:alice", limit=1)["next"]
+
+    assert "cursor" in search(follower, "tea from:alice", cursor=cursor)["error"]["fields"]
+
+
+@pytest.mark.parametrize(("scope", "count"), [("read:search", 1), ("read:search read:statuses", 3)])
+def test_an_app_finds_them_only_if_it_may_read_statuses(
+    search: Search, author: Person, alice: User, ids: list[int], scope: str, count: int
+) -> None:
+    search(author, "tea")
+
+    found = app_of(alice, scope).get("/api/v2/search?type=statuses&q=from:me")
+
+    assert len(found["statuses"]) == count
 
 
 def test_they_follow_edits_and_deletions(search: Search, author: Person) -> None:
