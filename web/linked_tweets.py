@@ -1,14 +1,17 @@
 """Links to this site's own tweets. Pages show such a tweet as they show a quoted one."""
 
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from urllib.parse import urlsplit
 
 from django.conf import settings
 
+from common.batches import batched
 from common.errors import TooMany, Unauthenticated, Unavailable
+from common.http.pagination import MAX_LIMIT
 from common.text.tweet_urls import parse_tweet_url
 from hydration.shapes import Json
-from web.lookups import get_tweets
+from tweets import operations
 
 
 def find_own_tweet_id(url: str) -> str | None:
@@ -20,22 +23,17 @@ def find_own_tweet_id(url: str) -> str | None:
 def add_linked(tweets: Iterable[Json | None]) -> None:
     """Sets `linked` in the tweets and their nested replies, with one look-up as the visitor.
 
-    A link stays only a link if the visitor may not see its tweet or mutes one of its words, if it
-    leads to a direct message, and during an outage.
+    During an outage, a link stays only a link.
     """
     linking = [(tweet, id) for tweet in _walk(tweets) if (id := _find_linked_id(tweet))]
-    try:
-        found = get_tweets({id for _, id in linking}, mark_muted=True)
-    except (Unavailable, TooMany, Unauthenticated):
-        return
-    shown = {
-        tweet["id"]: tweet
-        for tweet in found
-        if tweet["visibility"] != "mentioned" and not tweet.get("filtered")
-    }
-    for tweet, id in linking:
-        if id in shown:
-            tweet["linked"] = shown[id]
+    with suppress(Unavailable, TooMany, Unauthenticated):
+        for batch in batched(linking, MAX_LIMIT):
+            ids = ",".join(id for _, id in batch)
+            linked_by = ",".join(tweet["user_id"] for tweet, _ in batch)
+            found = operations.look_up_linked(ids, linked_by)["tweets"]
+            for (tweet, _), linked in zip(batch, found, strict=True):
+                if linked:
+                    tweet["linked"] = linked
 
 
 def _walk(tweets: Iterable[Json | None]) -> Iterator[Json]:

@@ -63,4 +63,5 @@ def test_a_tweet_is_shared_and_sent(open_browser: OpenBrowser) -> None:
     expect(page).not_to_have_url(re.compile("tweet="))
     expect(said(page)).to_have_count(0)
     page.get_by_role("button", name="Send", exact=True).click()
-    expect(said(page)).to_have_count(1)
+    expect(said(page)).to_have_count(2)  # the link, and the tweet that it leads to
+    expect(said(page).last).to_have_text("Worth passing on")

@@ -72,7 +72,9 @@ def test_a_notification_shows_a_linked_tweet(
     assert WORDS in visit(bob).get("/notifications").text
 
 
-@pytest.mark.parametrize("reason", ["followers", "message", "block", "muted word", "other host"])
+@pytest.mark.parametrize(
+    "reason", ["followers", "message", "block", "mute", "muted word", "other host"]
+)
 def test_a_link_stays_a_link_if_the_reader_must_not_get_its_tweet(
     author: Person, reader: Person, alice: User, bob: User, carol: User, visit: Visit, reason: str
 ) -> None:
@@ -82,12 +84,25 @@ def test_a_link_stays_a_link_if_the_reader_must_not_get_its_tweet(
     path = f"/@carol/{Person(carol).post(f'{site}/t/{linked_id}')}"
     if reason == "block":
         author.block(reader)
+    elif reason == "mute":
+        reader.mute(author)
     elif reason == "muted word":
         assert reader.client.post("/users/me/filters", {"phrase": "herons"}).status_code < 300
 
     assert (WORDS in visit(alice).get(path).text) is (reason not in ("message", "other host"))
     page = visit(bob).get(path)
     assert (page.status_code, WORDS in page.text) == (200, False)
+
+
+def test_a_block_between_the_authors_leaves_only_the_link(
+    author: Person, reader: Person, carol: User, visit: Visit
+) -> None:
+    path = f"/@bob/{reader.post(f'{SITE}/t/{author.post(WORDS)}')}"
+    assert WORDS in visit(carol).get(path).text
+
+    author.block(reader)
+
+    assert WORDS not in visit(carol).get(path).text
 
 
 def test_more_linked_tweets_cost_no_more_queries(

@@ -1,0 +1,54 @@
+"""The tweets of this site to which other tweets link. Pages show them as they show quoted ones."""
+
+import orjson
+
+from common.errors import Invalid
+from common.http.lookups import read_ids
+from grpc_services.clients import accounts
+from grpc_services.words import MENTIONED
+from hydration.filters import apply_filters
+from hydration.read import load
+from hydration.shapes import Json
+from hydration.visibility import NO_RELATION
+from operations.declaring import OptionalAuth, operation
+from tweets import serializers as shapes
+
+
+@operation("GET", internal=True, scope="read", query=shapes.LinkedTweetsQuery)
+def look_up_linked(caller: OptionalAuth, ids: str, linked_by: str) -> Json:
+    """Returns the tweet of each link, or null if the link must stay only a link.
+
+    That is so if the viewer may not see the tweet, or mutes its author or one of its words, and
+    for a direct message. A block between the two authors prevents it as it prevents a quote.
+    """
+    viewer_id, tweet_ids, linker_ids = caller.viewer_id, ids.split(","), linked_by.split(",")
+    if len(tweet_ids) != len(linker_ids):
+        raise Invalid("linked_by: must have one id for each tweet")
+    loaded = load(read_ids(ids), viewer_id=viewer_id)
+    marked = apply_filters(loaded, "threads", viewer_id=viewer_id, may_hide=False)
+    visible = (orjson.loads(tweet.json) for tweet in marked if tweet.is_visible)
+    found = {
+        tweet["id"]: tweet
+        for tweet in visible
+        if tweet["visibility"] != MENTIONED and not tweet.get("filtered")
+    }
+    links = [(int(linker), found.get(id)) for linker, id in zip(linker_ids, tweet_ids, strict=True)]
+    relations = accounts.find_relations(
+        {
+            (user_id, int(tweet["user_id"]))
+            for linker_id, tweet in links
+            for user_id in (linker_id, viewer_id)
+            if tweet and user_id
+        }
+    )
+
+    def is_shown(linker_id: int, author_id: int) -> bool:
+        is_muted = viewer_id and relations.get((viewer_id, author_id), NO_RELATION).muting
+        return not is_muted and not relations.get((linker_id, author_id), NO_RELATION).is_blocked
+
+    return {
+        "tweets": [
+            tweet if tweet and is_shown(linker_id, int(tweet["user_id"])) else None
+            for linker_id, tweet in links
+        ]
+    }
