@@ -9,6 +9,7 @@ from datetime import datetime
 from typing import Protocol
 
 from common.ids import created_at
+from grpc_services import link_previews
 from grpc_services.clients import media, polls
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.polls import Poll
@@ -71,10 +72,12 @@ def tweet_created(tweet: Written, mentions: Iterable[Mention]) -> TweetCreated:
 
 
 def _other_texts(tweet: Written) -> tuple[str, ...]:
-    """A row has its media and its poll as JSON."""
+    """A row has its media, its poll and its preview as JSON."""
     attachments = media.load(tweet.media) if isinstance(tweet.media, str) else tweet.media
     poll = polls.load(tweet.poll) if isinstance(tweet.poll, str) else tweet.poll
-    return list_other_texts(tweet.content_warning, attachments, poll)
+    stored = tweet.link_preview
+    preview = link_previews.load(stored) if isinstance(stored, str) else stored
+    return list_other_texts(tweet.content_warning, attachments, poll, preview)
 
 
 def tweet_reposted(*, id: int, user_id: int, tweet_id: int, author_id: int) -> TweetReposted:
