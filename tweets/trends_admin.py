@@ -29,6 +29,8 @@ class HiddenTrendForm(forms.ModelForm):  # type: ignore[type-arg]
             raise forms.ValidationError("Enter one hashtag, such as #snow.") from None
         if len(tag.encode()) > _MAX_BYTES:
             raise forms.ValidationError("This hashtag is too long.")
+        if HiddenTrend.objects.filter(tag=tag).exists():
+            raise forms.ValidationError("This hashtag is kept out of the trends already.")
         return tag
 
 
