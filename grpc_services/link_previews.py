@@ -32,12 +32,17 @@ class LinkPreview:
     width: int = 0
     height: int = 0
     blurhash: str = ""
-    last_url: str = ""  # the end of the redirects, if there were any
+    last_url: str = ""  # where redirects reached the page's host, if that is not the posted one
 
     @property
     def image_id(self) -> int | None:
         """Media's id, with which the name of the file begins."""
         return parse_id((self.image_url or "").rpartition("/")[2].partition("-")[0])
+
+    @property
+    def link_keys(self) -> set[str]:
+        """The keys of the posted link and of the URL that the card opens. A ban has both."""
+        return {key_of(url) for url in (self.url, self.last_url) if url}
 
     def describe(self) -> str:
         """For moderators, and for the author of something that they removed."""
@@ -51,7 +56,7 @@ def as_card(preview: LinkPreview) -> LinkPreview:
     """Gives `url` the address that readers open, and `host` the host of that same address.
 
     A site can redirect the fetcher to a trusted page, and readers elsewhere. So a card skips the
-    redirects. A stored copy that does not know their end names the posted host.
+    hosts before the page's. A stored copy that does not know them names the posted host.
     """
     url = preview.last_url or preview.url
     labels = (urlsplit(url).hostname or "").split(".")

@@ -234,7 +234,7 @@ _ATTACHMENTS = Kind(
 
 
 LINK_PREVIEW = (
-    Field("url", TEXT, help_text="where the link in the content led, after redirects"),
+    Field("url", TEXT, help_text="the link in the content, or where it redirects to another host"),
     Field("host", TEXT, help_text="of `url`"),
     Field("title", TEXT),
     Field("description", TEXT_OR_EMPTY),

@@ -127,7 +127,7 @@ class LinkPreview(models.Model):
     """The result of one fetch of a URL. It has no title while it waits, and after a failure."""
 
     id = models.BigAutoField(primary_key=True)
-    # without a fragment. A fetch that finds a title replaces it with the end of the redirects.
+    # without a fragment. If it redirects to another host, a fetch stores the URL there.
     url = models.TextField()
     # SHA-256 of the posted URL. It becomes null when new tweets must not use this fetch any more.
     key = models.CharField(max_length=64, null=True, unique=True)  # noqa: DJ001

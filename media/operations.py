@@ -91,7 +91,7 @@ def update_media(
 
 
 @operation(
-    "POST /link-previews",
+    "POST /media/link-previews",
     scope="write",
     body=shapes.LinkPreviewBody,
     response=shapes.LinkPreviewAnswer,

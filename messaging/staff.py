@@ -21,7 +21,7 @@ class Removed(NamedTuple):
     user_id: int
     text: str = ""
     media_ids: Sequence[int] = ()
-    link_key: str = ""
+    link_keys: Sequence[str] = ()
 
 
 def publish_removals(
@@ -40,7 +40,7 @@ def publish_removals(
             subject_ids=tuple(subject.id for subject in subjects),
             texts=tuple(subject.text[:_TEXT_LENGTH] for subject in subjects[:_TEXTS]),
             media_ids=tuple(id for subject in subjects for id in subject.media_ids),
-            link_keys=tuple(subject.link_key for subject in subjects if subject.link_key),
+            link_keys=tuple(key for subject in subjects for key in subject.link_keys),
             at=timezone.now(),
         )
         for user_id, subjects in by_owner.items()

@@ -27,7 +27,8 @@ _SEPARATORS = "-|:·•»\u2013\u2014"
 # A script would fill in the title beside the site's name, as in "- VideoSite".
 _NAME = r"\S+(?: \S+){0,2}"
 _PLACEHOLDER = re.compile(
-    rf"[{_SEPARATORS}](?: {_NAME})?|{_NAME} [{_SEPARATORS}]|(?:redirecting|loading)\W*|https?://\S+",
+    rf"[{_SEPARATORS}](?: {_NAME})?|{_NAME} [{_SEPARATORS}]|https?://\S+"
+    r"|(?:redirecting|loading|just a moment)\W*",
     re.IGNORECASE,
 )
 

@@ -3,13 +3,14 @@
 A ban knows a file by its digest, so it does not recognize a copy that was changed in any way.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from contextlib import suppress
 
 from django.db.models import Q, QuerySet
 
 from common.batches import batched
 from common.db import atomic
+from grpc_services.link_previews import key_of
 from media import files, permissions
 from media.models import LINK, Ban, LinkBan, Media
 from media.services.changes import BATCH, remove
@@ -61,6 +62,12 @@ def ban_links(keys: Collection[str], *, action_id: int, is_lifted: bool) -> None
     LinkBan.objects.bulk_create(bans, ignore_conflicts=True)
     if is_lifted:
         LinkBan.objects.filter(key__in=keys, action_id=action_id).update(is_lifted=True)
+
+
+def without_banned(urls: Sequence[str]) -> list[str]:
+    bans = LinkBan.objects.filter(key__in=[key_of(url) for url in urls], is_lifted=False)
+    banned = set(bans.values_list("key", flat=True))
+    return [url for url in urls if key_of(url) not in banned]
 
 
 def check_file(digest: str, *, user_id: int) -> None:

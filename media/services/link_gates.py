@@ -1,4 +1,4 @@
-"""Recognizes a gate: a log-in or consent page to which a site redirects in place of its content."""
+"""Recognizes a gate: a log-in, consent or front page that a site sends in place of its content."""
 
 import re
 from collections.abc import Sequence
@@ -24,10 +24,13 @@ _SOURCE_PARAMETER = re.compile("utm_|ref|from|source|src|via", re.IGNORECASE)
 def is_gate(urls: Sequence[str], page: Page) -> bool:
     """`urls` are the posted link and its redirects. A gate that was posted itself is none."""
     *earlier, last = urls
-    if _identify(urls[0]) == _identify(last) or _names_gate(urls[0]):
+    if _names_gate(urls[0]):
         return False
+    if _identify(urls[0]) == _identify(last):
+        return page.has_password_field and _GATE_TITLE.match(page.title) is not None
     return (
         _names_gate(last)
+        or _has_fallen_to_front_page(urls[0], last)
         or any(_leads_back(last, url) for url in earlier)
         or _GATE_TITLE.match(page.title) is not None
         or (page.has_password_field and not page.description)
@@ -43,6 +46,12 @@ def _identify(url: str) -> tuple[str, str]:
 def _names_gate(url: str) -> bool:
     host, path = _identify(url)
     return bool(_GATE_HOST.match(host) or _GATE_PATH.match(path))
+
+
+def _has_fallen_to_front_page(posted: str, last: str) -> bool:
+    """Some sites send the visitors of a removed article there."""
+    host, path = _identify(posted)
+    return path.count("/") > 1 and _identify(last) == (host, "") and not urlsplit(last).query
 
 
 def _leads_back(url: str, earlier: str) -> bool:

@@ -24,8 +24,8 @@ def update_pictures(preview_ids: Collection[int]) -> None:
     rows = LinkPreview.objects.filter(id__in=preview_ids).exclude(picture_id=None)
     states = rows.annotate(is_used=Exists(uses), is_seen=Exists(uses.filter(is_hidden=False)))
     found = list(states.values_list("picture_id", "is_used", "is_seen"))
-    hidden = {id for id, is_used, is_seen in found if is_used and not is_seen}
-    shown = {id for id, _, _ in found} - hidden
+    hidden = {id for id, is_used, is_seen in found if id and is_used and not is_seen}
+    shown = {id for id, _, _ in found if id} - hidden
     Media.objects.filter(id__in=hidden, is_hidden=False).update(is_hidden=True)
     Media.objects.filter(id__in=shown, is_hidden=True).update(is_hidden=False)
 

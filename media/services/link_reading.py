@@ -17,6 +17,7 @@ from common.ids import new_id
 from media import processing
 from media.models import LINK, NOBODY, LinkPreview, Media, State
 from media.processing.page_texts import choose_title
+from media.services.bans import without_banned
 from media.services.link_gates import is_gate
 from media.services.storing import in_progress, store
 
@@ -26,7 +27,7 @@ MAX_PAGE_BYTES = 2 * media_limits.MEGABYTE  # the rest is not read
 MAX_PICTURE_BYTES = 8 * media_limits.MEGABYTE
 MAX_OEMBED_BYTES = 100_000
 MAX_SECONDS = 60  # after which no further request begins, so that the fetch ends within its lease
-_MAX_URL_LENGTH = 2000  # of the last redirect, because each tweet keeps a copy
+_MAX_URL_LENGTH = 2000  # of a redirect, because each tweet keeps a copy
 
 _LINKED = {
     "text/html": MAX_PAGE_BYTES,
@@ -62,11 +63,12 @@ class Reading:
             download, page = yield from self._follow()
             if page is None:
                 self._keep_picture(download)
-                last = urlsplit(self._urls[-1])
-                name = unquote(last.path.rpartition("/")[2])
-                self._keep_texts(choose_title([name]) or last.hostname or "")
+                # The card opens the posted link, because a storage's URL often expires.
+                posted = urlsplit(self._urls[0])
+                name = unquote(posted.path.rpartition("/")[2])
+                self._keep_texts(choose_title([name]) or posted.hostname or "", url=self._urls[0])
             elif is_gate(self._urls, page):
-                raise outgoing.Failed("it redirects to a log-in or consent page")
+                raise outgoing.Failed("another page stands in for it, such as a log-in")
             else:
                 yield from self._describe_page(page)
 
@@ -79,14 +81,17 @@ class Reading:
             )
             self._urls += download.urls
             url = self._urls[-1]
-            if len(self._urls) > 1 and len(url) > _MAX_URL_LENGTH:
+            if any(len(later) > _MAX_URL_LENGTH for later in self._urls[1:]):
                 raise outgoing.Failed("it redirects to a URL that is too long")
+            if without_banned(download.urls) != download.urls:
+                raise outgoing.Failed("moderators have banned its preview")
             if download.media_type.startswith("image/"):
                 return download, None
 
             page = processing.read_page(self._file, self._folder, charset=download.charset, url=url)
             target = urldefrag(self._resolve(page, page.refresh)).url if page.refresh else url
-            if target == url:
+            opens_app = page.description and urlsplit(target).scheme not in ("http", "https")
+            if target == url or opens_app:
                 return download, page
             url = target
 
@@ -95,7 +100,7 @@ class Reading:
         title = embedded.title if embedded else page.title
         if not title:
             return
-        self._keep_texts(title, page.description)
+        self._keep_texts(title, page.description, url=_find_entry(self._urls))
 
         yield from self._try_pictures(page, page.images)
         if self._preview.picture_id is None:
@@ -118,11 +123,12 @@ class Reading:
                 self._keep_picture(download)
                 return
 
-    def _keep_texts(self, title: str, description: str = "") -> None:
-        preview, url = self._preview, self._urls[-1]
+    def _keep_texts(self, title: str, description: str = "", *, url: str) -> None:
+        """The card opens `url`."""
+        preview = self._preview
         preview.title, preview.description = title, description
         preview.host = urlsplit(url).hostname or ""
-        if len(self._urls) > 1:
+        if url != self._urls[0]:
             preview.url = url
 
     def _keep_picture(self, download: outgoing.Download) -> None:
@@ -158,6 +164,15 @@ class Reading:
             log.info("the %s for a preview of %s failed: %s", subject, self._preview.origin, error)
         except ValueError:
             log.info("the %s for a preview of %s has an invalid URL", subject, self._preview.origin)
+
+
+def _find_entry(urls: list[str]) -> str:
+    """Returns the URL at which the redirects reach the page's host for good.
+
+    An earlier host could send readers elsewhere. A later URL may have the fetcher's session.
+    """
+    hosts = [(urlsplit(url).hostname or "").removeprefix("www.") for url in urls]
+    return urls[max((n + 1 for n, host in enumerate(hosts) if host != hosts[-1]), default=0)]
 
 
 def _store_picture(source: Path, folder: Path) -> int:

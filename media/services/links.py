@@ -4,7 +4,7 @@ Writers of a preview's uses lock the preview, so a new use either finds the resu
 the worker that stores it.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime, timedelta
 from urllib.parse import urlsplit
@@ -20,8 +20,9 @@ from common.observability.metrics import LINK_FETCHES, ROWS_PRUNED
 from grpc_services import link_previews
 from grpc_services.clients.links import Links, get_links
 from grpc_services.link_previews import key_of
-from media.models import NOBODY, LinkBan, LinkPreview, LinkUse, Media
+from media.models import NOBODY, LinkPreview, LinkUse, Media
 from media.selectors import show_previews
+from media.services.bans import without_banned
 from media.services.changes import BATCH, remove
 from media.services.link_pictures import apply_suspensions, lock_previews, update_pictures
 from messaging import periodic
@@ -108,7 +109,7 @@ def withdraw_unposted(user_ids: Collection[int]) -> None:
 def request_preview(content: str, *, user_id: int) -> link_previews.LinkPreview | Waiting | None:
     """The preview that a tweet with this content would get. Queues a fetch if it needs one."""
     urls = link_previews.list_links(content) if settings.LINK_PREVIEWS else ()
-    for url in _without_banned(urls):
+    for url in without_banned(urls):
         with atomic("media"):
             preview = _lock_or_queue(url, user_id)
         if preview is None:
@@ -124,7 +125,7 @@ def request_preview(content: str, *, user_id: int) -> link_previews.LinkPreview 
 
 def _add_use(tweet_id: int, links: Links, *, num_tried: int) -> None:
     """Uses the first link that is not known to give no preview, or else the last one."""
-    urls = _without_banned(links.urls[num_tried:])
+    urls = without_banned(links.urls[num_tried:])
     for url in urls:
         with atomic("media"):
             preview = _lock_or_queue(url, links.user_id)
@@ -140,12 +141,6 @@ def _add_use(tweet_id: int, links: Links, *, num_tried: int) -> None:
             update_pictures([preview.id])
             _publish([use])
             return
-
-
-def _without_banned(urls: Sequence[str]) -> list[str]:
-    bans = LinkBan.objects.filter(key__in=[key_of(url) for url in urls], is_lifted=False)
-    banned = set(bans.values_list("key", flat=True))
-    return [url for url in urls if key_of(url) not in banned]
 
 
 def _lock_or_queue(link: str, user_id: int) -> LinkPreview | None:

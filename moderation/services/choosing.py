@@ -88,5 +88,5 @@ def _copy_previews(user_id: int, tweet_ids: list[int]) -> Subjects:
     return Subjects(
         ids,
         texts={str(id): previews[id].describe() for id in ids[:MAX_TEXTS]},
-        link_keys=sorted({link_previews.key_of(preview.url) for _, preview in found}),
+        link_keys=sorted({key for _, preview in found for key in preview.link_keys}),
     )

@@ -69,7 +69,7 @@ def remove_previews_as_staff(tweet_ids: Collection[int], *, moderator: str) -> N
                     id=tweet.id,
                     user_id=tweet.user_id,
                     text=preview.describe(),
-                    link_key=link_previews.key_of(preview.url),
+                    link_keys=sorted(preview.link_keys),
                 )
                 for tweet in tweets
                 if (preview := link_previews.load(tweet.link_preview))

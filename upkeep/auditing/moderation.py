@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator, Sequence
 
 from accounts.models import Restriction, User
 from accounts.selectors import find_deleted
-from media.models import Media, State
+from media.models import LinkBan, Media, State
 from moderation.models import ON_TWEETS, Action, Case, Kind, Report
 from moderation.services.enforcing import enforce
 from moderation.services.pruning import forget_user
@@ -52,7 +52,11 @@ def _compare(actions: Collection[Action]) -> list[Finding]:
     restrictions = Restriction.objects.filter(user_id__in=users, is_lifted=False)
     uploads = Media.objects.filter(id__in={id for one in actions for id in one.media_ids or ()})
     kept = set(uploads.exclude(state=State.REMOVED).values_list("id", flat=True))
+    keys = {key for action in actions for key in action.link_keys or ()}
+    bans = LinkBan.objects.filter(key__in=keys, is_lifted=False)
+    banning = set(bans.values_list("action_id", flat=True))
     imposed = {
+        *banning,
         *marks.values_list("action_id", flat=True),
         *restrictions.values_list("id", flat=True),
     }
@@ -64,7 +68,7 @@ def _compare(actions: Collection[Action]) -> list[Finding]:
             Kind.SUSPEND: not user.is_active,
             Kind.LIMIT: user.limited,
             Kind.SENSITIVE: all(sensitive.get(id, True) for id in action.tweet_ids),
-            Kind.REMOVE_PREVIEW: with_preview.isdisjoint(action.tweet_ids),
+            Kind.REMOVE_PREVIEW: action.id in banning and with_preview.isdisjoint(action.tweet_ids),
             Kind.REMOVE: sensitive.keys().isdisjoint(action.tweet_ids),
         }
         return has_effect.get(action.kind, True) and kept.isdisjoint(action.media_ids or ())

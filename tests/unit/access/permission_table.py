@@ -152,7 +152,7 @@ POST    /suspension/actions/<action_id>/answer              401     401    401  
 POST    /media                                              401     200    200    401        200
 GET     /media/<media_id>                                   401     200    404    401        404
 PATCH   /media/<media_id>                                   401     200    404    401        404
-POST    /link-previews                                      401     200    200    401        200
+POST    /media/link-previews                                401     200    200    401        200
 GET     /media/files/<file_name>                            200     200    200    200        200
 
 POST    /users/me/export                                    401     202    202    401        202

@@ -281,7 +281,7 @@ class Scenario:
             "POST /users/me/drafts": body_of("hello"),
             "PATCH /users/me/drafts/<draft_id>": body_of("hello"),
             "POST /users/me/scheduled": body_of("hello", scheduled_at=later(days=1)),
-            "POST /link-previews": content,
+            "POST /media/link-previews": content,
             "POST /tweet": content,
             "POST /tweet/<tweet_id>/vote": {"choices": [0]},
             "POST /tweet/<tweet_id>/reply": content,

@@ -22,7 +22,7 @@ CHECKBOX = 'type="checkbox" name="without_preview"'
 
 
 def ask(author: Person, content: str) -> Any:
-    return author.client.post("/link-previews", {"content": content})
+    return author.client.post("/media/link-previews", {"content": content})
 
 
 @pytest.mark.parametrize("way", ["post", "reply", "thread", "draft", "schedule", "page"])

@@ -3,20 +3,22 @@
 import re
 
 import pytest
+from django.utils import timezone
 
 from accounts import services as accounts
 from accounts.models import User
-from media.models import LinkUse, Media
+from media.models import LinkBan, LinkUse, Media
 from media.services.link_pictures import complete_uses
 from moderation.models import Action, LogEntry
 from notifications.models import Notification
-from tests.support.link_previews import TITLE, LinkedSite, card_of
+from tests.support.link_previews import TITLE, LinkedSite, card_of, redirect
 from tests.support.moderation import Desk, make_moderator, report, told
 from tests.support.timelines import Person
 from tests.support.uploads import loads
 from tests.unit.link_previews.test_composing import ask
 from tests.unit.link_previews.test_upkeep import prune_after
 from tests.unit.web.conftest import Visit
+from upkeep.auditing import moderation as auditing
 
 SUMMARY = "Sleep from Vienna to Rome"
 
@@ -107,6 +109,33 @@ def test_a_removal_is_logged_and_told_and_holds_for_new_tweets(
 
     desk.undo(int(action["id"]))
     assert linked_site.preview(author)["title"] == TITLE
+
+
+def test_a_ban_covers_the_url_that_the_card_opened_and_new_redirects(
+    linked_site: LinkedSite, author: Person, desk: Desk
+) -> None:
+    for path in ("/one", "/two"):
+        linked_site.serve(redirect(linked_site.url), path)
+    shortener = f"http://localhost:{linked_site.site.server_port}"
+    desk.act("remove_preview", linked_site.post(author, f"{shortener}/one"))
+
+    assert linked_site.preview(author) is None
+    assert linked_site.preview(author, f"{shortener}/two") is None
+
+
+@pytest.mark.parametrize("is_undone", [False, True])
+def test_the_audit_repairs_a_ban_that_old_code_did_not_change(
+    desk: Desk, tweet_id: int, is_undone: bool
+) -> None:
+    desk.act("remove_preview", tweet_id)
+    if is_undone:
+        Action.objects.update(undone_at=timezone.now())
+    else:
+        LinkBan.objects.all().delete()
+
+    auditing.repair([finding for checked in auditing.find() for finding in checked.findings])
+
+    assert LinkBan.objects.get().is_lifted is is_undone
 
 
 def test_the_reported_link_is_banned_although_the_author_has_replaced_it(

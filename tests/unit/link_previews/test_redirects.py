@@ -36,7 +36,7 @@ def test_a_card_opens_the_host_that_it_names(
 
     expected = (f"{linked_site.url}#a", "127.0.0.1")
     assert (card["url"], card["host"]) == expected
-    before_posting = author.client.post("/link-previews", {"content": posted_url}).json()
+    before_posting = author.client.post("/media/link-previews", {"content": posted_url}).json()
     assert before_posting["link_preview"] == card
     assert (of_app["url"], of_app["provider_name"]) == expected
     assert (of_page.attributes["href"], of_page.css_first(".host").text()) == expected
@@ -57,6 +57,30 @@ def test_a_copy_without_the_last_url_names_the_posted_host(
     card = card_of(tweet_id, author)
 
     assert (card["url"], card["host"]) == (url, host)
+
+
+def test_a_card_has_no_session_of_the_fetcher(linked_site: LinkedSite, author: Person) -> None:
+    url = linked_site.serve(redirect(linked_site.serve(page(), "/shop?session=bot")), "/shop")
+    linked_site.serve(redirect(url), "/short")
+    short = f"http://localhost:{linked_site.site.server_port}/short"
+
+    assert [linked_site.preview(author, link)["url"] for link in (url, short)] == [url, url]
+
+
+@pytest.mark.parametrize(
+    "route",
+    [
+        html("<title>Sign in</title><input type=password>"),
+        html("<title>Just a moment...</title>"),
+        redirect("/"),
+    ],
+)
+def test_a_page_that_stands_in_for_an_article_makes_no_card(
+    linked_site: LinkedSite, author: Person, route: Route
+) -> None:
+    linked_site.serve(page(), "/")
+
+    assert linked_site.preview(author, linked_site.serve(route, "/news/trains")) is None
 
 
 def test_a_redirect_to_a_huge_url_makes_no_card(linked_site: LinkedSite, author: Person) -> None:
@@ -87,6 +111,7 @@ def test_a_refresh_is_followed(linked_site: LinkedSite, author: Person, stub: st
         '<meta http-equiv=refresh content="5; url=/page#top">',
         '<meta http-equiv=refresh content="900; url=/expired">',
         '<noscript><meta http-equiv=refresh content="0; url=/no-scripts"></noscript>',
+        '<meta http-equiv=refresh content="0; url=news://a"><meta name=description content=Trains>',
     ],
 )
 def test_a_page_that_is_no_stub_keeps_its_card(
@@ -171,6 +196,7 @@ ORDINARY = {
 def test_an_ordinary_redirect_keeps_its_card(
     linked_site: LinkedSite, author: Person, path: str, location: str, target: Route
 ) -> None:
-    url = linked_site.serve(target, location)
+    linked_site.serve(target, location)
+    url = linked_site.serve(redirect(location), path)
 
-    assert linked_site.preview(author, linked_site.serve(redirect(location), path))["url"] == url
+    assert linked_site.preview(author, url)["url"] == url
