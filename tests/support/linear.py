@@ -12,7 +12,8 @@ def assert_linear(work: Callable[[str], object], make_text: Callable[[int], str]
     work(text)
     seconds, long_seconds = [], []
     for _ in range(TRIES):
-        seconds.append(_measure(work, text))
+        # Both take equally long, so that a busy machine disturbs them alike.
+        seconds.append(sum(_measure(work, text) for _ in range(4)) / 4)
         long_seconds.append(_measure(work, long_text))
         if min(long_seconds) < 9 * min(seconds):
             return
