@@ -6,16 +6,16 @@ from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
 from common.text.emoji import PICTOGRAPH
+from common.text.mentions import USERNAME
 from common.text.tweet_urls import parse_tweet_url
 from search.query import QUOTED, QUOTES
 
-_USERNAME = r"[a-z0-9_](?:[a-z0-9_.-]{0,28}[a-z0-9_])?"
 _DAY = r"[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}"
 # Each group has the name of its operator. The other names are those of X and Mastodon.
 _OPERATOR = re.compile(
-    rf"from:@?(?P<from>{_USERNAME})"
-    rf"|to:@?(?P<to>{_USERNAME})"
-    rf"|[@\uff20](?P<mentions>{_USERNAME})"
+    rf"from:@?(?P<from>{USERNAME})"
+    rf"|to:@?(?P<to>{USERNAME})"
+    rf"|[@\uff20](?P<mentions>{USERNAME})"
     rf"|since:(?P<since>{_DAY})"
     rf"|after:(?P<after>{_DAY})"
     rf"|(?:until|before):(?P<until>{_DAY})"
