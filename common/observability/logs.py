@@ -18,7 +18,8 @@ REQUEST_ID_HEADER = "x-request-id"
 # Patterns of secrets. A plain text is searched before each pattern, which is much faster.
 _SECRETS = [
     ("://", re.compile(r"(://[^\s:/@]*):[^\s@/]+@"), r"\1:***@"),  # the password in a URL
-    ("@", re.compile(r"(?<![\w.+%-])[\w.+%-]+@[\w-]+(?:\.[\w-]+)+"), "***@***"),
+    # an e-mail address, with any that follow it without a separator
+    ("@", re.compile(r"(?<![\w.+%-])[\w.+%-]+@[\w-]+\.[\w.+%@-]*[\w-]"), "***@***"),
     ("eyJ", re.compile(r"eyJ[\w-]+\.[\w-]+\.[\w-]*|eyJ[\w-]{40,}"), "***"),  # a JWT, or a part
     ("earer ", re.compile(r"(?i)\b(bearer)\s+[^\s\"',\\]+"), r"\1 ***"),
     *(

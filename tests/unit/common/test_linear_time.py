@@ -25,7 +25,10 @@ READERS = {
 
 @pytest.mark.parametrize(
     ("reader", "unit"),
-    [("log", "a"), ("log", "eyJ"), ("CSV", "\n"), ("query", "#a "), ("query", '"a" ')],
+    [
+        *(("log", unit) for unit in ("a", "eyJ", "a@b.@")),
+        *(("CSV", "\n"), ("query", "#a "), ("query", '"a" ')),
+    ],
 )
 def test_a_repeated_piece(reader: str, unit: str) -> None:
     assert_linear(READERS[reader], lambda size: unit * (size // len(unit)) + ".@")

@@ -203,6 +203,7 @@ def test_an_exception_that_quotes_secrets_is_logged_without_them(
         "{'new_password': 'zebra-secret'}",
         "refresh=zebra-secret&x=1",
         "zebra-secret@example.com wrote",
+        "to=anna@example.com+zebra-secret@example.com",
     ],
 )
 def test_secrets_of_a_known_shape_are_redacted(text: str) -> None:
