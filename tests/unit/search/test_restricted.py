@@ -151,6 +151,19 @@ def test_they_follow_edits_and_deletions(search: Search, author: Person) -> None
     assert shown(search(author, "from:me")) == []
 
 
+def test_they_leave_the_index_with_their_author(
+    search: Search, author: Person, follower: Person, ids: list[int]
+) -> None:
+    kept_id = follower.post("tea", visibility="followers")
+    search(author, "tea")
+    assert sorted(index().restricted.iter_ids()) == [*ids[1:3], kept_id]
+
+    accounts.delete_user(user_id=author.id)
+
+    assert shown(search(follower, "tea in:bookmarks")) == []
+    assert list(index().restricted.iter_ids()) == [kept_id]
+
+
 def test_an_outage_shows_none_from_the_index(
     search: Search, author: Person, settings: Any, refresh: Callable[[], None]
 ) -> None:
