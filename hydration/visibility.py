@@ -53,6 +53,14 @@ def is_listed(is_limited: bool, relation: Relation) -> bool:
     return not is_limited or relation.following
 
 
+def may_show_linked(*, of_viewer: Relation, of_linker: Relation) -> bool:
+    """Whether a link to a tweet that the viewer may see shows that tweet, as a quote would.
+
+    The relations are to its author. A block between the two authors also prevents a quote.
+    """
+    return not of_viewer.muting and not of_linker.is_blocked
+
+
 @dataclass(slots=True)
 class People:
     """Facts about the people behind some tweets, and how one viewer stands to them."""

@@ -9,7 +9,7 @@ from grpc_services.words import MENTIONED
 from hydration.filters import apply_filters
 from hydration.read import load
 from hydration.shapes import Json
-from hydration.visibility import NO_RELATION
+from hydration.visibility import NO_RELATION, may_show_linked
 from operations.declaring import OptionalAuth, operation
 from tweets import serializers as shapes
 
@@ -43,8 +43,10 @@ def look_up_linked(caller: OptionalAuth, ids: str, linked_by: str) -> Json:
     )
 
     def is_shown(linker_id: int, author_id: int) -> bool:
-        is_muted = viewer_id and relations.get((viewer_id, author_id), NO_RELATION).muting
-        return not is_muted and not relations.get((linker_id, author_id), NO_RELATION).is_blocked
+        return may_show_linked(
+            of_viewer=relations.get((viewer_id or 0, author_id), NO_RELATION),
+            of_linker=relations.get((linker_id, author_id), NO_RELATION),
+        )
 
     return {
         "tweets": [
