@@ -20,7 +20,7 @@ _STALLED_SECONDS = 30.0
 class LiveConsumer(AsyncWebsocketConsumer):
     subscriber: Subscriber
     hub: Hub
-    timer: asyncio.TimerHandle
+    timer: asyncio.TimerHandle | None = None
     sending: asyncio.Task[None] | None = None
 
     async def connect(self) -> None:
@@ -42,7 +42,7 @@ class LiveConsumer(AsyncWebsocketConsumer):
         await self.handle(content)
 
     async def handle(self, content: bytes) -> None:
-        self.timer.cancel()  # a busy server needs time to read where to begin
+        self._stop_timer()  # a busy server needs time to read where to begin
         try:
             command = await self.hub.run(apply_command, self.subscriber, content)
         except Exception as error:
@@ -64,7 +64,12 @@ class LiveConsumer(AsyncWebsocketConsumer):
         if self.sending is None:
             self.sending = asyncio.create_task(self._send_events(after))
 
+    def _stop_timer(self) -> None:
+        if self.timer is not None:
+            self.timer.cancel()
+
     async def disconnect(self, code: int) -> None:
+        self._stop_timer()
         if self.sending is not None:
             self.sending.cancel()
         self.hub.leave(self.subscriber)

@@ -27,6 +27,19 @@ def test_a_browser_sends_its_token_as_a_protocol(process: LiveProcess, alice_tok
     assert client.next()["event"] == "subscribed"
 
 
+def test_events_never_begin_for_a_client_that_left_without_a_word(
+    process: LiveProcess, alice: User, bob: User
+) -> None:
+    gone = Client(process, alice, says_nothing=True)
+    gone.drop()
+    with pytest.raises(EOFError):
+        gone.next()
+
+    assert Client(process, bob, says_nothing=True).next()["event"] == "subscribed"
+
+    assert gone.next_if_any() is None
+
+
 def with_ticket(process: LiveProcess, transport: str, ticket: str) -> Client:
     headers = {"authorization": f"Ticket {ticket}"}
     if transport == "websocket":
