@@ -148,7 +148,7 @@ def _lock_or_queue(link: str, user_id: int) -> LinkPreview | None:
     url, now = link.partition("#")[0], timezone.now()
     current = LinkPreview.objects.filter(key=key_of(url))
     preview = current.select_for_update().first()
-    if preview and not _is_stale(preview, now):
+    if preview and not _is_stale(preview, now) and not _leads_to_ban(preview, url):
         return preview
     if _has_asked_enough(user_id, now):
         LINK_FETCHES.labels("limited").inc()
@@ -175,6 +175,11 @@ def _has_failed(preview: LinkPreview) -> bool:
 def _is_stale(preview: LinkPreview, now: datetime) -> bool:
     lasts = FRESH if preview.title else FAILURE_FRESH
     return preview.due_at is None and preview.asked_at < now - lasts
+
+
+def _leads_to_ban(preview: LinkPreview, url: str) -> bool:
+    """Whether the link redirected to a URL that was banned since. A new fetch stops there."""
+    return bool(preview.title) and preview.url != url and not without_banned([preview.url])
 
 
 def _has_asked_enough(user_id: int, now: datetime) -> bool:

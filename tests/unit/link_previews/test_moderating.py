@@ -111,16 +111,19 @@ def test_a_removal_is_logged_and_told_and_holds_for_new_tweets(
     assert linked_site.preview(author)["title"] == TITLE
 
 
-def test_a_ban_covers_the_url_that_the_card_opened_and_new_redirects(
+def test_a_ban_covers_the_url_that_the_card_opened_and_all_redirects_to_it(
     linked_site: LinkedSite, author: Person, desk: Desk
 ) -> None:
-    for path in ("/one", "/two"):
+    for path in ("/one", "/two", "/known"):
         linked_site.serve(redirect(linked_site.url), path)
     shortener = f"http://localhost:{linked_site.site.server_port}"
+    assert linked_site.preview(author, f"{shortener}/known")
     desk.act("remove_preview", linked_site.post(author, f"{shortener}/one"))
 
     assert linked_site.preview(author) is None
     assert linked_site.preview(author, f"{shortener}/two") is None
+    assert linked_site.preview(author, f"{shortener}/known") is None
+    assert ask(author, f"{shortener}/known").json()["state"] == "none"
 
 
 @pytest.mark.parametrize("is_undone", [False, True])
