@@ -91,13 +91,26 @@ def _find_accounts(call: Call, text: str, limits: Limits) -> list[Account]:
 
 
 def _find_tweets(call: Call, text: str) -> list[Json]:
-    window = _read_window(call, STATUSES)
+    """Without `read:statuses`, a token finds only the tweets that a guest would find."""
     if _URL.fullmatch(text):
-        url = parse_tweet_url(text) if is_own_url(text, call.site) else None
-        with suppress(NotFound):
-            return [get_tweet(str(url.tweet_id))][window] if url else []
-        return []
+        found, open_to_guests = _find_by_url(call, text), {"public", "unlisted"}
+    else:
+        found, open_to_guests = _find_by_words(call, text), {"public"}
+    if call.session and scopes.covers(call.session.scopes, "read:statuses"):
+        return found
+    return [tweet for tweet in found if tweet["visibility"] in open_to_guests]
 
+
+def _find_by_url(call: Call, text: str) -> list[Json]:
+    window = _read_window(call, STATUSES)
+    url = parse_tweet_url(text) if is_own_url(text, call.site) else None
+    with suppress(NotFound):
+        return [get_tweet(str(url.tweet_id))][window] if url else []
+    return []
+
+
+def _find_by_words(call: Call, text: str) -> list[Json]:
+    window = _read_window(call, STATUSES)
     if author_id := call.params.id("account_id"):
         text = (
             f"from:{accounts.get_user(require_account_id(author_id))['user']['username']} ({text})"
@@ -105,6 +118,4 @@ def _find_tweets(call: Call, text: str) -> list[Json]:
     results = search.search(text, window.stop - window.start, window.start)["results"]
     if any(tweet["num_likes"] is None for tweet in results):
         raise Unavailable("statuses cannot be read now: try again in a moment")
-    if call.session and scopes.covers(call.session.scopes, "read:statuses"):
-        return list(results)
-    return [tweet for tweet in results if tweet["visibility"] == "public"]
+    return list(results)

@@ -139,6 +139,20 @@ def test_an_app_finds_them_only_if_it_may_read_statuses(
     assert len(found["statuses"]) == count
 
 
+@pytest.mark.parametrize(
+    ("scope", "counts"),
+    [("read:search", [1, 1, 0, 0]), ("read:search read:statuses", [1, 1, 1, 1])],
+)
+def test_an_app_needs_that_scope_for_the_url_of_a_restricted_tweet(
+    alice: User, ids: list[int], scope: str, counts: list[int]
+) -> None:
+    app = app_of(alice, scope)
+
+    found = [app.get(f"/api/v2/search?q=http://testserver/t/{id}") for id in ids]
+
+    assert [len(results["statuses"]) for results in found] == counts
+
+
 def test_they_follow_edits_and_deletions(search: Search, author: Person) -> None:
     id = author.post("tea", visibility="followers", content_warning="breakfast")
     assert shown(search(author, "breakfast from:me")) == ["followers"]
