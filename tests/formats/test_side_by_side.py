@@ -1,6 +1,7 @@
 """The code of earlier releases runs on the same database and cache, as during an upgrade."""
 
 import json
+import re
 import subprocess
 import sys
 from datetime import timedelta
@@ -9,12 +10,17 @@ from typing import Any
 
 import pytest
 from django.conf import settings
+from django.db import connections
 
 from accounts.models import User
+from common.db import alias
 from tests.formats.stored import COMMITS, LAST_RELEASE
 from tests.support.commands import ROOT
 from tests.support.drafts import DRAFTS, make_due, save, schedule
+from tests.support.factories import PASSWORD
+from tests.support.link_previews import LinkedSite, linked_site  # noqa: F401 fixture
 from tests.support.messages import ids_of, readers, send
+from tests.support.moderation import Desk, make_moderator, told
 from tests.support.programs import environment_with, need_commit
 from tests.support.third_party import AppClient, app_of
 from tests.support.timelines import Person
@@ -59,6 +65,13 @@ reply = app.post("/api/v1/statuses", {{"status": "from old code", "in_reply_to_i
 user = User.objects.get(id={user})
 token = services.create_grant(app=App.objects.get(), user=user, scope="read")
 print(json.dumps([read["content"], reply.json()["id"], token]))
+"""
+_PAGE_OF_DECISIONS = """
+from django.test import Client
+
+browser = Client(headers={{"host": "localhost"}})
+browser.post("/login", {{"email": "{email}", "password": "{password}"}})
+print(browser.get("/settings/moderation").status_code)
 """
 
 
@@ -119,6 +132,28 @@ def test_the_last_release_shares_tokens_and_tweets_with_this_code(
     assert content == "<p>from new code</p>"
     reply = AppClient(alices_token).get(f"statuses/{reply_id}")
     assert (reply["content"], reply["account"]["username"]) == ("<p>from old code</p>", "bob")
+
+
+def test_the_guides_statement_lets_the_last_release_show_removed_previews(
+    alice: User,
+    empty_redis: None,
+    linked_site: LinkedSite,  # noqa: F811 fixture
+    tmp_path: Path,
+) -> None:
+    author, desk = Person(alice), Desk(make_moderator("mod"), alice.id)
+    desk.act("remove", author.post("rude"))
+    desk.act("remove_preview", linked_site.post(author))
+    decisions = told(author)
+    guide = (ROOT / "docs/operations/upgrading.md").read_text()
+    [statement] = re.findall(r"`(UPDATE moderation_action [^`]+)`", guide)
+
+    with connections[alias("moderation")].cursor() as cursor:
+        cursor.execute(statement)
+        code = _PAGE_OF_DECISIONS.format(email=alice.email, password=PASSWORD)
+        assert run_old_code(LAST_RELEASE, tmp_path, code) == 200
+        cursor.execute(statement.replace("'warn'", "'remove_preview'"))
+
+    assert told(author) == decisions
 
 
 def test_the_code_of_format_3_may_fail_but_adds_no_reader(
