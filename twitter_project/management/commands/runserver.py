@@ -54,3 +54,8 @@ class Command(Runserver):
             self.stderr.write(f"CommandError: {error}")
             os._exit(1)  # an exception would end this thread alone; Django exits here as well
         super().inner_run(*args, **options)
+
+    def on_bind(self, server_port: int) -> None:
+        if settings.SITE_URL.endswith(":0"):  # the kernel has chosen the port
+            settings.SITE_URL = f"{settings.SITE_URL.removesuffix(':0')}:{server_port}"
+        super().on_bind(server_port)
