@@ -135,7 +135,7 @@ def test_a_report_leads_to_a_suspension_whose_appeal_is_granted(
     expect(admin.get_by_role("link", name="@dave")).to_be_visible()
     look(moderator, "queue")
     admin.get_by_role("link", name="@dave").click()
-    admin.get_by_label("Suspend the account").check()
+    admin.get_by_label("Suspend the account.", exact=True).check()
     admin.get_by_label("Suspend or hide for").select_option(label="1 week")
     admin.get_by_label("Explanation").fill("Too much running.")
     press(admin, "Apply and close 3 reports")
