@@ -46,7 +46,11 @@ QUIET_SECONDS = 30.0
 
 
 def test_no_acknowledged_write_is_lost_or_doubled(
-    deployment: Deployment, outside: Outside, chaos: Chaos, capsys: pytest.CaptureFixture[str]
+    deployment: Deployment,
+    outside: Outside,
+    chaos: Chaos,
+    capsys: pytest.CaptureFixture[str],
+    request: pytest.FixtureRequest,
 ) -> None:
     draw = random.Random(chaos.seed)
     say(capsys, f"chaos: seed {chaos.seed}, {chaos.seconds:.0f} s")
@@ -72,6 +76,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     for load in newcomers:
         load.start()
     supervisor = Supervisor(deployment.parts, draw)
+    request.addfinalizer(supervisor.stop)  # or it would restart the parts that a failed run stops
     happened: Counter[str] = Counter()
     ends_at = time.monotonic() + chaos.seconds
     ledgers = [person.ledger for person in people]

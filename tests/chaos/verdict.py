@@ -73,6 +73,8 @@ def counting_losses_after_failure(
         except TimeoutError:
             say("chaos: ended early; nothing was counted, because the database does not respond")
         else:
+            with suppress(Exception):  # a part may stay down; then its waiting work is listed
+                wait_for_rest(site)
             lost, twice, tweets = compare_tweets(site, list_ledgers(), word=word)
             others = [
                 line
