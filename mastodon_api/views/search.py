@@ -10,6 +10,7 @@ from common.errors import NotFound, Unavailable
 from common.handles import is_own_host
 from common.http.pagination import MAX_LIMIT
 from common.text.tweet_urls import parse_profile_url, parse_tweet_url
+from grpc_services.words import PUBLIC, UNLISTED
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, show_account
@@ -93,9 +94,9 @@ def _find_accounts(call: Call, text: str, limits: Limits) -> list[Account]:
 def _find_tweets(call: Call, text: str) -> list[Json]:
     """Without `read:statuses`, a token finds only the tweets that a guest would find."""
     if _URL.fullmatch(text):
-        found, open_to_guests = _find_by_url(call, text), {"public", "unlisted"}
+        found, open_to_guests = _find_by_url(call, text), {PUBLIC, UNLISTED}
     else:
-        found, open_to_guests = _find_by_words(call, text), {"public"}
+        found, open_to_guests = _find_by_words(call, text), {PUBLIC}
     if call.session and scopes.covers(call.session.scopes, "read:statuses"):
         return found
     return [tweet for tweet in found if tweet["visibility"] in open_to_guests]
