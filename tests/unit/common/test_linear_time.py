@@ -26,8 +26,12 @@ READERS = {
 @pytest.mark.parametrize(
     ("reader", "unit"),
     [
-        *(("log", unit) for unit in ("a", "eyJ", "a@b.@")),
-        *(("CSV", "\n"), ("query", "#a "), ("query", '"a" ')),
+        ("log", "a"),
+        ("log", "eyJ"),
+        ("log", "a@b.@"),
+        ("CSV", "\n"),
+        ("query", "#a "),
+        ("query", '"a" '),
     ],
 )
 def test_a_repeated_piece(reader: str, unit: str) -> None:
