@@ -229,13 +229,16 @@ async def has_followed(http: httpx.AsyncClient, follower: Member, author: Member
 async def read_until(
     http: httpx.AsyncClient, reader: Member, name: str, *, resume: str = ""
 ) -> Any:
-    """The next event of this name."""
+    """The next event of this name, but for the tweets of `has_followed`.
+
+    A tweet is announced after it is in the timeline, so those may arrive at any time.
+    """
     headers = {**reader.headers, **({"Last-Event-ID": resume} if resume else {})}
     async with http.stream("GET", "/live/events?subscribe=home", headers=headers) as stream:
         assert stream.status_code == 200
         async for line in stream.aiter_lines():
             if line.startswith("data: "):
                 event = json.loads(line.removeprefix("data: "))
-                if event["event"] == name:
+                if event["event"] == name and event["data"].get("content") != "hello":
                     return event
     raise AssertionError("the stream ended")
