@@ -19,6 +19,8 @@ _STEP_BITS = 10
 EPOCH = datetime(2020, 1, 1, tzinfo=UTC)
 EPOCH_MS = int(EPOCH.timestamp() * 1000)
 MAX_ID = 2**63 - 1
+# Apps know a tweet by its id plus this number: see `mastodon_api.ids`.
+STATUS_ID_OFFSET = 2 * 10**18
 
 # The decimal form. Such a number may still exceed `MAX_ID`.
 PATTERN = r"[1-9][0-9]{0,18}"

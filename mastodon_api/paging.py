@@ -10,7 +10,8 @@ from common.ids import MAX_ID
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call
 from mastodon_api.entities.accounts import Account, show_account
-from mastodon_api.entities.statuses import Status, status_id
+from mastodon_api.entities.statuses import Status
+from mastodon_api.ids import PLAIN_BOUNDS, STATUS_BOUNDS, Bounds
 from mastodon_api.showing import show_statuses
 
 Read = Callable[..., Json]
@@ -31,7 +32,8 @@ def read_limit(call: Call, limits: Limits) -> int:
 
 
 def read_statuses(call: Call, read: Read, **arguments: Any) -> list[Status]:
-    return show_statuses(call, read_page(call, read, "tweets", STATUSES, **arguments))
+    tweets = read_page(call, read, "tweets", STATUSES, STATUS_BOUNDS, **arguments)
+    return show_statuses(call, tweets)
 
 
 def read_accounts(call: Call, read: Read, **arguments: Any) -> list[Account]:
@@ -39,30 +41,49 @@ def read_accounts(call: Call, read: Read, **arguments: Any) -> list[Account]:
     return [show_account(user, call.site) for user in users]
 
 
-def read_page(call: Call, read: Read, key: str, limits: Limits, **arguments: Any) -> list[Json]:
+def read_page(
+    call: Call,
+    read: Read,
+    key: str,
+    limits: Limits,
+    bounds: Bounds = PLAIN_BOUNDS,
+    **arguments: Any,
+) -> list[Json]:
     """For an operation with a `common.http.pagination.BoundedQuery`. `key` names its items."""
     # With any lower bound, the response has the cursor of the newer page.
-    lower = {"since": call.params.id("since_id") or "0", "after": call.params.id("min_id")}
-    return read_downwards(call, read, key, limits, **lower, **arguments)
+    since, after = _read_bound(call, "since_id", bounds), _read_bound(call, "min_id", bounds)
+    lower = {"since": str(since or 0), "after": None if after is None else str(after)}
+    return read_downwards(call, read, key, limits, bounds, **lower, **arguments)
 
 
 def read_downwards(
-    call: Call, read: Read, key: str, limits: Limits, **arguments: Any
+    call: Call,
+    read: Read,
+    key: str,
+    limits: Limits,
+    bounds: Bounds = PLAIN_BOUNDS,
+    **arguments: Any,
 ) -> list[Json]:
     """For an operation with a `common.http.pagination.PageQuery`."""
-    max_id = call.params.number("max_id")
+    max_id = _read_bound(call, "max_id", bounds)
     cursor = None if max_id in (None, MAX_ID) else str(max_id or 1)
     page = read(cursor=cursor, limit=read_limit(call, limits), **arguments)
-    bounds = {("next", "max_id"): page["next"], ("prev", "min_id"): page.get("previous")}
-    if any(bounds.values()):
+    links = {("next", "max_id"): page["next"], ("prev", "min_id"): page.get("previous")}
+    if any(links.values()):
         url = _begin_url(call)
         call.headers["Link"] = ", ".join(
-            f'<{url}{name}={status_id(bound)}>; rel="{relation}"'  # some apps take it for a status
-            for (relation, name), bound in bounds.items()
+            f'<{url}{name}={bounds.show(bound)}>; rel="{relation}"'
+            for (relation, name), bound in links.items()
             if bound
         )
     items: list[Json] = page[key]
     return items
+
+
+def _read_bound(call: Call, name: str, bounds: Bounds) -> int | None:
+    """`MAX_ID` stands for every larger number, too, and so stays above all items."""
+    number = call.params.number(name)
+    return number if number is None or number == MAX_ID else bounds.read(number)
 
 
 def _begin_url(call: Call) -> str:

@@ -16,6 +16,7 @@ from common.errors import Malformed
 from common.http.json import JSON
 from common.http.multipart import MULTIPART
 from common.ids import MAX_ID
+from mastodon_api.ids import tweet_id_of
 
 T = TypeVar("T")
 
@@ -74,13 +75,21 @@ class Params:
         return [self._as_number(name, text) for text in self.texts(name)]
 
     def id(self, name: str) -> str | None:
-        """Without the zeros that begin the id of a status."""
         number = self.number(name)
         return None if number is None else str(number)
 
     def ids(self, name: str) -> list[str]:
         """Each once."""
         return list(dict.fromkeys(map(str, self.numbers(name))))
+
+    def status_id(self, name: str) -> str | None:
+        """Returns the id of the status's tweet."""
+        number = self.number(name)
+        return None if number is None else str(tweet_id_of(number))
+
+    def status_ids(self, name: str) -> list[str]:
+        """Returns the id of each tweet once."""
+        return list(dict.fromkeys(str(tweet_id_of(number)) for number in self.numbers(name)))
 
     def option(self, name: str, meanings: dict[str, T]) -> T | None:
         if (text := self.text(name)) is None:

@@ -30,7 +30,8 @@ from hydration.shapes import Json
 from mastodon_api.endpoints import PREFLIGHT, describe_error, find_token, show_error, site_of
 from mastodon_api.entities.accounts import Account
 from mastodon_api.entities.notifications import show_notification
-from mastodon_api.entities.statuses import Conversation, Setting, authors_of, show_status, status_id
+from mastodon_api.entities.statuses import Conversation, Setting, authors_of, show_status
+from mastodon_api.ids import status_id
 from mastodon_api.params import Params, read_json, read_query
 from mastodon_api.sessions import open_session
 from mastodon_api.showing import get_accounts, list_filters

@@ -5,18 +5,25 @@ from django.urls.converters import StringConverter
 
 from mastodon_api import views  # noqa: F401 declares the endpoints
 from mastodon_api.endpoints import DECLARED, make_view
+from mastodon_api.ids import tweet_id_of
 
 
 class Id(StringConverter):
-    """Takes off the zeros that begin the id of a status."""
-
     regex = r"[0-9]{1,19}"
 
     def to_python(self, value: str) -> str:
         return str(int(value))
 
 
+class StatusId(Id):
+    """Gives the view the id of the tweet."""
+
+    def to_python(self, value: str) -> str:
+        return str(tweet_id_of(int(value)))
+
+
 register_converter(Id, "id")
+register_converter(StatusId, "status")
 
 
 def _routes(prefix: str, paths: list[str]) -> list[URLPattern]:

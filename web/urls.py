@@ -48,7 +48,7 @@ class Id(StringConverter):
     regex = r"[0-9]{1,19}"
 
     def to_python(self, value: str) -> str:
-        """Apps fill ids up to 19 digits with zeros."""
+        """Apps may have cached URLs whose id is filled up to 19 digits with zeros."""
         return str(int(value)) if len(value) == 19 else value
 
 

@@ -8,6 +8,7 @@ from benchmarks.http_load import bearer, request
 from benchmarks.rows.feed import PAGE, READERS, prepare_load, read_feeds
 from benchmarks.samples import CheckFailed
 from benchmarks.testbed import Testbed
+from common.ids import STATUS_ID_OFFSET
 
 
 def prepare(testbed: Testbed) -> Comparison:
@@ -20,7 +21,7 @@ def prepare(testbed: Testbed) -> Comparison:
     pages = [request("GET", path, headers=bearer(token)) for token in tokens]
     bodies = [connection.ask(page).body for page in pages]
     for body, feed in zip(bodies, feed_bodies, strict=True):
-        shown = [int(status["id"]) for status in json.loads(body)]
+        shown = [int(status["id"]) - STATUS_ID_OFFSET for status in json.loads(body)]
         if shown != [int(tweet["id"]) for tweet in json.loads(feed)["tweets"]]:
             raise CheckFailed("a home timeline differs from its feed")
     return Comparison(

@@ -6,7 +6,8 @@ from typing import NotRequired, TypedDict
 from grpc_services.words import MASTODON_TYPES
 from hydration.shapes import Json
 from mastodon_api.entities.accounts import Account, show_account
-from mastodon_api.entities.statuses import Status, status_id
+from mastodon_api.entities.statuses import Status
+from mastodon_api.ids import status_id
 
 # Our kind for each type whose notifications form groups.
 GROUPED_KINDS = {"favourite": "like", "reblog": "repost", "follow": "follow"}

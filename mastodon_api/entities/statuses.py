@@ -13,6 +13,7 @@ from mastodon_api.entities.accounts import VISIBILITIES, Account, Empty, Visibil
 from mastodon_api.entities.cards import PreviewCard, show_card
 from mastodon_api.entities.filters import Filter, FilterResult, show_results
 from mastodon_api.entities.media import MediaAttachment, show_attachment
+from mastodon_api.ids import status_id
 
 
 class Mention(TypedDict):
@@ -112,11 +113,6 @@ class Setting:
     filters: Sequence[Filter] = ()
 
 
-def status_id(id: str) -> str:
-    """All have 19 digits, because some apps compare them as texts."""
-    return id.zfill(19)
-
-
 def authors_of(tweet: Json) -> Iterator[Json | None]:
     """One of them is None while accounts is down."""
     yield tweet["author"]
@@ -151,7 +147,7 @@ def show_poll(tweet: Json, viewer_id: str | None) -> Poll:
     # Mastodon has null only with `hide_totals`, and toot crashes on it.
     secret = None if poll["hide_totals"] else 0
     shown: Poll = {
-        "id": tweet["id"],
+        "id": status_id(tweet["id"]),
         "expires_at": poll["expires_at"],
         "expired": poll["ended"],
         "multiple": poll["multiple"],
@@ -172,7 +168,7 @@ def show_poll(tweet: Json, viewer_id: str | None) -> Poll:
 def _show_tweet(tweet: Json, setting: Setting) -> Status:
     site, viewer_id = setting.site, setting.viewer_id
     id, entities, visibility = status_id(tweet["id"]), tweet["entities"], tweet["visibility"]
-    url = f"{site}/@{tweet['author']['username']}/{id}"
+    url = f"{site}/@{tweet['author']['username']}/{tweet['id']}"
     is_own, is_open = tweet["user_id"] == viewer_id, visibility in (PUBLIC, UNLISTED)
     may_quote = viewer_id is not None and (is_open or (is_own and visibility == FOLLOWERS))
     status: Status = {

@@ -33,11 +33,11 @@ _REFUSED = {
     ),
     "POST /api/v1/accounts/<id:id>/pin": ("write:accounts", "profiles feature no other accounts"),
     "POST /api/v2/filters/<id:id>/statuses": ("write:filters", "filters match words, not statuses"),
-    "POST /api/v1/statuses/<id:id>/quotes/<id:quote_id>/revoke": (
+    "POST /api/v1/statuses/<status:id>/quotes/<status:quote_id>/revoke": (
         "write:statuses",
         "a quote cannot be revoked",
     ),
-    "PUT /api/v1/statuses/<id:id>/interaction_policy": (
+    "PUT /api/v1/statuses/<status:id>/interaction_policy": (
         "write:statuses",
         "a status's visibility decides who may quote it",
     ),

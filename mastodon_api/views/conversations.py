@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.statuses import Conversation
+from mastodon_api.ids import STATUS_BOUNDS
 from mastodon_api.paging import STATUSES, read_page
 from mastodon_api.showing import Viewer, get_accounts, show_statuses
 from tweets import operations as tweets
@@ -12,7 +13,8 @@ from tweets import operations as tweets
 
 @endpoint("GET /api/v1/conversations", scope="read:statuses")
 def list_chats(call: Call) -> list[Conversation]:
-    return show_chats(call, read_page(call, tweets.list_conversations, "conversations", STATUSES))
+    chats = read_page(call, tweets.list_conversations, "conversations", STATUSES, STATUS_BOUNDS)
+    return show_chats(call, chats)
 
 
 @endpoint("POST /api/v1/conversations/<id:id>/read", scope="write:conversations")

@@ -6,7 +6,7 @@ from accounts import operations as accounts
 from common.ids import created_at
 from common.times import format_time
 from mastodon_api.endpoints import Call, endpoint
-from mastodon_api.entities.statuses import status_id
+from mastodon_api.ids import status_id, tweet_id_of
 from notifications import operations as notifications
 
 
@@ -35,7 +35,7 @@ def save(call: Call) -> Markers:
         name: call.params.part(name).number("last_read_id") for name in ("home", "notifications")
     }
     if ids["home"]:
-        accounts.save_position(str(ids["home"]))
+        accounts.save_position(str(tweet_id_of(ids["home"]) or 1))
     if ids["notifications"]:
         notifications.mark_read(str(ids["notifications"]))
     return _show([name for name, id in ids.items() if id is not None])

@@ -31,10 +31,10 @@ def mark(write: Callable[[str], Json], call: Call, id: str) -> Status:
 
 
 for _name, (_write, _scope) in _MARKS.items():
-    endpoint(f"POST /api/v1/statuses/<id:id>/{_name}", scope=_scope)(partial(mark, _write))
+    endpoint(f"POST /api/v1/statuses/<status:id>/{_name}", scope=_scope)(partial(mark, _write))
 
 
-@endpoint("POST /api/v1/statuses/<id:id>/reblog", scope="write:statuses")
+@endpoint("POST /api/v1/statuses/<status:id>/reblog", scope="write:statuses")
 def repost(call: Call, id: str) -> Status:
     """A repost has no audience of its own: it is as wide as the tweet and the account allow."""
     user = accounts.get_account()["user"]

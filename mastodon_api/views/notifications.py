@@ -17,6 +17,7 @@ from mastodon_api.entities.notifications import (
     show_notification,
 )
 from mastodon_api.entities.statuses import Status
+from mastodon_api.ids import tweet_id_of
 from mastodon_api.paging import OTHERS, Limits, read_downwards, read_limit, read_page
 from mastodon_api.showing import Viewer, show_statuses
 from notifications import operations as notifications
@@ -146,7 +147,7 @@ def _read_key(call: Call, key: str) -> Json | None:
     type, _, id = key.partition("-")
     if type == "ungrouped" and parse_id(id):
         return None
-    tweet_id = parse_id(id.lstrip("0"))
+    tweet_id = tweet_id_of(parse_id(id.lstrip("0")) or 0) or None
     if type not in GROUPED_KINDS or (tweet_id is None) != (type == "follow"):
         raise no_such("notification")
     return {"kind": GROUPED_KINDS[type], "tweet_id": tweet_id and str(tweet_id)}

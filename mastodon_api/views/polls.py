@@ -7,7 +7,7 @@ from mastodon_api.showing import get_tweet
 from tweets import operations as tweets
 
 
-@endpoint("GET /api/v1/polls/<id:id>", scope="read:statuses")
+@endpoint("GET /api/v1/polls/<status:id>", scope="read:statuses")
 def get(call: Call, id: str) -> Poll:
     tweet = get_tweet(id)
     if tweet["poll"] is None:
@@ -15,7 +15,7 @@ def get(call: Call, id: str) -> Poll:
     return show_poll(tweet, call.viewer_id)
 
 
-@endpoint("POST /api/v1/polls/<id:id>/votes", scope="write:statuses")
+@endpoint("POST /api/v1/polls/<status:id>/votes", scope="write:statuses")
 def vote(call: Call, id: str) -> Poll:
     """The refusals have Mastodon's words, which clients compare."""
     call.require_user()

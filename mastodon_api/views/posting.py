@@ -25,14 +25,14 @@ _LEADING_SIGN = re.compile(r"(?<![A-Za-z0-9_])[@\uff20]")
 @endpoint("POST /api/v1/statuses", scope="write:statuses")
 def post(call: Call) -> Status | ScheduledStatus:
     params, defaults = call.params, accounts.get_preferences()
-    parent_id = params.id("in_reply_to_id")
+    parent_id = params.status_id("in_reply_to_id")
     parent = None if parent_id is None else get_tweet(parent_id)
     usual = narrowest(defaults["visibility"], parent["visibility"] if parent else "")
     visibility = params.option("visibility", OUR_VISIBILITIES) or usual
 
     part = {"content": "", **_read_texts(call)} | given(
         media_ids=params.ids("media_ids") or None,
-        quote_of=params.id("quoted_status_id"),
+        quote_of=params.status_id("quoted_status_id"),
         poll=_read_poll(params.part("poll")),
     )
     part.setdefault("language", defaults["language"])
@@ -49,7 +49,7 @@ def post(call: Call) -> Status | ScheduledStatus:
     return show_one(call, write(**part, **shared)["tweet"])
 
 
-@endpoint("PUT /api/v1/statuses/<id:id>", scope="write:statuses")
+@endpoint("PUT /api/v1/statuses/<status:id>", scope="write:statuses")
 def edit(call: Call, id: str) -> Status:
     """Apps send the whole status again. The operation gets only what may change."""
     params, tweet = call.params, _get_own(call, id)
@@ -77,7 +77,7 @@ def edit(call: Call, id: str) -> Status:
     return show_one(call, edited)
 
 
-@endpoint("DELETE /api/v1/statuses/<id:id>", scope="write:statuses")
+@endpoint("DELETE /api/v1/statuses/<status:id>", scope="write:statuses")
 def delete(call: Call, id: str) -> Status:
     """The response has `text`, with which an app writes the status anew."""
     tweet = _get_own(call, id, may_be_repost=True)

@@ -6,7 +6,7 @@ from accounts import operations as accounts
 from common.errors import no_such
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, Empty, show_account
-from mastodon_api.entities.statuses import status_id
+from mastodon_api.ids import status_id
 from mastodon_api.names import require_account_id
 from moderation import operations as moderation
 
@@ -32,7 +32,7 @@ def report(call: Call) -> Report:
     params = call.params
     user_id, tweet_ids = (
         require_account_id(params.id("account_id") or params.required("account_id")),
-        params.ids("status_ids"),
+        params.status_ids("status_ids"),
     )
     if not (users := accounts.get_public_profiles([user_id])["users"]):
         raise no_such("user")

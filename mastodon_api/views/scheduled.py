@@ -13,7 +13,7 @@ from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import VISIBILITIES, Visibility
 from mastodon_api.entities.media import MediaAttachment, show_attachment
-from mastodon_api.entities.statuses import status_id
+from mastodon_api.ids import status_id
 from mastodon_api.paging import STATUSES, read_downwards
 from mastodon_api.params import Params
 from tweets import operations as tweets

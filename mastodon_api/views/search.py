@@ -15,6 +15,7 @@ from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, show_account
 from mastodon_api.entities.statuses import Status
+from mastodon_api.ids import tweet_id_of
 from mastodon_api.names import find_username, is_own_url, require_account_id
 from mastodon_api.paging import OTHERS, STATUSES, Limits, read_limit
 from mastodon_api.showing import get_tweet, show_statuses
@@ -105,8 +106,10 @@ def _find_tweets(call: Call, text: str) -> list[Json]:
 def _find_by_url(call: Call, text: str) -> list[Json]:
     window = _read_window(call, STATUSES)
     url = parse_tweet_url(text) if is_own_url(text, call.site) else None
-    with suppress(NotFound):
-        return [get_tweet(str(url.tweet_id))][window] if url else []
+    # Apps build URLs from the ids of statuses, too.
+    for id in dict.fromkeys((url.tweet_id, tweet_id_of(url.tweet_id))) if url else ():
+        with suppress(NotFound):
+            return [get_tweet(str(id))][window]
     return []
 
 

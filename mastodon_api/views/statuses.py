@@ -8,7 +8,8 @@ from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities import html
 from mastodon_api.entities.accounts import Account, Empty
 from mastodon_api.entities.media import MediaAttachment
-from mastodon_api.entities.statuses import Status, status_id
+from mastodon_api.entities.statuses import Status
+from mastodon_api.ids import status_id
 from mastodon_api.paging import read_accounts
 from mastodon_api.showing import get_tweet, show_one, show_statuses
 from tweets import operations as tweets
@@ -40,18 +41,18 @@ class StatusEdit(TypedDict):
     poll: EditedPoll | None
 
 
-@endpoint("GET /api/v1/statuses/<id:id>", scope="read:statuses")
+@endpoint("GET /api/v1/statuses/<status:id>", scope="read:statuses")
 def get(call: Call, id: str) -> Status:
     return show_one(call, get_tweet(id))
 
 
 @endpoint("GET /api/v1/statuses", scope="read:statuses")
 def get_several(call: Call) -> list[Status]:
-    ids = ",".join(id for id in call.params.ids("id") if id != "0")
+    ids = ",".join(id for id in call.params.status_ids("id") if id != "0")
     return show_statuses(call, tweets.look_up_tweets(ids)["tweets"]) if ids else []
 
 
-@endpoint("GET /api/v1/statuses/<id:id>/source", scope="read:statuses")
+@endpoint("GET /api/v1/statuses/<status:id>/source", scope="read:statuses")
 def get_source(call: Call, id: str) -> StatusSource:
     call.require_user()
     tweet = get_tweet(id)
@@ -62,7 +63,7 @@ def get_source(call: Call, id: str) -> StatusSource:
     }
 
 
-@endpoint("GET /api/v1/statuses/<id:id>/context", scope="read:statuses")
+@endpoint("GET /api/v1/statuses/<status:id>/context", scope="read:statuses")
 def get_context(call: Call, id: str) -> Context:
     found = tweets.get_context(id)
     statuses, above = (
@@ -72,7 +73,7 @@ def get_context(call: Call, id: str) -> Context:
     return {"ancestors": statuses[:above], "descendants": statuses[above:]}
 
 
-@endpoint("GET /api/v1/statuses/<id:id>/history", scope="read:statuses")
+@endpoint("GET /api/v1/statuses/<status:id>/history", scope="read:statuses")
 def get_history(call: Call, id: str) -> list[StatusEdit]:
     """The newest 100 versions, the oldest first. Each has today's media."""
     status = show_one(call, get_tweet(id))
@@ -83,12 +84,12 @@ def get_history(call: Call, id: str) -> list[StatusEdit]:
     ]
 
 
-@endpoint("GET /api/v1/statuses/<id:id>/reblogged_by", scope="read:accounts")
+@endpoint("GET /api/v1/statuses/<status:id>/reblogged_by", scope="read:accounts")
 def list_reposters(call: Call, id: str) -> list[Account]:
     return read_accounts(call, tweets.list_reposts, tweet_id=id)
 
 
-@endpoint("GET /api/v1/statuses/<id:id>/favourited_by", scope="read:accounts")
+@endpoint("GET /api/v1/statuses/<status:id>/favourited_by", scope="read:accounts")
 def list_likers(call: Call, id: str) -> list[Account]:
     return read_accounts(call, tweets.list_likes, tweet_id=id)
 

@@ -62,7 +62,7 @@ def of_account(call: Call, id: str) -> list[Status]:
     )
 
 
-@endpoint("GET /api/v1/statuses/<id:id>/quotes", scope="read:statuses")
+@endpoint("GET /api/v1/statuses/<status:id>/quotes", scope="read:statuses")
 def quotes(call: Call, id: str) -> list[Status]:
     return read_statuses(call, tweets.list_quotes, tweet_id=id)
 

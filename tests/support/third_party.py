@@ -11,12 +11,14 @@ from django.test import Client
 
 from accounts import services
 from accounts.models import App, User
+from common.ids import STATUS_ID_OFFSET
 from mastodon_api.endpoints import DECLARED
 
 EVERYTHING = "read write follow push"
 REDIRECT_URI = "myapp://callback"
 
 _TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z")
+_BOUND_WITH_ZERO = re.compile(r"(max|min)_id=0")
 _URLS = {"url", "uri", "avatar", "avatar_static", "header", "header_static", "preview_url"}
 _STATUS_IDS = {"in_reply_to_id", "status_id", "quoted_status_id"}
 
@@ -93,6 +95,7 @@ def check(response: Any) -> Any:
     if response.status_code >= 400:
         assert isinstance(response.json()["error"], str)
         return response
+    assert not _BOUND_WITH_ZERO.search(response.get("Link", ""))
     route = "/" + response.resolver_match.route.removesuffix("/")
     function = DECLARED[route][response.request["REQUEST_METHOD"]].function
     kind = _get_hints(getattr(function, "func", function))["return"]
@@ -138,5 +141,7 @@ def _is_well_formed(entity: str, name: str, text: str) -> bool:
     if name.endswith("_at") and name != "last_status_at":
         return bool(_TIME.fullmatch(text))
     if name in _STATUS_IDS or (entity, name) == ("Status", "id"):
-        return len(text) == 19
+        return len(text) == 19 and int(text) > STATUS_ID_OFFSET
+    if name == "id" or name.endswith("_id"):
+        return text == "0" or not (text.isdecimal() and text.startswith("0"))
     return text.startswith("http") if name in _URLS and entity != "InstanceV1" else True

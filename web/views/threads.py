@@ -9,6 +9,7 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from common.errors import NotFound
+from common.ids import STATUS_ID_OFFSET
 from hydration.messages import is_in_chat
 from hydration.shapes import Json
 from tweets import operations as tweets
@@ -30,7 +31,7 @@ _FIRST, _MORE = 12, 40
 @page
 def by_id(request: Request, tweet_id: str) -> HttpResponse:
     """A script gets the tweet's card."""
-    tweet = tweets.get_thread(tweet_id, limit=1)["tweet"]
+    tweet = _get_thread(tweet_id, limit=1)["tweet"]
     if is_part(request):
         add_linked([tweet])
         among = "thread" if "thread" in request.GET else ""
@@ -50,7 +51,7 @@ def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
     cursor = request.GET.get("cursor")
     is_rest = bool(cursor) or "branch" in request.GET
     limit = _MORE if is_rest else _FIRST
-    found = tweets.get_thread(tweet_id, sort=sort, cursor=cursor, limit=limit, depth=_DEPTH)
+    found = _get_thread(tweet_id, sort=sort, cursor=cursor, limit=limit, depth=_DEPTH)
     tweet, viewer_id = found["tweet"], request.viewer_id
     if tweet["author"] and address(tweet) != request.path and not is_part(request):
         return redirect(address(tweet))
@@ -87,6 +88,16 @@ def mark_read_only(tweet: Json) -> Json:
         return tweet
     is_cut_off = tweet["user_id"] in chat["unreachable_ids"] or not present_chat(chat)["reachable"]
     return tweet | {"is_read_only": True} if is_cut_off else tweet
+
+
+def _get_thread(tweet_id: str, **arguments: Any) -> Json:
+    """Also takes the id that apps have for the tweet, because they build links from it."""
+    try:
+        return tweets.get_thread(tweet_id, **arguments)
+    except NotFound:
+        if int(tweet_id) <= STATUS_ID_OFFSET:
+            raise
+        return tweets.get_thread(str(int(tweet_id) - STATUS_ID_OFFSET), **arguments)
 
 
 def _show_beside(focus: Json, tweet: Json, *, viewer_id: int | None, among: str = "thread") -> str:

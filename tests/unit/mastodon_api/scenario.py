@@ -9,6 +9,7 @@ from accounts.models import FollowRequest, User
 from common.ids import new_id
 from mastodon_api import views  # noqa: F401 declares the endpoints
 from mastodon_api.endpoints import DECLARED, Endpoint
+from mastodon_api.ids import tweet_id_of
 from notifications.expected import Key
 from notifications.services import refresh
 from tests.support.drafts import later
@@ -38,7 +39,7 @@ class Scenario:
         status_id = app.post("statuses", status="Tea? #snow", poll=POLL)["id"]
         app_of(friend).post("statuses", status="@owner Hi", visibility="direct")
         app_of(friend).post(f"statuses/{status_id}/favourite")
-        refresh([Key(self.owner.id, "like", int(status_id), friend.id)])
+        refresh([Key(self.owner.id, "like", tweet_id_of(int(status_id)), friend.id)])
         group = app.post("/api/v2/filters", **self._filter("rain"))
         # By the word before `<id>` or `<key>`.
         self.ids: dict[str, str] = {

@@ -15,7 +15,7 @@ from tests.unit.mastodon_api.conftest import upload
 from tweets import services as tweets
 from tweets.models import TweetTag
 
-# The first ids have 18 digits, and the others 19.
+# The first tweets' ids have 18 digits, and the others 19.
 IDS = range(10**18 - 6, 10**18 + 6)
 
 
@@ -54,7 +54,7 @@ def shown(alice: User, bob: User, carol: User) -> list[str]:
         FollowFactory.create(follower=bob, following=author)
     services.mute(user_id=bob.id, target_id=carol.id)
     tweets.delete_tweet(tweet_id=10**18, user_id=alice.id)
-    return [f"{id:019}" for id in reversed(IDS) if id % 3 and id != 10**18]
+    return [str(id + 2 * 10**18) for id in reversed(IDS) if id % 3 and id != 10**18]
 
 
 @pytest.mark.parametrize(
@@ -113,6 +113,15 @@ def test_a_gap_is_filled_from_either_side(shown: list[str], bobs: AppClient) -> 
     assert read(max_id=shown[0], min_id=shown[5]) == shown[3:5]
     assert read(since_id=shown[1]) == shown[:1]
     assert read(max_id="0") == read(min_id="9" * 25) == []
+
+
+@pytest.mark.parametrize("form", ["{}", "{:019}"], ids=["plain", "with zeros"])
+def test_a_bound_may_be_the_id_of_a_tweet(form: str, shown: list[str], bobs: AppClient) -> None:
+    newer, older = (form.format(int(shown[place]) - 2 * 10**18) for place in (3, 6))
+
+    page = bobs.get("timelines/home", max_id=newer, since_id=older)
+
+    assert [status["id"] for status in page] == shown[4:6]
 
 
 def test_a_profile_and_a_hashtag_can_be_narrowed(

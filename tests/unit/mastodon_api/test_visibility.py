@@ -5,6 +5,7 @@ from functools import cache
 from typing import Any, get_args, get_type_hints, is_typeddict
 
 from mastodon_api.entities.statuses import Poll, Status
+from mastodon_api.ids import status_id
 from tests.support.fixture_types import SignIn
 from tests.support.rollback import rolled_back
 from tests.support.third_party import AppClient, app_of
@@ -91,7 +92,7 @@ def look(scenario: ours.Scenario, path: str, row: str) -> Ask:
         for tweet in tweets:
             named = {"tweet": tweet.id, "author": tweet.user_id, "made": made.get(tweet.id)}
             response = read("GET", path.format(**named, **others))
-            is_shown = f"{tweet.id:019}" in ours.ids(response.json())
+            is_shown = status_id(str(tweet.id)) in ours.ids(response.json())
             signs.append(sign(response, tweet, is_shown=is_shown))
         return signs
 

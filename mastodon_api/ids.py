@@ -1,0 +1,31 @@
+"""The ids that apps see for tweets, and for the bounds of pages.
+
+A status's id is its tweet's id plus an offset. Some apps compare ids as texts, so all need the same
+length, and others parse them as numbers, so none may begin with a zero.
+"""
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+from common.ids import STATUS_ID_OFFSET
+
+
+def status_id(tweet_id: str) -> str:
+    return str(int(tweet_id) + STATUS_ID_OFFSET)
+
+
+def tweet_id_of(status_id: int) -> int:
+    """A number below the offset is a tweet's own id, which apps may have cached."""
+    return status_id - STATUS_ID_OFFSET if status_id >= STATUS_ID_OFFSET else status_id
+
+
+class Bounds(NamedTuple):
+    """Translates between an app's `max_id`, `min_id` or `since_id` and an operation's cursor."""
+
+    read: Callable[[int], int]
+    show: Callable[[str], str]
+
+
+PLAIN_BOUNDS = Bounds(int, str)
+# Apps take the id of a status for a bound, and a bound for the id of a status.
+STATUS_BOUNDS = Bounds(tweet_id_of, status_id)
