@@ -1,6 +1,7 @@
 """The connections of clients that speak a dialect: see `common.live.dialects`.
 
-A dialect has no way to resume. So a `reset` ends the connection, and the client loads anew.
+A dialect has no way to resume. So lost events end the connection, and the client loads anew. A
+changed timeline does not, because each event is read as its viewer may see it at that moment.
 """
 
 import time

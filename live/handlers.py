@@ -19,6 +19,7 @@ from common.live.log import (
     HIDDEN,
     HOME,
     MUTED,
+    NOTHING_LOST,
     NOTIFICATIONS,
     PUBLIC,
     RESET,
@@ -277,7 +278,7 @@ def filter_again(events: Sequence[FiltersChanged]) -> Iterator[Record]:
 
 
 def _reset(user_ids: Sequence[int], topic: str = EVERYTHING) -> Record:
-    return Record(event=RESET, subject_id=0, topics=(topic,), user_ids=user_ids)
+    return Record(event=RESET, subject_id=NOTHING_LOST, topics=(topic,), user_ids=user_ids)
 
 
 @_writing

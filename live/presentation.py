@@ -16,8 +16,10 @@ from common.live.log import (
     HIDDEN,
     HOME,
     MUTED,
+    NOTHING_LOST,
     NOTIFICATION,
     PUBLIC,
+    RESET,
     TWEET,
     UNREAD,
     Record,
@@ -109,6 +111,8 @@ def present(matched: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
             elif record.event == FOLLOW_REQUEST:
                 user = asking.get((subscriber.viewer_id, record.subject_id))
                 data = _dump(user=user) if user else None
+            elif record.event == RESET and record.subject_id == NOTHING_LOST and subscriber.client:
+                data = None  # a dialect cannot ask for a reload, and its later events are right
             else:
                 data = _show(record)
             if data is not None:

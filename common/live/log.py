@@ -41,6 +41,10 @@ UNREAD = "unread"
 RESET = "reset"
 TICK = "tick"  # for nobody: it keeps the positions of idle clients recent
 
+# The subject of a `reset` for a list that has changed as a whole, as by a follow. With any other
+# subject, the client has missed events.
+NOTHING_LOST = 1
+
 # How often each live process appends a record at least.
 TICK_SECONDS = 30
 KEPT_SECONDS = 390

@@ -2,12 +2,17 @@
 
 import json
 from collections.abc import Iterator
+from datetime import timedelta
 from typing import Any
 
 import pytest
+from django.utils import timezone
 
 from accounts import services
 from accounts.models import User
+from common.ids import first_id_at
+from feed.announcing import announce
+from feed.writes import Delivery
 from mastodon_api.entities.notifications import Notification
 from mastodon_api.entities.statuses import Conversation, Status
 from messaging.worker import workers
@@ -239,3 +244,79 @@ def test_server_sent_events_name_the_stream_in_the_path(
 
     event, data, *_ = connection.receive()["body"].decode().split("\n")
     assert (event, json.loads(data.removeprefix("data: "))["id"]) == ("event: update", id)
+
+
+# The app that changes something, its request, and the parameters.
+CHANGES = {
+    "follow": ("bobs", "accounts/{carol}/follow", {}),
+    "unfollow": ("bobs", "accounts/{alice}/unfollow", {}),
+    "hashtag": ("bobs", "tags/snow/follow", {}),
+    "mute": ("bobs", "accounts/{carol}/mute", {}),
+    "unmute": ("bobs", "accounts/{carol}/unmute", {}),
+    "filter": ("bobs", "filters", {"phrase": "final", "context": ["home"]}),
+    "blocked": ("carols", "accounts/{bob}/block", {}),
+    "unblocked": ("carols", "accounts/{bob}/unblock", {}),
+}
+
+
+def test_a_stream_stays_open_while_the_timeline_changes(
+    process: LiveProcess, alice: User, bob: User, carol: User, bobs: AppClient, carols: AppClient
+) -> None:
+    apps = {"bobs": bobs, "carols": carols}
+    follow(bobs, alice)
+    socket = Socket(process, bobs).subscribe("user")
+
+    for change, (app, path, params) in CHANGES.items():
+        apps[app].post(path.format(alice=alice.id, bob=bob.id, carol=carol.id), **params)
+        deliver_all()
+        post(bobs, change)
+        assert socket.next_text() == f"<p>{change}</p>"
+
+
+def test_a_follow_and_a_filter_count_on_the_open_stream(
+    process: LiveProcess, alice: User, alices: AppClient, bobs: AppClient
+) -> None:
+    socket = Socket(process, bobs).subscribe("user")
+
+    follow(bobs, alice)
+    post(alices, "The first round")
+    assert socket.next_text() == "<p>The first round</p>"
+    bobs.post("filters", phrase="final", context=["home"], irreversible=True)
+    post(alices, "The final")
+    post(alices, "The party")
+
+    assert socket.next_text() == "<p>The party</p>"
+
+
+@pytest.mark.parametrize("change", ["bob blocks", "alice blocks", "bob mutes"])
+def test_nothing_of_a_hidden_user_reaches_an_open_stream(
+    change: str, process: LiveProcess, alice: User, bob: User, alices: AppClient, bobs: AppClient
+) -> None:
+    """Alice's first tweet waits for the workers while the change is made."""
+    follow(bobs, alice)
+    list_id = services.create_list(user_id=bob.id, name="Near").id
+    services.add_member(user_id=bob.id, list_id=list_id, target_id=alice.id)
+    socket = Socket(process, bobs).subscribe("user").subscribe("public")
+    socket.subscribe("hashtag", tag="snow").subscribe("list", list=list_id).subscribe("direct")
+    app, path = {
+        "bob blocks": (bobs, f"accounts/{alice.id}/block"),
+        "alice blocks": (alices, f"accounts/{bob.id}/block"),
+        "bob mutes": (bobs, f"accounts/{alice.id}/mute"),
+    }[change]
+
+    alices.post("statuses", status="@bob #snow, before")
+    app.post(path)
+    post(alices, "@bob #snow, after")
+    post(alices, "@bob for followers", visibility="private")
+    post(bobs, "last", visibility="unlisted")
+
+    assert socket.next_text() == "<p>last</p>"
+
+
+def test_lost_events_close_a_stream(process: LiveProcess, bob: User, bobs: AppClient) -> None:
+    socket = Socket(process, bobs).subscribe("user")
+    an_hour_ago = first_id_at(timezone.now() - timedelta(hours=1))
+
+    announce([Delivery(author_id=bob.id, entry_ids=[an_hour_ago], user_ids=[bob.id])])
+
+    assert socket.connection.receive()["code"] == 1012
