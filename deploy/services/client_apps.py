@@ -14,15 +14,13 @@ _PIP = (sys.executable, "-m", "pip")
 _EXACTLY = ("--no-deps", "--require-hashes", "--requirement")
 
 
-def download_toot() -> None:
+def download_from_pypi(name: str) -> None:
     """`source/` is its source distribution, which has its tests. `lib/` has its dependencies."""
-    with unpacking.making(programs.get_folder("toot")) as made:
-        install_log.run(*_PIP, "install", "--target", made / "lib", *_EXACTLY, _PINNED / "lib.txt")
-        install_log.run(
-            *(*_PIP, "download", "--no-binary", "toot", "--dest", made),
-            *(*_EXACTLY, _PINNED / "toot.txt"),
-        )
-        [file] = made.glob("toot-*.tar.gz")
+    with unpacking.making(programs.get_folder(name)) as made:
+        dependencies, source = _PINNED / f"{name}-lib.txt", _PINNED / f"{name}.txt"
+        install_log.run(*_PIP, "install", "--target", made / "lib", *_EXACTLY, dependencies)
+        install_log.run(*_PIP, "download", "--no-binary", name, "--dest", made, *_EXACTLY, source)
+        [file] = made.glob(f"{name}-*.tar.gz")
         with tarfile.open(file) as archive:
             archive.extractall(made)  # its hash is pinned
         (made / file.name.removesuffix(".tar.gz")).rename(made / "source")

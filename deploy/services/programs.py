@@ -49,13 +49,15 @@ DOWNLOADS = {
     "patroni": ("patroni",),
     "rabbitmq4": ("rabbitmq4", "epmd4"),
     "toot": ("toot",),
+    "mastodon_py": ("mastodon_py",),
     "megalodon": ("megalodon",),
     "http_ece": ("http_ece",),
 }
 # The first may be the headless shell, which shows no notifications.
 BROWSERS = ("chromium", "whole-chromium")
 FROM_NPM = ("megalodon", "http_ece")
-CLIENTS = ("toot", *FROM_NPM)
+FROM_PYPI = ("toot", "mastodon_py")
+CLIENTS = (*FROM_PYPI, *FROM_NPM)
 FROM_CONDA = ("seaweedfs", "rabbitmq4", "new-caddy")
 DOWNLOAD_OF = {name: download for download, names in DOWNLOADS.items() for name in names}
 

@@ -3,10 +3,7 @@
 import json
 import re
 import shutil
-import subprocess
 import sys
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
@@ -15,49 +12,21 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from deploy.local import ports
 from notifications.models import Subscription
 from notifications.push.sealing import Sealer
-from tests.support.programs import environment_with, need
+from tests.clients.running import PORT_OF_SUITES, run, serving
+from tests.support.programs import need
 from tests.support.push import ENDPOINT, Device
-from tests.support.serving import QUICK, start
 
 pytestmark = [pytest.mark.long, pytest.mark.demo]
 
-TOOT_PORT = 3000  # its tests have this number in their text
 # It expects a preview that was made from an uploaded thumbnail, which this server ignores.
 TOOT_FAILURES = ["tests/integration/test_post.py::test_media_thumbnail"]
-
-
-@contextmanager
-def serving(folder: Path, port: int) -> Iterator[str]:
-    if ports.is_taken(port):
-        pytest.fail(f"port {port} is taken by {ports.describe_listener(port)}", pytrace=False)
-    url = f"http://localhost:{port}"
-    settings = {**QUICK, "OAUTH_PASSWORD_GRANT": "true", "SITE_URL": url}
-    server = start("serve", folder, "--no-seed", port=port, **settings)
-    with server:
-        yield url
-
-
-def run(command: list[str | Path], folder: Path, **variables: str) -> tuple[int, str]:
-    """With a home of its own, so that the client finds none of the user's accounts."""
-    environment = {"PATH": environment_with()["PATH"], "HOME": str(folder), "LANG": "C.UTF-8"}
-    ended = subprocess.run(
-        command,
-        cwd=folder,
-        env=environment | variables,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.STDOUT,
-        text=True,
-        timeout=900,
-        check=False,
-    )
-    return ended.returncode, ended.stdout
 
 
 def test_toot_passes_its_own_tests(tmp_path: Path) -> None:
     toot = need("toot")
     source = shutil.copytree(toot / "source", tmp_path / "toot")
 
-    with serving(tmp_path, TOOT_PORT) as url:
+    with serving(tmp_path, PORT_OF_SUITES) as url:
         _, output = run(
             [sys.executable, "-m", "pytest", "-q", "--tb=short", "tests/integration"],
             source,

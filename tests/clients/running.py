@@ -1,0 +1,44 @@
+"""Runs a client beside a server of its own."""
+
+import subprocess
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+
+from deploy.local import ports
+from tests.support.programs import environment_with
+from tests.support.serving import QUICK, start
+
+PORT_OF_SUITES = 3000  # the tests of toot and of Mastodon.py have this number in their text
+ONLY_LOOPBACK = Path(__file__).with_name("loopback")  # for PYTHONPATH
+
+
+@contextmanager
+def serving(folder: Path, port: int) -> Iterator[str]:
+    if ports.is_taken(port):
+        pytest.fail(f"port {port} is taken by {ports.describe_listener(port)}", pytrace=False)
+    url = f"http://localhost:{port}"
+    settings = {**QUICK, "OAUTH_PASSWORD_GRANT": "true", "SITE_URL": url}
+    server = start(
+        "serve", folder, "--no-seed", port=port, PYTHONPATH=str(ONLY_LOOPBACK), **settings
+    )
+    with server:
+        yield url
+
+
+def run(command: list[str | Path], folder: Path, **variables: str) -> tuple[int, str]:
+    """With a home of its own, so that the client finds none of the user's accounts."""
+    environment = {"PATH": environment_with()["PATH"], "HOME": str(folder), "LANG": "C.UTF-8"}
+    ended = subprocess.run(
+        command,
+        cwd=folder,
+        env=environment | variables,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+        timeout=1800,
+        check=False,
+    )
+    return ended.returncode, ended.stdout
