@@ -3,11 +3,11 @@
 Only a log-in by an app imports this module, so other processes do not load Authlib.
 """
 
+import re
 import secrets
 import time
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import timedelta
 from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
@@ -22,17 +22,26 @@ from django.utils import timezone
 from accounts import services
 from accounts.models import App, AppCode, User
 from accounts.selectors.apps import digest_of
+from accounts.services.apps import CODE_LIFETIME
 from common import scopes
 from common.errors import Invalid, Unauthenticated
 
-CODE_LIFETIME = timedelta(minutes=10)
-
 _AUTH_METHODS = ["client_secret_post", "client_secret_basic"]
+_RESPONSE_MODES = ("query", "fragment", "form_post")
+_CHALLENGE = re.compile(r"[A-Za-z0-9._~-]{43,128}")  # Authlib's pattern allows a final line break
+# A desktop app listens on whichever port is free (RFC 8252, 7.3).
+_LOOPBACK_PORT = re.compile(r"^(http://(?:127\.0\.0\.1|\[::1\])):[0-9]{1,5}(?=[/?]|\Z)")
 
 
 class Response(NamedTuple):
     status: int
     body: Any  # JSON; of a decision, the parameters for the app
+
+
+class Decision(NamedTuple):
+    location: str  # the URL that tells the app
+    code: str | None  # None if the user refused
+    form: dict[str, str] | None  # the fields to post to that URL, in the mode `form_post`
 
 
 class Consent:
@@ -41,7 +50,12 @@ class Consent:
     def __init__(self, query: Mapping[str, str]) -> None:
         """Raises `Invalid`. No error goes to the redirect URI, since anybody can register any."""
         self._request = _Request(query)
+        self._mode = query.get("response_mode") or "query"
         try:
+            if self._mode not in _RESPONSE_MODES:
+                raise rfc6749.InvalidRequestError("Unsupported 'response_mode'")
+            if (challenge := query.get("code_challenge")) and not _CHALLENGE.fullmatch(challenge):
+                raise rfc6749.InvalidRequestError("Invalid 'code_challenge'")
             self._grant = _server.get_consent_grant(self._request)
         except OAuth2Error as error:
             raise Invalid(
@@ -51,12 +65,15 @@ class Consent:
         self.scope: str = self._request.scope or ""
         self.redirect_uri: str = self._grant.redirect_uri or ""
 
-    def decide(self, allowed_by: User | None) -> tuple[str, str | None]:
-        """The URL that tells the app, and the code in it. None refuses."""
+    def decide(self, allowed_by: User | None) -> Decision:
+        """None refuses."""
         response = _server.create_authorization_response(self._request, allowed_by, self._grant)
+        uri, code = self.redirect_uri, response.body.get("code")
+        if self._mode == "form_post":
+            return Decision(uri, code, response.body)
         # Authlib's own URL would turn `app://` into `app:`.
-        separator = "&" if "?" in self.redirect_uri else "?"
-        return self.redirect_uri + separator + urlencode(response.body), response.body.get("code")
+        separator = "#" if self._mode == "fragment" else "&" if "?" in uri else "?"
+        return Decision(uri + separator + urlencode(response.body), code, None)
 
 
 def respond_with_token(form: Mapping[str, str], *, authorization: str, address: str) -> Response:
@@ -64,8 +81,8 @@ def respond_with_token(form: Mapping[str, str], *, authorization: str, address: 
     return _server.create_token_response(_Request(form, authorization, address))
 
 
-def issue_token(app: App, user: User | None, scope: str) -> dict[str, Any]:
-    token = services.create_grant(app=app, user=user, scope=scope)
+def issue_token(app: App, user: User | None, scope: str, code_digest: str = "") -> dict[str, Any]:
+    token = services.create_grant(app=app, user=user, scope=scope, code_digest=code_digest)
     return {
         "access_token": token,
         "token_type": "Bearer",
@@ -92,7 +109,8 @@ class _Client(rfc6749.ClientMixin):
         return " ".join(dict.fromkeys(asked)) if is_allowed else None
 
     def check_redirect_uri(self, redirect_uri: str) -> bool:
-        return redirect_uri in self.app.redirect_uris
+        registered = map(_without_loopback_port, self.app.redirect_uris)
+        return _without_loopback_port(redirect_uri) in registered
 
     def check_client_secret(self, client_secret: str) -> bool:
         return secrets.compare_digest(digest_of(client_secret), self.app.secret_digest)
@@ -157,7 +175,10 @@ class _ByCode(rfc6749.AuthorizationCodeGrant[_Client, User, _Code]):
             app=client.app, epoch=F("user__session_epoch"), expires_at__gt=timezone.now()
         )
         row = valid.select_related("user").filter(digest=digest_of(code)).first()
-        return _Code(row, row.code_challenge) if row else None
+        if row is None:
+            services.revoke_token_of_code(app=client.app, code_digest=self._digest_code())
+            return None
+        return _Code(row, row.code_challenge)
 
     def authenticate_user(self, authorization_code: _Code) -> User | None:
         """Of racing requests, the one that deletes the code gets the token."""
@@ -167,6 +188,14 @@ class _ByCode(rfc6749.AuthorizationCodeGrant[_Client, User, _Code]):
 
     def delete_authorization_code(self, authorization_code: _Code) -> None:
         """Authlib calls this after it has issued the token, which is too late."""
+
+    def generate_token(self, user: Any = None, scope: Any = None, *_: Any, **__: Any) -> Any:
+        return issue_token(self.request.client.app, user, scope, self._digest_code())
+
+    def _digest_code(self) -> str:
+        """With the verifier, so that an intercepted code alone cannot revoke the token."""
+        form = self.request.form
+        return digest_of(f"{form['code']} {form.get('code_verifier', '')}")
 
 
 class _ByPassword(rfc6749.ResourceOwnerPasswordCredentialsGrant[_Client, User]):
@@ -208,13 +237,18 @@ class _Server(rfc6749.AuthorizationServer[_Client, User, Response]):
         return OAuth2Response(302, dict(response.params))
 
     def handle_response(self, status: int | None, body: Any, headers: Any) -> Response:
-        return Response(status or 200, body)
+        is_unknown_client = isinstance(body, dict) and body.get("error") == "invalid_client"
+        return Response(401 if is_unknown_client else status or 200, body)  # as on Mastodon
 
     def save_token(self, token: dict[str, Any], request: Any) -> None:
         """`_generate_token` has stored it."""
 
     def send_signal(self, name: str, *args: Any, **kwargs: Any) -> None:
         """Nothing listens."""
+
+
+def _without_loopback_port(uri: str) -> str:
+    return _LOOPBACK_PORT.sub(r"\1", uri)
 
 
 def _generate_token(client: _Client, user: User | None, scope: str, **_: object) -> dict[str, Any]:

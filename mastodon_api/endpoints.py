@@ -116,6 +116,9 @@ def make_view(endpoints: Mapping[str, Endpoint]) -> Callable[..., HttpResponse]:
                 if found is None:
                     raise errors.NotFound("this server has no such endpoint")
                 response = _call(found, request, in_path)
+            except (errors.Malformed, errors.Invalid) as error:
+                is_oauth = request.path.startswith("/oauth/")
+                response = _show_oauth_error(error) if is_oauth else show_error(error)
             except (errors.ServiceError, *errors.OUTAGES) as error:
                 response = show_error(error)
         if verdicts:
@@ -155,6 +158,11 @@ def show_error(error: Exception) -> HttpResponse:
     if status == 401:
         headers["WWW-Authenticate"] = CHALLENGE
     return _respond({"error": message}, status, headers)
+
+
+def _show_oauth_error(error: errors.ServiceError) -> HttpResponse:
+    """In the form of RFC 6749, 5.2."""
+    return _respond({"error": "invalid_request", "error_description": error.message}, 400)
 
 
 def _call(found: Endpoint, request: HttpRequest, in_path: dict[str, str]) -> HttpResponse:

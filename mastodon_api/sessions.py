@@ -15,7 +15,7 @@ from accounts import operations as accounts
 from common import scopes
 from common.errors import Forbidden, Unauthenticated
 from common.http.authentication import read_token
-from grpc_services.people import acting
+from grpc_services.people import acting, count
 from hydration.shapes import Json
 
 _TOKEN = re.compile(r"[A-Za-z0-9_-]{43}")
@@ -42,7 +42,24 @@ _sessions: dict[bytes, tuple[AppSession, float]] = {}
 
 
 def open_session(token: str, *, address: str) -> AppSession:
-    """Raises `Unauthenticated` unless the app's token is valid."""
+    """Raises `Unauthenticated` unless the app's token is valid.
+
+    An invalid token counts as a guest's read. The operation counts by token, which limits nobody
+    who tries many.
+    """
+    try:
+        return _find_session(token, address)
+    except Unauthenticated:
+        count("read", None, address)
+        raise
+
+
+def forget_sessions() -> None:
+    """Restores the state of a new process. Tests use it."""
+    _sessions.clear()
+
+
+def _find_session(token: str, address: str) -> AppSession:
     if not _TOKEN.fullmatch(token):
         raise _invalid()
     key = sha256(token.encode()).digest()
@@ -65,11 +82,6 @@ def open_session(token: str, *, address: str) -> AppSession:
         _sessions.clear()
     _sessions[key] = session, time.monotonic() + seconds
     return session
-
-
-def forget_sessions() -> None:
-    """Restores the state of a new process. Tests use it."""
-    _sessions.clear()
 
 
 def _invalid() -> Unauthenticated:

@@ -16,6 +16,7 @@ PATHS = (
     "/api/",
     "/oauth/token",
     "/oauth/revoke",
+    "/oauth/userinfo",
     "/nodeinfo/",
     "/.well-known/nodeinfo",
     "/.well-known/oauth-authorization-server",

@@ -65,6 +65,8 @@ class Grant(models.Model):
     scope = models.TextField()
     # exact to about an hour
     used_at = models.DateTimeField()
+    # of the code and the PKCE verifier that it was issued for, or empty
+    code_digest = models.CharField(max_length=64, blank=True, db_default="")
 
     class Meta:
         indexes: ClassVar = [

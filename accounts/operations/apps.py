@@ -73,8 +73,7 @@ def decide_app_request(caller: SignedIn, parameters: dict[str, str], allow: bool
 
     user = selectors.get_account(caller.viewer_id)
     permissions.allow_app.check(token_epoch=caller.epoch, epoch=user.session_epoch)
-    location, code = Consent(parameters).decide(user if allow else None)
-    return {"location": location, "code": code}
+    return Consent(parameters).decide(user if allow else None)._asdict()
 
 
 @operation("POST", internal=True, rate="login", body=shapes.TokenRequestBody)

@@ -10,6 +10,7 @@ from accounts.services.apps import (
     register_app,
     remove_app,
     revoke_app_token,
+    revoke_token_of_code,
 )
 from accounts.services.counters import (
     increment_tweets,

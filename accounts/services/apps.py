@@ -23,6 +23,7 @@ from common.ids import first_id_at
 
 # The tokens of a user, and those of an app itself. A new one replaces the longest unused.
 MAX_GRANTS = 100
+CODE_LIFETIME = timedelta(minutes=10)
 UNUSED_APP_LIFETIME = timedelta(days=30)
 
 _USE_IS_NOTED_AFTER = timedelta(hours=1)
@@ -60,7 +61,7 @@ def register_app(
     return app, secret
 
 
-def create_grant(*, app: App, user: User | None, scope: str) -> str:
+def create_grant(*, app: App, user: User | None, scope: str, code_digest: str = "") -> str:
     """Returns the token. It has the epoch that `user` had when its credentials were checked."""
     token = secrets.token_urlsafe(32)
     epoch = user.session_epoch if user else 0
@@ -82,6 +83,7 @@ def create_grant(*, app: App, user: User | None, scope: str) -> str:
                 epoch=epoch,
                 scope=scope,
                 used_at=timezone.now(),
+                code_digest=code_digest,
             )
 
     with_new_id(write, model=Grant)
@@ -100,6 +102,13 @@ def revoke_app_token(token: str) -> None:
     """Idempotent. Knowing a token is enough to revoke it."""
     with atomic("accounts"):
         _end(Grant.objects.filter(digest=digest_of(token)))
+
+
+def revoke_token_of_code(*, app: App, code_digest: str) -> None:
+    """A code that is used again may have been stolen (RFC 6749, 4.1.2)."""
+    recent = Grant.objects.filter(id__gte=first_id_at(timezone.now() - CODE_LIFETIME))
+    with atomic("accounts"):
+        _end(recent.filter(app=app, code_digest=code_digest))
 
 
 def remove_app(*, user_id: int, app_id: int) -> None:

@@ -10,6 +10,7 @@ from common.errors import Conflict, Forbidden, Invalid, Malformed, Unauthenticat
 from common.scopes import SUBJECTS
 from hydration.shapes import Json
 from mastodon_api.endpoints import ANY_SCOPE, Call, endpoint
+from mastodon_api.entities.accounts import show_account
 from notifications import operations as notifications
 
 _TOKEN_PARAMETERS = (
@@ -44,6 +45,15 @@ class Token(TypedDict):
 class OAuthError(TypedDict, total=False):
     error: str
     error_description: str
+
+
+class UserInfo(TypedDict):
+    iss: str
+    sub: str
+    name: str
+    preferred_username: str
+    profile: str
+    picture: str
 
 
 class Problem(TypedDict):
@@ -82,16 +92,8 @@ def verify(call: Call) -> Application:
 
 @endpoint("POST /oauth/token", scope=None)
 def issue_token(call: Call) -> Token | OAuthError:
-    try:
-        parameters = {name: text for name in _TOKEN_PARAMETERS if (text := call.params.text(name))}
-        response = accounts.issue_app_token(
-            parameters, call.request.META.get("HTTP_AUTHORIZATION", "")
-        )
-    except (Malformed, Invalid) as error:
-        response = {
-            "status": 400,
-            "body": {"error": "invalid_request", "error_description": error.message},
-        }
+    parameters = {name: text for name in _TOKEN_PARAMETERS if (text := call.params.text(name))}
+    response = accounts.issue_app_token(parameters, call.request.META.get("HTTP_AUTHORIZATION", ""))
     call.status = response["status"]
     if call.status == 401:
         call.headers["WWW-Authenticate"] = 'Basic realm="apps"'
@@ -101,6 +103,21 @@ def issue_token(call: Call) -> Token | OAuthError:
 @endpoint("POST /oauth/revoke", scope=None)
 def revoke_token(call: Call) -> None:
     accounts.revoke_app_token(call.params.required("token"))
+
+
+@endpoint("GET /oauth/userinfo", scope="profile")
+@endpoint("POST /oauth/userinfo", scope="profile")
+def describe_user(call: Call) -> UserInfo:
+    """`sub` has the user's id, which no other account ever gets."""
+    account = show_account(accounts.get_account()["user"], call.site)
+    return {
+        "iss": f"{call.site}/",
+        "sub": f"{call.site}/users/{account['id']}",
+        "name": account["display_name"],
+        "preferred_username": account["username"],
+        "profile": account["url"],
+        "picture": account["avatar"],
+    }
 
 
 @endpoint("GET /.well-known/oauth-authorization-server", scope=None)
@@ -113,12 +130,18 @@ def describe_server(call: Call) -> dict[str, str | list[str]]:
         "authorization_endpoint": f"{call.site}/oauth/authorize",
         "token_endpoint": f"{call.site}/oauth/token",
         "revocation_endpoint": f"{call.site}/oauth/revoke",
+        "userinfo_endpoint": f"{call.site}/oauth/userinfo",
         "app_registration_endpoint": f"{call.site}/api/v1/apps",
         "scopes_supported": ["read", "write", "follow", "push", "profile", *parts],
         "response_types_supported": ["code"],
-        "response_modes_supported": ["query"],
+        "response_modes_supported": ["query", "fragment", "form_post"],
         "grant_types_supported": ["authorization_code", "client_credentials", *password],
         "token_endpoint_auth_methods_supported": ["client_secret_basic", "client_secret_post"],
+        "revocation_endpoint_auth_methods_supported": [
+            "none",
+            "client_secret_basic",
+            "client_secret_post",
+        ],
         "code_challenge_methods_supported": ["S256"],
     }
 

@@ -12,12 +12,12 @@ from django.utils.http import urlencode
 from django.utils.text import get_text_list
 
 from accounts import operations as accounts
-from common.scopes import SUBJECTS
+from common.scopes import SUBJECTS, covers
 from web.pages import View, page, show, signed_in, to_log_in
 from web.visitors import Request, sign_out
 
 _PATH = "/oauth/authorize"
-_OUT_OF_BAND = "urn:ietf:wg:oauth:2.0:oob"
+_OUT_OF_BAND = ("urn:ietf:wg:oauth:2.0:oob", "urn:ietf:wg:oauth:2.0:oob:auto")
 # It has no `form-action`, which Chromium applies to every redirect after the form.
 _POLICY = (
     "default-src 'none'; style-src 'self'; img-src 'self' data:; base-uri 'none'; "
@@ -30,6 +30,12 @@ _WHOLE_SCOPES = {
     "follow": "See and change whom you follow, block and mute",
     "push": "Receive your notifications, with the beginning of each tweet or direct message",
 }
+# Their endpoints respond with whole tweets, which may be direct messages.
+_SHOWING_MESSAGES = (
+    *("read:bookmarks", "read:favourites", "read:notifications"),
+    *("write:accounts", "write:bookmarks", "write:conversations"),
+    *("write:favourites", "write:mutes", "write:statuses"),
+)
 
 
 def keeps_opener(view: View) -> View:
@@ -62,13 +68,15 @@ def authorize(request: Request) -> HttpResponse:
 
     name, uri = asked["app"]["name"], asked["redirect_uri"]
     if request.method != "POST":
-        destination = None if uri == _OUT_OF_BAND else _name_destination(uri)
+        destination = None if uri in _OUT_OF_BAND else _name_destination(uri)
         return _show(
             request, app=asked["app"], abilities=describe(asked["scopes"]), destination=destination
         )
     decision = accounts.decide_app_request(parameters, allow="allow" in request.POST)
-    if uri == _OUT_OF_BAND:
+    if uri in _OUT_OF_BAND:
         return _show(request, app={"name": name}, is_decided=True, code=decision["code"])
+    if form := decision.get("form"):
+        return _show(request, app={"name": name}, form=form, target=decision["location"])
     # Django's redirects refuse the schemes of apps.
     return HttpResponse(status=302, headers={"Location": decision["location"]})
 
@@ -94,6 +102,9 @@ def describe(scopes: Sequence[str]) -> list[str]:
         parts: list[Any] = [words for name, words in SUBJECTS.items() if f"{kind}:{name}" in scopes]
         if parts and kind not in scopes:
             sentences.append(f"{verb} your {get_text_list(parts, 'and')}")
+    shows_messages = any(covers(scopes, scope) for scope in _SHOWING_MESSAGES)
+    if shows_messages and not covers(scopes, "read:statuses"):
+        sentences.append("Read the tweets that this involves, including direct messages")
     return sentences
 
 

@@ -61,6 +61,8 @@ guest  app    owner  other
     POST   /api/v1/push/subscription                               push
     DELETE /api/v1/push/subscription                               push
     GET    /api/v1/accounts/verify_credentials                     profile
+    GET    /oauth/userinfo                                         profile
+    POST   /oauth/userinfo                                         profile
     GET    /api/v1/announcements                                   read
     GET    /api/v1/preferences                                     read:accounts
     GET    /api/v1/suggestions                                     read:accounts

@@ -16,37 +16,22 @@ from accounts.models import App, AppCode, Grant, User
 from accounts.operations import decide_app_request
 from accounts.services.apps import MAX_GRANTS
 from common.errors import Unauthenticated
-from common.http.revocation import revocations
 from common.ids import first_id_at
 from grpc_services.people import acting
 from tests.support.factories import PASSWORD
 from tests.support.third_party import REDIRECT_URI, AppClient, app_of, authorize_url, register_app
+from tests.unit.mastodon_api.logging_in import (
+    OUT_OF_BAND,
+    PKCE,
+    VERIFIER,
+    VERIFY,
+    allow,
+    ask_for_token,
+    works,
+)
 from tests.unit.web.conftest import Visit
 
-VERIFY = "apps/verify_credentials"
-OUT_OF_BAND = "urn:ietf:wg:oauth:2.0:oob"
-# From RFC 7636, appendix B.
-VERIFIER = "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk"  # pragma: allowlist secret
-CHALLENGE = "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM"  # pragma: allowlist secret
-PKCE = {"code_challenge": CHALLENGE, "code_challenge_method": "S256"}
-
 pytestmark = pytest.mark.django_db
-
-
-def allow(browser: Client, app: dict[str, Any], **params: str) -> str:
-    response = browser.post(authorize_url(app, **params), {"allow": ""})
-    return parse_qs(urlsplit(response["Location"]).query)["code"][0]
-
-
-def ask_for_token(app: dict[str, Any], **params: str) -> Any:
-    usual = {name: app[name] for name in ("client_id", "client_secret")}
-    usual |= {"grant_type": "authorization_code", "redirect_uri": app["redirect_uris"][0]}
-    return AppClient().ask("POST", "/oauth/token", **usual | params)
-
-
-def works(app: AppClient) -> bool:
-    revocations.forget()  # a process reads them once a second
-    return app.ask("GET", VERIFY).status_code == 200
 
 
 def test_a_registration_has_the_same_push_key_each_time() -> None:
@@ -99,14 +84,13 @@ def test_the_code_goes_to_the_uri_as_it_was_registered(
     assert location.endswith("&state=a+b%26c")
 
 
-def test_a_code_gives_one_token(alice: User, visit: Visit) -> None:
+def test_a_code_gives_a_token(alice: User, visit: Visit) -> None:
     app = register_app()
     code = allow(visit(alice), app, scope="read:statuses push", **PKCE)
 
     first = ask_for_token(app, code=code, code_verifier=VERIFIER).json()
-    second = ask_for_token(app, code=code, code_verifier=VERIFIER).json()
 
-    assert (first["scope"], second["error"]) == ("read:statuses push", "invalid_grant")
+    assert first["scope"] == "read:statuses push"
     assert AppClient(first["access_token"]).get(VERIFY)["name"] == "Chirper"
     assert Grant.objects.get().user == alice
     assert first["access_token"] not in str(Grant.objects.values())
@@ -192,6 +176,8 @@ def test_a_token_that_is_revoked_but_not_yet_refused_allows_no_app(alice: User) 
         {"scope": "read:everything"},
         {"code_challenge": VERIFIER, "code_challenge_method": "plain"},
         {"code_challenge": VERIFIER},
+        {"code_challenge": "x" * 128 + "\n", "code_challenge_method": "S256"},
+        {"response_mode": "web_message"},
     ],
 )
 def test_a_faulty_request_gets_a_page_and_no_redirect(
@@ -235,8 +221,9 @@ def test_a_refusal_tells_the_app(alice: User, visit: Visit) -> None:
     assert (query["error"], query["state"], "code" in query) == (["access_denied"], ["s"], False)
 
 
-def test_out_of_band_the_page_shows_the_code(alice: User, visit: Visit) -> None:
-    app = register_app(redirect_uris=OUT_OF_BAND)
+@pytest.mark.parametrize("uri", [OUT_OF_BAND, f"{OUT_OF_BAND}:auto"])
+def test_out_of_band_the_page_shows_the_code(uri: str, alice: User, visit: Visit) -> None:
+    app = register_app(redirect_uris=uri)
 
     page = visit(alice).post(authorize_url(app), {"allow": ""}).content.decode()
 
