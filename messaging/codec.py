@@ -79,12 +79,12 @@ def _quote(value: Any) -> str:
     return text if len(text) <= _QUOTED else f"{text[:_QUOTED]}…"
 
 
-def _show(value: Any) -> str | list[str] | None:
+def _show(value: Any) -> str | bool | list[str] | None:
     if isinstance(value, datetime):
         return format_time(value)
     if isinstance(value, tuple):
         return list(map(str, value))
-    return None if value is None else str(value)
+    return value if value is None or isinstance(value, bool) else str(value)
 
 
 def _read_id(value: Any) -> int:
@@ -99,6 +99,12 @@ def _read_ids(value: Any) -> tuple[int, ...]:
     if not isinstance(value, list):
         raise TypeError
     return tuple(map(_read_id, value))
+
+
+def _read_flag(value: Any) -> bool:
+    if not isinstance(value, bool):
+        raise TypeError
+    return value
 
 
 def _read_text(value: Any) -> str:
@@ -119,6 +125,7 @@ _READ: dict[Any, _Reader] = {
     int | None: (lambda value: None if value is None else _read_id(value), "an id or null"),
     tuple[int, ...]: (_read_ids, "a list of ids"),
     tuple[int, ...] | None: (_read_ids, "a list of ids"),
+    bool: (_read_flag, "true or false"),
     str: (_read_text, "a string"),
     tuple[str, ...]: (_read_texts, "a list of strings"),
     datetime: (parse_time, "a time with a zone"),

@@ -10,16 +10,17 @@ from common.text.mentions import USERNAME
 from common.text.tweet_urls import parse_tweet_url
 from search.query import QUOTED, QUOTES
 
-_DAY = r"[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}"
+DAY = r"[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}"
 # Each group has the name of its operator. The other names are those of X and Mastodon.
 _OPERATOR = re.compile(
     rf"from:@?(?P<from>{USERNAME})"
     rf"|to:@?(?P<to>{USERNAME})"
     rf"|[@\uff20](?P<mentions>{USERNAME})"
-    rf"|since:(?P<since>{_DAY})"
-    rf"|after:(?P<after>{_DAY})"
-    rf"|(?:until|before):(?P<until>{_DAY})"
-    r"|(?:has|filter):(?P<has>media|link|poll)s?"
+    rf"|since:(?P<since>{DAY})"
+    rf"|after:(?P<after>{DAY})"
+    rf"|(?:until|before):(?P<until>{DAY})"
+    r"|(?:has|filter):(?P<has>media|image|video|audio|link|embed|poll|quote)s?"
+    r"|is:(?P<is>reply|sensitive)"
     r"|lang(?:uage)?:(?P<lang>[a-z]{2,3})"
     r"|in:(?P<in>bookmarks|home)",
     re.IGNORECASE | re.ASCII,
@@ -66,13 +67,14 @@ def _read_operator(text: str) -> tuple[str, str]:
     operator = str(match.lastgroup)
     try:
         if operator == "after":
-            return "since", str(_read_day(match[operator]) + timedelta(days=1))
+            return "since", str(read_day(match[operator]) + timedelta(days=1))
         if operator in ("since", "until"):
-            return operator, str(_read_day(match[operator]))
+            return operator, str(read_day(match[operator]))
     except (ValueError, OverflowError):  # no calendar has this day
         return "", ""
-    return operator, match[operator].lower()
+    value = match[operator].lower()
+    return operator, "link" if (operator, value) == ("has", "embed") else value
 
 
-def _read_day(text: str) -> date:
+def read_day(text: str) -> date:
     return datetime.strptime(text, "%Y-%m-%d").date()  # noqa: DTZ007 only the day counts

@@ -10,6 +10,7 @@ from common.errors import Unavailable
 from common.times import to_ms
 from grpc_services.clients import accounts, tweets
 from hydration.read import load_people
+from search.aliases import expand_aliases
 from search.expressions import Choice, Node, iter_terms, parse_expression
 from search.operators import Term
 from search.query import Condition, Filter, Query, parse
@@ -28,6 +29,7 @@ def resolve(text: str, *, viewer_id: int, newest: bool = False, zone: tzinfo = U
     Raises `Invalid` beyond the limits, and `Unavailable` if an operator needs a service that is
     down.
     """
+    text = expand_aliases(text) if ":" in text else text
     nodes = parse_expression(text)
     if all(isinstance(node, Term) and not (node.operator or node.is_negated) for node in nodes):
         plain = parse(text)
@@ -41,7 +43,7 @@ def resolve(text: str, *, viewer_id: int, newest: bool = False, zone: tzinfo = U
 
 def find_unknown_operators(text: str) -> list[str]:
     """The terms that look like operators, and are searched for as words."""
-    terms = iter_terms(parse_expression(text)) if ":" in text else ()
+    terms = iter_terms(parse_expression(expand_aliases(text))) if ":" in text else ()
     return list(dict.fromkeys(term.text for term in terms if term.is_unknown_operator))
 
 

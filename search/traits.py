@@ -7,6 +7,7 @@ version, and `search.outdated` writes it again.
 from collections.abc import Collection
 
 from grpc_services.clients.tweets import Tweet
+from grpc_services.tweet_parts import list_parts
 from messaging.events import TweetCreated
 
 # ISO 639's code for an undetermined language.
@@ -14,16 +15,16 @@ _NO_LANGUAGE = "und"
 
 
 def of_event(event: TweetCreated) -> tuple[str, ...]:
-    return _traits(event.language, event.has, event.parent_user_id, event.mentioned_ids)
+    return _traits(event, event.has, event.mentioned_ids, is_sensitive=event.is_sensitive)
 
 
 def of_tweet(tweet: Tweet) -> tuple[str, ...]:
-    parts = {"link": tweet.entities.urls, "media": tweet.media, "poll": tweet.poll}
+    has = list_parts(
+        has_link=bool(tweet.entities.urls), media=tweet.media, has_poll=bool(tweet.poll)
+    )
+    mentioned_ids = tweet.addressed_ids or {mention.user_id for mention in tweet.entities.mentions}
     return _traits(
-        tweet.language,
-        [name for name, part in parts.items() if part],
-        tweet.parent_user_id,
-        tweet.addressed_ids or {mention.user_id for mention in tweet.entities.mentions},
+        tweet, has, mentioned_ids, is_sensitive=tweet.sensitive or bool(tweet.content_warning)
     )
 
 
@@ -32,13 +33,21 @@ def trait(operator: str, value: str | int) -> str:
 
 
 def _traits(
-    language: str, has: Collection[str], parent_user_id: int | None, mentioned_ids: Collection[int]
+    tweet: Tweet | TweetCreated,
+    has: Collection[str],
+    mentioned_ids: Collection[int],
+    *,
+    is_sensitive: bool,
 ) -> tuple[str, ...]:
-    found = [trait("lang", language or _NO_LANGUAGE)]
+    found = [trait("lang", tweet.language or _NO_LANGUAGE)]
     if has:
         found += (trait("has", part) for part in has)
-    if parent_user_id:
-        found.append(trait("to", parent_user_id))
+    if tweet.quote_of:
+        found.append(trait("has", "quote"))
+    if tweet.parent_user_id:
+        found += (trait("to", tweet.parent_user_id), trait("is", "reply"))
+    if is_sensitive:
+        found.append(trait("is", "sensitive"))
     if mentioned_ids:
         found += (trait("mentions", id) for id in mentioned_ids)
     return tuple(sorted(found))

@@ -15,6 +15,7 @@ from grpc_services.clients.media import Attachment
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import MENTIONED, Mention
 from grpc_services.other_texts import list_other_texts
+from grpc_services.tweet_parts import list_parts
 from messaging.events import TweetCreated, TweetReposted
 from tweets.entities import has_link
 
@@ -45,6 +46,8 @@ class Written(Protocol):
     @property
     def content_warning(self) -> str: ...
     @property
+    def sensitive(self) -> bool: ...
+    @property
     def media(self) -> str | tuple[Attachment, ...]: ...
     @property
     def poll(self) -> str | Poll | None: ...
@@ -55,7 +58,8 @@ class Written(Protocol):
 
 
 def tweet_created(tweet: Written, mentions: Iterable[Mention]) -> TweetCreated:
-    parts = {"link": has_link(tweet.content), "media": tweet.media, "poll": tweet.poll}
+    """A row has its media, its poll and its preview as JSON."""
+    attachments = media.load(tweet.media) if isinstance(tweet.media, str) else tweet.media
     return TweetCreated(
         id=tweet.id,
         user_id=tweet.user_id,
@@ -68,14 +72,15 @@ def tweet_created(tweet: Written, mentions: Iterable[Mention]) -> TweetCreated:
         visibility=tweet.visibility,
         mentioned_ids=tweet.addressed_ids or tuple(sorted({one.user_id for one in mentions})),
         language=tweet.language,
-        has=tuple(name for name, part in parts.items() if part),
-        other_texts=_other_texts(tweet) if tweet.visibility != MENTIONED else (),
+        has=list_parts(
+            has_link=has_link(tweet.content), media=attachments, has_poll=bool(tweet.poll)
+        ),
+        is_sensitive=tweet.sensitive or bool(tweet.content_warning),
+        other_texts=_other_texts(tweet, attachments) if tweet.visibility != MENTIONED else (),
     )
 
 
-def _other_texts(tweet: Written) -> tuple[str, ...]:
-    """A row has its media, its poll and its preview as JSON."""
-    attachments = media.load(tweet.media) if isinstance(tweet.media, str) else tweet.media
+def _other_texts(tweet: Written, attachments: Iterable[Attachment]) -> tuple[str, ...]:
     poll = polls.load(tweet.poll) if isinstance(tweet.poll, str) else tweet.poll
     stored = tweet.link_preview
     preview = link_previews.load(stored) if isinstance(stored, str) else stored

@@ -20,7 +20,8 @@ class TweetCreated(Event):
     visibility: str = "public"
     mentioned_ids: tuple[int, ...] = ()  # or the stored recipients of a message
     language: str = ""
-    has: tuple[str, ...] = ()  # link, media, poll
+    has: tuple[str, ...] = ()  # see `grpc_services.tweet_parts`
+    is_sensitive: bool = False  # it is marked so, or has a content warning
     other_texts: tuple[str, ...] = ()  # its warning, alt texts and poll options; none of a message
 
 

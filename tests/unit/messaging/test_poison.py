@@ -83,6 +83,7 @@ VALUES: dict[Any, st.SearchStrategy[Any]] = {
     tuple[int, ...]: st.lists(ids, max_size=4) | json_values,
     tuple[int, ...] | None: st.lists(ids, max_size=4) | json_values,
     tuple[str, ...]: st.lists(st.text(), max_size=4) | json_values,
+    bool: st.booleans(),
     str: st.text() | json_values,
     datetime: times,
 }
@@ -181,6 +182,7 @@ def readable(draw: Callable[..., Any]) -> Event:
         tuple[int, ...]: st.lists(number, max_size=4).map(tuple),
         tuple[int, ...] | None: st.none() | st.lists(number, max_size=4).map(tuple),
         tuple[str, ...]: st.lists(st.text(max_size=300), max_size=4).map(tuple),
+        bool: st.booleans(),
         str: st.text(max_size=300),
         datetime: st.datetimes(timezones=st.just(UTC)),
     }

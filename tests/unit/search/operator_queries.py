@@ -23,7 +23,7 @@ TWEETS = {
     4: Written("carol", "2026-01-01T18:00", "Schnee #Alps example.com/cam", "de", has="media"),
     5: Written("carol", "2026-01-02T09:00", "Snow or rain, @Alice and @bob?", has="poll"),
     6: Written("dr.no", "2026-02-10T09:00", "Alice in the snow https://example.org", to="carol"),
-    7: Written("bob", "2026-02-11T09:00", "東京の雪 😀 @dr.no @ghost", "ja"),
+    7: Written("bob", "2026-02-11T09:00", "東京の雪 😀 @dr.no @ghost", "ja", has="quote"),
     8: Written("carol", "2026-03-01T09:00", "It has wings since yesterday, from Bob", to="bob"),
     9: Written("mallory", "2026-03-02T09:00", "Snow"),
 }
@@ -85,6 +85,13 @@ QUERIES = {
     'from:"alice"': "12", "from:“@alice”": "12", "from:me before:2026-02-11": "3",
     "after:2026-02-10": "78", "from:alice filter:media": "2", "filter:links": "46",
     "language:de": "4", "after:9999-12-31": "",
+
+    "has:image": "24", "filter:images": "24", "has:video": "", "has:audio": "", "has:embed": "46",
+    "has:quote": "7", "is:reply": "368", "snow -is:reply": "15", "is:sensitive": "5",
+    "during:2026-01-01": "34", "-during:2026-01-01": "125678", "(during:2026-1-2 OR wings)": "58",
+    "during:2026-02-30": "", '"during:2026-01-01"': "", "in:library": "23567",
+    "snow -in:library": "1", "snow in:all": "156", "in:public snow": "156", "in:all": "",
+    "from:alice@localhost": "12", "from:@alice@localhost snow": "1", "from:alice@other.example": "",
 
     # words, not operators
     "has:wings": "8", "since:yesterday": "8", "from: bob": "8", '"from:bob"': "8", "in:the": "6",

@@ -56,10 +56,13 @@ def numbers(alice: User, bob: User, carol: User, write: Write) -> dict[str, str]
             options["media_ids"] = [make_picture(users[one.author]).id]
         if one.has == "poll":
             options["poll"] = {"options": ["yes", "no"], "expires_in": 3600}
+            options["sensitive"] = True
         posted = Tweet.objects.filter(id=tweets.post_tweet(content=one.content, **options).id)
         at = parse_time(f"{one.at}Z")
         ids[number] = tweet_id(number, at)
         posted.update(id=ids[number], created_at=at, parent_user_id=users.get(one.to))
+        if one.has == "quote":
+            Tweet.objects.filter(id=ids[number]).update(quote_of=ids[8])
     for number in BOOKMARKED:
         tweets.bookmark(tweet_id=ids[number], user_id=bob.id)
     tweets.bookmark(tweet_id=ids[1], user_id=carol.id)

@@ -1,0 +1,18 @@
+"""Names the parts of a tweet that `has:` finds. Events and the search index use the same names."""
+
+from collections.abc import Iterable
+
+from grpc_services.clients.media import Attachment
+
+
+def list_parts(*, has_link: bool, media: Iterable[Attachment], has_poll: bool) -> tuple[str, ...]:
+    """A GIF counts as a video."""
+    is_image = {attachment.kind == "image" for attachment in media}
+    parts = {
+        "link": has_link,
+        "media": is_image,
+        "image": True in is_image,
+        "video": False in is_image,
+        "poll": has_poll,
+    }
+    return tuple(name for name, part in parts.items() if part)

@@ -1,0 +1,44 @@
+"""Rewrites the operators of Mastodon that stand for several of ours, or for none."""
+
+import re
+from datetime import timedelta
+
+from common.handles import is_own_host
+from common.text.mentions import USERNAME
+from search.operators import DAY, read_day
+from search.query import QUOTED, QUOTES
+
+# A whole term, also inside brackets. Text in quotes matches first, and stays as it is.
+_ALIAS = re.compile(
+    rf"{QUOTED.pattern}|(?<![^\s(])(?P<minus>-?)(?:"
+    rf"during:(?P<day>{DAY})"
+    r"|in:(?P<place>all|public|library)"
+    rf"|(?P<operator>from|to):@?(?P<name>{USERNAME})@(?P<host>[^\s()]+)"
+    r")(?![^\s)])",
+    re.IGNORECASE,
+)
+_LIBRARY = "(from:me OR @me OR in:bookmarks)"
+
+
+def expand_aliases(text: str) -> str:
+    for match in reversed(list(_ALIAS.finditer(text.translate(QUOTES)))):
+        if (meaning := _find_meaning(match)) is not None:
+            text = (
+                text[: match.start()] + (meaning and match["minus"] + meaning) + text[match.end() :]
+            )
+    return text
+
+
+def _find_meaning(match: re.Match[str]) -> str | None:
+    """None leaves the term as it is."""
+    if match["place"]:
+        return _LIBRARY if match["place"].lower() == "library" else ""
+    if match["host"] and is_own_host(match["host"]):
+        return f"{match['operator']}:{match['name']}"
+    if match["day"]:
+        try:
+            day = read_day(match["day"])
+            return f"(since:{day} until:{day + timedelta(days=1)})"
+        except (ValueError, OverflowError):  # no calendar has this day
+            return None
+    return None
