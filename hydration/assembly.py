@@ -47,6 +47,7 @@ class Parts:
     entries: dict[int, Entry | None] = field(default_factory=dict)
     marks: dict[int, bytes] = field(default_factory=dict)
     ballots: dict[int, Ballot] = field(default_factory=dict)
+    quoted_mark: bytes = ANONYMOUS  # only live updates have the marks of a quoted tweet
 
     def add(self, entry_id: int, cached: CachedEntry) -> None:
         decode_entry(self.entries, entry_id, cached.entry)
@@ -170,7 +171,8 @@ class Parts:
         quoted = self._find_quoted(tweet)
         if quoted is None or not self.people.may_see(quoted.audience, author_id=quoted.user_id):
             return b"null"
-        return b'%b,"author":%b}' % (self._with_poll(quoted), self.people.show(quoted.user_id))
+        author, mark = self.people.show(quoted.user_id), MARK_JSON[self.quoted_mark]
+        return b'%b,"author":%b%b}' % (self._with_poll(quoted), author, mark)
 
 
 @lru_cache(MEMOIZED)

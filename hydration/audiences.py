@@ -27,6 +27,7 @@ def load_for_viewers(
 ) -> dict[tuple[int, int], HydratedTweet]:
     """The results of `hydration.read.load` for each viewer, by entry and viewer.
 
+    A quoted tweet has the viewer's marks here, because a stream cannot look them up for each one.
     `viewers` has the viewers of each entry. Entries that do not exist are left out.
     """
     loaded: dict[tuple[int, int], HydratedTweet] = {}
@@ -40,9 +41,9 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
     pairs = list(shared.pairs(list(viewers)))
     marks = tweets.find_marks(
         {
-            Marked(one.tweet_id, viewer_id)
+            Marked(tweet_id, viewer_id)
             for id, _, tweet in pairs
-            for one in (tweet, *shared.with_polls(tweet))
+            for tweet_id in _with_quoted(tweet)
             for viewer_id in viewers[id]
         }
     )
@@ -63,7 +64,8 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
             own = relations.get(viewer_id, {})
             kind: object = viewer_id
             if not is_personal and viewer_id not in people:
-                kind = (marks.get(Marked(tweet.tweet_id, viewer_id)), *map(own.get, people))
+                marked = (Marked(tweet_id, viewer_id) for tweet_id in _with_quoted(tweet))
+                kind = (*map(marks.get, marked), *map(own.get, people))
             if (shown := alike.get(kind)) is None:
                 parts = Parts(People(viewer_id, shared.people.users, own), shared.entries)
                 _add_marks(parts, tweet, viewer_id, marks)
@@ -72,9 +74,15 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
     return loaded
 
 
+def _with_quoted(tweet: Entry) -> tuple[int, ...]:
+    return (tweet.tweet_id,) if tweet.quote_of is None else (tweet.tweet_id, tweet.quote_of)
+
+
 def _add_marks(parts: Parts, tweet: Entry, viewer_id: int, marks: Mapping[Marked, Marks]) -> None:
     found = marks.get(Marked(tweet.tweet_id, viewer_id))
     parts.marks[tweet.tweet_id] = mark_of(found) if found else _UNMARKED
+    if tweet.quote_of is not None:
+        parts.quoted_mark = mark_of(marks.get(Marked(tweet.quote_of, viewer_id), _NO_MARKS))
     for one in parts.with_polls(tweet):
         assert one.poll
         choices = marks.get(Marked(one.tweet_id, viewer_id), _NO_MARKS).choices

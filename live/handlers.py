@@ -23,6 +23,7 @@ from common.live.log import (
     NOTIFICATIONS,
     PUBLIC,
     RESET,
+    THREADS,
     TWEET,
     Record,
     append,
@@ -152,6 +153,8 @@ def _lists_of(tweet: Any, tags: Collection[str]) -> list[str]:
         topics = [f"tag:{tag}" for tag in tags]
         if tweet.parent_id is None:
             topics.append(PUBLIC)
+        elif tweet.parent_user_id == tweet.user_id:
+            topics.append(THREADS)
     if tweet.parent_id is not None:
         topics.append(f"tweet:{tweet.parent_id}")
     if tweet.visibility != tweets.MENTIONED:

@@ -20,6 +20,7 @@ from common.live.log import (
     NOTIFICATION,
     PUBLIC,
     RESET,
+    THREADS,
     TWEET,
     UNREAD,
     Record,
@@ -261,7 +262,7 @@ def _show_tweet(tweet: HydratedTweet | None, topics: Topics) -> tuple[bytes | No
 
 
 def _is_timeline(topic: str) -> bool:
-    return topic in (HOME, PUBLIC) or topic.startswith(("tag:", "author:"))
+    return topic in (HOME, PUBLIC, THREADS) or topic.startswith(("tag:", "author:"))
 
 
 def _show(record: Record) -> bytes:

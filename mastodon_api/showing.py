@@ -1,6 +1,6 @@
 """Completes tweets to statuses: each needs its author's whole profile, and the viewer's filters.
 
-A page takes one call for each at most.
+A quoted tweet also needs the viewer's marks. A page takes one call for each at most.
 """
 
 import time
@@ -12,7 +12,8 @@ import orjson
 from accounts import operations as accounts
 from common.batches import batched
 from common.errors import Unavailable, no_such
-from hydration.shapes import Json
+from common.http.pagination import MAX_LIMIT
+from hydration.shapes import MARKS, Json
 from mastodon_api.entities.accounts import Account, show_account
 from mastodon_api.entities.filters import Filter, show_filter
 from mastodon_api.entities.statuses import Setting, Status, authors_of, show_status
@@ -44,6 +45,8 @@ _known: dict[str, _Known] = {}  # by id
 
 
 def show_statuses(viewer: Viewer, shown: Sequence[Json]) -> list[Status]:
+    if viewer.viewer_id is not None:
+        shown = _with_marks_of_quoted(shown)
     authors = get_accounts((author for tweet in shown for author in authors_of(tweet)), viewer.site)
     filters = list_filters() if any("filtered" in tweet for tweet in shown) else ()
     setting = Setting(viewer.site, viewer.viewer_id, authors, filters)
@@ -101,6 +104,24 @@ def get_accounts(authors: Iterable[Json | None], site: str) -> dict[str, Account
 def forget_accounts() -> None:
     """Restores the state of a new process. Tests use it."""
     _known.clear()
+
+
+def _with_marks_of_quoted(shown: Sequence[Json]) -> Sequence[Json]:
+    """Apps keep one copy of each status, so a copy without marks would erase the viewer's like."""
+    ids = {quoted["id"] for tweet in shown if (quoted := tweet.get("quoted"))}
+    if not ids:
+        return shown
+    marks = {
+        tweet["id"]: {mark.name: tweet[mark.name] for mark in MARKS}
+        for batch in batched(ids, MAX_LIMIT)
+        for tweet in tweets.look_up_tweets(",".join(batch))["tweets"]
+    }
+    return [
+        tweet | {"quoted": tweet["quoted"] | marks[tweet["quote_of"]]}
+        if tweet.get("quoted") and tweet["quote_of"] in marks
+        else tweet
+        for tweet in shown
+    ]
 
 
 def _unknown_author() -> Unavailable:

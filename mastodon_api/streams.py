@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from accounts import operations as accounts
 from common.errors import Invalid, NotFound
 from common.http.pagination import MAX_LIMIT
-from common.live.log import HOME, NOTIFICATIONS, PUBLIC
+from common.live.log import HOME, NOTIFICATIONS, PUBLIC, THREADS
 from common.text.tags import require_hashtag
 from hydration.shapes import Json
 from mastodon_api.params import Params
@@ -14,7 +14,7 @@ _TOPICS = {
     "user": {HOME, NOTIFICATIONS},
     "user:notification": {NOTIFICATIONS},
     "direct": {HOME, NOTIFICATIONS},
-    **{f"public{kind}": {PUBLIC} for kind in ("", ":media", ":local", ":local:media")},
+    **{f"public{kind}": {PUBLIC, THREADS} for kind in ("", ":media", ":local", ":local:media")},
     **{f"public:remote{kind}": set() for kind in ("", ":media")},
 }
 

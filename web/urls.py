@@ -9,6 +9,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from grpc_services.words import USERNAME
 from web.views import (
+    app_links,
     apps,
     chats,
     composing,
@@ -116,6 +117,7 @@ LISTS = {
     f"{_PERSON}/following": (people.related, "following"),
     f"{_TWEET}/likes": (people.reactors, "likes"),
     f"{_TWEET}/reposts": (people.reactors, "reposts"),
+    **{address: (app_links.forward, address) for address in app_links.PAGES},
 }
 FORMS = {
     "explore": explore.explore,

@@ -28,6 +28,7 @@ from common.redis.scripts import Script, read_script
 HOME = "home"
 NOTIFICATIONS = "notifications"
 PUBLIC = "public"
+THREADS = "public:threads"  # public replies of authors to their own tweets
 EVERYTHING = "*"  # every client, whatever it subscribes to
 # Events, as clients see them.
 TWEET = "tweet"

@@ -123,19 +123,34 @@ def authors_of(tweet: Json) -> Iterator[Json | None]:
 
 
 def show_status(tweet: Json, setting: Setting) -> Status:
-    """A repost becomes a status of its own, with the tweet in `reblog`."""
+    """A repost becomes an empty status of its own, with the tweet in `reblog`."""
     status = _show_tweet(tweet, setting)
     if "entry_id" not in tweet:
         return status
+    url = f"{setting.site}/t/{tweet['entry_id']}"  # it leads to the tweet
     return {
         **status,
         "id": status_id(tweet["entry_id"]),
+        "uri": url,
+        "url": url,
         "created_at": format_time(created_at(int(tweet["entry_id"]))),
         "edited_at": None,
         "in_reply_to_id": None,
         "in_reply_to_account_id": None,
         "account": setting.accounts[tweet["reposted_by"]["id"]],
         "reblog": status,
+        "content": "",
+        "spoiler_text": "",
+        "sensitive": False,
+        "language": None,
+        "replies_count": 0,
+        "reblogs_count": 0,
+        "favourites_count": 0,
+        "quotes_count": 0,
+        "media_attachments": [],
+        "mentions": [],
+        "tags": [],
+        "card": None,
         "poll": None,
         "quote": None,
     }
@@ -208,7 +223,7 @@ def _show_tweet(tweet: Json, setting: Setting) -> Status:
         },
         "filtered": show_results(tweet["filtered"], setting.filters) if "filtered" in tweet else [],
     }
-    if viewer_id is not None:  # a quoted tweet comes without marks
+    if viewer_id is not None:
         status["favourited"] = tweet.get("liked", False)
         status["reblogged"] = tweet.get("reposted", False)
         status["muted"] = tweet.get("muted", False)

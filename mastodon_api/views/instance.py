@@ -5,6 +5,7 @@ from typing import TypedDict
 from urllib.parse import urlsplit
 
 from django.conf import settings
+from django.conf.global_settings import LANGUAGES
 from django.templatetags.static import static
 
 from accounts import operations as accounts
@@ -28,6 +29,11 @@ _NODEINFO = "http://nodeinfo.diaspora.software/ns/schema/2.0"
 class ExtendedDescription(TypedDict):
     updated_at: str
     content: str
+
+
+class Language(TypedDict):
+    code: str
+    name: str
 
 
 @endpoint("GET /api/v1/instance", scope=None)
@@ -113,6 +119,24 @@ def list_rules(call: Call) -> list[Rule]:
 def describe_at_length(call: Call) -> ExtendedDescription:
     text = f"{_DESCRIPTION}\n\n{accounts.get_site()['pages'].get('contact', '')}".strip()
     return {"updated_at": format_time(EPOCH), "content": show_bio(text, call.site)}
+
+
+@endpoint("GET /api/v1/instance/privacy_policy", scope=None)
+def get_privacy_policy(call: Call) -> ExtendedDescription:
+    text = accounts.get_site()["pages"].get("privacy", "")
+    return {"updated_at": format_time(EPOCH), "content": show_bio(text, call.site)}
+
+
+@endpoint("GET /api/v1/instance/languages", scope=None)
+def list_languages(call: Call) -> list[Language]:
+    """A status may also have any other code of ISO 639."""
+    return [Language(code=code, name=name) for code, name in LANGUAGES if "-" not in code]
+
+
+@endpoint("GET /api/v1/instance/translation_languages", scope=None)
+def list_translations(call: Call) -> dict[str, list[str]]:
+    """The site translates nothing."""
+    return {}
 
 
 @endpoint("GET /.well-known/nodeinfo", scope=None)

@@ -37,7 +37,7 @@ class Results(TypedDict):
 
 @endpoint("GET /api/v2/search", scope="read:search")
 def find(call: Call) -> Results:
-    call.require_user()
+    """Only users search by words. A guest finds an account by its name, a status by its URL."""
     text = call.params.required("q").strip()
     type = call.params.option("type", _TYPES) or (
         "hashtags" if re.fullmatch(r"#\S+", text) else None
@@ -45,7 +45,7 @@ def find(call: Call) -> Results:
     results: Results = {"accounts": [], "hashtags": [], "statuses": []}
     if type in (None, "accounts"):
         results["accounts"] = _find_accounts(call, text, STATUSES)
-    if type in (None, "hashtags") and 0 < len(text) <= _LONGEST_TAG:
+    if type in (None, "hashtags") and call.viewer_id and 0 < len(text) <= _LONGEST_TAG:
         names = tweets.search_tags(text, limit=MAX_LIMIT)["names"]
         results["hashtags"] = show_tags(
             call, sorted(names, key=str.lower)[_read_window(call, STATUSES)]
@@ -80,7 +80,9 @@ def _find_accounts(call: Call, text: str, limits: Limits) -> list[Account]:
         return []
 
     following = "true" if call.params.flag("following") else "false"
-    users = accounts.search_people(words, min(window.stop, MAX_LIMIT), following)["users"]
+    users = []
+    if call.viewer_id:
+        users = accounts.search_people(words, min(window.stop, MAX_LIMIT), following)["users"]
     if (
         name
         and following == "false"
@@ -97,7 +99,7 @@ def _find_tweets(call: Call, text: str) -> list[Json]:
     if _URL.fullmatch(text):
         found, open_to_guests = _find_by_url(call, text), {PUBLIC, UNLISTED}
     else:
-        found, open_to_guests = _find_by_words(call, text), {PUBLIC}
+        found, open_to_guests = _find_by_words(call, text) if call.viewer_id else [], {PUBLIC}
     if call.session and scopes.covers(call.session.scopes, "read:statuses"):
         return found
     return [tweet for tweet in found if tweet["visibility"] in open_to_guests]

@@ -24,7 +24,7 @@ def of_list(call: Call, id: str) -> list[Status]:
 def public(call: Call) -> list[Status]:
     if call.params.flag("remote"):
         return []
-    return read_statuses(call, tweets.list_public, only=_read_only(call))
+    return read_statuses(call, tweets.list_public, only=_read_only(call), threads="true")
 
 
 @endpoint("GET /api/v1/timelines/tag/<str:name>", scope="read:statuses")

@@ -272,19 +272,21 @@ def list_trends(caller: OptionalAuth) -> Json:
     }
 
 
-@lists_tweets("GET /public", id="list_public_tweets", query=shapes.TimelineQuery)
+@lists_tweets("GET /public", id="list_public_tweets", query=shapes.PublicQuery)
 def list_public(
     caller: OptionalAuth,
     cursor: Cursor = None,
     limit: int = DEFAULT_LIMIT,
     only: str = "",
+    threads: str = "false",
     **lower: Unpack[Lower],
 ) -> bytes:
     """The newest tweets of all.
 
     Without replies and reposts.
     """
-    return _show_timeline(listings.public, caller, limit, only, Q(), cursor=cursor, **lower)
+    find = listings.public_with_threads if threads == "true" else listings.public
+    return _show_timeline(find, caller, limit, only, Q(), cursor=cursor, **lower)
 
 
 @operation(

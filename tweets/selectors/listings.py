@@ -8,7 +8,7 @@ rule would drop in bulk.
 from collections.abc import Collection
 from typing import NamedTuple
 
-from django.db.models import Q, QuerySet
+from django.db.models import F, Q, QuerySet
 
 from common.db import execute
 from common.errors import Unavailable, no_such
@@ -54,6 +54,13 @@ def public(key: int | None, limit: int) -> list[Listed]:
     """Everyone's tweets for everyone, without replies, reposts and imported ones."""
     posted = Tweet.objects.tweets().filter(visibility=PUBLIC, parent_id=None, imported=False)
     return _below(posted.order_by("-id"), key, limit)
+
+
+def public_with_threads(key: int | None, limit: int) -> list[Listed]:
+    """As `public`, with the replies of authors to their own tweets."""
+    posted = Tweet.objects.tweets().filter(visibility=PUBLIC, imported=False)
+    is_of_thread = Q(parent_id=None) | Q(parent_user_id=F("user_id"))
+    return _below(posted.filter(is_of_thread).order_by("-id"), key, limit)
 
 
 def tagged(tag: str, key: int | None, limit: int) -> list[Listed]:

@@ -16,6 +16,9 @@ guest  app    owner  other
     GET    /api/v1/instance                                        -
     GET    /api/v1/instance/rules                                  -
     GET    /api/v1/instance/extended_description                   -
+    GET    /api/v1/instance/privacy_policy                         -
+    GET    /api/v1/instance/languages                              -
+    GET    /api/v1/instance/translation_languages                  -
     GET    /api/v1/instance/peers                                  -
     GET    /api/v1/custom_emojis                                   -
     GET    /api/v1/directory                                       -
@@ -30,6 +33,7 @@ guest  app    owner  other
     POST   /oauth/token                                            -
     POST   /oauth/revoke                                           -
     GET    /api/v1/accounts                                        read:accounts
+    GET    /api/v2/search                                          read:search
     GET    /api/v1/accounts/lookup                                 read:accounts
     GET    /api/v1/accounts/<id>                                   read:accounts
     GET    /api/v1/accounts/<id>/followers                         read:accounts
@@ -71,7 +75,6 @@ guest  app    owner  other
     GET    /api/v1/featured_tags/suggestions                       read:accounts
     GET    /api/v1/accounts/search                                 read:accounts
     GET    /api/v2/suggestions                                     read:accounts
-    GET    /api/v2/search                                          read:search
     PATCH  /api/v1/accounts/update_credentials                     write:accounts
     DELETE /api/v1/profile/avatar                                  write:accounts
     DELETE /api/v1/profile/header                                  write:accounts

@@ -320,3 +320,31 @@ def test_lost_events_close_a_stream(process: LiveProcess, bob: User, bobs: AppCl
     announce([Delivery(author_id=bob.id, entry_ids=[an_hour_ago], user_ids=[bob.id])])
 
     assert socket.connection.receive()["code"] == 1012
+
+
+def test_a_quoted_status_has_the_marks_of_each_reader(
+    process: LiveProcess, alices: AppClient, bobs: AppClient, carols: AppClient
+) -> None:
+    id = post(alices, "Snow")
+    bobs.post(f"statuses/{id}/favourite")
+    sockets = [Socket(process, app).subscribe("public") for app in (bobs, carols)]
+
+    post(alices, "Look", quoted_status_id=id)
+
+    quoted = [socket.next()[2]["quote"]["quoted_status"] for socket in sockets]
+    assert [status["favourited"] for status in quoted] == [True, False]
+
+
+def test_the_public_stream_has_a_whole_thread_but_no_other_reply(
+    process: LiveProcess, alices: AppClient, bobs: AppClient
+) -> None:
+    first = post(alices, "First")
+    socket = Socket(process, bobs).subscribe("public")
+
+    post(bobs, "Reply", in_reply_to_id=first)
+    second = post(alices, "Second", in_reply_to_id=first)
+    assert socket.next_text() == "<p>Second</p>"
+    alices.delete(f"statuses/{second}")
+    deliver_all()
+
+    assert socket.next() == (["public"], "delete", second)

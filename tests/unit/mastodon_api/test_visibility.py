@@ -133,7 +133,9 @@ def find_cells(scenario: ours.Scenario, app: AppClient, ask: Ask) -> dict[str, s
 
 def expect(row: str) -> dict[str, str]:
     """Apps are not told the ids of hidden statuses that the viewer marked."""
-    return {relation: cell.replace(".", "-") for relation, cell in ours.EXPECTED[row].items()}
+    cells = {relation: cell.replace(".", "-") for relation, cell in ours.EXPECTED[row].items()}
+    # A guest's search for words is not refused, but finds nothing.
+    return cells | {"anonymous": "----"} if row == "GET /search" else cells
 
 
 def test_apps_see_what_our_own_api_shows(

@@ -22,6 +22,7 @@ OPEN = {
     "@<username:name>/<tweet:tweet_id>/reposts", "@<username:name>/media",
     "avatars/<int:user_id>.png", "avatars/<int:user_id>/banner.png",
     "about/manifest.json", "about/offline", "sw.js",
+    "auth/edit", "auth/password/new", "terms", "privacy-policy",
 }  # fmt: skip
 ROUTES = [str(route.pattern) for route in urls.urlpatterns]
 

@@ -1,0 +1,90 @@
+"""Small things that apps rely on: boosts, quoted statuses, threads, guests and fixed paths."""
+
+import pytest
+from django.test import Client
+
+from accounts.models import SitePage, User
+from tests.support.fixture_types import Drain
+from tests.support.third_party import AppClient
+
+MARKS = ("favourited", "reblogged", "bookmarked", "muted")
+
+
+def test_a_quoted_status_has_the_readers_marks(
+    alices: AppClient, bobs: AppClient, carols: AppClient, guest: AppClient, drain: Drain
+) -> None:
+    id = alices.post("statuses", status="Snow")["id"]
+    for action in ("favourite", "reblog", "bookmark", "mute"):
+        bobs.post(f"statuses/{id}/{action}")
+    alices.post(f"statuses/{id}/pin")
+    quote_id = carols.post("statuses", status="Look", quoted_status_id=id)["id"]
+    drain()
+
+    def read(app: AppClient) -> dict:
+        return app.get(f"statuses/{quote_id}")["quote"]["quoted_status"]
+
+    assert [read(bobs)[mark] for mark in MARKS] == [True] * 4
+    assert [read(carols)[mark] for mark in MARKS] == [False] * 4
+    assert read(alices)["pinned"] is True
+    assert "favourited" not in read(guest)
+    assert bobs.get("timelines/public")[0]["quote"]["quoted_status"] == read(bobs)
+
+
+def test_a_boost_is_an_empty_status_with_its_own_uri(alices: AppClient, bobs: AppClient) -> None:
+    status = alices.post("statuses", status="#snow for @bob")
+
+    boost = bobs.post(f"statuses/{status['id']}/reblog")
+
+    assert (boost["content"], boost["tags"], boost["mentions"]) == ("", [], [])
+    assert boost["reblog"]["content"] == status["content"]
+    assert boost["uri"] != boost["reblog"]["uri"] == status["uri"]
+    assert status["url"].endswith(Client().get(boost["url"])["Location"])
+
+
+def test_the_public_timeline_has_a_whole_thread_but_no_other_reply(
+    alices: AppClient, bobs: AppClient, guest: AppClient
+) -> None:
+    first = alices.post("statuses", status="First")["id"]
+    second = alices.post("statuses", status="Second", in_reply_to_id=first)["id"]
+    alices.post("statuses", status="Aside", in_reply_to_id=first, visibility="unlisted")
+    bobs.post("statuses", status="Reply", in_reply_to_id=first)
+
+    assert [status["id"] for status in guest.get("timelines/public")] == [second, first]
+    assert [tweet["content"] for tweet in Client().get("/public").json()["tweets"]] == ["First"]
+
+
+def test_a_guest_finds_an_account_by_its_name_and_a_status_by_its_url(
+    alice: User, alices: AppClient, guest: AppClient
+) -> None:
+    public = alices.post("statuses", status="alice")
+    private = alices.post("statuses", status="alice", visibility="private")
+
+    def find(text: str) -> list[str]:
+        results = guest.get("/api/v2/search", q=text)
+        return [item["id"] for items in results.values() for item in items]
+
+    assert find("alice") == find("@alice@testserver") == [str(alice.id)]
+    assert find(public["url"]) == [public["id"]]
+    assert find(private["url"]) == find("ali") == []
+
+
+@pytest.mark.parametrize(
+    ("path", "page"),
+    [
+        ("/auth/edit", "/settings"),
+        ("/auth/password/new", "/forgot"),
+        ("/terms", "/about/rules"),
+        ("/privacy-policy", "/about/privacy"),
+    ],
+)
+def test_the_buttons_of_the_official_apps_open_a_page(path: str, page: str, db: None) -> None:
+    response = Client().get(path, follow=True)
+
+    assert (response.status_code, response.request["PATH_INFO"]) == (200, page)
+
+
+def test_the_instance_has_its_privacy_policy_and_languages(guest: AppClient) -> None:
+    SitePage.objects.create(name="privacy", text="We keep <little>.")
+
+    assert guest.get("instance/privacy_policy")["content"] == "<p>We keep &lt;little&gt;.</p>"
+    assert {"code": "de", "name": "German"} in guest.get("instance/languages")

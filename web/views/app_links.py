@@ -1,0 +1,15 @@
+"""The pages that Mastodon's own apps open by fixed paths."""
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect
+
+PAGES = {
+    "auth/edit": "/settings",
+    "auth/password/new": "/forgot",
+    "terms": "/about/rules",
+    "privacy-policy": "/about/privacy",
+}
+
+
+def forward(request: HttpRequest, kind: str) -> HttpResponse:
+    return redirect(PAGES[kind])
