@@ -92,6 +92,7 @@ class AppClient:
                 self.streams = tuple(other for other in self.streams if other != stream)
         except (ServiceError, *OUTAGES) as error:
             status, text = describe_error(error)
+            status = 400 if status == 422 else status  # as on Mastodon
             return [orjson.dumps({"error": text, "status": status}).decode()]
         return []
 

@@ -47,7 +47,7 @@ def read_stream(name: str, params: Params) -> Stream:
     if name == "list":
         return Stream(name, params.id("list") or params.required("list"))
     if name not in ("hashtag", "hashtag:local"):
-        raise Invalid.of_field("stream", "is unknown")
+        raise Invalid("Unknown stream type")  # Mastodon's words, which clients compare
     tag = params.required("tag")
     try:
         return Stream(name, tag, frozenset([f"tag:{require_hashtag(tag)}"]))

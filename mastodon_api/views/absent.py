@@ -21,7 +21,6 @@ _EMPTY = {
     "v1/announcements": "read",
     "v1/domain_blocks": "read:blocks",
     "v1/endorsements": "read:accounts",
-    "v1/featured_tags/suggestions": "read:accounts",
     "v1/notifications/requests": "read:notifications",
     "v2/filters/<id:id>/statuses": "read:filters",
 }

@@ -1,14 +1,17 @@
 """Followed, featured and trending hashtags."""
 
 import time
+from collections import Counter
 from collections.abc import Callable, Collection
 from functools import partial
 from typing import NotRequired, TypedDict, TypeVar
 
 from accounts import operations as accounts
 from common.errors import no_such
+from common.http.pagination import MAX_LIMIT
 from common.text.folding import fold
 from common.text.tags import require_hashtag
+from grpc_services.words import MAX_FEATURED_TAGS
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.html import tag_url
@@ -105,6 +108,16 @@ def list_featured(call: Call, id: str) -> list[FeaturedTag]:
         }
         for tag in tags
     ]
+
+
+@endpoint("GET /api/v1/featured_tags/suggestions", scope="read:accounts")
+def suggest_featured(call: Call) -> list[Tag]:
+    """The other hashtags of the user's newest public tweets, the most used first."""
+    posted = tweets.list_public_of_user(call.require_user(), limit=MAX_LIMIT)["tweets"]
+    names = [hashtag["tag"] for tweet in posted for hashtag in tweet["entities"]["hashtags"]]
+    spellings, uses = {fold(name): name for name in names}, Counter(map(fold, names))
+    tags = show_tags(call, [spellings[tag] for tag, _ in uses.most_common()])
+    return [tag for tag in tags if not tag["featuring"]][:MAX_FEATURED_TAGS]
 
 
 @endpoint("POST /api/v1/featured_tags", scope="write:accounts")

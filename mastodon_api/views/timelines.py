@@ -51,6 +51,7 @@ def of_account(call: Call, id: str) -> list[Status]:
     left_out = {
         "replies": params.flag("exclude_replies"),
         "reposts": params.flag("exclude_reblogs"),
+        "messages": params.flag("exclude_direct"),
     }
     return read_statuses(
         call,

@@ -59,18 +59,19 @@ def create_accounts(url: str) -> dict[str, str]:
 
 
 def prepare_suite(source: Path, credentials: dict[str, str]) -> None:
-    """Puts the credentials in. Tests that would replay a recording ask the server instead."""
+    """Puts the accounts in. Tests that would replay a recording ask the server instead."""
     for file in (source / "tests").glob("*.py"):
         text = re.sub(
             r"__MASTODON_PY_TEST_(\w+)", lambda name: credentials[name[1]], file.read_text()
         )
+        text = text.replace('"@admin ', '"@admin1 ')
         file.write_text(text.replace("record_mode='none'", "record_mode='all'"))
 
 
 def test_mastodon_py_passes_its_own_tests(tmp_path: Path) -> None:
     package = need("mastodon_py")
     source = shutil.copytree(
-        package / "source", tmp_path / "suite", ignore=shutil.ignore_patterns("cassettes*")
+        package / "source", tmp_path / "suite", ignore=shutil.ignore_patterns("*.yaml", "*.pkl")
     )
     options = [
         *("-q", "--tb=short", "--show-capture=no", "--override-ini=addopts=", "--record-mode=all"),

@@ -17,8 +17,8 @@ _INTEGER = {"type": "integer"}
 # The schema of each reader's values. An empty one takes text, numbers and flags alike.
 _READERS: dict[str, Json] = {
     **{name: {} for name in ("text", "clearable", "required", "option")},
-    **dict.fromkeys(("number", "id"), _INTEGER),
-    **{name: {"type": "array", "items": _INTEGER} for name in ("numbers", "ids")},
+    **dict.fromkeys(("number", "id", "status_id"), _INTEGER),
+    **{name: {"type": "array", "items": _INTEGER} for name in ("numbers", "ids", "status_ids")},
     "texts": {"type": "array"},
     "flag": {"type": "boolean"},
 }

@@ -6,8 +6,11 @@ import pytest
 from xdist.scheduler import LoadScopeScheduling
 
 _GUIDE = "the guide's tests"
-# The tests of such a folder share processes, so one worker runs them all. Others go by the file.
-_TOGETHER = {"stack": "tests/stack/", "chaos": "tests/chaos/", "integration": _GUIDE, "e2e": _GUIDE}
+# One worker runs all tests of such a folder, which share processes or a port. Others go by file.
+_TOGETHER = {
+    **{folder: f"tests/{folder}/" for folder in ("stack", "chaos", "clients")},
+    **dict.fromkeys(("integration", "e2e"), _GUIDE),
+}
 # Each of these files holds some sixty of PostgreSQL's 200 connections, so they run in turn.
 _RACES = "races.py"
 # Slow tests start first, so that all workers end at about the same time. The other files follow by
@@ -16,7 +19,7 @@ _SLOWEST = (
     "tests/chaos/", "tests/stack/",
     "/test_metrics.py",  # reads the metrics of its worker, which grow with every test
     # These mostly wait, so they run while the stack takes the CPU to start.
-    "/test_supervision.py", "/test_keepalive.py", "/test_set_aside.py",
+    "tests/clients/", "/test_supervision.py", "/test_keepalive.py", "/test_set_aside.py",
     "/test_properties.py", "/test_any_order.py", "/test_fuzz.py", "/test_message_model.py",
     "/test_growth.py", "browser/test_pages.py", "/test_contract.py", "/test_installed.py",
     "tests/formats/", _RACES, "/test_visibility", "/test_permissions.py", "/test_own_text.py",

@@ -4,11 +4,16 @@ from collections.abc import Collection
 
 from django.db.models import Exists, F, OuterRef, Q
 
+from grpc_services.words import MENTIONED
 from tweets.models import TweetTag
 from tweets.models.tweets import TABS
 
 IN_OWN_THREAD = Q(parent_user_id=F("user_id"))
-WITHOUT = {"reposts": Q(repost_of=None), "replies": TABS["tweets"] | IN_OWN_THREAD}
+WITHOUT = {
+    "reposts": Q(repost_of=None),
+    "replies": TABS["tweets"] | IN_OWN_THREAD,
+    "messages": ~Q(visibility=MENTIONED),
+}
 WITH_MEDIA = TABS["media"]
 
 

@@ -8,7 +8,7 @@ rule would drop in bulk.
 from collections.abc import Collection
 from typing import NamedTuple
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import Q, QuerySet
 
 from common.db import execute
 from common.errors import Unavailable, no_such
@@ -17,6 +17,7 @@ from common.index_order import by_index, newest_of
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import PUBLIC, FollowedTag
 from tweets.models import Bookmark, Like, Pin, Tweet, TweetMedia, TweetTag
+from tweets.selectors.conditions import IN_OWN_THREAD
 from tweets.selectors.unions import select_newest
 
 MAX_FOLDERS = 100
@@ -59,7 +60,7 @@ def public(key: int | None, limit: int) -> list[Listed]:
 def public_with_threads(key: int | None, limit: int) -> list[Listed]:
     """As `public`, with the replies of authors to their own tweets."""
     posted = Tweet.objects.tweets().filter(visibility=PUBLIC, imported=False)
-    is_of_thread = Q(parent_id=None) | Q(parent_user_id=F("user_id"))
+    is_of_thread = Q(parent_id=None) | IN_OWN_THREAD
     return _below(posted.filter(is_of_thread).order_by("-id"), key, limit)
 
 

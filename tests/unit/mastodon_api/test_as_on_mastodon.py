@@ -88,3 +88,24 @@ def test_the_instance_has_its_privacy_policy_and_languages(guest: AppClient) -> 
 
     assert guest.get("instance/privacy_policy")["content"] == "<p>We keep &lt;little&gt;.</p>"
     assert {"code": "de", "name": "German"} in guest.get("instance/languages")
+
+
+def test_a_profile_can_leave_out_direct_messages(alice: User, bob: User, alices: AppClient) -> None:
+    public = alices.post("statuses", status="Snow")["id"]
+    direct = alices.post("statuses", status="@bob psst", visibility="direct")["id"]
+
+    def read(**params: bool) -> list[str]:
+        return [status["id"] for status in alices.get(f"accounts/{alice.id}/statuses", **params)]
+
+    assert (read(), read(exclude_direct=True)) == ([direct, public], [public])
+
+
+def test_my_public_hashtags_are_suggested_until_they_are_featured(alices: AppClient) -> None:
+    for text in ("#Snow #ice", "#snow #hail", "#rain"):
+        alices.post("statuses", status=text)
+    alices.post("statuses", status="#secret", visibility="private")
+    alices.post("featured_tags", name="Rain")
+
+    suggested = alices.get("featured_tags/suggestions")
+
+    assert [tag["name"] for tag in suggested] == ["Snow", "hail", "ice"]

@@ -75,7 +75,7 @@ class Socket:
         """Nothing confirms a command. The error for a second one shows that it was handled."""
         self.say(type=type, stream=stream, **command)
         self.say(type="subscribe", stream="nonsense")
-        assert self.read() == {"error": "stream: is unknown", "status": 422}
+        assert self.read() == {"error": "Unknown stream type", "status": 400}
         return self
 
     def read(self) -> dict[str, Any]:
