@@ -8,8 +8,16 @@ so the next release empties these tables.
 """
 
 CORRECTIONS: dict[str, dict[str, str]] = {
-    "http": {},
-    "mastodon": {},
+    "http": {
+        "GET /users/{name}/tweets > query without: pattern was "
+        "^(replies|reposts)(,(replies|reposts)){0,1}$, is "
+        "^(replies|reposts|messages)(,(replies|reposts|messages)){0,2}$": "The pattern is wider.",
+    },
+    "mastodon": {
+        "GET /api/v1/featured_tags/suggestions > response 200 > items: type was null, is object": (
+            "The list was always empty."
+        ),
+    },
     "grpc": {},
     "commands": {},
     "variables": {},
