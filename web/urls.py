@@ -102,7 +102,7 @@ READ: Mapping[str, Callable[..., HttpResponseBase]] = {
     f"{_TWEET}/quotes": tweets.quotes,
     f"{_TWEET}/history": tweets.history,
 }
-LISTS = {
+LISTS: Mapping[str, tuple[Callable[..., HttpResponseBase], str]] = {
     "drafts": (drafts.overview, "drafts"),
     "drafts/scheduled": (drafts.overview, "scheduled"),
     "about/rules": (site_pages.site_page, "rules"),
