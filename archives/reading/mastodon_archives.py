@@ -154,7 +154,7 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
         pictures=tuple(filter(None, pictures)),
         losses=tuple(cause for cause, applies in losses.items() if applies),
         content_warning=warning,
-        sensitive=is_warning_lost or is_true(post.get("sensitive")),
+        sensitive=is_warning_lost or (is_true(post.get("sensitive")) and any(pictures)),
         language=next(iter(languages), "").lower().partition("-")[0],
     )
 

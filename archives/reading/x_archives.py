@@ -153,7 +153,6 @@ def _record(tweet: XTweet, database: sqlite3.Connection, around: _Surroundings) 
         parent_name=tweet.parent_name,
         quote_key=_key_of(quote_id, database),
         quote_url=quote_url,
-        sensitive=tweet.sensitive,
         language=tweet.language,
     )
     return _with_pictures(record, tweet, around) if tweet.files else record
@@ -182,6 +181,7 @@ def _with_pictures(record: Tweet, tweet: XTweet, around: _Surroundings) -> Tweet
         if around.zip
         and (picture := around.zip.take_picture(path or next(others, ""), alt, is_gif=is_gif))
     )
+    record = replace(record, pictures=pictures, sensitive=tweet.sensitive and bool(pictures))
     if len(pictures) == len(tweet.files):
-        return replace(record, pictures=pictures)
-    return replace(record, pictures=pictures, losses=(MISSING_PICTURE,))
+        return record
+    return replace(record, losses=(MISSING_PICTURE,))

@@ -63,6 +63,12 @@ def test_a_post_that_quotes_a_deleted_post_keeps_its_text_and_its_replies(alice)
     assert (first.content, second.parent_id) == ("So true", first.id)
 
 
+def test_the_flag_sensitive_folds_no_text():
+    files = (outbox(toot(1, sensitive=True)), x_file(x_tweet(1, possibly_sensitive=True)))
+
+    assert [record.sensitive for file in files for record in records_of(file)] == [False, False]
+
+
 @pytest.mark.parametrize("field", MASTODON_FIELDS)
 def test_a_post_of_mastodon_keeps_its_text(field):
     posts = [toot(id, **MASTODON_FIELDS[field](shape)) for id, shape in enumerate(SHAPES)]
