@@ -227,7 +227,7 @@ class AttachmentSerializer(ShapeSerializer):  # describes `Attachment.show`
     )
 
 
-_ATTACHMENTS = Kind(
+ATTACHMENTS = Kind(
     lambda attachments: [one.show() for one in attachments],
     partial(AttachmentSerializer, many=True),
 )
@@ -293,7 +293,7 @@ FACTS = (
     Field("content_warning", TEXT_OR_EMPTY, ""),
     Field("sensitive", FLAG, False),
     Field("language", TEXT_OR_EMPTY, "en", "an ISO 639 code, or empty"),
-    Field("media", _ATTACHMENTS, []),
+    Field("media", ATTACHMENTS, []),
     Field(
         "link_preview",
         Kind(lambda preview: show(LINK_PREVIEW, as_card(preview)), LinkPreviewSerializer),

@@ -18,7 +18,7 @@ from grpc_services.clients import enforcement, moderation
 from grpc_services.clients.tweets import MENTIONED
 from grpc_services.staff_content import ContentAdmin
 from media import names, permissions, views
-from media.models import LINK, Media, State
+from media.models import LINK, Media, State, held_by
 from media.services import bans
 
 
@@ -28,6 +28,7 @@ class MediaAdmin(ContentAdmin):
     list_display = ("id", "preview", "kind", "purpose", "user_id", "holder_id", "uploaded_at")
     fields = (
         *list_display,
+        "former_holder_id",
         "alt_text",
         "state",
         "error",
@@ -77,7 +78,7 @@ class MediaAdmin(ContentAdmin):
         id = names.find_id(term.rpartition("/")[2]) or 0
         if (own := _of_user(queryset, id)).first():
             return own, False
-        return queryset.filter(Q(id=id) | Q(holder_id=id)), False
+        return queryset.filter(Q(id=id) | held_by([id])), False
 
     def delete_model(self, request: HttpRequest, obj: Media) -> None:
         bans.remove_as_staff(Media.objects.filter(id=obj.id), moderator=str(request.user))

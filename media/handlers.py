@@ -3,28 +3,47 @@
 from collections import defaultdict
 from collections.abc import Sequence
 
+from django.db.models import Q
+
 from grpc_services.clients import accounts
-from media.models import Ban, Media
-from media.services import bans, changes, link_pictures, links, url_rotation
+from media.models import Ban, Media, held_by
+from media.services import bans, changes, claims, link_pictures, links, url_rotation
 from messaging import events
 from messaging.worker import Handler, Worker
 
 
 def release_from_tweets(batch: Sequence[events.TweetDeleted]) -> None:
     links.release_links([event.id for event in batch])
-    moderated = [event for event in batch if event.deleted_by == "moderator"]
-    bans.remove_and_ban([id for event in moderated for id in event.media_ids or ()])
-    url_rotation.release_deleted({id: one.id for one in batch for id in one.media_ids or ()})
+    moderated = {event.id for event in batch if event.deleted_by == "moderator"}
+    tweet_ids = _find_uploads(batch)
+    named = [id for event in batch if event.id in moderated for id in event.media_ids or ()]
+    bans.remove_and_ban({*named, *(id for id in tweet_ids if tweet_ids[id] in moderated)})
+    for event in batch:
+        if event.discarded_media_ids:
+            # Another tweet may have one of them already.
+            is_free = held_by([event.id]) | Q(holder_id=None, former_holder_id=None)
+            changes.remove(Media.objects.filter(is_free, id__in=event.discarded_media_ids))
+    url_rotation.release_deleted(tweet_ids)
     if authors := {event.id: event.user_id for event in batch if event.media_ids is None}:
-        moderated_ids = [event.id for event in moderated]
-        url_rotation.release_from_tweets(authors, moderated=moderated_ids)
+        url_rotation.release_from_tweets(authors, moderated=moderated)
+
+
+def _find_uploads(batch: Sequence[events.TweetDeleted]) -> dict[int, int]:
+    """Maps uploads to their tweets. Events of format 4 do not name those of earlier versions."""
+    former = Media.objects.filter(holder_id=None, former_holder_id__in=[one.id for one in batch])
+    found = {id: tweet for id, tweet in former.values_list("id", "former_holder_id") if tweet}
+    return found | {id: event.id for event in batch for id in event.media_ids or ()}
 
 
 def refresh_links(batch: Sequence[events.LinkChanged]) -> None:
     links.refresh_links({event.tweet_id for event in batch})
 
 
-def rename_after_edits(batch: Sequence[events.TweetEdited]) -> None:
+def follow_edits(batch: Sequence[events.TweetEdited]) -> None:
+    for event in batch:
+        if event.changed_media_ids:
+            claims.keep_for_history(event.changed_media_ids, tweet_id=event.id)
+            claims.reconcile(Media.objects.filter(id__in=event.changed_media_ids))
     url_rotation.rename_in_tweets({one.id: one.user_id for one in batch if one.unmentioned_ids})
 
 
@@ -73,7 +92,7 @@ def remove_of_users(batch: Sequence[events.UserDeleted]) -> None:
 
 HANDLERS: dict[str, Handler] = {
     events.TweetDeleted.routing_key: release_from_tweets,
-    events.TweetEdited.routing_key: rename_after_edits,
+    events.TweetEdited.routing_key: follow_edits,
     events.LinkChanged.routing_key: refresh_links,
     events.UserUnfollowed.routing_key: rename_after_unfollows,
     events.FollowsRemoved.routing_key: rename_after_deletions,

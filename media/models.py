@@ -4,6 +4,7 @@ The picture of a link preview is such a row, too.
 """
 
 import secrets
+from collections.abc import Collection
 
 from django.db import models
 from django.db.models import Q
@@ -15,6 +16,11 @@ RESTRICTED = Q(visibility__in=(FOLLOWERS, MENTIONED))
 
 # The purpose and the owner of a link preview's picture. It counts for nobody's quota.
 LINK, NOBODY = "link", 0
+
+
+def held_by(holder_ids: Collection[int]) -> Q:
+    """The pictures that these tweets show in any version."""
+    return Q(holder_id__in=holder_ids) | Q(holder_id=None, former_holder_id__in=holder_ids)
 
 
 class State(models.TextChoices):
@@ -59,6 +65,9 @@ class Media(models.Model):
     # The tweet or the user that showed it when media last asked, and that tweet's visibility.
     holder_id = models.BigIntegerField("used by", null=True)
     visibility = models.CharField(max_length=16, default="")
+    # The tweet that shows it only in earlier versions. `holder_id` and `unused_since` are null
+    # then, so processes of format 4 neither prune it nor report a wrong record of its use.
+    former_holder_id = models.BigIntegerField("in the history of", null=True)
     claimed_at = models.DateTimeField(null=True)  # set while the holder may be changing
     unused_since = models.DateTimeField(null=True)
     # It is removed, but a report shows it. The worker asks moderation again after this time.
@@ -86,6 +95,11 @@ class Media(models.Model):
         indexes = (
             models.Index(fields=("user_id", "id"), name="media_of_user"),
             models.Index(fields=("holder_id",), name="media_of_holder"),
+            models.Index(
+                fields=("former_holder_id",),
+                condition=Q(former_holder_id__isnull=False),
+                name="media_of_former_holder",
+            ),
             models.Index(fields=("state", "unused_since"), name="media_by_state"),
             models.Index(
                 fields=("id",), condition=Q(claimed_at__isnull=False), name="media_claimed"
@@ -100,6 +114,10 @@ class Media(models.Model):
 
     def __str__(self) -> str:
         return f"{self.kind} {self.id}"
+
+    @property
+    def any_holder_id(self) -> int | None:
+        return self.holder_id or self.former_holder_id
 
     @property
     def storage_keys(self) -> list[str]:

@@ -90,6 +90,14 @@ def update_media(
     return _show(changes.describe(media_id=id, user_id=caller.viewer_id, alt=alt, focus=focus))
 
 
+@operation("GET", internal=True, scope="read", query=shapes.MediaIdQuery, is_counted=False)
+def get_use(caller: SignedIn, media_id: str) -> Json:
+    """The purpose of one's upload if a tweet or the profile shows it, else null."""
+    upload = selectors.get_own(require_id(media_id, "upload"), user_id=caller.viewer_id)
+    use = selectors.find_uses([upload]).get(upload.id, selectors.Use())
+    return {"purpose": upload.purpose if use.holder_id or use.former_holder_id else None}
+
+
 @operation(
     "POST /media/link-previews",
     scope="write",

@@ -11,6 +11,7 @@ from common.index_order import by_index
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.own_data import Row, show_picture
+from grpc_services.clients.versions import get_earlier_media
 from grpc_services.link_previews import LinkPreview
 from grpc_services.own_data import Source, each
 from media import names, permissions
@@ -23,6 +24,7 @@ class Use(NamedTuple):
     holder_id: int | None = None
     visibility: str = ""
     copy: Attachment | None = None
+    former_holder_id: int | None = None  # only earlier versions of this tweet show it
 
 
 def get_own(media_id: int, *, user_id: int) -> Media:
@@ -113,8 +115,13 @@ OWN_DATA = {"media": Source(_select_own, each(_show_own))}
 def find_uses(rows: Collection[Media]) -> dict[int, Use]:
     """By media id. Leaves out the pictures of suspended and deleted profiles: nobody can tell."""
     uses = {one.id: Use() for one in rows if one.purpose == "tweet"}
-    for tweet in tweets.get_tweets_by_media(list(uses)):
-        uses |= {copy.id: Use(tweet.id, tweet.visibility, copy) for copy in tweet.media}
+    found = tweets.get_tweets_by_media(list(uses))
+    shown = {copy.id: Use(one.id, one.visibility, copy) for one in found for copy in one.media}
+    if uses.keys() - shown.keys():
+        edited = {tweet.id: tweet.visibility for tweet in found if tweet.edited_at}
+        for id, tweet_id in get_earlier_media(edited, viewer_id=None).items():
+            uses[id] = Use(visibility=edited[tweet_id], former_holder_id=tweet_id)
+    uses |= shown
 
     of_profiles = [one for one in rows if one.purpose != "tweet"]
     users = accounts.get_users({one.user_id for one in of_profiles})

@@ -80,3 +80,7 @@ class LinkPreviewBody(StrictSerializer):
 class LinkPreviewAnswer(serializers.Serializer[Any]):
     state = serializers.CharField(help_text="waiting, ready, or none if the text gets no preview")
     link_preview = LinkPreviewSerializer(allow_null=True, help_text="null unless it is ready")
+
+
+class MediaIdQuery(serializers.Serializer[Any]):
+    media_id = TextField()

@@ -1,6 +1,7 @@
 """The gRPC service `Media`: translates between protobuf, and services and selectors."""
 
 import re
+from typing import get_args
 
 import grpc
 
@@ -15,6 +16,7 @@ from grpc_services.generated.media_service_pb2_grpc import MediaServicer as Base
 from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
 from grpc_services.own_data import answer_own_data
 from grpc_services.requests import check_size, read_ids, read_option
+from grpc_services.words import Visibility
 from media import selectors
 from media.models import State
 from media.selectors import OWN_DATA
@@ -30,6 +32,16 @@ class MediaServicer(Base):
             purpose=read_option("purpose", request.purpose, claims.FIELDS),
         )
         return pb.AttachmentsRes(attachments=dump([*map(selectors.attachment_of, claimed)]))
+
+    def KeepForHistory(
+        self, request: pb.KeepForHistoryReq, context: grpc.ServicerContext
+    ) -> pb.KeepForHistoryRes:
+        claims.keep_for_history(
+            read_ids("ids", request.ids),
+            tweet_id=require_id(request.tweet_id, "tweet"),
+            visibility=read_option("visibility", request.visibility, get_args(Visibility)),
+        )
+        return pb.KeepForHistoryRes()
 
     def ImportUpload(
         self, request: pb.ImportUploadReq, context: grpc.ServicerContext

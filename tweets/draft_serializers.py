@@ -81,6 +81,9 @@ class ThreadBody(StrictSerializer):
 
 class ScheduleBody(ThreadBody):
     scheduled_at = TimeField(help_text=_TIME)
+    widest_visibility = OptionField(
+        get_args(Visibility), required=False, help_text="narrows the default `visibility`"
+    )
 
 
 class DraftChangesBody(ThreadBody):

@@ -9,13 +9,13 @@ from grpc_services.words import MAX_MESSAGE_LENGTH
 MAX_LENGTH = 280
 
 
-def check_content(content: str, *, has_media: bool = False, is_addressed: bool = False) -> str:
+def check_content(content: str, *, may_be_empty: bool = False, is_addressed: bool = False) -> str:
     """The content without white space around it. Raises `Invalid`.
 
     A message with stored recipients may be longer, and each of its characters counts as one.
     """
     content = content.strip()
-    if has_media and not content:
+    if may_be_empty and not content:
         return content
     if not content or is_invisible(content):
         raise _invalid("must not be empty")

@@ -13,8 +13,8 @@ def get_links(tweet_ids: Collection[int]) -> dict[int, Links]:
     return {tweet.id: Links(tweet.user_id, urls) for tweet in tweets if (urls := find_links(tweet))}
 
 
-def find_links(tweet: Tweet, content: str | None = None) -> tuple[str, ...]:
-    """The first of them that has a preview gives it to the tweet. `content` replaces the tweet's.
+def find_links(tweet: Tweet) -> tuple[str, ...]:
+    """The first of them that has a preview gives it to the tweet.
 
     Private tweets get no preview, because a request would reveal their link, and might spend one
     that works only once.
@@ -23,4 +23,4 @@ def find_links(tweet: Tweet, content: str | None = None) -> tuple[str, ...]:
         return ()
     if tweet.media or tweet.poll or tweet.quote_of:
         return ()
-    return list_links(tweet.content if content is None else content)
+    return list_links(tweet.content)

@@ -27,6 +27,13 @@ def delete_tweet(*, user_id: int, author_id: int) -> Decision:
 
 
 @Rule
+def add_first_media(*, is_marked_by_moderator: bool) -> Decision:
+    """The mark would then veil the media, and no longer the text."""
+    problem = "a moderator marked this text as sensitive, so you cannot add media to it"
+    return not is_marked_by_moderator or Forbidden(problem)
+
+
+@Rule
 def unmark_sensitive(*, by_moderator: bool) -> Decision:
     """Authors remove only their own mark."""
     problem = "was set by a moderator; you can appeal against that in the settings"

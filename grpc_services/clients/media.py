@@ -12,6 +12,9 @@ decide whether a picture is in use, so a crash at any step needs no repair.
    releases a picture by dropping its copy; there is no call for it.
 4. After `media.changed` the holder calls `get_attachments`, locks its row, stores `refreshed`, and
    invalidates its cache.
+5. The earlier versions of a tweet hold the pictures that edits have removed. They store only ids,
+   and media asks about them with `versions.get_earlier_media`. Tweets calls `keep_for_history`
+   after such an edit, so that processes of format 4 leave them alone.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -75,6 +78,12 @@ def claim(ids: Sequence[int], *, owner_id: int, purpose: Purpose) -> tuple[Attac
     """
     request = pb.ClaimReq(ids=map(str, ids), owner_id=str(owner_id), purpose=purpose)
     return load(call(stub().Claim, request, SERVICE).attachments)
+
+
+def keep_for_history(ids: Collection[int], *, tweet_id: int, visibility: str) -> None:
+    """Takes the uploads that an edit has added or removed."""
+    request = pb.KeepForHistoryReq(ids=map(str, ids), tweet_id=str(tweet_id), visibility=visibility)
+    call(stub().KeepForHistory, request, SERVICE)
 
 
 def get_attachments(ids: Collection[int]) -> dict[int, Attachment | None]:

@@ -1,4 +1,4 @@
-"""The texts that tweets had before their edits."""
+"""The texts and the media that tweets had before their edits."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -30,9 +30,7 @@ def get_earlier_versions(
     """
     answers = call_batches(
         tweets.stub().GetEarlierVersions,
-        lambda ids: pb.GetEarlierVersionsReq(
-            tweet_ids=map(str, ids), viewer_id=str(viewer_id or "")
-        ),
+        lambda ids: _request(ids, viewer_id),
         tweet_ids,
         tweets.SERVICE,
     )
@@ -41,3 +39,21 @@ def get_earlier_versions(
         for one in answer.versions:
             found.setdefault(int(one.tweet_id), []).append(EARLIER_VERSION.from_proto(one))
     return found
+
+
+def get_earlier_media(tweet_ids: Collection[int], *, viewer_id: int | None) -> dict[int, int]:
+    """Maps the uploads of the earlier versions that the viewer may read to their tweets.
+
+    Without a viewer, every version counts. The tweets may still show some of the uploads.
+    """
+    answers = call_batches(
+        tweets.stub().GetEarlierMedia,
+        lambda ids: _request(ids, viewer_id),
+        tweet_ids,
+        tweets.SERVICE,
+    )
+    return {int(id): int(tweet) for answer in answers for id, tweet in answer.tweet_ids.items()}
+
+
+def _request(tweet_ids: Collection[int], viewer_id: int | None) -> pb.GetEarlierVersionsReq:
+    return pb.GetEarlierVersionsReq(tweet_ids=map(str, tweet_ids), viewer_id=str(viewer_id or ""))

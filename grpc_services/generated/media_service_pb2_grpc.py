@@ -41,6 +41,11 @@ class MediaStub:
                 request_serializer=grpc__services_dot_generated_dot_media__service__pb2.ClaimReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.AttachmentsRes.FromString,
                 _registered_method=True)
+        self.KeepForHistory = channel.unary_unary(
+                '/media_service.Media/KeepForHistory',
+                request_serializer=grpc__services_dot_generated_dot_media__service__pb2.KeepForHistoryReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.KeepForHistoryRes.FromString,
+                _registered_method=True)
         self.ImportUpload = channel.unary_unary(
                 '/media_service.Media/ImportUpload',
                 request_serializer=grpc__services_dot_generated_dot_media__service__pb2.ImportUploadReq.SerializeToString,
@@ -79,6 +84,13 @@ class MediaServicer:
 
     def Claim(self, request, context):
         """Checks that uploads may be used, and keeps them for a while. Refuses all or none.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def KeepForHistory(self, request, context):
+        """Records that an edit has added these uploads to a tweet or removed them; 1,000 ids at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -134,6 +146,11 @@ def add_MediaServicer_to_server(servicer, server):
                     servicer.Claim,
                     request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.ClaimReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_media__service__pb2.AttachmentsRes.SerializeToString,
+            ),
+            'KeepForHistory': grpc.unary_unary_rpc_method_handler(
+                    servicer.KeepForHistory,
+                    request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.KeepForHistoryReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_media__service__pb2.KeepForHistoryRes.SerializeToString,
             ),
             'ImportUpload': grpc.unary_unary_rpc_method_handler(
                     servicer.ImportUpload,
@@ -194,6 +211,33 @@ class Media:
             '/media_service.Media/Claim',
             grpc__services_dot_generated_dot_media__service__pb2.ClaimReq.SerializeToString,
             grpc__services_dot_generated_dot_media__service__pb2.AttachmentsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def KeepForHistory(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/media_service.Media/KeepForHistory',
+            grpc__services_dot_generated_dot_media__service__pb2.KeepForHistoryReq.SerializeToString,
+            grpc__services_dot_generated_dot_media__service__pb2.KeepForHistoryRes.FromString,
             options,
             channel_credentials,
             insecure,

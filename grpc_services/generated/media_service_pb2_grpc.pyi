@@ -36,6 +36,8 @@ class MediaStub:
     def __new__(cls, channel: _aio.Channel) -> MediaAsyncStub: ...
     Claim: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.ClaimReq, _media_service_pb2.AttachmentsRes]
     """Checks that uploads may be used, and keeps them for a while. Refuses all or none."""
+    KeepForHistory: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.KeepForHistoryReq, _media_service_pb2.KeepForHistoryRes]
+    """Records that an edit has added these uploads to a tweet or removed them; 1,000 ids at most."""
     ImportUpload: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.ImportUploadReq, _media_service_pb2.ImportUploadRes]
     """Takes a file of a user's archive as POST /media does. Repeat the call until it is ready."""
     GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
@@ -58,6 +60,8 @@ class MediaAsyncStub(MediaStub):
     def __init__(self, channel: _aio.Channel) -> None: ...
     Claim: _aio.UnaryUnaryMultiCallable[_media_service_pb2.ClaimReq, _media_service_pb2.AttachmentsRes]  # type: ignore[assignment]
     """Checks that uploads may be used, and keeps them for a while. Refuses all or none."""
+    KeepForHistory: _aio.UnaryUnaryMultiCallable[_media_service_pb2.KeepForHistoryReq, _media_service_pb2.KeepForHistoryRes]  # type: ignore[assignment]
+    """Records that an edit has added these uploads to a tweet or removed them; 1,000 ids at most."""
     ImportUpload: _aio.UnaryUnaryMultiCallable[_media_service_pb2.ImportUploadReq, _media_service_pb2.ImportUploadRes]  # type: ignore[assignment]
     """Takes a file of a user's archive as POST /media does. Repeat the call until it is ready."""
     GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
@@ -83,6 +87,14 @@ class MediaServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_media_service_pb2.AttachmentsRes, _abc.Awaitable[_media_service_pb2.AttachmentsRes]]:
         """Checks that uploads may be used, and keeps them for a while. Refuses all or none."""
+
+    @_abc_1.abstractmethod
+    def KeepForHistory(
+        self,
+        request: _media_service_pb2.KeepForHistoryReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_media_service_pb2.KeepForHistoryRes, _abc.Awaitable[_media_service_pb2.KeepForHistoryRes]]:
+        """Records that an edit has added these uploads to a tweet or removed them; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def ImportUpload(

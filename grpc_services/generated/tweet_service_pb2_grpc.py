@@ -151,6 +151,11 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsByMediaReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsRes.FromString,
                 _registered_method=True)
+        self.GetEarlierMedia = channel.unary_unary(
+                '/tweet_service.Tweet/GetEarlierMedia',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierVersionsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierMediaRes.FromString,
+                _registered_method=True)
 
 
 class TweetServicer:
@@ -318,7 +323,14 @@ class TweetServicer:
         raise NotImplementedError('Method not implemented!')
 
     def GetTweetsByMedia(self, request, context):
-        """The tweets that have these pictures; 1,000 ids at most.
+        """The tweets that have these pictures in any version; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def GetEarlierMedia(self, request, context):
+        """The uploads that the earlier versions of these tweets have; 1,000 ids at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -441,6 +453,11 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.GetTweetsByMedia,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsByMediaReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsRes.SerializeToString,
+            ),
+            'GetEarlierMedia': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetEarlierMedia,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierVersionsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierMediaRes.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -1065,6 +1082,33 @@ class Tweet:
             '/tweet_service.Tweet/GetTweetsByMedia',
             grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsByMediaReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.GetTweetsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetEarlierMedia(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/GetEarlierMedia',
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierVersionsReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierMediaRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -91,7 +91,9 @@ class TweetStub:
     GetLinks: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetLinksReq, _tweet_service_pb2.GetLinksRes]
     """The links of these tweets that should have a preview; 1,000 ids at most."""
     GetTweetsByMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]
-    """The tweets that have these pictures; 1,000 ids at most."""
+    """The tweets that have these pictures in any version; 1,000 ids at most."""
+    GetEarlierMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierMediaRes]
+    """The uploads that the earlier versions of these tweets have; 1,000 ids at most."""
 
 @_typing.type_check_only
 class TweetAsyncStub(TweetStub):
@@ -155,7 +157,9 @@ class TweetAsyncStub(TweetStub):
     GetLinks: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetLinksReq, _tweet_service_pb2.GetLinksRes]  # type: ignore[assignment]
     """The links of these tweets that should have a preview; 1,000 ids at most."""
     GetTweetsByMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]  # type: ignore[assignment]
-    """The tweets that have these pictures; 1,000 ids at most."""
+    """The tweets that have these pictures in any version; 1,000 ids at most."""
+    GetEarlierMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierMediaRes]  # type: ignore[assignment]
+    """The uploads that the earlier versions of these tweets have; 1,000 ids at most."""
 
 class TweetServicer(metaclass=_abc_1.ABCMeta):
     """Reads tweets. An entry of a timeline is a tweet or a repost of one."""
@@ -354,6 +358,14 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.GetTweetsByMediaReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetTweetsRes, _abc.Awaitable[_tweet_service_pb2.GetTweetsRes]]:
-        """The tweets that have these pictures; 1,000 ids at most."""
+        """The tweets that have these pictures in any version; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def GetEarlierMedia(
+        self,
+        request: _tweet_service_pb2.GetEarlierVersionsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.GetEarlierMediaRes, _abc.Awaitable[_tweet_service_pb2.GetEarlierMediaRes]]:
+        """The uploads that the earlier versions of these tweets have; 1,000 ids at most."""
 
 def add_TweetServicer_to_server(servicer: TweetServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

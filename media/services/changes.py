@@ -57,7 +57,7 @@ def change(rows: QuerySet[Media], **values: Any) -> None:
             Media.objects.filter(id__in=[one.id for one in locked]).update(
                 version=F("version") + 1, **values
             )
-            _publish([one for one in locked if one.holder_id or one.claimed_at])
+            _publish([one for one in locked if one.any_holder_id or one.claimed_at])
 
 
 def _publish(changed: Collection[Media]) -> None:

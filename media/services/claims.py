@@ -1,9 +1,9 @@
 """Records which tweet or profile uses a picture. `grpc_services.clients.media` has the protocol."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import timedelta
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from common import media_limits
@@ -55,6 +55,21 @@ def _find_problem(ids: Sequence[int], own: dict[int, Media], purpose: str) -> st
     return None
 
 
+def keep_for_history(ids: Collection[int], *, tweet_id: int, visibility: str | None = None) -> None:
+    """Records the uploads as those of earlier versions. The claim finds those that the tweet shows.
+
+    It does not ask first, because a worker of format 4 might release them meanwhile.
+    """
+    rows = Media.objects.filter(Q(holder_id=None) | Q(holder_id=tweet_id), id__in=ids)
+    rows.filter(purpose="tweet", state=State.READY).update(
+        holder_id=None,
+        former_holder_id=tweet_id,
+        unused_since=None,
+        claimed_at=timezone.now(),
+        **({"visibility": visibility} if visibility else {}),
+    )
+
+
 def _claimed() -> QuerySet[Media]:
     return Media.objects.filter(claimed_at__isnull=False, is_hidden=False)
 
@@ -80,8 +95,9 @@ def _record(media: Media, use: selectors.Use) -> None:
     unchanged = Media.objects.filter(
         id=media.id, version=media.version, claimed_at=media.claimed_at
     )
-    if use.holder_id is None:
-        if media.holder_id is not None:
+    holder_id = use.holder_id or use.former_holder_id
+    if holder_id is None:
+        if media.any_holder_id is not None:
             release(unchanged)
         elif media.claimed_at and media.claimed_at < now - CLAIM_LASTS:
             unchanged.update(claimed_at=None)
@@ -89,13 +105,17 @@ def _record(media: Media, use: selectors.Use) -> None:
 
     with atomic("media"):
         if not unchanged.update(
-            holder_id=use.holder_id, visibility=use.visibility, unused_since=None, claimed_at=None
+            holder_id=use.holder_id,
+            former_holder_id=use.former_holder_id,
+            visibility=use.visibility,
+            unused_since=None,
+            claimed_at=None,
         ):
             return
         row = Media.objects.filter(id=media.id)
-        if media.holder_id not in (None, use.holder_id):
+        if media.any_holder_id not in (None, holder_id):
             rename(row)
-        elif use.copy != selectors.attachment_of(media):
+        elif use.copy and use.copy != selectors.attachment_of(media):
             change(row)  # it changed between the claim and the holder's write
 
 
@@ -105,4 +125,6 @@ def release(rows: QuerySet[Media]) -> None:
     They count as claimed, because the owner may be posting them again at this moment.
     """
     now = timezone.now()
-    rename(rows, holder_id=None, visibility="", unused_since=now, claimed_at=now)
+    rename(
+        rows, holder_id=None, former_holder_id=None, visibility="", unused_since=now, claimed_at=now
+    )

@@ -16,7 +16,7 @@ from common.ids import MAX_ID
 from common.index_order import newest_of
 from grpc_services.clients import tweets
 from grpc_services.clients.tweets import FOLLOWERS
-from media.models import RESTRICTED, Media
+from media.models import RESTRICTED, Media, held_by
 from media.services.bans import remove_and_ban
 from media.services.changes import BATCH, rename
 from media.services.claims import reconcile, release
@@ -37,8 +37,8 @@ def release_deleted(tweet_ids: Mapping[int, int]) -> None:
         return
     rows = Media.objects.filter(id__in=list(tweet_ids))
     deleted = set(tweet_ids.values())
-    rename(rows.exclude(holder_id__in=deleted))  # their holder is unknown, or a newer tweet
-    release(rows.filter(holder_id__in=deleted))
+    rename(rows.exclude(held_by(deleted)))  # their holder is unknown, or a newer tweet
+    release(rows.filter(held_by(deleted)))
 
 
 def release_from_tweets(authors: Mapping[int, int], *, moderated: Collection[int]) -> None:
@@ -62,7 +62,7 @@ def release_from_tweets(authors: Mapping[int, int], *, moderated: Collection[int
 def rename_in_tweets(authors: Mapping[int, int]) -> None:
     """`authors` maps tweets that lost a mention to their authors."""
     _rename_claimed(set(authors.values()))
-    rename(Media.objects.filter(RESTRICTED, holder_id__in=list(authors)))
+    rename(Media.objects.filter(RESTRICTED, held_by(list(authors))))
 
 
 def rename_of_authors(losses: Mapping[int, Collection[int]]) -> None:

@@ -45,6 +45,7 @@ class TweetEdited(Event):
     mentioned_ids: tuple[int, ...] = ()  # whom only the new version mentions
     unmentioned_ids: tuple[int, ...] = ()  # whom only the version before mentions
     poll_round: int | None = None  # the poll's new round, if the edit has reset its votes
+    changed_media_ids: tuple[int, ...] = ()  # uploads that came or went
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -70,7 +71,8 @@ class TweetDeleted(Event):
     quote_of: int | None = None
     quote_user_id: int | None = None
     deleted_by: str = "author"  # or moderator
-    media_ids: tuple[int, ...] | None = None  # None from processes of format 3
+    media_ids: tuple[int, ...] | None = None  # of all versions; None from processes of format 3
+    discarded_media_ids: tuple[int, ...] = ()  # the author does not want to post them again
 
 
 @dataclass(frozen=True, kw_only=True)

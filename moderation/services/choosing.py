@@ -9,12 +9,14 @@ from django.utils.text import Truncator
 from common.errors import Invalid, Unavailable
 from grpc_services import link_previews
 from grpc_services.clients import tweets
+from grpc_services.clients.versions import get_earlier_media
 from moderation.models import MAX_TEXT, ON_TWEETS, Kind, Snapshot
 from moderation.selectors import MAX_TWEETS
 from moderation.services.copying import (
     PREVIEW_IMAGE,
     describe,
     is_open_to_moderators,
+    list_edited,
     with_attachments,
 )
 
@@ -66,9 +68,11 @@ def _copy_removed(user_id: int, tweet_ids: list[int]) -> Subjects:
         texts[id] = with_attachments(text, pictures)
         media_ids |= {picture["id"] for picture in pictures if picture["kind"] != PREVIEW_IMAGE}
     with suppress(Unavailable):  # the event `tweet.deleted` names their uploads, too
-        for tweet in tweets.get_tweets(tweet_ids):
+        found = tweets.get_tweets(tweet_ids)
+        for tweet in found:
             texts.setdefault(tweet.id, describe(tweet))
             media_ids |= {attachment.id for attachment in tweet.media}
+        media_ids.update(get_earlier_media(list_edited(found), viewer_id=None))
     first = [id for id in tweet_ids if id in texts][:MAX_TEXTS]
     shortened = {str(id): Truncator(texts[id]).chars(MAX_TEXT) for id in first}
     return Subjects(tweet_ids, sorted(media_ids), shortened)

@@ -3,18 +3,20 @@
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
-from common.errors import NotFound
+from common.errors import NotFound, Unavailable
 from common.times import format_time
 from grpc_services import link_previews
-from grpc_services.clients import accounts, tweets
+from grpc_services.clients import accounts, media, tweets
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.tweets import MENTIONED, Tweet
-from grpc_services.clients.versions import EarlierVersion, get_earlier_versions
+from grpc_services.clients.versions import EarlierVersion, get_earlier_media, get_earlier_versions
 from hydration.visibility import audience_of, may_report_under_block
 from moderation.models import Snapshot
 
 # The kind of a copied picture that is no upload of the author.
 PREVIEW_IMAGE = "image of the link preview"
+# It stands for the description, which the copied versions have.
+_REMOVED = "removed by an edit"
 
 
 def copy_profile(user: accounts.User) -> Snapshot:
@@ -32,9 +34,24 @@ def copy_reported(ids: Collection[int], *, author_id: int, reporter_id: int) -> 
     if sum(is_by(tweet, author_id) for tweet in reported) < len(ids):
         problem = "must be tweets of this user that you can see, or could see before a block"
         raise NotFound("there is no such tweet", fields={"tweet_ids": [problem]})
-    versions = get_earlier_versions(_edited(readable), viewer_id=reporter_id)
-    versions |= get_earlier_versions(_edited(blocked), viewer_id=None)
-    return copy_tweets(reported, versions=versions, reporter_id=reporter_id)
+    versions = get_earlier_versions(list_edited(readable), viewer_id=reporter_id)
+    versions |= get_earlier_versions(list_edited(blocked), viewer_id=None)
+    earlier = get_earlier_media(list_edited(readable), viewer_id=reporter_id)
+    earlier |= get_earlier_media(list_edited(blocked), viewer_id=None)
+    snapshots = copy_tweets(reported, versions=versions, reporter_id=reporter_id)
+    shown = {attachment.id for tweet in reported for attachment in tweet.media}
+    by_tweet = {snapshot.tweet_id: snapshot for snapshot in snapshots}
+    for id, kind in _find_kinds(sorted(earlier.keys() - shown)).items():
+        by_tweet[earlier[id]].pictures.append({"id": id, "kind": kind, "alt": _REMOVED})
+    return snapshots
+
+
+def _find_kinds(media_ids: Sequence[int]) -> dict[int, str]:
+    """While media is down, all count as images. Moderators then see the poster of a video."""
+    try:
+        return {id: one.kind for id, one in media.get_attachments(media_ids).items() if one}
+    except Unavailable:
+        return dict.fromkeys(media_ids, "image")
 
 
 def copy_tweets(
@@ -92,7 +109,7 @@ def _find_blocked(ids: Collection[int], reporter_id: int) -> list[Tweet]:
     return [tweet for tweet in found if may_report_under_block(audience_of(tweet), reporter_id)]
 
 
-def _edited(found: Iterable[Tweet]) -> list[int]:
+def list_edited(found: Iterable[Tweet]) -> list[int]:
     return [tweet.id for tweet in found if tweet.edited_at]
 
 

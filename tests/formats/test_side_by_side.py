@@ -10,20 +10,26 @@ from typing import Any
 
 import pytest
 from django.conf import settings
+from django.core.management import call_command
 from django.db import connections
+from pytest_django import Settings
 
 from accounts.models import User
 from common.db import alias
+from media.models import Media
+from media.services import claims
 from tests.formats.stored import COMMITS, LAST_RELEASE
 from tests.support.commands import ROOT
 from tests.support.drafts import DRAFTS, make_due, save, schedule
 from tests.support.factories import PASSWORD
+from tests.support.fixture_types import Drain
 from tests.support.link_previews import LinkedSite, linked_site  # noqa: F401 fixture
 from tests.support.messages import ids_of, readers, send
 from tests.support.moderation import Desk, make_moderator, told
 from tests.support.programs import environment_with, need_commit
 from tests.support.third_party import AppClient, app_of
 from tests.support.timelines import Person
+from tests.support.uploads import loads, make_picture
 from tweets.models import ChatTweet, Draft, Tweet
 from tweets.services import backfill
 
@@ -73,6 +79,38 @@ browser = Client(headers={{"host": "localhost"}})
 browser.post("/login", {{"email": "{email}", "password": "{password}"}})
 print(browser.get("/settings/moderation").status_code)
 """
+# Lets two days pass for the worker, repairs, and lets them pass again. Prints the audit's findings.
+_PRUNING = """
+import json
+from datetime import timedelta
+from django.utils import timezone
+from media.models import Media
+from media.services import claims, pruning
+from upkeep.auditing import media as audit
+
+findings, then = [], timezone.now() - timedelta(days=2)
+for _ in range(3):
+    Media.objects.exclude(unused_since=None).update(unused_since=then)
+    Media.objects.exclude(claimed_at=None).update(claimed_at=then)
+    claims.confirm_claims()
+    pruning.prune_media()
+    found = [finding for checked in audit.find() for finding in checked.findings]
+    audit.repair(found)
+    findings += [finding.problem for finding in found]
+print(json.dumps(findings))
+"""
+_DELETING = """
+from tweets import services
+
+services.delete_tweet(tweet_id={tweet}, user_id={author})
+print("null")
+"""
+
+
+@pytest.fixture(autouse=True)
+def _own_storage(settings: Settings, tmp_path: Path) -> None:
+    """The old audit would find the files of other tests."""
+    settings.MEDIA_ROOT = tmp_path / "test_media"
 
 
 def run_old_code(commit: str, folder: Path, code: str) -> Any:
@@ -84,6 +122,7 @@ def run_old_code(commit: str, folder: Path, code: str) -> Any:
         "DATA_DIR": str(folder / "var"),
         "DATABASE_URL": settings.DATABASE_URL,
         "REDIS_URL": settings.REDIS_URL,
+        "MEDIA_DIR": str(settings.MEDIA_ROOT),
     }
     command = [sys.executable, "manage.py", "shell", "-c", code]
     ended = subprocess.run(
@@ -132,6 +171,33 @@ def test_the_last_release_shares_tokens_and_tweets_with_this_code(
     assert content == "<p>from new code</p>"
     reply = AppClient(alices_token).get(f"statuses/{reply_id}")
     assert (reply["content"], reply["account"]["username"]) == ("<p>from old code</p>", "bob")
+
+
+def test_the_last_release_keeps_the_pictures_of_earlier_versions(
+    alice: User, empty_redis: None, drain: Drain, tmp_path: Path
+) -> None:
+    """No worker of this code runs before the old code does."""
+    author = Person(alice)
+    confirmed, claimed, added, _unused = (str(make_picture(alice.id).id) for _ in range(4))
+    tweet = author.post(media_ids=[confirmed])
+    claims.confirm_claims()
+    author.edit(tweet, "two", media_ids=[claimed])
+    author.edit(tweet, "three", media_ids=[added])
+
+    assert run_old_code(LAST_RELEASE, tmp_path, _PRUNING) == []
+
+    assert {str(media.id) for media in Media.objects.all()} == {confirmed, claimed, added}
+    call_command("audit", wait=0, only=["media"])
+    versions = author.client.get(f"/tweet/{tweet}/history").json()["versions"]
+    urls = [version["media"][0]["url"] for version in versions]
+    assert list(map(loads, urls)) == [True, True, True]
+
+    drain()
+    run_old_code(LAST_RELEASE, tmp_path, _DELETING.format(tweet=tweet, author=alice.id))
+    drain()
+
+    assert list(map(loads, urls)) == [False, False, False]
+    assert not Media.objects.filter(unused_since=None).exists()
 
 
 def test_the_guides_statement_lets_the_last_release_show_removed_previews(

@@ -1,5 +1,6 @@
 """Uploads for tests: through the API, or as rows that need no decoding."""
 
+from datetime import timedelta
 from io import BytesIO
 from typing import Any
 
@@ -9,9 +10,11 @@ from django.utils import timezone
 from PIL import Image
 from rest_framework.test import APIClient
 
+from common import media_limits as limits
 from common.ids import new_id
 from media import files
 from media.models import Media, State
+from media.services import claims, pruning
 
 
 def tiny_image(*colours: str) -> bytes:
@@ -64,3 +67,15 @@ def loads(url: str) -> bool:
 
 def stored_keys() -> set[str]:
     return {*files.iter_keys("files"), *files.iter_keys("uploads")}
+
+
+def pass_a_day() -> None:
+    then = timezone.now() - timedelta(hours=limits.UNUSED_HOURS, seconds=1)
+    Media.objects.exclude(unused_since=None).update(unused_since=then)
+    Media.objects.exclude(claimed_at=None).update(claimed_at=then)
+
+
+def prune() -> None:
+    claims.confirm_claims()
+    pruning.prune_media()
+    pruning.prune_media()

@@ -248,7 +248,7 @@ class TweetVersion(models.Model):
     language = models.CharField(max_length=3, blank=True, default="", db_default="")
     # a line each
     poll_options = models.TextField(blank=True, default="", db_default="")
-    # the id and the alt text of each attachment; null without media, and from format 3
+    # The id and the alt text of each attachment. Null means that the version has the tweet's.
     descriptions = models.JSONField(null=True, blank=True)
     # when this version was posted
     written_at = models.DateTimeField()
@@ -285,7 +285,7 @@ class TweetTag(models.Model):
 
 
 class TweetMedia(models.Model):
-    """A tweet has a picture. The primary key refuses a second tweet with it."""
+    """A tweet has a picture in some version. The primary key refuses a second tweet with it."""
 
     # media's id
     media_id = models.BigIntegerField(primary_key=True)

@@ -51,6 +51,7 @@ from tweets.operations.polls import vote
 from tweets.operations.tweets import (
     delete,
     edit,
+    find_mentioned,
     get_preview_choice,
     get_thread,
     list_own,

@@ -46,6 +46,7 @@ class Given(TypedDict, total=False):
     parts: list[Json]
     reply_to: str | None
     visibility: str | None
+    widest_visibility: str | None
     recipient_ids: list[str] | None
     scheduled_at: str | None
 
@@ -112,7 +113,7 @@ def save_draft(
     scope="write",
     headers=[_SAVES_ONCE],
     body=shapes.ScheduleBody,
-    essential="recipient_ids",
+    essential=("recipient_ids", "widest_visibility"),
     response=shapes.DraftAnswer,
     errors=[403, 404],
     request_example=_PARTS | _TIME,
@@ -231,6 +232,8 @@ def _read(caller: SignedIn, given: Given) -> drafts.Fields:
         fields["reply_to"] = parse_id(reply_to)
     if visibility := given.get("visibility"):
         fields["visibility"] = "" if visibility == "usual" else visibility
+    if widest := given.get("widest_visibility"):
+        fields["widest"] = widest
     if (recipient_ids := given.get("recipient_ids")) is not None:
         fields["recipient_ids"] = list(map(int, recipient_ids))
     if (time := given.get("scheduled_at")) is not None:

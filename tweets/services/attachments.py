@@ -12,7 +12,8 @@ from messaging.events import TweetsAmended
 from messaging.outbox import publish
 from tweets import selectors
 from tweets.models import Tweet, TweetMedia
-from tweets.services.editing import find_new_descriptions, write_edit
+from tweets.services.editing import write_edit
+from tweets.services.media_edits import find_new_descriptions
 
 # The pictures of one transaction.
 BATCH = 200

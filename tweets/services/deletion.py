@@ -7,6 +7,7 @@ rest in batches. They are invisible until then, since a repost without its origi
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -18,7 +19,6 @@ from common.db import atomic
 from common.errors import no_such
 from common.ids import MAX_ID
 from common.index_order import newest_of
-from grpc_services.clients import media
 from grpc_services.clients.tweets import MENTIONED
 from hydration.invalidate import Change, drop, drop_after_commit
 from messaging.events import RemainsSliced, RemovalSliced, TweetDeleted
@@ -43,6 +43,7 @@ from tweets.models import (
     Vote,
 )
 from tweets.recipients import recipients_of
+from tweets.selectors.versions import list_media_ids
 from tweets.services.chats import file_in_chats
 from tweets.services.counters import uncount
 from tweets.services.drafts import remove_drafts_of
@@ -55,15 +56,15 @@ BATCH = 200
 MARKS = (Bookmark, Pin, ThreadMute)
 
 
-def delete_tweet(*, tweet_id: int, user_id: int) -> None:
+def delete_tweet(*, tweet_id: int, user_id: int, deletes_media: bool = False) -> None:
     """Deletes a tweet. Its replies stay. A repost's id raises `NotFound`, so that it cannot delete
-    the original.
+    the original. With `deletes_media`, its uploads cannot be posted again.
     """
     tweet = Tweet.objects.tweets().filter(id=tweet_id).first()
     if tweet is not None and tweet.user_id != user_id:
         selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
         permissions.delete_tweet.check(user_id=user_id, author_id=tweet.user_id)
-    if not remove_tweets([tweet_id]):
+    if not _remove([tweet_id], by_moderator=False, deletes_media=deletes_media):
         raise no_such("tweet")
 
 
@@ -174,7 +175,7 @@ def _publish_remains(authors: Mapping[int, int], replies_before: int) -> None:
     publish_alone(*left, service="tweets")
 
 
-def _remove(tweet_ids: Collection[int], by_moderator: bool) -> int:
+def _remove(tweet_ids: Collection[int], by_moderator: bool, deletes_media: bool = False) -> int:
     answered = Tweet.objects.filter(id__in=tweet_ids).values_list("parent_id", "quote_of")
     counting = {id for pair in answered for id in pair if id is not None}
     with atomic("tweets"):
@@ -193,7 +194,8 @@ def _remove(tweet_ids: Collection[int], by_moderator: bool) -> int:
         drop_after_commit(
             "tweets", Change(entries=selectors.list_reply_ids(removed_ids, limit=BATCH))
         )
-        TweetMedia.objects.filter(tweet_id__in=[one.id for one in removed if one.media]).delete()
+        media_ids = list_media_ids(removed)
+        TweetMedia.objects.filter(tweet_id__in=[id for id in media_ids if media_ids[id]]).delete()
         OpenPoll.objects.filter(tweet_id__in=[one.id for one in removed if one.poll]).delete()
         TweetTag.objects.filter(tweet_id__in=removed_ids).delete()
         TweetVersion.objects.filter(tweet_id__in=removed_ids).delete()
@@ -201,7 +203,10 @@ def _remove(tweet_ids: Collection[int], by_moderator: bool) -> int:
         _uncount([tweet.quote_of for tweet in removed], "num_quotes")
         _clear_batch({tweet.id: tweet.user_id for tweet in removed})
         now = timezone.now()
-        publish(*(_event(tweet, now, by_moderator) for tweet in removed), service="tweets")
+        events = (_event(one, now, by_moderator, media_ids[one.id]) for one in removed)
+        if deletes_media:
+            events = (replace(one, discarded_media_ids=one.media_ids or ()) for one in events)
+        publish(*events, service="tweets")
     return len(removed)
 
 
@@ -228,7 +233,9 @@ def allow_import(tweet_ids: Collection[int], *, user_id: int) -> None:
     Origin.objects.filter(id__in=tweet_ids, user_id=user_id).exclude(id__in=existing).delete()
 
 
-def _event(tweet: Tweet, deleted_at: datetime, by_moderator: bool) -> TweetDeleted:
+def _event(
+    tweet: Tweet, deleted_at: datetime, by_moderator: bool, media_ids: Collection[int]
+) -> TweetDeleted:
     return TweetDeleted(
         id=tweet.id,
         user_id=tweet.user_id,
@@ -241,7 +248,7 @@ def _event(tweet: Tweet, deleted_at: datetime, by_moderator: bool) -> TweetDelet
         quote_of=tweet.quote_of,
         quote_user_id=tweet.quote_user_id,
         deleted_by="moderator" if by_moderator else "author",
-        media_ids=tuple(attachment.id for attachment in media.load(tweet.media)),
+        media_ids=tuple(media_ids),
     )
 
 

@@ -39,6 +39,7 @@ class Fields(TypedDict, total=False):
     parts: Sequence[Json]
     reply_to: int | None
     visibility: str
+    widest: str  # narrows the default visibility of a new draft
     recipient_ids: Sequence[int]  # empty for none
     scheduled_at: datetime | None
 
@@ -162,6 +163,7 @@ def _apply(draft: Draft, fields: Fields) -> None:
     if draft.recipient_ids:
         addressing.check_list(draft.recipient_ids, author_id=draft.user_id, visibility=visibility)
         visibility = MENTIONED
+    draft.widest = fields.get("widest", draft.widest)
     set_audience(draft, visibility=visibility, reply_to=reply_to)
 
 

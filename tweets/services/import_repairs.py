@@ -63,7 +63,7 @@ def repair(
 
     changed = {name for name in COLUMNS if getattr(row, name) != getattr(before, name)}
     if changed & {"content", "media", "quote_of"} and _has_reactions(row):
-        keep_version(before)
+        keep_version(before, changes_media="media" in changed)
         row.edited_at = timezone.now()
     return [row, *replies] if changed else []
 

@@ -1,6 +1,7 @@
 """A tweet's copy of its link preview: see `grpc_services.link_previews`."""
 
 from collections.abc import Collection, Mapping
+from copy import copy
 
 from django.conf import settings
 from django.utils import timezone
@@ -26,11 +27,13 @@ def announce_links(tweet_ids: Collection[int]) -> None:
         publish_alone(*(LinkChanged(tweet_id=one.id, at=now) for one in linking), service="tweets")
 
 
-def follow_edit(tweet: Tweet, content: str) -> None:
-    """In the transaction that gives the locked tweet this content."""
+def follow_edit(tweet: Tweet, *, content: str, media: str) -> None:
+    """In the transaction that gives the locked tweet these columns."""
     if not (settings.LINK_PREVIEWS or tweet.link_preview):
         return
-    before, after = find_links(tweet), find_links(tweet, content)
+    edited = copy(tweet)
+    edited.content, edited.media = content, media
+    before, after = find_links(tweet), find_links(edited)
     if before == after:
         return
     shown = link_previews.load(tweet.link_preview)
@@ -82,8 +85,8 @@ def decline_previews(tweets: Collection[Tweet]) -> None:
 
 
 def _write(tweet: Tweet, preview: LinkPreview | None) -> None:
-    copy = link_previews.dump(preview)
-    if copy != tweet.link_preview:
-        Tweet.objects.filter(id=tweet.id).update(link_preview=copy)
+    stored = link_previews.dump(preview)
+    if stored != tweet.link_preview:
+        Tweet.objects.filter(id=tweet.id).update(link_preview=stored)
         drop_after_commit("tweets", Change(entries=[tweet.id]))
         publish(PreviewChanged(tweet_id=tweet.id, at=timezone.now()), service="tweets")

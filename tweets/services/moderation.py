@@ -5,10 +5,10 @@ from collections.abc import Collection
 from common.batches import batched
 from common.db import atomic
 from grpc_services import link_previews
-from grpc_services.clients import media
 from hydration.invalidate import Change, drop
 from messaging.staff import Removed, publish_removals
 from tweets.models import SensitiveMark, Tweet
+from tweets.selectors.versions import list_media_ids
 from tweets.services.deletion import BATCH, prevent_import, remove_tweets
 from tweets.services.link_previews import decline_previews
 
@@ -46,14 +46,16 @@ def remove_as_staff(tweet_ids: Collection[int], *, moderator: str) -> None:
     """Deletes tweets for the admin's list. Moderation logs it and notifies the authors."""
     for ids in batched(tweet_ids, BATCH):
         with atomic("tweets"):
+            tweets = Tweet.objects.tweets().filter(id__in=ids).order_by("-id")
+            media_ids = list_media_ids(tweets)
             removed = [
                 Removed(
                     id=tweet.id,
                     user_id=tweet.user_id,
                     text=_describe(tweet),
-                    media_ids=[attachment.id for attachment in media.load(tweet.media)],
+                    media_ids=media_ids[tweet.id],
                 )
-                for tweet in Tweet.objects.tweets().filter(id__in=ids).order_by("-id")
+                for tweet in tweets
             ]
             publish_removals("remove", removed, moderator=moderator, service="tweets")
             remove_tweets(ids, by_moderator=True)

@@ -123,8 +123,9 @@ def _unavailable(field: str, subject: str) -> NotFound:
 
 
 def _prepare_part(user_id: int, part: Json, address: Address, author: People | None) -> TweetRecord:
-    has_media, is_addressed = bool(part.get("media_ids")), bool(address.recipient_ids)
-    content = check_content(part["content"], has_media=has_media, is_addressed=is_addressed)
+    may_be_empty = bool(part.get("media_ids") or part.get("quote_of"))
+    is_addressed = bool(address.recipient_ids)
+    content = check_content(part["content"], may_be_empty=may_be_empty, is_addressed=is_addressed)
     options = _options_of(part, address)
     asked = unsaved_of(user_id, content, address.reply_to, options)
     return complete(asked, options, author, widest=address.widest)

@@ -113,8 +113,8 @@ def _compare_rows(rows: Collection[Media]) -> list[Finding]:
         problems = {
             _LEFT: one.user_id in deleted,
             _SUSPENSION: one.user_id in existing and one.is_hidden != (one.user_id in hidden),
-            _HOLDER if use and use.holder_id else _UNUSED: (
-                use and not one.claimed_at and use.holder_id != one.holder_id
+            _HOLDER if use and (use.holder_id or use.former_holder_id) else _UNUSED: (
+                use and not one.claimed_at and not _is_recorded(use, one)
             ),
         }
         findings += [
@@ -123,6 +123,13 @@ def _compare_rows(rows: Collection[Media]) -> list[Finding]:
         if one.state == State.READY:
             findings += _find_lost_files(one)
     return findings
+
+
+def _is_recorded(use: selectors.Use, media: Media) -> bool:
+    """Processes of format 4 leave `former_holder_id` when they record a holder."""
+    if use.holder_id or media.holder_id:
+        return use.holder_id == media.holder_id
+    return use.former_holder_id == media.former_holder_id
 
 
 def _find_lost_files(media: Media) -> list[Finding]:

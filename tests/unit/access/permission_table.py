@@ -255,6 +255,7 @@ tweet_service.Tweet/FindImported       UNAUTHENTICATED  none   none   none      
 tweet_service.Tweet/ImportBookmarks    UNAUTHENTICATED  found  found  found      found
 tweet_service.Tweet/MarkSensitive      UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetEarlierVersions UNAUTHENTICATED  none   none   none       none
+tweet_service.Tweet/GetEarlierMedia    UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/RemovePreviews     UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/RemoveTweets       UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindUndone         UNAUTHENTICATED  none   found  found      found
@@ -275,6 +276,7 @@ media_service.Media/Claim              UNAUTHENTICATED  found  invalid invalid  
 media_service.Media/ImportUpload       UNAUTHENTICATED  invalid invalid invalid  invalid
 moderation_service.Moderation/CountWaiting UNAUTHENTICATED  none   none   none       none
 media_service.Media/BanLinks           UNAUTHENTICATED  none   none   none       none
+media_service.Media/KeepForHistory     UNAUTHENTICATED  none   none   none       none
 media_service.Media/RemoveMedia        UNAUTHENTICATED  none   none   none       none
 media_service.Media/GetFileKeys        UNAUTHENTICATED  found  found  found      found
 media_service.Media/GetAttachments                 UNAUTHENTICATED found found found found

@@ -77,6 +77,8 @@ tweets.delete_tweet          user_id=1 author_id=1                    allowed
 tweets.delete_tweet          user_id=2 author_id=1                    forbidden
 tweets.unmark_sensitive      by_moderator=no                          allowed
 tweets.unmark_sensitive      by_moderator=yes                         forbidden
+tweets.add_first_media       is_marked_by_moderator=no                allowed
+tweets.add_first_media       is_marked_by_moderator=yes               forbidden
 tweets.edit_tweet            user_id=1 author_id=1                    allowed
 tweets.edit_tweet            user_id=2 author_id=1                    forbidden
 tweets.edit_message          is_under_block=no                        allowed

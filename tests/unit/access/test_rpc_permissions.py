@@ -108,6 +108,8 @@ def _ask(
         ids["tweet_ids"] = ["1"]
     if method.name == "RemoveMedia":
         ids["ids"] = ["1"]
+    if method.name == "KeepForHistory":
+        ids |= {"ids": ["1"], "tweet_id": "1", "visibility": "public"}
     if method.name == "BanLinks":
         ids["action_id"] = "1"
     asked = method.input_type

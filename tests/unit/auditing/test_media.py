@@ -186,3 +186,21 @@ def test_lost_changes_are_repaired(
     [found] = audit(only=["media"])
     assert problem in found
     call_command("audit", wait=0, only=["media"])
+
+
+@pytest.mark.parametrize("is_deleted", [False, True])
+def test_the_record_of_a_picture_in_a_history_is_repaired(
+    is_deleted: bool, picture: Media, alice: User, sign_in: SignIn, drain: Drain, audit: Audit
+) -> None:
+    id, author = picture.holder_id, sign_in(alice)
+    author.patch(f"/tweet/{id}", {"media_ids": []})
+    if is_deleted:
+        author.delete(f"/tweet/{id}")
+    drain()
+    lost = {"former_holder_id": id, "unused_since": None} if is_deleted else {"holder_id": id}
+    Media.objects.update(claimed_at=None, **lost)
+
+    [found] = audit(only=["media"])
+
+    assert "has a wrong record of its use" in found
+    assert (Media.objects.get().unused_since is not None) == is_deleted

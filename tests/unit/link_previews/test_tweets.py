@@ -163,6 +163,19 @@ def test_an_edit_adds_replaces_and_removes_the_card(
     assert not LinkUse.objects.exists()
 
 
+def test_a_picture_takes_the_place_of_the_card_until_an_edit_removes_it(
+    linked_site: LinkedSite, author: Person
+) -> None:
+    def edit(*media_ids: str) -> str | None:
+        author.edit(tweet_id, linked_site.url, media_ids=media_ids)
+        linked_site.fetch()
+        return (card_of(tweet_id, author) or {}).get("title")
+
+    tweet_id = linked_site.post(author, linked_site.url)
+
+    assert [edit(str(make_picture(author.id).id)), edit()] == [None, TITLE]
+
+
 def test_an_edit_that_is_undone_at_once_keeps_the_card(
     linked_site: LinkedSite, author: Person
 ) -> None:

@@ -1,40 +1,27 @@
 """Claims, and the pruning of what nobody uses."""
 
 import os
-from datetime import timedelta
 from functools import partial
 from io import BytesIO
 
 import pytest
 from django.core.files.storage import default_storage
-from django.utils import timezone
 from rest_framework.test import APIClient
 
 from accounts.models import User
-from common import media_limits as limits
 from common.errors import Invalid
 from grpc_services.clients import media as media_client
 from media import files
 from media.models import Media, State
-from media.services import claims, pruning
+from media.services import pruning
 from tests.support.fixture_types import Drain
 from tests.support.uploads import (
     make_picture,
+    pass_a_day,
     post_picture,
+    prune,
     stored_keys,
 )
-
-
-def pass_a_day() -> None:
-    then = timezone.now() - timedelta(hours=limits.UNUSED_HOURS, seconds=1)
-    Media.objects.exclude(unused_since=None).update(unused_since=then)
-    Media.objects.exclude(claimed_at=None).update(claimed_at=then)
-
-
-def prune() -> None:
-    claims.confirm_claims()
-    pruning.prune_media()
-    pruning.prune_media()
 
 
 def test_a_claim_refuses_what_a_tweet_cannot_have(alice: User, bob: User) -> None:
