@@ -61,6 +61,26 @@ def allow_refusals(visitor: Visitor) -> None:
     visitor.problems[:] = [one for one in visitor.problems if not re.search(r" 42[29] ", one)]
 
 
+def test_an_edit_adds_moves_and_removes_pictures(alice: Visitor) -> None:
+    page, form = alice.page, alice.page.get_by_role("dialog")
+    choose(page.locator("main .composer"), stripes("red"), stripes("black"))
+    page.get_by_label("Description of picture 1").fill("red")
+    tweet = alice.post("Stripes")
+
+    for button in ("Cancel", "Save"):  # a removal that was not saved leaves the picture
+        tweet.get_by_label("More").click()
+        tweet.get_by_role("link", name="Edit").click()
+        press(form, "Remove picture 2")
+        choose(form, stripes("lime"))
+        form.get_by_label("Description of picture 2").fill("lime")
+        press(form, "Move picture 2 earlier")
+        form.get_by_text(button, exact=True).click()
+
+    expect(tweet.locator(".gallery img").first).to_have_attribute("alt", "lime")
+    expect(tweet.locator(".gallery img").last).to_have_attribute("alt", "red")
+    expect(tweet.locator(".gallery img")).to_have_count(2)
+
+
 def test_pictures_are_added_described_ordered_kept_and_posted(alice: Visitor) -> None:
     page, form = alice.page, alice.page.locator("main .composer")
     choose(form, stripes("red"), stripes("black"))

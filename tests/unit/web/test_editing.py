@@ -5,10 +5,12 @@ import re
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from accounts.models import User
+from grpc_services.clients.media import load
 from media.models import Media
 from tests.support.form_files import stripes
 from tests.support.polls import read_poll, vote
 from tests.support.timelines import Person
+from tests.support.uploads import make_picture
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet, TweetVersion
 
@@ -50,3 +52,35 @@ def test_a_description_is_saved_with_the_text_or_not_at_all(alice: User, visit: 
     assert 'alt="&lt;Red&gt;"' in client.get(page).text
     assert ">&lt;Red&gt;</textarea>" in client.get(f"{page}/edit").text
     assert TweetVersion.objects.count() == 2
+
+
+def test_a_form_without_scripts_adds_moves_and_removes_pictures(alice: User, visit: Visit) -> None:
+    ids = [str(make_picture(alice.id).id) for _ in range(3)]
+    client, page = visit(alice), f"/@alice/{Person(alice).post(media_ids=ids)}"
+    form = {
+        "content": "hello",
+        "lists_media": "yes",
+        "media_id": ids,
+        "media_alt": ["Lake", "Hill", "Wood"],
+        "media_place": [1, 2, 1],
+        "media_removed": ids[1],
+        "file_1": SimpleUploadedFile("photo.png", stripes("red")),
+        "alt_1": "Stripes",
+    }
+    assert "stays in those versions until you delete" in client.get(f"{page}/edit").text
+
+    client.post(f"{page}/edit", form)
+
+    assert [one.alt for one in load(Tweet.objects.get().media)] == ["Wood", "Lake", "Stripes"]
+    assert f"/media/files/{ids[1]}-" in client.get(f"{page}/history").text
+
+
+def test_a_refused_form_keeps_its_new_picture(alice: User, visit: Visit) -> None:
+    page, file = f"/@alice/{Person(alice).post()}", SimpleUploadedFile("photo.png", stripes("red"))
+
+    refused = visit(alice).post(
+        f"{page}/edit", {"content": "a" * 300, "lists_media": "yes", "file_1": file}
+    )
+
+    assert f'<img src="/media/files/{Media.objects.get().id}-' in refused.text
+    assert not Tweet.objects.get().media

@@ -146,6 +146,10 @@ export function startAttaching(form) {
   plain.replaceWith(chooser);
   form.removeAttribute("enctype");
   attach.hidden = false;
+  for (const row of form.querySelectorAll("[data-posted]")) {
+    const media = JSON.parse(row.dataset.posted);
+    uploads.set(media.id, Object.assign(new Upload(), { state: "ready", note: "", media }));
+  }
   restorePictures(form, listPictures(form));
 
   attach.addEventListener("click", () => chooser.click());

@@ -82,7 +82,7 @@ function offerNextPart(form) {
 // The names that a reply begins with are no text.
 function isEmpty(form) {
   const text = form.elements.content;
-  const needsText = form.matches(".composer") ? !form.querySelector(".attachments li, .parts") : text.required;
+  const needsText = !form.querySelector(".attachments li, .parts, [data-optional]");
   return needsText && ["", text.dataset.opening.trim()].includes(text.value.trim());
 }
 
@@ -135,7 +135,7 @@ function waitForUploads(form) {
     event.preventDefault();
     if (has("failed")) return toast("Not posted: an upload has failed. Remove it first.");
     awaited = uploadsOf(form);
-    showLabel(form, pressed?.name ? "Saves when ready…" : "Posts when ready…");
+    showLabel(form, pressed?.name || !form.matches(".composer") ? "Saves when ready…" : "Posts when ready…");
     form.closest("dialog")?.addEventListener("close", () => stop("Not posted. Your text is kept."), { once: true });
   });
   window.addEventListener("beforeunload", (event) => awaited.length && event.preventDefault());
@@ -319,11 +319,11 @@ function prepareAll(root) {
   for (const form of root.querySelectorAll("form:has(.counter):not([data-ready])")) {
     form.dataset.ready = "yes";
     if (form.matches(".composer")) prepare(form);
-    else assist(form);
+    else for (const start of [startAttaching, assist, waitForUploads]) start(form);
   }
 }
 
 // A form's template loads this module, and dialog.js does so for a form in the dialog.
-startDropping(".composer");
+startDropping(".composer, form:has(.edited-media)");
 prepareAll(document);
 document.addEventListener("htmx:load", (event) => prepareAll(event.target.parentElement || document));
