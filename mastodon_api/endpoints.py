@@ -34,6 +34,7 @@ Function = TypeVar("Function", bound=Callable[..., object])
 ANY_SCOPE = ""
 
 _STATUS = STATUS | {errors.Malformed: 422, errors.Conflict: 422}
+_SAME_METHODS = {"HEAD": "GET", "PATCH": "PUT"}
 PREFLIGHT = {
     "Access-Control-Allow-Methods": "GET, POST, PUT, PATCH, DELETE",
     "Access-Control-Allow-Headers": "Authorization, *",  # the star does not include it
@@ -50,6 +51,14 @@ _FIELDS = {
     "reply_to": "in_reply_to_id",
     "tweet_ids": "status_ids",
 }
+
+
+class Refusal(errors.Invalid):
+    """A 422 whose response has further fields."""
+
+    def __init__(self, message: str, **details: object) -> None:
+        super().__init__(message)
+        self.details = details
 
 
 @dataclass
@@ -104,13 +113,17 @@ def endpoint(
     return declare
 
 
+def find_endpoint(endpoints: Mapping[str, Endpoint], method: str) -> Endpoint | None:
+    return endpoints.get(method) or endpoints.get(_SAME_METHODS.get(method, ""))
+
+
 def make_view(endpoints: Mapping[str, Endpoint]) -> Callable[..., HttpResponse]:
     """As Mastodon does, it responds with 404 to an unknown method."""
 
     def view(request: HttpRequest, **in_path: str) -> HttpResponse:
         if request.method == "OPTIONS":
             return _respond({}, headers=PREFLIGHT)
-        found = endpoints.get("GET" if request.method == "HEAD" else request.method or "")
+        found = find_endpoint(endpoints, request.method or "")
         with noting_verdicts() as verdicts:
             try:
                 if found is None:
@@ -147,7 +160,8 @@ def describe_error(error: Exception) -> tuple[int, str]:
         return 503, "a part of the system is down: try again later"
     name, colon, problem = error.message.partition(": ")
     name = name.removeprefix("parts[0].")
-    return _STATUS[type(error)], _FIELDS.get(name, name) + colon + problem
+    status = 422 if isinstance(error, Refusal) else _STATUS[type(error)]
+    return status, _FIELDS.get(name, name) + colon + problem
 
 
 def show_error(error: Exception) -> HttpResponse:
@@ -157,7 +171,8 @@ def show_error(error: Exception) -> HttpResponse:
         headers["Retry-After"] = str(getattr(error, "retry_after", RETRY_AFTER_SECONDS))
     if status == 401:
         headers["WWW-Authenticate"] = CHALLENGE
-    return _respond({"error": message}, status, headers)
+    details = error.details if isinstance(error, Refusal) else {}
+    return _respond({"error": message, **details}, status, headers)
 
 
 def _show_oauth_error(error: errors.ServiceError) -> HttpResponse:

@@ -156,6 +156,12 @@ def show_status(tweet: Json, setting: Setting) -> Status:
     }
 
 
+def show_warning(tweet: Json) -> str:
+    """Apps hide only media for `sensitive`, so a text that the pages fold needs a warning."""
+    is_folded = tweet["sensitive"] and not tweet.get("media")
+    return tweet["content_warning"] or ("Sensitive" if is_folded else "")
+
+
 def show_poll(tweet: Json, viewer_id: str | None) -> Poll:
     poll = tweet["poll"]
     votes = [option["num_votes"] for option in poll["options"]]
@@ -193,7 +199,7 @@ def _show_tweet(tweet: Json, setting: Setting) -> Status:
         "in_reply_to_id": tweet["parent_id"] and status_id(tweet["parent_id"]),
         "in_reply_to_account_id": tweet["parent_user_id"],
         "sensitive": tweet["sensitive"] or bool(tweet["content_warning"]),
-        "spoiler_text": tweet["content_warning"],
+        "spoiler_text": show_warning(tweet),
         "visibility": VISIBILITIES[visibility],
         "language": tweet["language"] or None,
         "uri": url,

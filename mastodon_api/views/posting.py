@@ -7,13 +7,13 @@ from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, no_such
 from common.handles import drop_own_host, find_whole_names
 from common.text.mentions import find_at_words
-from grpc_services.words import FOLLOWERS, MAX_RECIPIENTS, MENTIONED, USERNAME, narrowest
+from grpc_services.words import FOLLOWERS, MAX_RECIPIENTS, MENTIONED, PUBLIC, USERNAME, narrowest
 from hydration.shapes import Json
-from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.endpoints import Call, Refusal, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
-from mastodon_api.entities.statuses import Status
+from mastodon_api.entities.statuses import Status, show_warning
 from mastodon_api.params import Params, given
-from mastodon_api.showing import get_tweet, show_one
+from mastodon_api.showing import get_accounts, get_tweet, show_one
 from mastodon_api.views.media import describe, read_description
 from mastodon_api.views.scheduled import ScheduledStatus, read_time, show_scheduled
 from tweets import operations as tweets
@@ -28,43 +28,56 @@ def post(call: Call) -> Status | ScheduledStatus:
     parent_id = params.status_id("in_reply_to_id")
     parent = None if parent_id is None else get_tweet(parent_id)
     usual = narrowest(defaults["visibility"], parent["visibility"] if parent else "")
-    visibility = params.option("visibility", OUR_VISIBILITIES) or usual
+    chosen = params.option("visibility", OUR_VISIBILITIES)
+    visibility = chosen or usual
 
-    part = {"content": "", **_read_texts(call)} | given(
-        media_ids=params.ids("media_ids") or None,
-        quote_of=params.status_id("quoted_status_id"),
-        poll=_read_poll(params.part("poll")),
+    attached = given(
+        media_ids=params.ids("media_ids") or None, quote_of=params.status_id("quoted_status_id")
     )
-    part.setdefault("language", defaults["language"])
-    part.setdefault("sensitive", defaults["sensitive"] and "media_ids" in part)
-    _check_audience(call, part["content"], visibility, parent)
+    part = {"content": "", "language": defaults["language"], **attached}
+    part |= _read_texts(call, needs_text=not attached) | given(poll=_read_poll(params.part("poll")))
+    is_sensitive = params.flag("sensitive")
+    is_sensitive = defaults["sensitive"] if is_sensitive is None else is_sensitive
+    part["sensitive"] = is_sensitive and "media_ids" in part
+    _check_quote_policy(params, visibility)
+    _check_answered(call, part["content"], visibility, parent and parent["author"])
+    if visibility == MENTIONED:
+        _check_reachable(_find_names(part["content"]))
+    _check_allowed_mentions(call, part["content"], visibility)
 
-    shared = given(visibility=visibility, idempotency_key=call.idempotency_key)
+    key = given(idempotency_key=call.idempotency_key)
     if params.text("scheduled_at"):
+        # A default is only a ceiling, because the account may be locked before that time.
+        ceiling = None if chosen or usual == PUBLIC else usual
+        audience = given(visibility=chosen, widest_visibility=ceiling)
         saved = tweets.schedule(
-            parts=[part], reply_to=parent_id, scheduled_at=read_time(params), **shared
+            parts=[part], reply_to=parent_id, scheduled_at=read_time(params), **audience, **key
         )
         return show_scheduled(saved["draft"], call.site)
     write = tweets.post if parent_id is None else partial(tweets.reply, parent_id)
-    return show_one(call, write(**part, **shared)["tweet"])
+    return show_one(call, write(**part, **key, **given(visibility=visibility))["tweet"])
 
 
 @endpoint("PUT /api/v1/statuses/<status:id>", scope="write:statuses")
 def edit(call: Call, id: str) -> Status:
     """Apps send the whole status again. The operation gets only what may change."""
     params, tweet = call.params, _get_own(call, id)
-    media_ids = [media["id"] for media in tweet["media"]]
-    if params.ids("media_ids") != media_ids:
-        raise Invalid.of_field("media_ids", "an edit cannot add, remove or reorder media")
     descriptions = {
         part.id("id"): read_description(part) for part in params.parts("media_attributes")
     }
+    present, media_ids = [media["id"] for media in tweet["media"]], params.ids("media_ids")
+    if descriptions and not (media_ids or params.has_list("media_ids")):
+        media_ids = present
     changes = {
         "content_warning": "",
-        **_read_texts(call),
-        **given(poll=_read_new_poll(params, tweet)),
+        **_read_texts(call, needs_text=not (media_ids or tweet["quote_of"])),
     }
+    changes |= _read_new_mark(params, tweet, changes["content_warning"], has_media=bool(media_ids))
+    changes |= given(
+        poll=_read_new_poll(params, tweet), media_ids=None if media_ids == present else media_ids
+    )
     text = str(changes.get("content", tweet["content"]))
+    _check_quote_policy(params, tweet["visibility"])
     _check_answered(call, text, tweet["visibility"], _find_answered(tweet, text))
     if tweet["visibility"] == MENTIONED:
         _check_reachable(_find_names(text) - _find_names(tweet["content"]))
@@ -85,7 +98,7 @@ def delete(call: Call, id: str) -> Status:
     if "entry_id" in tweet:
         tweets.undo_repost(tweet["id"])
     else:
-        tweets.delete(id)
+        tweets.delete(id, delete_media="true" if call.params.flag("delete_media") else None)
     status["text"] = _text_for_redraft(tweet)
     return status
 
@@ -99,16 +112,35 @@ def _get_own(call: Call, id: str, *, may_be_repost: bool = False) -> Json:
     return tweet
 
 
-def _read_texts(call: Call) -> Json:
+def _read_texts(call: Call, *, needs_text: bool) -> Json:
+    """As on Mastodon, the warning of a status without a text becomes its text."""
     params = call.params
     text, warning = params.clearable("status"), params.clearable("spoiler_text")
+    if needs_text and warning and not (text or "").strip():
+        text, warning = warning, ""
     language = params.text("language")
     return given(
         content=text and drop_own_host(text, call.site),
         content_warning=warning,
-        sensitive=True if warning else params.flag("sensitive"),
-        language=language and language.partition("-")[0].lower(),
+        language=language and re.split("[-_]", language)[0].lower(),
     )
+
+
+def _read_new_mark(params: Params, tweet: Json, warning: str, *, has_media: bool) -> Json:
+    """An app's `sensitive` is about media. Apps also repeat the one that a warning has caused."""
+    flag = params.flag("sensitive")
+    if has_media:
+        says_nothing = warning and (tweet["content_warning"] or not flag)
+        return {} if says_nothing else given(sensitive=flag)
+    if tweet["media"] or not tweet["sensitive"]:
+        return {}
+    if warning:
+        is_repeated = warning == show_warning(tweet) and not tweet["content_warning"]
+        return {"content_warning": ""} if is_repeated else {}
+    is_unfolded = (
+        flag is False or tweet["content_warning"] or params.clearable("spoiler_text") == ""
+    )
+    return {"sensitive": False} if is_unfolded else {}
 
 
 def _read_poll(poll: Params) -> Json | None:
@@ -123,7 +155,10 @@ def _read_poll(poll: Params) -> Json | None:
 
 
 def _read_new_poll(params: Params, tweet: Json) -> Json | None:
-    """None for the same poll, whose repetition would move its end or erase its votes."""
+    """None for the same poll, whose repetition would move its end or erase its votes.
+
+    Apps send a duration with every edit, and one always sends `hide_totals` as false.
+    """
     asked, poll = _read_poll(params.part("poll")), tweet["poll"]
     if (asked is None) != (poll is None):
         raise Invalid.of_field("poll", "an edit cannot add or remove a poll")
@@ -132,18 +167,39 @@ def _read_new_poll(params: Params, tweet: Json) -> Json | None:
     has_same_options = [text.strip() for text in asked["options"]] == [
         one["text"] for one in poll["options"]
     ]
-    return None if has_same_options and asked.get("multiple", False) == poll["multiple"] else asked
+    if not has_same_options or asked.get("multiple", False) != poll["multiple"]:
+        return asked
+    if poll["hide_totals"] or not asked.get("hide_totals"):
+        return None
+    if poll["num_voters"]:
+        problem = "cannot change after the first vote, unless the options change too"
+        raise Invalid.of_field("poll[hide_totals]", problem)
+    return {"options": asked["options"], "hide_totals": True}
 
 
-def _check_audience(call: Call, text: str, visibility: str, parent: Json | None) -> None:
-    """Refuses a status whose readers would differ from those that the app shows."""
-    if visibility not in (FOLLOWERS, MENTIONED) and call.params.text(
-        "quote_approval_policy"
-    ) not in (None, "public"):
-        raise Invalid.of_field("quote_approval_policy", "everybody may quote a public status here")
-    _check_answered(call, text, visibility, parent and parent["author"])
-    if visibility == MENTIONED:
-        _check_reachable(_find_names(text))
+def _check_quote_policy(params: Params, visibility: str) -> None:
+    """Nobody else can quote the other statuses, so each policy holds for them."""
+    policy = params.text("quote_approval_policy")
+    if visibility not in (FOLLOWERS, MENTIONED) and policy not in (None, "public"):
+        problem = "everybody may quote a public or unlisted status here"
+        remedy = "set who can quote to anyone, or post it for followers only"
+        raise Invalid.of_field("quote_approval_policy", f"{problem}; {remedy}")
+
+
+def _check_allowed_mentions(call: Call, text: str, visibility: str) -> None:
+    """An empty list allows no mention."""
+    params, name = call.params, "allowed_mentions"
+    if not params.has_list(name) and params.clearable(name) is None:
+        return
+    allowed = params.ids(name)
+    mentioned = tweets.find_mentioned(content=text, visibility=visibility)["users"]
+    if unexpected := [user for user in mentioned if user["id"] not in allowed]:
+        names = ", ".join(f"@{user['username']}" for user in unexpected)
+        shown = get_accounts(unexpected, call.site)
+        raise Refusal(
+            f"{name}: lacks {names}; remove the mention, or allow it",
+            unexpected_accounts=[shown[user["id"]] for user in unexpected],
+        )
 
 
 def _check_answered(call: Call, text: str, visibility: str, answered: Json | None) -> None:

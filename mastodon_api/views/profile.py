@@ -85,7 +85,9 @@ def _read_preferences(params: Params) -> Json:
     """Checks them before the profile changes, so that a refusal changes nothing."""
     source = params.part("source")
     language = source.clearable("language")
-    if language and not re.fullmatch("[a-z]{2,3}", language := language.partition("-")[0].lower()):
+    if language and not re.fullmatch(
+        "[a-z]{2,3}", language := re.split("[-_]", language)[0].lower()
+    ):
         raise source.refuse("language", "must be an ISO 639 code, such as en")
     if source.text("quote_policy") not in (None, "public"):
         raise source.refuse("quote_policy", "everybody may quote a public status here")

@@ -4,15 +4,17 @@ Apps edit one by deleting it and posting it anew. That would lose the later post
 the recipients that a message's text does not name, so such drafts are left out.
 """
 
+from datetime import UTC, datetime
 from typing import TypedDict
 
 from common.errors import Invalid, no_such
-from common.times import format_time, parse_time
+from common.times import format_time
 from grpc_services.words import narrowest
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import VISIBILITIES, Visibility
 from mastodon_api.entities.media import MediaAttachment, show_attachment
+from mastodon_api.entities.statuses import show_warning
 from mastodon_api.ids import status_id
 from mastodon_api.paging import STATUSES, read_downwards
 from mastodon_api.params import Params
@@ -75,22 +77,25 @@ def cancel(call: Call, id: str) -> None:
 
 
 def read_time(params: Params) -> str:
+    """A time without a zone is in UTC."""
     try:
-        return format_time(parse_time(params.required("scheduled_at")))
-    except ValueError:
+        moment = datetime.fromisoformat(params.required("scheduled_at"))
+        return format_time(moment if moment.tzinfo else moment.replace(tzinfo=UTC))
+    except (ValueError, OverflowError):
         raise Invalid("Record invalid") from None  # Mastodon's words, which clients compare
 
 
 def show_scheduled(draft: Json, site: str) -> ScheduledStatus:
     [part] = draft["parts"]
+    marked = {"sensitive": False, "content_warning": "", "media": part.get("media_ids")} | part
     return {
         "id": draft["id"],
         "scheduled_at": draft["scheduled_at"],
         "params": {
             "text": part.get("content", ""),
             "visibility": VISIBILITIES[narrowest(draft["visibility"], draft["widest_visibility"])],
-            "sensitive": part.get("sensitive", False),
-            "spoiler_text": part.get("content_warning", ""),
+            "sensitive": marked["sensitive"] or bool(marked["content_warning"]),
+            "spoiler_text": show_warning(marked),
             "language": part.get("language") or None,
             "media_ids": part.get("media_ids", []),
             "poll": _show_poll(part["poll"]) if "poll" in part else None,

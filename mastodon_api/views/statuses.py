@@ -7,8 +7,8 @@ from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities import html
 from mastodon_api.entities.accounts import Account, Empty
-from mastodon_api.entities.media import MediaAttachment
-from mastodon_api.entities.statuses import Status
+from mastodon_api.entities.media import MediaAttachment, show_attachment
+from mastodon_api.entities.statuses import Status, show_warning
 from mastodon_api.ids import status_id
 from mastodon_api.paging import read_accounts
 from mastodon_api.showing import get_tweet, show_one, show_statuses
@@ -59,7 +59,7 @@ def get_source(call: Call, id: str) -> StatusSource:
     return {
         "id": status_id(tweet["id"]),
         "text": tweet["content"],
-        "spoiler_text": tweet["content_warning"],
+        "spoiler_text": show_warning(tweet),
     }
 
 
@@ -75,11 +75,12 @@ def get_context(call: Call, id: str) -> Context:
 
 @endpoint("GET /api/v1/statuses/<status:id>/history", scope="read:statuses")
 def get_history(call: Call, id: str) -> list[StatusEdit]:
-    """The newest 100 versions, the oldest first. Each has today's media."""
-    status = show_one(call, get_tweet(id))
+    """The newest 100 versions, the oldest first."""
+    tweet = get_tweet(id)
+    status = show_one(call, tweet)
     versions = tweets.get_history(id, limit=MAX_LIMIT)["versions"]
     return [
-        _show_version(version, status["reblog"] or status, call.site)
+        _show_version(version, status["reblog"] or status, tweet["media"], call.site)
         for version in reversed(versions)
     ]
 
@@ -94,15 +95,16 @@ def list_likers(call: Call, id: str) -> list[Account]:
     return read_accounts(call, tweets.list_likes, tweet_id=id)
 
 
-def _show_version(version: Json, status: Status, site: str) -> StatusEdit:
+def _show_version(version: Json, status: Status, present: list[Json], site: str) -> StatusEdit:
+    version.setdefault("media", present)  # servers of format 4 send none
     options = [{"title": title} for title in version["poll_options"]]
     return {
         "content": html.show_content(version["content"], version["entities"], site),
-        "spoiler_text": version["content_warning"],
+        "spoiler_text": show_warning(version),
         "sensitive": version["sensitive"] or bool(version["content_warning"]),
         "created_at": version["written_at"],
         "account": status["account"],
-        "media_attachments": status["media_attachments"],
+        "media_attachments": [show_attachment(media, site) for media in version["media"]],
         "emojis": [],
         "poll": {"options": options} if options else None,
     }

@@ -12,6 +12,8 @@ from tests.formats.reading import Read, read
 _MESSAGES = {2: {"alice": 1}, 3: {"alice": 3, "bob": 1}}
 # In format 3, this word is also an option of a poll. Search did not look there.
 _FINDS_A_POLL = "/search?q=kaffee"
+# In format 4, an app's history showed the newest description in every version.
+_FIRST_DESCRIPTION = (".body[0].media_attachments[0].description", "A stork", "A crane")
 
 
 def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]:
@@ -64,5 +66,5 @@ def _compare(old: Any, new: Any, place: str = "") -> Iterator[str]:
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
         for number, (one, other) in enumerate(zip(old, new, strict=True)):
             yield from _compare(one, other, f"{place}[{number}]")
-    elif old != new:
+    elif old != new and (place, old, new) != _FIRST_DESCRIPTION:
         yield f"{place}: {old!r} became {new!r}"

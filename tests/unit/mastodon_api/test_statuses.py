@@ -160,7 +160,7 @@ def test_an_edit_with_the_same_poll_keeps_its_votes_and_its_end(
     assert [version["content"] for version in history] == ["<p>Which?</p>", "<p>Which one?</p>"]
 
 
-def test_an_edit_describes_media_but_does_not_change_them(alices: AppClient) -> None:
+def test_an_edit_describes_media(alices: AppClient) -> None:
     id = upload(alices, description="A heron", focus="0.5,-0.25")["id"]
     status = alices.post("statuses", media_ids=[id])
     path = f"statuses/{status['id']}"
@@ -174,7 +174,6 @@ def test_an_edit_describes_media_but_does_not_change_them(alices: AppClient) -> 
         "A crane",
         {"x": 0.5, "y": -0.25},
     )
-    assert alices.refusal("PUT", path, status="Gone")[1].startswith("media_ids: ")
 
 
 def test_an_edit_with_too_long_a_description_changes_nothing(alices: AppClient) -> None:
