@@ -94,5 +94,9 @@ class FeaturedTagsQuery(serializers.Serializer[Any]):
     user_id = IdField()
 
 
+class DismissalBody(StrictSerializer):
+    user_id = IdField()
+
+
 class ProfilesQuery(serializers.Serializer[Any]):
     ids = ListField(child=IdField(), max_length=MAX_IDS)

@@ -104,6 +104,12 @@ def register_by_app(*, registration: str, is_apps_own_token: bool) -> Decision:
 
 
 @Rule
+def see_follows(*, viewer_id: int | None, user_id: int, hides_follows: bool) -> Decision:
+    """List the user's followers, and whom the user follows."""
+    return viewer_id == user_id or not hides_follows
+
+
+@Rule
 def meet(*, blocked_by: bool) -> Decision:
     """See a user's profile, and act on the user.
 

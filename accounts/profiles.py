@@ -34,6 +34,7 @@ class Profile(TypedDict, total=False):
     location: str
     fields: Sequence[ProfileField]
     locked: bool
+    hides_follows: bool
     bot: bool
     messages_from: MessagesFrom
     avatar_id: str  # of an upload; empty removes the picture

@@ -148,7 +148,7 @@ class DeleteAccountBody(StrictSerializer):
 
 class ProfileFieldBody(StrictSerializer):
     name = TextField(max_length=MAX_FIELD_NAME)
-    value = TextField(max_length=MAX_FIELD_VALUE)
+    value = TextField(max_length=MAX_FIELD_VALUE, allow_blank=True)
 
     def to_internal_value(self, data: Any) -> ProfileField:
         return ProfileField(**super().to_internal_value(data))
@@ -175,6 +175,9 @@ class ProfileBody(StrictSerializer):
     locked = FlagField(
         required=False,
         help_text="approve followers. Unlocking accepts the open requests within seconds.",
+    )
+    hides_follows = FlagField(
+        required=False, help_text="others see neither your followers nor whom you follow"
     )
     bot = FlagField(required=False, help_text="a program writes the tweets")
     messages_from = OptionField(

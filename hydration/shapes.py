@@ -6,6 +6,7 @@ A field shows the attribute of the same name of the client's dataclass. Everythi
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
+from datetime import date
 from functools import partial
 from typing import Any, ClassVar, NamedTuple, TypeAlias, get_args
 
@@ -71,6 +72,7 @@ COUNT = Kind(None, serializers.IntegerField)
 NUMBER = Kind(None, serializers.FloatField)
 FLAG = Kind(None, serializers.BooleanField)
 TIME = Kind(format_time, serializers.DateTimeField)
+DAY = Kind(date.isoformat, serializers.DateField)
 
 _PATH = "a path on this site; it may change"
 _IN_A_MESSAGE = "only with the visibility `mentioned`"
@@ -91,7 +93,7 @@ AUTHOR = (
     Field("locked", FLAG, False, "approves followers"),
     Field("avatar_url", TEXT, None, _PATH, is_nullable=True),
 )
-PROFILE_FIELD = (Field("name", TEXT, "pronouns"), Field("value", TEXT, "she"))
+PROFILE_FIELD = (Field("name", TEXT, "pronouns"), Field("value", TEXT_OR_EMPTY, "she"))
 
 
 class ProfileFieldSerializer(ShapeSerializer):
@@ -109,6 +111,8 @@ USER = (
     Field("num_tweets", COUNT, 12),
     Field("num_followers", COUNT, 3),
     Field("num_following", COUNT, 5),
+    Field("hides_follows", FLAG, False, "only the user sees its followers and whom it follows"),
+    Field("last_tweeted_on", DAY, "2026-11-23", "in UTC; messages do not count", is_nullable=True),
     Field("created_at", TIME, "2026-11-01T08:00:00.000Z"),
 )
 FOLLOWS = (

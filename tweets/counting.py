@@ -1,4 +1,4 @@
-"""How events change `num_tweets` in accounts. Direct messages do not count."""
+"""How events change `num_tweets` and `last_tweeted_on` in accounts. Messages do not count."""
 
 from collections.abc import Iterable
 
@@ -15,7 +15,12 @@ def increments_of(events: Iterable[Counted]) -> list[TweetIncrement]:
     An event that changes nothing gets no increment, because `IncrementTweets` takes 0 for 1.
     """
     return [
-        TweetIncrement(user_id=event.user_id, delta=delta, idempotency_key=_key(event))
+        TweetIncrement(
+            user_id=event.user_id,
+            delta=delta,
+            idempotency_key=_key(event),
+            tweeted_on=event.created_at.date() if isinstance(event, TweetCreated) else None,
+        )
         for event in events
         if (delta := _delta(event))
     ]

@@ -94,8 +94,8 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
     def _check_custom_field(self, row: tuple[str, str]) -> None:
         texts = {name: self.cleaned_data[name] for name in row if name not in self.errors}
         for name, text in texts.items():
-            if not text and any(texts.values()):
-                self.add_error(name, "Fill in both the name and the value, or clear both.")
+            if name == row[0] and not text and any(texts.values()):
+                self.add_error(name, "Fill in the name, or clear the value.")
             try:
                 check_profile(fields=[ProfileField(text, "")])
             except Invalid as error:

@@ -1,4 +1,4 @@
-"""The settings of a user that only apps offer."""
+"""The settings of a user that are no part of the profile. Most are for apps."""
 
 from django.db import models
 
@@ -15,8 +15,10 @@ class Preferences(models.Model):
     visibility = models.CharField(max_length=9, blank=True, default="")
     sensitive = models.BooleanField(default=False)
     language = models.CharField(max_length=3, blank=True, default="")
-    # false keeps the user out of others' suggestions
+    # false keeps the user out of others' suggestions, and their tweets out of the trends
     discoverable = models.BooleanField(default=True)
+    # the users whom this one no longer wants suggested, between spaces, the last one first
+    dismissed_ids = models.TextField(blank=True, default="", db_default="")
     # The entry of the feed that the user read last, how often that changed, and when.
     read_entry_id = models.BigIntegerField(null=True)
     read_version = models.BigIntegerField(default=0)
@@ -27,3 +29,7 @@ class Preferences(models.Model):
 
     def __str__(self) -> str:
         return f"preferences of {self.user_id}"
+
+    @property
+    def dismissed(self) -> list[int]:
+        return list(map(int, self.dismissed_ids.split()))

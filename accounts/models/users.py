@@ -180,6 +180,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     locked = models.BooleanField(default=False, db_default=False)
     # was unlocked, and not all of its open requests are accepted yet
     unlocking = models.BooleanField(default=False, db_default=False)
+    # only the user itself sees its followers and follows; their numbers stay public
+    hides_follows = models.BooleanField(default=False, db_default=False)
     # says of itself that a program writes its tweets
     bot = models.BooleanField(default=False, db_default=False)
     # the users who may start a chat with this one: see `grpc_services.words.MessagesFrom`
@@ -187,6 +189,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     # posted minus deleted tweets, updated by tweets' worker; briefly negative if a deletion is
     # counted before its creation
     num_tweets = models.BigIntegerField(default=0)
+    # the day of the newest tweet that `num_tweets` has counted, in UTC; a deletion leaves it
+    last_tweeted_on = models.DateField(null=True, blank=True)
     # rows of Follow with this user as `following`; updated in the transaction that writes the row
     num_followers = models.BigIntegerField(default=0)
     # rows of Follow with this user as `follower`

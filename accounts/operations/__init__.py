@@ -12,6 +12,7 @@ from accounts.operations.apps import (
     revoke_app_token,
 )
 from accounts.operations.discovery import (
+    dismiss_suggestion,
     follow_tag,
     list_tags,
     search_people,

@@ -2,9 +2,11 @@
 
 from accounts import selectors, services
 from accounts import serializers as shapes
+from accounts.app_serializers import DismissalBody
 from accounts.examples import related
 from accounts.presentation import show_person, show_suggestion, show_tag
 from common.http.pagination import DEFAULT_LIMIT
+from common.ids import require_id
 from common.text.tags import require_hashtag
 from hydration.shapes import AUTHOR_EXAMPLE, Json
 from operations.declaring import SignedIn, operation
@@ -31,6 +33,12 @@ def suggest(caller: SignedIn, limit: int = DEFAULT_LIMIT) -> Json:
     """
     found = selectors.suggest(caller.viewer_id, limit=limit)
     return {"suggestions": list(map(show_suggestion, found))}
+
+
+@operation("POST", internal=True, scope="write", body=DismissalBody)
+def dismiss_suggestion(caller: SignedIn, user_id: str) -> None:
+    """It does not tell whether the user exists."""
+    services.dismiss_suggestion(user_id=caller.viewer_id, target_id=require_id(user_id, "user"))
 
 
 @operation(

@@ -2,13 +2,13 @@
 
 from contextlib import suppress
 
-from accounts import selectors, services
+from accounts import permissions, selectors, services
 from accounts import serializers as shapes
 from accounts.examples import PERSON, related
 from accounts.operations.shared import act, changes_person, lists_people
 from accounts.presentation import show_follow, show_follows, show_users
 from common.errors import NotFound
-from common.http.pagination import DEFAULT_LIMIT, read_cursor
+from common.http.pagination import DEFAULT_LIMIT, Page, read_cursor
 from common.ids import require_id
 from hydration.shapes import USER_EXAMPLE, Json, example
 from operations.declaring import OptionalAuth, SignedIn, operation
@@ -140,7 +140,7 @@ def list_followers_of(
 ) -> Json:
     """List a user's followers.
 
-    Newest follow first.
+    Newest follow first. It is empty if the user hides it, and leaves out users who hide theirs.
     """
     return _list_of("follower_id", caller, name, cursor, limit)
 
@@ -151,7 +151,7 @@ def list_following_of(
 ) -> Json:
     """List the users that a user follows.
 
-    Newest follow first.
+    Newest follow first. It is empty if the user hides it, and leaves out users who hide theirs.
     """
     return _list_of("following_id", caller, name, cursor, limit)
 
@@ -162,6 +162,10 @@ def _list_of(
     viewer_id = caller.viewer_id
     user = selectors.get_person(name, viewer_id=viewer_id).user
     last = read_cursor(cursor)
+    if not permissions.see_follows.allows(
+        viewer_id=viewer_id, user_id=user.id, hides_follows=user.hides_follows
+    ):
+        return show_users(Page([], None))
     return show_users(
         selectors.list_follows(
             user.id, listed=listed, viewer_id=viewer_id, cursor=last, limit=limit

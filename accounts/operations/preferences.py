@@ -1,4 +1,4 @@
-"""The settings that only apps offer: defaults for tweets, a reading position, featured hashtags."""
+"""Settings for gateways: `discoverable`, and apps' defaults, position and featured hashtags."""
 
 from accounts import app_serializers as shapes
 from accounts import selectors, services

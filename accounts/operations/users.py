@@ -31,6 +31,7 @@ def get_account(caller: SignedIn) -> Json:
     tag="users",
     scope="write",
     body=shapes.ProfileBody,
+    essential="hides_follows",
     response=shapes.UserAnswer,
     request_example={"display_name": "Alice", "bio": "Writes."},
     response_example={"user": ACCOUNT},

@@ -6,7 +6,7 @@ from typing import Literal
 
 import orjson
 from django.db import connections
-from django.db.models import Min, QuerySet
+from django.db.models import Min, Q, QuerySet
 
 from accounts import models
 from accounts.selectors.people import Person, get_people, without_blocked
@@ -55,12 +55,17 @@ def get_follows(
     cursor: int | None,
     limit: int,
     with_suspended: bool = False,
+    only_shown: bool = False,
 ) -> Page[Follow]:
     """The follows of the user's followers or the user's own, newest first.
 
-    Leaves out the users whom blocks hide from the viewer.
+    Leaves out the users whom blocks hide from the viewer. With `only_shown`, it also leaves out
+    those who hide their follows, apart from the viewer.
     """
     rows = _select(user_id, listed, viewer_id, cursor, with_suspended=with_suspended)
+    if only_shown:
+        is_shown = Q((f"{listed.removesuffix('_id')}__hides_follows", False))
+        rows = rows.filter(is_shown | Q((listed, viewer_id or 0)))
     found = rows.values("id", "follower_id", "following_id", "created_at")
     return cut([Follow(**row) for row in found[: limit + 1]], limit, key=lambda follow: follow.id)
 
@@ -83,7 +88,8 @@ def list_follows(
 ) -> Page[ListedFollow]:
     """A page of the user's followers or followed users, in at most four queries.
 
-    Skips users who are deleted or suspended after the first query.
+    Skips users who are deleted or suspended after the first query. Only the user's own lists have
+    those who hide their follows, because a hidden list could be pieced together from the others.
     """
     page = get_follows(
         user_id,
@@ -92,6 +98,7 @@ def list_follows(
         cursor=cursor,
         limit=limit,
         with_suspended=with_suspended,
+        only_shown=viewer_id != user_id,
     )
     ids = [getattr(follow, listed) for follow in page.items]
     people = get_people(ids, viewer_id=viewer_id, with_suspended=with_suspended)

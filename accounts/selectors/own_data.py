@@ -33,7 +33,7 @@ from grpc_services.own_data import Source, each
 
 _OF_PROFILE = (
     *("username", "email", "display_name", "bio", "website", "location"),
-    *("locked", "bot", "messages_from", "created_at"),
+    *("locked", "hides_follows", "bot", "messages_from", "created_at"),
 )
 
 
@@ -94,7 +94,11 @@ def _show_grant(grant: Grant) -> Row:
 def _show_preferences(own: Preferences) -> Row:
     shown = {name: getattr(own, name) for name in ("sensitive", "language", "discoverable")}
     read_id = own.read_entry_id and str(own.read_entry_id)
-    return {"defaults": shown | {"visibility": own.visibility}, "last_read_id": read_id}
+    return {
+        "defaults": shown | {"visibility": own.visibility},
+        "last_read_id": read_id,
+        "dismissed_suggestions": list(map(str, own.dismissed)),
+    }
 
 
 def _show_filter_groups(groups: Sequence[FilterGroup]) -> Iterator[Row]:

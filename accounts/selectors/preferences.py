@@ -2,7 +2,7 @@
 
 from collections.abc import Collection
 
-from accounts.models import FeaturedTag, Preferences
+from accounts.models import FeaturedTag, Preferences, User
 
 
 def get_preferences(user_id: int) -> Preferences:
@@ -12,6 +12,12 @@ def get_preferences(user_id: int) -> Preferences:
 def find_undiscoverable(user_ids: Collection[int]) -> set[int]:
     rows = Preferences.objects.filter(user_id__in=user_ids, discoverable=False)
     return set(rows.values_list("user_id", flat=True))
+
+
+def find_discoverable(user_ids: Collection[int]) -> set[int]:
+    """The users whose tweets may trend."""
+    users = User.objects.active().filter(id__in=user_ids, locked=False, limited=False)
+    return set(users.values_list("id", flat=True)) - find_undiscoverable(user_ids)
 
 
 def list_featured_tags(user_id: int) -> list[FeaturedTag]:

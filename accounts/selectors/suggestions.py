@@ -1,9 +1,8 @@
 """Suggests users to follow: those whom the followed users follow, and popular ones."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
-from itertools import chain
 
 import orjson
 from django.core.cache import cache
@@ -12,7 +11,7 @@ from django.utils import timezone
 
 from accounts.models import Follow
 from accounts.selectors.people import Person
-from accounts.selectors.preferences import find_undiscoverable
+from accounts.selectors.preferences import find_undiscoverable, get_preferences
 from accounts.selectors.relations import get_relations
 from accounts.selectors.users import get_users
 from common.caching import once_a_minute
@@ -40,7 +39,11 @@ SELECT following_id, (
         WHERE follower_id = friend.following_id ORDER BY id DESC LIMIT (SELECT %s)
     ) AS newest
 )
-FROM accounts_follow AS friend WHERE follower_id = %s ORDER BY id DESC LIMIT %s
+FROM (
+    SELECT id, following_id FROM accounts_follow WHERE follower_id = %s ORDER BY id DESC LIMIT %s
+) AS friend
+WHERE (SELECT id FROM accounts_user WHERE id = following_id AND hides_follows) IS NULL
+ORDER BY id DESC
 """
 
 
@@ -61,36 +64,48 @@ class Suggestion:
 def suggest(viewer_id: int, *, limit: int) -> list[Suggestion]:
     """The users whom most friends follow first, then those whom most people followed lately.
 
-    Takes six queries. Leaves out whom the viewer blocks, mutes, follows or asks to follow.
+    Takes seven queries. Leaves out whom the viewer blocks, mutes, follows, asks to follow or has
+    dismissed.
     """
     key = f"candidates:{viewer_id}:{limit}"
-    if (kept := cache.get(key)) and len(found := _check(viewer_id, kept, limit)) == limit:
+    unwanted = {viewer_id, *get_preferences(viewer_id).dismissed}
+    kept = [(id, ids) for id, ids in (cache.get(key) or {}).items() if id not in unwanted]
+    if kept and len(found := _check(viewer_id, kept, limit)) == limit:
         return found
-    friend_ids = _find_candidates(viewer_id, limit + _SPARE)
+    friend_ids = _find_candidates(viewer_id, unwanted, limit + _SPARE)
     if len(friend_ids) == limit + _SPARE:  # a newcomer's few change with each follow
         cache.set(key, friend_ids, _KEPT_SECONDS)
+    candidates = list(friend_ids.items())
     if len(friend_ids) < limit:
-        popular = once_a_minute("popular", _find_popular)
-        new = [id for id in popular if id != viewer_id and id not in friend_ids]
-        friend_ids |= {id: [] for id in new[: limit + _SPARE]}
-    return _check(viewer_id, friend_ids, limit)
+        popular = [id for id in once_a_minute("popular", _find_popular) if id not in unwanted]
+        candidates += [(id, []) for id in popular[: len(friend_ids) + limit + _SPARE]]
+    return _check(viewer_id, candidates, limit)
 
 
-def _check(viewer_id: int, friend_ids: Mapping[int, Sequence[int]], limit: int) -> list[Suggestion]:
-    """Applies the current relations to the candidates and their friends, which may be older."""
-    users = get_users({*friend_ids, *chain(*friend_ids.values())})
+def _check(
+    viewer_id: int, candidates: Sequence[tuple[int, Sequence[int]]], limit: int
+) -> list[Suggestion]:
+    """Applies the current relations to the candidates and their friends, which may be older.
+
+    A follow is no reason if either of its users hides follows. Such a user is suggested only as a
+    popular one, so the same user may come twice among the candidates.
+    """
+    users = get_users({id for user_id, ids in candidates for id in (user_id, *ids)})
     relations = get_relations(viewer_id, users)
-    followed = {id for id in users if relations[id].following}
-    unwilling = find_undiscoverable(friend_ids)
-    suggestions = [
-        Suggestion(
-            person=Person(user=users[id], relation=relations[id]),
-            friends=[users[friend] for friend in ids if friend in followed],
-        )
-        for id, ids in friend_ids.items()
-        if id in users and not (users[id].limited or id in unwilling) and _is_new(relations[id])
-    ]
-    return suggestions[:limit]
+    hiding = {id for id, user in users.items() if user.hides_follows}
+    followed = {id for id in users if relations[id].following} - hiding
+    unwilling = find_undiscoverable([id for id, _ in candidates])
+    suggestions: dict[int, Suggestion] = {}
+    for id, friend_ids in candidates:
+        if id not in users or id in suggestions or id in unwilling or users[id].limited:
+            continue
+        is_secret = bool(friend_ids) and (id in hiding or hiding.issuperset(friend_ids))
+        if _is_new(relations[id]) and not is_secret:
+            suggestions[id] = Suggestion(
+                person=Person(user=users[id], relation=relations[id]),
+                friends=[users[friend] for friend in friend_ids if friend in followed],
+            )
+    return list(suggestions.values())[:limit]
 
 
 def _is_new(relation: Relation) -> bool:
@@ -104,7 +119,7 @@ def _find_popular() -> list[int]:
     return [id for (id,) in rows]
 
 
-def _find_candidates(viewer_id: int, limit: int) -> dict[int, list[int]]:
+def _find_candidates(viewer_id: int, unwanted: Collection[int], limit: int) -> dict[int, list[int]]:
     """The friends who follow each."""
     connection = connections[alias("accounts")]
     join = "string_agg" if connection.vendor == "postgresql" else "group_concat"
@@ -114,6 +129,6 @@ def _find_candidates(viewer_id: int, limit: int) -> dict[int, list[int]]:
         for id in orjson.loads(f"[{ids or ''}]"):
             found.setdefault(id, []).append(friend_id)
     known = Follow.objects.filter(follower_id=viewer_id).values_list("following_id", flat=True)
-    new = found.keys() - {viewer_id, *known}
+    new = found.keys() - {*unwanted, *known}
     first = sorted(new, key=lambda id: (len(found[id]), id), reverse=True)
     return {id: found[id] for id in first[:limit]}

@@ -33,6 +33,7 @@ from accounts.services.lists import add_member, create_list, delete_list, remove
 from accounts.services.mailing import prune_mails, send_mails
 from accounts.services.pictures import refresh_pictures
 from accounts.services.preferences import (
+    dismiss_suggestion,
     feature_tag,
     save_position,
     unfeature_tag,

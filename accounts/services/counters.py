@@ -1,11 +1,14 @@
-"""Increments of `num_tweets`, and the repair of all three counters."""
+"""Updates `num_tweets` and `last_tweeted_on`, and repairs all three counters."""
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
-from datetime import timedelta
+from datetime import date, timedelta
 
+import orjson
 from django.db import connections
 from django.db.models import F
+from django.db.models.expressions import Combinable
+from django.db.models.functions import Coalesce, Greatest
 from django.utils import timezone
 
 from accounts import selectors
@@ -17,6 +20,7 @@ from grpc_services.clients.accounts import TweetIncrement
 # Longer than any event takes to arrive.
 KEPT = timedelta(days=90)
 
+# The days are a JSON object by user id, which costs less than a fourth array and its join.
 _COUNT = """
 WITH known AS (
     SELECT id FROM accounts_user WHERE id = ANY(%s) ORDER BY id FOR NO KEY UPDATE
@@ -28,7 +32,8 @@ WITH known AS (
     ON CONFLICT (key) DO NOTHING
     RETURNING user_id, delta
 ), summed AS (
-    UPDATE accounts_user SET num_tweets = num_tweets + change
+    UPDATE accounts_user SET num_tweets = num_tweets + change,
+        last_tweeted_on = greatest(last_tweeted_on, (%s::jsonb ->> id::text)::date)
     FROM (SELECT user_id, sum(delta) AS change FROM counted GROUP BY user_id) AS changes
     WHERE id = user_id
 )
@@ -60,7 +65,8 @@ def _count_as_one(by_key: Mapping[str, TweetIncrement]) -> set[int]:
     keys = list(by_key)
     user_ids = [one.user_id for one in by_key.values()]
     deltas = [one.delta for one in by_key.values()]
-    rows = execute("accounts", _COUNT, [user_ids, timezone.now(), keys, user_ids, deltas])
+    days = orjson.dumps(_find_days(by_key.values()), option=orjson.OPT_NON_STR_KEYS).decode()
+    rows = execute("accounts", _COUNT, [user_ids, timezone.now(), keys, user_ids, deltas, days])
     return {id for (id,) in rows}
 
 
@@ -78,11 +84,25 @@ def _count_in_turn(by_key: Mapping[str, TweetIncrement]) -> set[int]:
         ]
         TweetCount.objects.bulk_create(counts)
         deltas: Counter[int] = Counter()
+        days = _find_days(by_key.values())
         for count in counts:
             deltas[count.user_id] += count.delta
         for user_id, delta in deltas.items():
-            User.objects.filter(id=user_id).update(num_tweets=F("num_tweets") + delta)
+            User.objects.filter(id=user_id).update(
+                num_tweets=F("num_tweets") + delta, last_tweeted_on=_not_before(days.get(user_id))
+            )
     return existing
+
+
+def _find_days(increments: Iterable[TweetIncrement]) -> dict[int, date]:
+    """The last day of each user with a new tweet."""
+    return dict(sorted((one.user_id, one.tweeted_on) for one in increments if one.tweeted_on))
+
+
+def _not_before(day: date | None) -> Combinable:
+    """Events come in any order. SQLite's `Greatest` would be null for a first tweet."""
+    stored = F("last_tweeted_on")
+    return stored if day is None else Greatest(Coalesce(stored, day), day)
 
 
 def prune_tweet_counts() -> int:

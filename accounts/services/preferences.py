@@ -1,4 +1,4 @@
-"""Preferences, the reading position, and featured hashtags."""
+"""Preferences, dismissed suggestions, the reading position, and featured hashtags."""
 
 from django.utils import timezone
 
@@ -8,12 +8,23 @@ from accounts.services.owned import locked_owner
 from common.db import with_new_id
 from grpc_services.words import MAX_FEATURED_TAGS
 
+MAX_DISMISSED = 500
+
 
 def update_preferences(*, user_id: int, **changes: str | bool) -> None:
     with locked_owner(user_id):
         preferences = selectors.get_preferences(user_id)
         for name, value in changes.items():
             setattr(preferences, name, value)
+        preferences.save()
+
+
+def dismiss_suggestion(*, user_id: int, target_id: int) -> None:
+    """Idempotent. The oldest of over `MAX_DISMISSED` users can be suggested again."""
+    with locked_owner(user_id):
+        preferences = selectors.get_preferences(user_id)
+        ids = list(dict.fromkeys([target_id, *preferences.dismissed]))[:MAX_DISMISSED]
+        preferences.dismissed_ids = " ".join(map(str, ids))
         preferences.save()
 
 

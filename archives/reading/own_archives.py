@@ -69,7 +69,10 @@ NOT_IMPORTED = {
     "app_settings": "settings for apps",
     "push_devices": "devices for push notifications",
 }
-_OF_PROFILE = ("display_name", "bio", "website", "location", "fields", "avatar", "header", "locked")
+_OF_PROFILE = (
+    *("display_name", "bio", "website", "location", "fields", "avatar", "header"),
+    *("locked", "hides_follows"),
+)
 _KEY = re.compile("[a-z0-9:+]{1,40}")
 _MAX_PINS = 100
 _MAX_FOLDER = 50  # characters

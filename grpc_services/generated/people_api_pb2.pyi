@@ -275,6 +275,7 @@ class UpdateProfileReq(_message.Message):
     LOCKED_FIELD_NUMBER: _builtins.int
     BOT_FIELD_NUMBER: _builtins.int
     MESSAGES_FROM_FIELD_NUMBER: _builtins.int
+    HIDES_FOLLOWS_FIELD_NUMBER: _builtins.int
     display_name: _builtins.str
     bio: _builtins.str
     website: _builtins.str
@@ -282,6 +283,7 @@ class UpdateProfileReq(_message.Message):
     locked: _builtins.bool
     bot: _builtins.bool
     messages_from: _builtins.str
+    hides_follows: _builtins.bool
     @_builtins.property
     def fields(self) -> Global___ProfileFields: ...
     def __init__(
@@ -295,10 +297,11 @@ class UpdateProfileReq(_message.Message):
         locked: _builtins.bool | None = ...,
         bot: _builtins.bool | None = ...,
         messages_from: _builtins.str | None = ...,
+        hides_follows: _builtins.bool | None = ...,
     ) -> None: ...
-    _HasFieldArgType: _TypeAlias = _typing.Literal["_bio", b"_bio", "_bot", b"_bot", "_display_name", b"_display_name", "_location", b"_location", "_locked", b"_locked", "_messages_from", b"_messages_from", "_website", b"_website", "bio", b"bio", "bot", b"bot", "display_name", b"display_name", "fields", b"fields", "location", b"location", "locked", b"locked", "messages_from", b"messages_from", "website", b"website"]  # noqa: Y015
+    _HasFieldArgType: _TypeAlias = _typing.Literal["_bio", b"_bio", "_bot", b"_bot", "_display_name", b"_display_name", "_hides_follows", b"_hides_follows", "_location", b"_location", "_locked", b"_locked", "_messages_from", b"_messages_from", "_website", b"_website", "bio", b"bio", "bot", b"bot", "display_name", b"display_name", "fields", b"fields", "hides_follows", b"hides_follows", "location", b"location", "locked", b"locked", "messages_from", b"messages_from", "website", b"website"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_bio", b"_bio", "_bot", b"_bot", "_display_name", b"_display_name", "_location", b"_location", "_locked", b"_locked", "_messages_from", b"_messages_from", "_website", b"_website", "bio", b"bio", "bot", b"bot", "display_name", b"display_name", "fields", b"fields", "location", b"location", "locked", b"locked", "messages_from", b"messages_from", "website", b"website"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_bio", b"_bio", "_bot", b"_bot", "_display_name", b"_display_name", "_hides_follows", b"_hides_follows", "_location", b"_location", "_locked", b"_locked", "_messages_from", b"_messages_from", "_website", b"_website", "bio", b"bio", "bot", b"bot", "display_name", b"display_name", "fields", b"fields", "hides_follows", b"hides_follows", "location", b"location", "locked", b"locked", "messages_from", b"messages_from", "website", b"website"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__bio: _TypeAlias = _typing.Literal["bio"]  # noqa: Y015
     _WhichOneofArgType__bio: _TypeAlias = _typing.Literal["_bio", b"_bio"]  # noqa: Y015
@@ -306,6 +309,8 @@ class UpdateProfileReq(_message.Message):
     _WhichOneofArgType__bot: _TypeAlias = _typing.Literal["_bot", b"_bot"]  # noqa: Y015
     _WhichOneofReturnType__display_name: _TypeAlias = _typing.Literal["display_name"]  # noqa: Y015
     _WhichOneofArgType__display_name: _TypeAlias = _typing.Literal["_display_name", b"_display_name"]  # noqa: Y015
+    _WhichOneofReturnType__hides_follows: _TypeAlias = _typing.Literal["hides_follows"]  # noqa: Y015
+    _WhichOneofArgType__hides_follows: _TypeAlias = _typing.Literal["_hides_follows", b"_hides_follows"]  # noqa: Y015
     _WhichOneofReturnType__location: _TypeAlias = _typing.Literal["location"]  # noqa: Y015
     _WhichOneofArgType__location: _TypeAlias = _typing.Literal["_location", b"_location"]  # noqa: Y015
     _WhichOneofReturnType__locked: _TypeAlias = _typing.Literal["locked"]  # noqa: Y015
@@ -320,6 +325,8 @@ class UpdateProfileReq(_message.Message):
     def WhichOneof(self, oneof_group: _WhichOneofArgType__bot) -> _WhichOneofReturnType__bot | None: ...
     @_typing.overload
     def WhichOneof(self, oneof_group: _WhichOneofArgType__display_name) -> _WhichOneofReturnType__display_name | None: ...
+    @_typing.overload
+    def WhichOneof(self, oneof_group: _WhichOneofArgType__hides_follows) -> _WhichOneofReturnType__hides_follows | None: ...
     @_typing.overload
     def WhichOneof(self, oneof_group: _WhichOneofArgType__location) -> _WhichOneofReturnType__location | None: ...
     @_typing.overload

@@ -37,6 +37,8 @@ class UserStruct(_message.Message):
     FIELDS_FIELD_NUMBER: _builtins.int
     AVATAR_FIELD_NUMBER: _builtins.int
     HEADER_FIELD_NUMBER: _builtins.int
+    HIDES_FOLLOWS_FIELD_NUMBER: _builtins.int
+    LAST_TWEETED_ON_FIELD_NUMBER: _builtins.int
     LIMITED_FIELD_NUMBER: _builtins.int
     id: _builtins.str
     username: _builtins.str
@@ -55,6 +57,10 @@ class UserStruct(_message.Message):
     avatar: _builtins.str
     """JSON, or empty: see grpc_services/clients/media.py"""
     header: _builtins.str
+    hides_follows: _builtins.bool
+    """from other users; GetFollowers and GetFollowing still list them"""
+    last_tweeted_on: _builtins.str
+    """such as 2026-11-23, in UTC, or empty"""
     limited: _builtins.bool
     """by moderators"""
     @_builtins.property
@@ -77,11 +83,13 @@ class UserStruct(_message.Message):
         fields: _abc.Iterable[Global___ProfileFieldStruct] | None = ...,
         avatar: _builtins.str = ...,
         header: _builtins.str = ...,
+        hides_follows: _builtins.bool = ...,
+        last_tweeted_on: _builtins.str = ...,
         limited: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["avatar", b"avatar", "bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "header", b"header", "id", b"id", "limited", b"limited", "location", b"location", "locked", b"locked", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "username", b"username", "website", b"website"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["avatar", b"avatar", "bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "header", b"header", "hides_follows", b"hides_follows", "id", b"id", "last_tweeted_on", b"last_tweeted_on", "limited", b"limited", "location", b"location", "locked", b"locked", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "username", b"username", "website", b"website"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -254,20 +262,24 @@ class IncrementTweetsReq(_message.Message):
     USER_ID_FIELD_NUMBER: _builtins.int
     DELTA_FIELD_NUMBER: _builtins.int
     IDEMPOTENCY_KEY_FIELD_NUMBER: _builtins.int
+    TWEETED_ON_FIELD_NUMBER: _builtins.int
     user_id: _builtins.str
     delta: _builtins.int
     """0 means 1"""
     idempotency_key: _builtins.str
+    tweeted_on: _builtins.str
+    """the day of a new tweet, such as 2026-11-23, in UTC; else empty"""
     def __init__(
         self,
         *,
         user_id: _builtins.str = ...,
         delta: _builtins.int = ...,
         idempotency_key: _builtins.str = ...,
+        tweeted_on: _builtins.str = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["delta", b"delta", "idempotency_key", b"idempotency_key", "user_id", b"user_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["delta", b"delta", "idempotency_key", b"idempotency_key", "tweeted_on", b"tweeted_on", "user_id", b"user_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -1215,6 +1227,46 @@ class FindHiddenRes(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___FindHiddenRes: _TypeAlias = FindHiddenRes  # noqa: Y015
+
+@_typing.final
+class FindDiscoverableReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_IDS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        user_ids: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["user_ids", b"user_ids"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___FindDiscoverableReq: _TypeAlias = FindDiscoverableReq  # noqa: Y015
+
+@_typing.final
+class FindDiscoverableRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_IDS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        user_ids: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["user_ids", b"user_ids"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___FindDiscoverableRes: _TypeAlias = FindDiscoverableRes  # noqa: Y015
 
 @_typing.final
 class RefreshPicturesReq(_message.Message):

@@ -127,6 +127,11 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindHiddenReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.FindHiddenRes.FromString,
                 _registered_method=True)
+        self.FindDiscoverable = channel.unary_unary(
+                '/user_service.User/FindDiscoverable',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindDiscoverableReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.FindDiscoverableRes.FromString,
+                _registered_method=True)
         self.GetStandings = channel.unary_unary(
                 '/user_service.User/GetStandings',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetStandingsReq.SerializeToString,
@@ -315,6 +320,13 @@ class UserServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def FindDiscoverable(self, request, context):
+        """The users whose tweets may trend: discoverable, and neither locked, limited nor suspended.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def GetStandings(self, request, context):
         """The facts that moderators need, also of suspended users; 1,000 ids at most.
         """
@@ -483,6 +495,11 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.FindHidden,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.FindHiddenReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindHiddenRes.SerializeToString,
+            ),
+            'FindDiscoverable': grpc.unary_unary_rpc_method_handler(
+                    servicer.FindDiscoverable,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.FindDiscoverableReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindDiscoverableRes.SerializeToString,
             ),
             'GetStandings': grpc.unary_unary_rpc_method_handler(
                     servicer.GetStandings,
@@ -1028,6 +1045,33 @@ class User:
             '/user_service.User/FindHidden',
             grpc__services_dot_generated_dot_user__service__pb2.FindHiddenReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.FindHiddenRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def FindDiscoverable(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/FindDiscoverable',
+            grpc__services_dot_generated_dot_user__service__pb2.FindDiscoverableReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.FindDiscoverableRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -73,6 +73,8 @@ class UserStub:
     """Those of the sessions and apps' tokens that were ended or revoked; 1,000 at most."""
     FindHidden: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]
     """The users who are suspended or have no account, and the time of the reading."""
+    FindDiscoverable: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindDiscoverableReq, _user_service_pb2.FindDiscoverableRes]
+    """The users whose tweets may trend: discoverable, and neither locked, limited nor suspended."""
     GetStandings: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetStandingsReq, _user_service_pb2.GetStandingsRes]
     """The facts that moderators need, also of suspended users; 1,000 ids at most."""
     Restrict: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RestrictReq, _user_service_pb2.RestrictRes]
@@ -139,6 +141,8 @@ class UserAsyncStub(UserStub):
     """Those of the sessions and apps' tokens that were ended or revoked; 1,000 at most."""
     FindHidden: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]  # type: ignore[assignment]
     """The users who are suspended or have no account, and the time of the reading."""
+    FindDiscoverable: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindDiscoverableReq, _user_service_pb2.FindDiscoverableRes]  # type: ignore[assignment]
+    """The users whose tweets may trend: discoverable, and neither locked, limited nor suspended."""
     GetStandings: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetStandingsReq, _user_service_pb2.GetStandingsRes]  # type: ignore[assignment]
     """The facts that moderators need, also of suspended users; 1,000 ids at most."""
     Restrict: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RestrictReq, _user_service_pb2.RestrictRes]  # type: ignore[assignment]
@@ -310,6 +314,14 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.FindHiddenRes, _abc.Awaitable[_user_service_pb2.FindHiddenRes]]:
         """The users who are suspended or have no account, and the time of the reading."""
+
+    @_abc_1.abstractmethod
+    def FindDiscoverable(
+        self,
+        request: _user_service_pb2.FindDiscoverableReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.FindDiscoverableRes, _abc.Awaitable[_user_service_pb2.FindDiscoverableRes]]:
+        """The users whose tweets may trend: discoverable, and neither locked, limited nor suspended."""
 
     @_abc_1.abstractmethod
     def GetStandings(

@@ -41,8 +41,8 @@ def profile(request: Request) -> HttpResponse:
 
     def save() -> HttpResponse:
         upload_pictures(request, chosen, user)
-        if not all(field["name"] and field["value"] for field in user["fields"]):
-            raise Invalid("", fields={"fields": ["give each fact a name and a value"]})
+        if not all(field["name"] for field in user["fields"]):
+            raise Invalid("", fields={"fields": ["give each fact a name"]})
         names = (*_TEXTS, "fields", "bot")
         pictures = {f"{purpose}_id": id for purpose, id in chosen.items()}
         accounts.update_profile(**{name: user[name] for name in names} | pictures)
@@ -63,13 +63,25 @@ def privacy(request: Request) -> HttpResponse:
         choices: Json = {"locked": "locked" in request.POST}
         if "messages_from" in request.POST:
             choices["messages_from"] = request.POST["messages_from"]
+        choices["hides_follows"] = _read_switch(request, "hides_follows")
         accounts.update_profile(**choices)
+        if (discoverable := _read_switch(request, "discoverable")) is not None:
+            accounts.update_preferences(discoverable=discoverable)
         messages.success(request, "Your choice is saved.")
         response = redirect("/settings")
         remember_locked(response, "locked" in request.POST)
         return response
 
-    return submit(request, "settings_privacy.html", save, user=accounts.get_account()["user"])
+    user, discoverable = accounts.get_account()["user"], accounts.get_preferences()["discoverable"]
+    return submit(request, "settings_privacy.html", save, user=user, discoverable=discoverable)
+
+
+def _read_switch(request: Request, name: str) -> bool | None:
+    """None if the form lacks the switch, as that of an earlier version does.
+
+    A hidden input before the checkbox sends the empty value.
+    """
+    return bool(request.POST[name]) if name in request.POST else None
 
 
 @signed_in

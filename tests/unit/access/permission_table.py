@@ -234,6 +234,7 @@ user_service.User/FindEndedSessions    UNAUTHENTICATED  none   none   none      
 user_service.User/GetStandings         UNAUTHENTICATED  found  found  found      found
 user_service.User/AlertModerators      UNAUTHENTICATED  none   none   none       none
 user_service.User/Restrict             UNAUTHENTICATED  none   none   none       none
+user_service.User/FindDiscoverable     UNAUTHENTICATED  found  found  none       found
 user_service.User/FindHidden           UNAUTHENTICATED  found  found  found      found
 user_service.User/RefreshPictures      UNAUTHENTICATED  none   none   none       none
 user_service.User/RemoveFollows        UNAUTHENTICATED  none   none   none       none

@@ -28,6 +28,9 @@ accounts.edit_profile        account=none by_staff=yes                not_authen
 accounts.confirm             password_is_right=yes                    allowed
 accounts.confirm             password_is_right=no                     forbidden
 
+accounts.see_follows         viewer_id=2 user_id=1 hides_follows=no   allowed
+accounts.see_follows         viewer_id=1 user_id=1 hides_follows=yes  allowed
+accounts.see_follows         viewer_id=2 user_id=1 hides_follows=yes  forbidden
 accounts.meet                blocked_by=no                            allowed
 accounts.meet                blocked_by=yes                           not_found
 accounts.act_on_another      user_id=1 target_id=2                    allowed

@@ -69,10 +69,15 @@ def test_custom_fields_changed_while_the_form_is_open_remain(root: Client, alice
     assert load_fields(alice.fields) == (PRONOUNS,)
 
 
-@pytest.mark.parametrize("value", ["", "\u202eshe", "a" * 201])
+@pytest.mark.parametrize("value", ["\u202eshe", "a" * 201])
 def test_an_invalid_custom_field_is_a_form_error(root: Client, alice: User, value: str) -> None:
     response = root.post(page_of(alice), {"name_2": "Pronouns", "value_2": value})
     assert list(response.context["adminform"].form.errors) == ["value_2"]
+
+
+def test_a_custom_field_needs_a_name_but_no_value(root: Client, alice: User) -> None:
+    response = root.post(page_of(alice), {"name_1": "Pronouns", "value_2": "bread"})
+    assert list(response.context["adminform"].form.errors) == ["name_2"]
 
 
 def test_staff_who_cannot_edit_the_account_read_its_custom_fields(alice: User) -> None:

@@ -141,7 +141,7 @@ def test_only_the_newest_follows_of_the_newest_friends_count(
     for friend, users in zip(friends, followed, strict=True):
         make_follows(friend, *users)
     newest = {user.id for users in followed[2:] for user in users[2:]}
-    with django_assert_num_queries(5):
+    with django_assert_num_queries(6):
         found = selectors.suggest(alice.id, limit=len(newest))
     assert {one.person.user.id for one in found} == newest
 

@@ -142,9 +142,9 @@ def test_a_profile_has_more_than_texts(api: APIClient, sign_in: SignIn, alice: U
 
 
 def test_an_error_in_a_field_names_its_part(sign_in: SignIn, alice: User) -> None:
-    body = {"fields": [PRONOUNS, {"name": "code", "value": ""}]}
+    body = {"fields": [PRONOUNS, {"name": "", "value": "code"}]}
     error = sign_in(alice).patch("/users/me", body).json()["error"]
-    assert error["fields"] == {"fields": ["1: value: must not be empty"]}
+    assert error["fields"] == {"fields": ["1: name: must not be empty"]}
 
 
 def test_while_old_processes_run_nobody_can_lock_the_account(

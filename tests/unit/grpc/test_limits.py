@@ -17,6 +17,11 @@ REFUSED = {
     accounts: [
         ("GetUsers", of_users.GetUsersReq(user_ids=TEXTS)),
         ("GetUsers", of_users.GetUsersReq(usernames=TEXTS)),
+        ("FindDiscoverable", of_users.FindDiscoverableReq(user_ids=TEXTS)),
+        (
+            "IncrementTweets",
+            of_users.IncrementTweetsReq(user_id="1", idempotency_key="a", tweeted_on="today"),
+        ),
         ("GetContacts", of_users.GetRelationsReq(user_ids=TEXTS)),
         ("GetRelations", of_users.GetRelationsReq(user_ids=TEXTS)),
         ("ImportPreferences", of_users.ImportPreferencesReq(preferences=[{"kind": "lists"}] * 101)),

@@ -169,13 +169,14 @@ def test_a_press_on_an_old_page_shows_the_present_state(
         assert "Follow</button>" in buttons
 
 
-def test_a_fact_needs_a_name_and_a_value(alice: User, visit: Visit) -> None:
-    form = {"field_name": ["Pronouns"], "field_value": [""]}
+def test_a_fact_needs_a_name_but_no_value(alice: User, visit: Visit) -> None:
+    browser = visit(alice)
+    assert browser.post("/settings/profile", {"field_name": ["Pronouns"]}).status_code == 302
 
-    answer = visit(alice).post("/settings/profile", form)
+    answer = browser.post("/settings/profile", {"field_name": [""], "field_value": ["she"]})
 
     assert answer.status_code == 422
-    assert "Give each fact a name and a value." in read(answer)
+    assert "Give each fact a name." in read(answer)
 
 
 def test_enter_in_a_field_sends_no_longer_text(alice: User, visit: Visit) -> None:
