@@ -218,7 +218,7 @@ class LogEntry(Dated):
     """
 
     moderator = models.CharField(max_length=30, db_index=True)
-    # accounts' id of the person concerned; 0 for a step on a hashtag
+    # accounts' id of the person concerned; 0 for a step on the trends
     user_id = models.BigIntegerField(db_index=True)
     # a `Kind`, or undo, uphold, grant, restore, note, open_messages, hide_trend, show_trend
     step = models.CharField(max_length=16)

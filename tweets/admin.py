@@ -23,12 +23,13 @@ from grpc_services.clients import enforcement, media, polls
 from grpc_services.clients.tweets import MENTIONED
 from grpc_services.staff_content import ContentAdmin
 from tweets import permissions, services
-from tweets.models import HiddenTrend, Like, Tweet, TweetQuerySet
+from tweets.models import HiddenTrend, HiddenTrendingTweet, Like, Tweet, TweetQuerySet
 from tweets.models.tweets import TABS
 from tweets.selectors.listings import select_replies
-from tweets.trends_admin import HiddenTrendAdmin
+from tweets.trends_admin import HiddenTrendAdmin, HiddenTweetAdmin
 
 admin.site.register(HiddenTrend, HiddenTrendAdmin)
+admin.site.register(HiddenTrendingTweet, HiddenTweetAdmin)
 
 
 class KindFilter(admin.SimpleListFilter):

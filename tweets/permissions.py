@@ -16,6 +16,7 @@ STAFF_MAY: Mapping[str, Container[str]] = {
     "tweet": {"view", "delete"},  # staff never edit a user's words
     "like": {"view"},
     "hiddentrend": {"view", "add", "delete"},
+    "hiddentrendingtweet": {"view", "add", "delete"},
 }
 # Django's permission for hidden trends. Existing groups of moderators have it.
 HIDES_TRENDS = "tweets.delete_tweet"

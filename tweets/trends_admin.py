@@ -1,16 +1,20 @@
-"""The admin's list of the hashtags that moderators keep out of the trends."""
+"""The admin's lists of the hashtags and tweets that moderators keep out of the trends."""
 
 from typing import Any
 
 from django import forms
-from django.db.models import Model, QuerySet
+from django.contrib import admin
+from django.db.models import Model, OuterRef, QuerySet, Subquery
 from django.http import HttpRequest, HttpResponse
 
 from common.admin import LargeTableAdmin
 from common.errors import NotFound
+from common.ids import parse_id
 from common.text.tags import require_hashtag
+from common.text.tweet_urls import parse_tweet_url
+from grpc_services.words import PUBLIC
 from tweets import permissions, services
-from tweets.models import HiddenTrend
+from tweets.models import HiddenTrend, HiddenTrendingTweet, Tweet
 
 # Keeps a folded hashtag within the size of an entry of PostgreSQL's index.
 _MAX_BYTES = 2000
@@ -34,24 +38,40 @@ class HiddenTrendForm(forms.ModelForm):  # type: ignore[type-arg]
         return tag
 
 
-class HiddenTrendAdmin(LargeTableAdmin):
-    staff_may = permissions.STAFF_MAY["hiddentrend"]
-    form = HiddenTrendForm
+class HiddenTweetForm(forms.ModelForm):  # type: ignore[type-arg]
+    id = forms.CharField(
+        label="Tweet", help_text="Its URL or its id. The tweet stays everywhere else."
+    )
+
+    def clean_id(self) -> int:
+        text = self.cleaned_data["id"]
+        id = url.tweet_id if (url := parse_tweet_url(text)) else parse_id(text)
+        if id is None or not Tweet.objects.tweets().filter(id=id, visibility=PUBLIC).exists():
+            raise forms.ValidationError("Enter the URL or the id of a public tweet.")
+        if HiddenTrendingTweet.objects.filter(id=id).exists():
+            raise forms.ValidationError("This tweet is kept out of the trends already.")
+        return id
+
+
+class KeptOutAdmin(LargeTableAdmin):
+    """A list to which moderators add, and from which they delete."""
+
+    noun: str
     list_display_links = None
 
     def changelist_view(
         self, request: HttpRequest, extra_context: dict[str, Any] | None = None
     ) -> HttpResponse:
         headings = {
-            "title": "Hashtags kept out of trends",
-            "subtitle": "Delete a hashtag from this list to let it trend again.",
+            "title": f"{self.noun.capitalize()}s kept out of trends",
+            "subtitle": f"Delete a {self.noun} from this list to let it trend again.",
         }
         return super().changelist_view(request, headings)
 
     def add_view(
         self, request: HttpRequest, form_url: str = "", extra_context: dict[str, Any] | None = None
     ) -> HttpResponse:
-        context = {"title": "Keep a hashtag out of trends", "show_save_and_continue": False}
+        context = {"title": f"Keep a {self.noun} out of trends", "show_save_and_continue": False}
         return super().add_view(request, form_url, context)
 
     def has_module_permission(self, request: HttpRequest) -> bool:
@@ -66,6 +86,15 @@ class HiddenTrendAdmin(LargeTableAdmin):
     def has_delete_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
         return self._may(request, "delete")
 
+    def _may(self, request: HttpRequest, action: str) -> bool:
+        return action in self.staff_may and request.user.has_perm(permissions.HIDES_TRENDS)
+
+
+class HiddenTrendAdmin(KeptOutAdmin):
+    staff_may = permissions.STAFF_MAY["hiddentrend"]
+    noun = "hashtag"
+    form = HiddenTrendForm
+
     def save_model(self, request: HttpRequest, obj: HiddenTrend, form: Any, change: bool) -> None:
         obj.id = services.hide_trend(obj.tag, moderator=request.user.get_username()).id
 
@@ -76,5 +105,32 @@ class HiddenTrendAdmin(LargeTableAdmin):
         ids = list(queryset.values_list("id", flat=True))
         services.show_trends(ids, moderator=request.user.get_username())
 
-    def _may(self, request: HttpRequest, action: str) -> bool:
-        return action in self.staff_may and request.user.has_perm(permissions.HIDES_TRENDS)
+
+class HiddenTweetAdmin(KeptOutAdmin):
+    staff_may = permissions.STAFF_MAY["hiddentrendingtweet"]
+    noun = "tweet"
+    form = HiddenTweetForm
+    list_display = ("id", "content")
+
+    @admin.display(empty_value="(deleted)")
+    def content(self, hidden: HiddenTrendingTweet) -> str | None:
+        text: str | None = getattr(hidden, "text", None)
+        return text if text != "" else "(no text)"
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[HiddenTrendingTweet]:
+        texts = Tweet.objects.filter(id=OuterRef("id")).values("content")
+        return HiddenTrendingTweet.objects.annotate(text=Subquery(texts)).order_by("-id")
+
+    def save_model(
+        self, request: HttpRequest, obj: HiddenTrendingTweet, form: Any, change: bool
+    ) -> None:
+        services.hide_trending_tweet(obj.id, moderator=request.user.get_username())
+
+    def delete_model(self, request: HttpRequest, obj: HiddenTrendingTweet) -> None:
+        services.show_trending_tweets([obj.id], moderator=request.user.get_username())
+
+    def delete_queryset(
+        self, request: HttpRequest, queryset: QuerySet[HiddenTrendingTweet]
+    ) -> None:
+        ids = list(queryset.values_list("id", flat=True))
+        services.show_trending_tweets(ids, moderator=request.user.get_username())

@@ -170,14 +170,15 @@ class PreviewChanged(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class TrendModerated(Event):
-    """A moderator took a hashtag out of the trends, or put it back."""
+    """A moderator took a hashtag or a tweet out of the trends, or put it back."""
 
     routing_key = "trend.moderated"
     id: int  # of the log's entry
     moderator: str  # a username
     kind: str  # hide_trend or show_trend
-    tag: str  # folded
+    tag: str  # folded; empty for a tweet
     at: datetime
+    tweet_id: int | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

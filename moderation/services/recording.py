@@ -41,7 +41,7 @@ def record_trends(events: Sequence[TrendModerated]) -> None:
             if not LogEntry.objects.filter(id=event.id).exists():
                 log(
                     event.kind,
-                    f"#{event.tag}",
+                    f"tweet {event.tweet_id}" if event.tweet_id else f"#{event.tag}",
                     id=event.id,
                     moderator=event.moderator,
                     user_id=0,

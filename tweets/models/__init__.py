@@ -1,6 +1,6 @@
 from tweets.models.chats import ChatMember, ChatMute, ChatTweet
 from tweets.models.drafts import AddressedDraft, Draft, DraftMedia
-from tweets.models.moderation import HiddenTrend, SensitiveMark
+from tweets.models.moderation import HiddenTrend, HiddenTrendingTweet, SensitiveMark
 from tweets.models.origins import Origin
 from tweets.models.polls import OpenPoll, Vote
 from tweets.models.recounts import Recount

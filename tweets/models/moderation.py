@@ -37,3 +37,17 @@ class HiddenTrend(models.Model):
 
     def __str__(self) -> str:
         return f"#{self.tag}"
+
+
+class HiddenTrendingTweet(models.Model):
+    """Moderators keep a tweet out of the trends. The row outlives the tweet."""
+
+    # the tweet's
+    id = models.BigIntegerField(primary_key=True)
+
+    class Meta:
+        verbose_name = "tweet kept out of trends"
+        verbose_name_plural = "tweets kept out of trends"
+
+    def __str__(self) -> str:
+        return f"tweet {self.id}"

@@ -29,6 +29,7 @@ from tweets.operations.listings import (
     list_of_user,
     list_public,
     list_public_of_user,
+    list_trending_tweets,
     list_trends,
     look_up_tweets,
     name_tags,

@@ -19,7 +19,7 @@ from hydration.filters import drop_muted_hashtags
 from hydration.read import load, load_people
 from hydration.shapes import TWEET_EXAMPLE, Json
 from operations.declaring import OptionalAuth, SignedIn, operation
-from tweets import examples, selectors, trends
+from tweets import examples, selectors, trending_tweets, trends
 from tweets import serializers as shapes
 from tweets.operations.shared import Cursor, lists_tweets
 from tweets.pages import Find, read_entries, read_page
@@ -270,6 +270,18 @@ def list_trends(caller: OptionalAuth) -> Json:
             for name in drop_muted_hashtags(found, viewer_id=caller.viewer_id)
         ]
     }
+
+
+@lists_tweets("GET /trends/tweets")
+def list_trending_tweets(
+    caller: OptionalAuth, cursor: Cursor = None, limit: int = DEFAULT_LIMIT
+) -> bytes:
+    """The tweets that most people like or repost now.
+
+    Up to 100 public tweets of the last two days. Their order changes once a minute, so a later page
+    may repeat or miss a tweet.
+    """
+    return _show_timeline(trending_tweets.find, caller, limit, "", Q(), cursor=cursor)
 
 
 @lists_tweets("GET /public", id="list_public_tweets", query=shapes.PublicQuery)

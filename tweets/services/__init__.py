@@ -27,7 +27,12 @@ from tweets.services.deletion import (
     remove_user_batch,
 )
 from tweets.services.editing import edit_tweet
-from tweets.services.hidden_trends import hide_trend, show_trends
+from tweets.services.hidden_trends import (
+    hide_trend,
+    hide_trending_tweet,
+    show_trending_tweets,
+    show_trends,
+)
 from tweets.services.likes import like, unlike
 from tweets.services.link_previews import (
     announce_links,

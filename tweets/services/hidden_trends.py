@@ -1,4 +1,4 @@
-"""Moderators take hashtags out of the trends, and put them back. Moderation logs both."""
+"""Moderators take hashtags and tweets out of the trends, and put them back. Moderation logs it."""
 
 from collections.abc import Collection
 
@@ -8,8 +8,8 @@ from common.db import atomic, on_commit
 from common.ids import new_id
 from messaging.events import TrendModerated
 from messaging.outbox import publish
-from tweets import trends
-from tweets.models import HiddenTrend
+from tweets import trending_tweets, trends
+from tweets.models import HiddenTrend, HiddenTrendingTweet
 
 
 def hide_trend(tag: str, *, moderator: str) -> HiddenTrend:
@@ -17,20 +17,35 @@ def hide_trend(tag: str, *, moderator: str) -> HiddenTrend:
     with atomic("tweets"):
         hidden, is_new = HiddenTrend.objects.get_or_create(tag=tag)
         if is_new:
-            _announce("hide_trend", hidden, moderator)
+            _announce("hide_trend", moderator, tag=hidden.tag)
     return hidden
 
 
 def show_trends(ids: Collection[int], *, moderator: str) -> None:
     with atomic("tweets"):
         for hidden in HiddenTrend.objects.filter(id__in=ids).order_by("id").select_for_update():
-            _announce("show_trend", hidden, moderator)
+            _announce("show_trend", moderator, tag=hidden.tag)
         HiddenTrend.objects.filter(id__in=ids).delete()
 
 
-def _announce(kind: str, hidden: HiddenTrend, moderator: str) -> None:
+def hide_trending_tweet(tweet_id: int, *, moderator: str) -> None:
+    """Idempotent."""
+    with atomic("tweets"):
+        if HiddenTrendingTweet.objects.get_or_create(id=tweet_id)[1]:
+            _announce("hide_trend", moderator, tweet_id=tweet_id)
+
+
+def show_trending_tweets(tweet_ids: Collection[int], *, moderator: str) -> None:
+    rows = HiddenTrendingTweet.objects.filter(id__in=tweet_ids)
+    with atomic("tweets"):
+        for hidden in rows.order_by("id").select_for_update():
+            _announce("show_trend", moderator, tweet_id=hidden.id)
+        rows.delete()
+
+
+def _announce(kind: str, moderator: str, *, tag: str = "", tweet_id: int | None = None) -> None:
     event = TrendModerated(
-        id=new_id(), moderator=moderator, kind=kind, tag=hidden.tag, at=timezone.now()
+        id=new_id(), moderator=moderator, kind=kind, tag=tag, tweet_id=tweet_id, at=timezone.now()
     )
     publish(event, service="tweets")
-    on_commit("tweets", trends.invalidate)
+    on_commit("tweets", trends.invalidate if tag else trending_tweets.invalidate)

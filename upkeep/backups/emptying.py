@@ -18,7 +18,7 @@ OUR_KEY = re.compile(
       (feed|unfollows|authored|pulls|tweet|user) (\.\d+)? : \d+
     | .* \{(feed:\d+|live|pulled)\} .*
     | rate : \w+ : [\w-]+
-    | :1: (known:[\w-]+ | search:[\w:]+ | ((named-|shown-)?trends|popular)(:fresh)?)
+    | :1: (known:[\w-]+ | search:[\w:]+ | ((named-|shown-)?trends|trending-tweets|popular)(:fresh)?)
     | :1: (totals | candidates:\d+:\d+)
     | revoked | pulled
     """,

@@ -1,4 +1,4 @@
-"""The page Explore: trends and new tweets, or the results of a search."""
+"""The page Explore: trends and new or trending tweets, or the results of a search."""
 
 from typing import Any
 
@@ -47,10 +47,13 @@ def explore(request: Request) -> HttpResponse:
 
 
 def _show_news(request: Request) -> HttpResponse:
-    found = tweets.list_public(cursor=request.GET.get("cursor"))
+    is_trending = request.GET.get("tab") == "trending"
+    read = tweets.list_trending_tweets if is_trending else tweets.list_public
+    found = read(cursor=request.GET.get("cursor"))
+    others: dict[str, Any] = {"is_trending": is_trending}
     if is_part(request):
-        return show_tweets(request, "explore.html", found)
-    others: dict[str, Any] = {
+        return show_tweets(request, "explore.html", found, **others)
+    others |= {
         "trends": tweets.list_trends()["trends"][:8],
         "recent": recent_searches.read(request),
     }

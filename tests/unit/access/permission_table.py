@@ -132,6 +132,7 @@ GET     /search/users                                       401     200    200  
 GET     /search/tags                                        401     200    200    401        200
 GET     /search/tags/names                                  401     200    200    401        200
 GET     /trends                                             200     200    200    401        200
+GET     /trends/tweets                                      200     200    200    401        200
 GET     /public                                             200     200    200    401        200
 
 GET     /users/me/notifications                             401     200    200    401        200

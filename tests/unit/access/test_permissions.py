@@ -36,7 +36,7 @@ from tests.support.rollback import rolled_back
 from tests.support.uploads import make_picture, send_file
 from tests.unit.access import admin_table, permission_table
 from tests.unit.access.permission_table import ROLES
-from tweets.models import HiddenTrend, Like, Tweet
+from tweets.models import HiddenTrend, HiddenTrendingTweet, Like, Tweet
 from tweets.polls import start_poll
 from tweets.services import post_tweet
 from tweets.services.drafts import save_draft
@@ -132,6 +132,7 @@ class Scenario:
         self.invitation = Invitation.objects.create()
         self.domain = RefusedDomain.objects.create(name="spam.example")
         self.trend = HiddenTrend.objects.create(tag="spam")
+        self.kept_out = HiddenTrendingTweet.objects.create(id=1)
         self.friend = FollowFactory.create(follower=self.owner, following__username="friend")
         post_tweet(user_id=self.friend.following_id, content="@owner hi", visibility="mentioned")
         poll = polls.dump(start_poll({"options": ["a", "b"]}))
@@ -189,6 +190,7 @@ class Scenario:
             "/admin/accounts/refuseddomain/": self.domain.id,
             "/admin/accounts/follow/": self.friend.id,
             "/admin/tweets/hiddentrend/": self.trend.id,
+            "/admin/tweets/hiddentrendingtweet/": self.kept_out.id,
             "/admin/tweets/tweet/": self.tweet.id,
             "/admin/tweets/like/": self.like.id,
             "/admin/notifications/notification/": self.notification.id,

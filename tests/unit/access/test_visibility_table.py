@@ -27,7 +27,7 @@ from tests.support.redis_lists import put
 from tests.support.rollback import rolled_back
 from tests.support.uploads import make_picture
 from tests.unit.access.visibility_table import TABLE
-from tweets import services
+from tweets import services, trending_tweets
 from tweets.models import Bookmark, Like, Pin, ThreadMute, Tweet, TweetMedia
 
 VISIBILITIES: tuple[Visibility, ...] = get_args(Visibility)
@@ -134,6 +134,12 @@ def mark(model: Any) -> Callable[..., Made]:
     return prepare
 
 
+def make_trend(scenario: Scenario, tweets: Sequence[Tweet]) -> Made:
+    Like.objects.bulk_create(Like(user_id=scenario.friend.id, tweet=tweet) for tweet in tweets)
+    trending_tweets.invalidate()
+    return {}
+
+
 def pin(scenario: Scenario, tweets: Sequence[Tweet]) -> Made:
     for tweet in tweets:
         Pin.objects.create(id=new_id(), user_id=tweet.user_id, tweet_id=tweet.id)
@@ -233,6 +239,7 @@ SHOWN: dict[str, tuple[Callable[..., Made], str]] = {
     "GET /feed: above a reply": (deliver(repost_replies), "/feed?limit=100&view=conversations"),
     "GET /lists/<list_id>/feed": (list_authors, "/lists/{made}/feed?limit=100"),
     "GET /search": (index_all, "/search?q=hello&limit=100"),
+    "GET /trends/tweets": (make_trend, "/trends/tweets?limit=100"),
     "GET /public": (nothing, "/public?limit=100"),
     "GET /tags/<tag>/tweets": (nothing, "/tags/snow/tweets?limit=100"),
 }

@@ -103,6 +103,7 @@ p--- p---     p---      p---     p---      p---  p---   ----    ----     ----   
     GET    /users/<name>/tweets/public
 p--- p---     p---      p---     p---      p---  ----   ----    ----     ----      p---
     GET    /public
+    GET    /trends/tweets
     GET    /tags/<tag>/tweets
 
 # Only an author shows a tweet for followers to others, and only to followers.

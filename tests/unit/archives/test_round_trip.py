@@ -86,6 +86,7 @@ LEFT_OUT = {
         *("accounts.Application", "accounts.FormerUsername", "accounts.SitePage"),
         *("accounts.Invitation", "accounts.RefusedDomain", "messaging.SiteId"),
         *("accounts.App", "notifications.PushKey", "media.LinkBan", "tweets.HiddenTrend"),
+        "tweets.HiddenTrendingTweet",
     ],
 }
 IMPORTED = {

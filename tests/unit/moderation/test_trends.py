@@ -1,4 +1,4 @@
-"""Moderators take a hashtag out of the trends, and put it back."""
+"""Moderators take a hashtag or a tweet out of the trends, and put it back."""
 
 import pytest
 from django.core.cache import cache
@@ -10,10 +10,12 @@ from tests.support.fixture_types import Drain
 from tests.support.moderation import Desk
 from tests.support.third_party import app_of
 from tests.support.timelines import Person
+from tweets import trending_tweets
 from tweets.models import HiddenTrend
 from tweets.trends import Trend
 
 ADD = "/admin/tweets/hiddentrend/add/"
+ADD_TWEET = "/admin/tweets/hiddentrendingtweet/add/"
 LOG = "/admin/moderation/logentry/"
 
 
@@ -79,7 +81,40 @@ def test_only_a_hashtag_is_accepted(desk: Desk, text: str) -> None:
     assert "Enter one hashtag" in desk.client.post(ADD, {"tag": text}).text
 
 
-def test_staff_need_the_permission_to_delete_tweets(alice: User) -> None:
+@pytest.mark.parametrize("path", [ADD, ADD_TWEET])
+def test_staff_need_the_permission_to_delete_tweets(alice: User, path: str) -> None:
     helper = Desk(UserFactory.create(is_staff=True), alice.id)
 
-    assert helper.client.post(ADD, {"tag": "snow"}).status_code == 403
+    assert helper.client.post(path, {"tag": "snow"}).status_code == 403
+
+
+@pytest.mark.django_db(transaction=True)  # the cache is invalidated after the commit
+def test_a_tweet_leaves_the_trends_at_once_and_returns_and_both_are_logged(
+    desk: Desk, author: Person, reader: Person, drain: Drain
+) -> None:
+    reader.like(id := author.post("Buy now"))
+    trending_tweets.invalidate()
+
+    def is_trending() -> bool:
+        return bool(reader.client.get("/trends/tweets").json()["tweets"])
+
+    assert is_trending()
+    desk.client.post(ADD_TWEET, {"id": f"http://testserver/@{author.username}/{id}"})
+    assert not is_trending()
+    assert "kept out of the trends already" in desk.client.post(ADD_TWEET, {"id": id}).text
+    assert "Buy now" in desk.client.get("/admin/tweets/hiddentrendingtweet/").text
+    desk.select("tweets/hiddentrendingtweet", "delete_selected", id)
+    assert is_trending()
+
+    drain()
+    entries = desk.client.get(LOG).context["cl"].result_list
+    assert [(one.moderator, one.step, one.detail) for one in entries] == [
+        ("mona", "show_trend", f"tweet {id}"),
+        ("mona", "hide_trend", f"tweet {id}"),
+    ]
+
+
+def test_only_a_public_tweet_is_accepted(desk: Desk, author: Person) -> None:
+    """The list shows the text, and moderators may not read messages."""
+    for text in (author.post("A note", visibility="mentioned"), 5, "9" * 30, "#snow"):
+        assert "the id of a public tweet" in desk.client.post(ADD_TWEET, {"id": text}).text

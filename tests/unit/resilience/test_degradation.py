@@ -33,8 +33,8 @@ from tests.support.channels import CLOSED_PORT, network, reset_channels
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserFactory
 from tests.support.fixture_types import SignIn
 from tests.support.relays import relay_running
-from tweets import trends
-from tweets.services import post_tweet
+from tweets import trending_tweets, trends
+from tweets.services import like, post_tweet
 from upkeep import probes
 
 DEADLINE_SECONDS = 0.3
@@ -196,6 +196,16 @@ def test_trends_are_not_calculated_for_each_request_without_redis(
     with django_assert_num_queries(0):
         assert api.get("/trends").json() == first
     caches["process"].clear()
+
+
+def test_no_tweet_trends_without_accounts(
+    alice: User, bob: User, point: Callable[[str, int], None]
+) -> None:
+    """Its author may not be discoverable."""
+    like(tweet_id=TweetFactory.create(user_id=alice.id).id, user_id=bob.id)
+    assert trending_tweets.calculate()
+    point("accounts", CLOSED_PORT)
+    assert trending_tweets.calculate() == []
 
 
 def test_a_tweet_waits_in_the_outbox_without_rabbitmq(

@@ -1,0 +1,111 @@
+"""The public tweets of the last two days that most people have liked or reposted.
+
+A person counts once for a tweet, and its author not at all. Replies, imported tweets, sensitive
+ones and those with a content warning do not trend. Neither do the tweets that moderators have taken
+out, or those of authors who are not discoverable (`accounts.find_discoverable`).
+"""
+
+import logging
+from collections.abc import Sequence
+from datetime import timedelta
+from typing import NamedTuple
+
+import orjson
+from django.db import connections
+from django.utils import timezone
+
+from common.caching import forget, once_a_minute
+from common.db import alias, execute
+from common.errors import Unavailable
+from common.http.pagination import MAX_LIMIT
+from common.ids import first_id_at
+from grpc_services.clients import accounts
+from grpc_services.clients.calls import MAX_IDS
+from grpc_services.words import PUBLIC
+from tweets.selectors.listings import Listed
+
+log = logging.getLogger(__name__)
+
+SHOWN = MAX_LIMIT  # one page can have them all
+OLDEST = timedelta(days=2)
+# Only the newest likes count, and the reposts among as many entries. This bounds the time on large
+# sites, to about half a second.
+_MOST_ROWS = 50_000
+# The tweets with the most people, among which those that may trend are sought.
+_CANDIDATES = 5000
+# Accounts is asked whether so many people of each leading tweet are limited or suspended.
+_CHECKED_PEOPLE = 50
+_KEY = "trending-tweets"
+
+# The subquery looks up each candidate by its id. With a join, PostgreSQL may read all tweets.
+_FIND = """
+WITH
+likes AS (SELECT tweet_id, user_id FROM tweets_like ORDER BY id DESC LIMIT %s),
+entries AS (SELECT repost_of_id, user_id FROM tweets_tweet WHERE id > %s ORDER BY id DESC LIMIT %s),
+reactions AS (
+    SELECT tweet_id, user_id FROM likes WHERE tweet_id > %s
+    UNION SELECT repost_of_id, user_id FROM entries WHERE repost_of_id > %s
+),
+candidates AS (
+    SELECT tweet_id, {join}(CAST(user_id AS text), ',') AS people FROM reactions
+    GROUP BY tweet_id ORDER BY count(*) DESC, tweet_id DESC LIMIT %s
+)
+SELECT tweet_id, people, (
+    SELECT user_id FROM tweets_tweet
+    WHERE id = candidates.tweet_id AND visibility = %s AND parent_id IS NULL
+        AND NOT imported AND NOT sensitive AND content_warning = ''
+        AND NOT EXISTS (SELECT 1 FROM tweets_hiddentrendingtweet WHERE id = candidates.tweet_id)
+)
+FROM candidates
+"""
+
+
+class _Candidate(NamedTuple):
+    tweet_id: int
+    author_id: int
+    people: set[int]
+
+
+def find(key: int | None, limit: int) -> list[Listed]:
+    """The tweets with the most people first. The key is a position, as in `top_replies_to`."""
+    first = key or 0
+    ids = once_a_minute(_KEY, calculate)[first : first + limit]
+    return [Listed(position, id) for position, id in enumerate(ids, start=first + 1)]
+
+
+def invalidate() -> None:
+    forget(_KEY)
+
+
+def calculate() -> list[int]:
+    """Is empty while accounts is down, because any author may have declined to trend."""
+    ranked = _rank(_find_candidates())
+    author_ids = list(dict.fromkeys(one.author_id for one in ranked))[:MAX_IDS]
+    try:
+        willing = accounts.find_discoverable(author_ids)
+        leading = [one for one in ranked if one.author_id in willing][: 2 * SHOWN]
+        # The newest accounts have the highest ids, and are the likeliest to be a spammer's.
+        checked = {id for one in leading for id in sorted(one.people)[-_CHECKED_PEOPLE:]}
+        hidden = accounts.find_hidden(checked, with_limited=True).user_ids
+    except Unavailable as error:
+        log.warning("no tweets trend for a minute: %s", error)
+        return []
+    counted = [one._replace(people=one.people - hidden) for one in leading]
+    return [one.tweet_id for one in _rank(counted)[:SHOWN]]
+
+
+def _find_candidates() -> list[_Candidate]:
+    since = first_id_at(timezone.now() - OLDEST)
+    join = "string_agg" if connections[alias("tweets")].vendor == "postgresql" else "group_concat"
+    values = [_MOST_ROWS, since, _MOST_ROWS, since, since, _CANDIDATES, PUBLIC]
+    return [
+        _Candidate(tweet_id, author_id, set(orjson.loads(f"[{people}]")) - {author_id})
+        for tweet_id, people, author_id in execute("tweets", _FIND.format(join=join), values)
+        if author_id is not None
+    ]
+
+
+def _rank(candidates: Sequence[_Candidate]) -> list[_Candidate]:
+    """Of two with as many people, the newer one comes first."""
+    liked = [one for one in candidates if one.people]
+    return sorted(liked, key=lambda one: (len(one.people), one.tweet_id), reverse=True)
