@@ -41,6 +41,7 @@ from notifications.models import Push
 # Work under these caps grows until it reaches them. They are lowered here, so that both sites do.
 CAPS = {
     "tweets.trends._MOST_USES": 10,
+    "tweets.trending_tweets._MOST_ROWS": 10,
     "tweets.selectors.listings.MAX_RANKED": 100,
     "tweets.selectors.profiles.EXCEPTIONS_DEPTH": 20,
     "tweets.selectors.profiles.TAG_USES_DEPTH": 200,

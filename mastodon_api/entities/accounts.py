@@ -46,12 +46,16 @@ class Account(TypedDict):
     followers_count: int
     following_count: int
     statuses_count: int
-    last_status_at: None
+    last_status_at: str | None  # a date
     hide_collections: bool
     noindex: bool
     emojis: Empty
     roles: Empty
     fields: list[Field]
+
+
+class MutedAccount(Account):
+    mute_expires_at: str | None
 
 
 class Source(TypedDict):
@@ -125,8 +129,9 @@ def show_account(user: Json, site: str) -> Account:
         "followers_count": user["num_followers"],
         "following_count": user["num_following"],
         "statuses_count": user["num_tweets"],
-        "last_status_at": None,
-        "hide_collections": False,
+        # During an upgrade, an older worker sends users without these two.
+        "last_status_at": user.get("last_tweeted_on"),
+        "hide_collections": user.get("hides_follows", False),
         "noindex": False,
         "emojis": [],
         "roles": [],
@@ -137,10 +142,15 @@ def show_account(user: Json, site: str) -> Account:
     }
 
 
+def show_muted_account(user: Json, site: str) -> MutedAccount:
+    return {**show_account(user, site), "mute_expires_at": user["relation"]["muted_until"]}
+
+
 def show_own_account(
     user: Json, preferences: Json, num_requests: int, site: str
 ) -> CredentialAccount:
     """Without the e-mail address, which no app needs."""
+    account = show_account(user, site)
     source: Source = {
         "privacy": VISIBILITIES[preferences["visibility"]],
         "sensitive": preferences["sensitive"],
@@ -150,13 +160,12 @@ def show_own_account(
             Field(name=one["name"], value=one["value"], verified_at=None) for one in user["fields"]
         ],
         "follow_requests_count": num_requests,
-        "hide_collections": False,
+        "hide_collections": account["hide_collections"],
         "discoverable": preferences["discoverable"],
         "indexable": True,
         "attribution_domains": [],
         "quote_policy": "public",
     }
-    account = show_account(user, site)
     account["discoverable"] = preferences["discoverable"]
     role = Role(
         id="-99", name="", permissions="0", color="", highlighted=False

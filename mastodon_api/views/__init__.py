@@ -23,4 +23,5 @@ from mastodon_api.views import (
     statuses,
     tags,
     timelines,
+    trends,
 )

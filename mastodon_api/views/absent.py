@@ -7,18 +7,17 @@ from functools import partial
 from typing import TypedDict
 
 from common.errors import Invalid
-from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.endpoints import ANY_SCOPE, Call, endpoint
 from mastodon_api.entities.accounts import Empty
 
 # Each with the scope that it needs. None is for a public one.
 _EMPTY = {
     "v1/custom_emojis": None,
     "v1/directory": None,
-    "v1/trends/statuses": None,
     "v1/trends/links": None,
     "v1/instance/peers": None,
     "v1/accounts/<id:id>/endorsements": None,
-    "v1/announcements": "read",
+    "v1/announcements": ANY_SCOPE,
     "v1/domain_blocks": "read:blocks",
     "v1/endorsements": "read:accounts",
     "v1/notifications/requests": "read:notifications",

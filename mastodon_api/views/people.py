@@ -64,6 +64,11 @@ def suggest(call: Call) -> list[Suggestion]:
     ]
 
 
+@endpoint("DELETE /api/v1/suggestions/<id:id>", scope="write:accounts")
+def dismiss_suggestion(call: Call, id: str) -> None:
+    accounts.dismiss_suggestion(require_account_id(id))
+
+
 def look_up_profiles(call: Call, name: str) -> list[Json]:
     """The users whose ids are in this parameter, as far as the viewer may see them."""
     ids = [id for id in call.params.ids(name) if id != "0"]

@@ -1,9 +1,16 @@
 """The user's own account."""
 
 import re
+from base64 import b64decode
+from contextlib import suppress
 from typing import TypedDict
 
+from django.core.files.base import ContentFile
+
 from accounts import operations as accounts
+from common import uploads
+from common.errors import Malformed
+from grpc_services.words import FOLLOWERS, MENTIONED
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import (
@@ -15,6 +22,12 @@ from mastodon_api.entities.accounts import (
 )
 from mastodon_api.params import Params, given
 from mastodon_api.views.media import store
+from media import operations as media
+
+_DATA_URI = re.compile(r"data:[^,]*;base64,(.+)", re.DOTALL)
+# Web apps send these for a picture that the user has not changed.
+_NO_PICTURE = ("undefined", "null")
+_QUOTE_POLICIES = {"public": False, "followers": True, "nobody": True}  # whether each restricts
 
 Preferences = TypedDict(
     "Preferences",
@@ -45,12 +58,13 @@ def update(call: Call) -> CredentialAccount:
         display_name=params.clearable("display_name"),
         bio=params.clearable("note"),
         locked=params.flag("locked"),
+        hides_follows=params.flag("hide_collections"),
         bot=params.flag("bot"),
         fields=_read_fields(params),
     )
     for purpose in ("avatar", "header"):
-        if purpose in call.request.FILES:
-            changes[f"{purpose}_id"] = store(call, purpose, purpose=purpose)["id"]
+        if uploaded := _upload_picture(call, purpose):
+            changes[f"{purpose}_id"] = uploaded["id"]
     response = accounts.update_profile(**changes)
     if preferences:
         accounts.update_preferences(**preferences)
@@ -89,18 +103,59 @@ def _read_preferences(params: Params) -> Json:
         "[a-z]{2,3}", language := re.split("[-_]", language)[0].lower()
     ):
         raise source.refuse("language", "must be an ISO 639 code, such as en")
-    if source.text("quote_policy") not in (None, "public"):
-        raise source.refuse("quote_policy", "everybody may quote a public status here")
-    if params.flag("hide_collections"):
-        raise params.refuse("hide_collections", "followers and follows cannot be hidden here")
+    visibility = source.option("privacy", OUR_VISIBILITIES)
+    if source.option("quote_policy", _QUOTE_POLICIES) and not _is_private(params, visibility):
+        raise source.refuse(
+            "quote_policy",
+            "everybody may quote a public or unlisted status here; "
+            "let anyone quote, or make followers-only your default visibility",
+        )
     if params.flag("indexable") is False:
-        raise params.refuse("indexable", "the search finds every public status here")
+        raise params.refuse(
+            "indexable",
+            "the search finds every public status here; "
+            "leave this setting on, and post as unlisted to stay out of the search",
+        )
     return given(
-        visibility=source.option("privacy", OUR_VISIBILITIES),
+        visibility=visibility,
         sensitive=source.flag("sensitive"),
         language=language,
         discoverable=params.flag("discoverable"),
     )
+
+
+def _is_private(params: Params, visibility: str | None) -> bool:
+    """Whether nobody else can quote a status with the default visibility, once this is saved."""
+    was_locked, locked = accounts.get_account()["user"]["locked"], params.flag("locked")
+    if was_locked if locked is None else locked:
+        return True
+    if visibility is None and not was_locked:  # a lock hides the stored default
+        visibility = accounts.get_preferences()["visibility"]
+    return visibility in (FOLLOWERS, MENTIONED)
+
+
+def _upload_picture(call: Call, purpose: str) -> Json | None:
+    if purpose in call.request.FILES:
+        return store(call, purpose, purpose=purpose)
+    if (content := _read_data_uri(call, purpose)) is None:
+        return None
+    with uploads.stored(ContentFile(content)) as key:
+        uploaded: Json = media.upload(key, purpose=purpose)["media"]
+    return uploaded
+
+
+def _read_data_uri(call: Call, name: str) -> bytes | None:
+    """None if the picture stays, also for an app that sends its URL back.
+
+    Django reads a part without a file name as text, which destroys a picture.
+    """
+    with suppress(Malformed, ValueError):
+        text = call.params.text(name)
+        if text is None or text in _NO_PICTURE or text.startswith(f"{call.site}/"):
+            return None
+        if match := _DATA_URI.fullmatch(text):
+            return b64decode(match[1])
+    raise call.params.refuse(name, "must be a file with a file name, or a data: URI in Base64")
 
 
 def _read_fields(params: Params) -> list[Json] | None:
@@ -111,7 +166,9 @@ def _read_fields(params: Params) -> list[Json] | None:
         {name: (part.text(name) or "").strip() for name in ("name", "value")}
         for part in params.parts("fields_attributes")
     ]
-    return [row for row in rows if row["name"] or row["value"]]
+    if any(row["value"] and not row["name"] for row in rows):
+        raise params.refuse("fields_attributes", "give each field a name, or clear its value")
+    return [row for row in rows if row["name"]]
 
 
 def _show(call: Call, response: Json) -> CredentialAccount:

@@ -6,12 +6,18 @@ from functools import partial
 from accounts import operations as accounts
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
-from mastodon_api.entities.accounts import Account, Relationship, show_relationship
+from mastodon_api.entities.accounts import (
+    Account,
+    MutedAccount,
+    Relationship,
+    show_muted_account,
+    show_relationship,
+)
 from mastodon_api.names import require_account_id
-from mastodon_api.paging import read_accounts
+from mastodon_api.paging import OTHERS, read_accounts, read_downwards
 from mastodon_api.views.people import look_up_profiles
 
-# A follow ignores `notify` and `reblogs`, and its response shows that.
+# A follow ignores `notify`, `reblogs` and `languages`, and its response shows that.
 _ACTIONS: dict[str, tuple[Callable[[str], Json], str]] = {
     "accounts/<id:id>/follow": (accounts.follow_user, "write:follows"),
     "accounts/<id:id>/unfollow": (accounts.unfollow_user, "write:follows"),
@@ -45,6 +51,14 @@ def write_note(call: Call, id: str) -> Relationship:
     return act(partial(accounts.write_note, note=call.params.text("comment") or ""), call, id)
 
 
+@endpoint("POST /api/v1/accounts/<id:id>/unpin", scope="write:accounts")
+@endpoint("POST /api/v1/accounts/<id:id>/unendorse", scope="write:accounts")
+def unendorse(call: Call, id: str) -> Relationship:
+    """Profiles feature no other accounts, so there is nothing to undo."""
+    call.require_user()
+    return act(accounts.get_user, call, id)
+
+
 @endpoint("GET /api/v1/accounts/relationships", scope="read:follows")
 def get_relationships(call: Call) -> list[Relationship]:
     call.require_user()
@@ -62,5 +76,6 @@ def list_blocks(call: Call) -> list[Account]:
 
 
 @endpoint("GET /api/v1/mutes", scope="read:mutes")
-def list_mutes(call: Call) -> list[Account]:
-    return read_accounts(call, accounts.list_mutes)
+def list_mutes(call: Call) -> list[MutedAccount]:
+    users = read_downwards(call, accounts.list_mutes, "users", OTHERS)
+    return [show_muted_account(user, call.site) for user in users]

@@ -9,11 +9,12 @@ from typing import NotRequired, TypedDict, TypeVar
 from accounts import operations as accounts
 from common.errors import no_such
 from common.http.pagination import MAX_LIMIT
+from common.scopes import covers
 from common.text.folding import fold
 from common.text.tags import require_hashtag
 from grpc_services.words import MAX_FEATURED_TAGS
 from hydration.shapes import Json
-from mastodon_api.endpoints import Call, endpoint
+from mastodon_api.endpoints import ANY_SCOPE, Call, endpoint
 from mastodon_api.entities.html import tag_url
 from mastodon_api.names import require_account_id
 from mastodon_api.paging import Limits, read_limit
@@ -47,15 +48,16 @@ class FeaturedTag(TypedDict):
     last_status_at: str | None  # a date
 
 
-@endpoint("GET /api/v1/tags/<str:name>", scope="read")
+@endpoint("GET /api/v1/tags/<str:name>", scope=ANY_SCOPE)
 def get(call: Call, name: str) -> Tag:
     require_hashtag(name)
-    return show_tags(call, [name])[0]
+    return _show_to_any_token(call, [name])[0]
 
 
 def change(write: Callable[[str], Json], call: Call, name: str) -> Tag:
     write(name)
-    return get(call, name)
+    require_hashtag(name)
+    return show_tags(call, [name])[0]
 
 
 for _name, _write, _scope in (
@@ -73,14 +75,14 @@ def list_followed(call: Call) -> list[Tag]:
     return show_tags(call, [tag["name"] for tag in accounts.list_tags()["tags"]])
 
 
-@endpoint("GET /api/v1/trends", scope="read")
-@endpoint("GET /api/v1/trends/tags", scope="read")
+@endpoint("GET /api/v1/trends", scope=ANY_SCOPE)
+@endpoint("GET /api/v1/trends/tags", scope=ANY_SCOPE)
 def list_trends(call: Call) -> list[Tag]:
     """Trends count authors, so that number also stands for the uses."""
     trends = tweets.list_trends()["trends"][call.params.number("offset") or 0 :]
     trends = trends[: read_limit(call, Limits(10, 20))]
     tags, today = (
-        show_tags(call, [trend["name"] for trend in trends]),
+        _show_to_any_token(call, [trend["name"] for trend in trends]),
         int(time.time()) // _DAY * _DAY,
     )
     for tag, trend in zip(tags, trends, strict=True):
@@ -141,6 +143,15 @@ def show_tags(call: Call, names: Collection[str]) -> list[Tag]:
         featured = {tag["tag"] for tag in accounts.list_featured_tags(call.viewer_id)["tags"]}
         for tag in tags:
             tag["following"], tag["featuring"] = tag["id"] in followed, tag["id"] in featured
+    return tags
+
+
+def _show_to_any_token(call: Call, names: Collection[str]) -> list[Tag]:
+    """The followed hashtags are private."""
+    tags = show_tags(call, names)
+    if call.session and not covers(call.session.scopes, "read:follows"):
+        for tag in tags:
+            tag.pop("following", None)
     return tags
 
 

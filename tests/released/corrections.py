@@ -17,6 +17,23 @@ CORRECTIONS: dict[str, dict[str, str]] = {
         "GET /api/v1/featured_tags/suggestions > response 200 > items: type was null, is object": (
             "The list was always empty."
         ),
+        **{
+            f"{place} > last_status_at: type was null, is null or string": "Mastodon's is a date."
+            for place in (
+                "Account in responses",
+                "CredentialAccount in responses",
+                "GET /api/v1/mutes > response 200 > items",
+            )
+        },
+        **{
+            f"GET /api/v1/{path}: authentication was read, is any scope": "It takes more tokens."
+            for path in ("announcements", "tags/{name}", "trends", "trends/tags")
+        },
+        "GET /api/v1/trends/statuses > response 200 > items: type was null, is object": (
+            "The list was always empty, and Mastodon's has statuses."
+        ),
+        "PATCH /api/v1/accounts/update_credentials > source[quote_policy]: "
+        "type was any, is string": "Only the text `public` was accepted.",
     },
     "grpc": {},
     "commands": {},

@@ -50,9 +50,9 @@ guest  app    owner  other
     GET    /api/v1/accounts/<id>/statuses                          read:statuses
     GET    /api/v1/timelines/public                                read:statuses
     GET    /api/v1/timelines/tag/<name>                            read:statuses
-    GET    /api/v1/tags/<name>                                     read
-    GET    /api/v1/trends                                          read
-    GET    /api/v1/trends/tags                                     read
+    GET    /api/v1/tags/<name>                                     any
+    GET    /api/v1/trends                                          any
+    GET    /api/v1/trends/tags                                     any
 
 401    200    200    200
     GET    /api/v1/apps/verify_credentials                         any
@@ -67,7 +67,7 @@ guest  app    owner  other
     GET    /api/v1/accounts/verify_credentials                     profile
     GET    /oauth/userinfo                                         profile
     POST   /oauth/userinfo                                         profile
-    GET    /api/v1/announcements                                   read
+    GET    /api/v1/announcements                                   any
     GET    /api/v1/preferences                                     read:accounts
     GET    /api/v1/suggestions                                     read:accounts
     GET    /api/v1/endorsements                                    read:accounts
@@ -82,6 +82,9 @@ guest  app    owner  other
     POST   /api/v1/tags/<name>/feature                             write:accounts
     POST   /api/v1/tags/<name>/unfeature                           write:accounts
     POST   /api/v1/accounts/<id>/note                              write:accounts
+    POST   /api/v1/accounts/<id>/unpin                             write:accounts
+    POST   /api/v1/accounts/<id>/unendorse                         write:accounts
+    DELETE /api/v1/suggestions/<id>                                write:accounts
     POST   /api/v1/statuses/<id>/unpin                             write:accounts
     GET    /api/v1/accounts/relationships                          read:follows
     GET    /api/v1/accounts/familiar_followers                     read:follows

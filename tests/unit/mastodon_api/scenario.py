@@ -43,7 +43,7 @@ class Scenario:
         group = app.post("/api/v2/filters", **self._filter("rain"))
         # By the word before `<id>` or `<key>`.
         self.ids: dict[str, str] = {
-            "accounts": str(friend.id),
+            **dict.fromkeys(("accounts", "suggestions"), str(friend.id)),
             "follow_requests": str(asker.id),
             "statuses": status_id,
             "polls": status_id,

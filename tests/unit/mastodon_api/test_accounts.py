@@ -123,16 +123,6 @@ def test_search_finds_by_words_and_by_our_urls(
     )
 
 
-@pytest.mark.parametrize(("name", "value"), [("hide_collections", True), ("indexable", False)])
-def test_a_privacy_setting_without_effect_is_refused(
-    alices: AppClient, name: str, value: bool
-) -> None:
-    status, error = alices.refusal("PATCH", UPDATE, note="New", **{name: value})
-
-    assert (status, error.partition(":")[0]) == (422, name)
-    assert alices.patch(UPDATE, **{name: not value})["note"] == ""
-
-
 def test_requests_of_suspended_users_are_not_counted(
     alice: User, bob: User, alices: AppClient, bobs: AppClient, carols: AppClient
 ) -> None:

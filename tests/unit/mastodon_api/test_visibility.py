@@ -33,6 +33,7 @@ SHOWN = [
     ("timelines/list/<id>", "timelines/list/{made}?limit=40", "GET /lists/<list_id>/feed"),
     ("timelines/public", "timelines/public?limit=40", "GET /public"),
     ("timelines/tag/<name>", "timelines/tag/snow?limit=40", "GET /tags/<tag>/tweets"),
+    ("trends/statuses", "trends/statuses?limit=40", "GET /trends/tweets"),
     ("bookmarks", "bookmarks?limit=40", "GET /users/me/bookmarks"),
     ("favourites", "favourites?limit=40", "GET /users/me/likes"),
     ("conversations", "conversations", "GET /users/me/conversations"),

@@ -1,0 +1,44 @@
+"""Trending statuses. `tags.py` has the trending hashtags."""
+
+from contextlib import suppress
+from dataclasses import replace
+
+from common.errors import Forbidden, Unauthenticated
+from common.http.pagination import MAX_LIMIT
+from common.http.throttling import client_address
+from grpc_services.people import acting
+from mastodon_api.endpoints import Call, endpoint, find_token
+from mastodon_api.entities.statuses import Status
+from mastodon_api.paging import STATUSES, read_limit
+from mastodon_api.sessions import AppSession, open_session
+from mastodon_api.showing import show_statuses
+from tweets import operations as tweets
+
+
+@endpoint("GET /api/v1/trends/statuses", scope=None)
+def list_statuses(call: Call) -> list[Status]:
+    """It refuses no token. One that may not read statuses gets the list of a guest."""
+    address = client_address(call.request)
+    session = _find_reader(call, address)
+    with acting(token=session.access_token if session else None, address=address):
+        return _read(replace(call, session=session))  # it shares the headers
+
+
+def _find_reader(call: Call, address: str) -> AppSession | None:
+    if token := find_token(call.request, call.params):
+        with suppress(Unauthenticated, Forbidden):
+            session = open_session(token, address=address)
+            session.check_scope("read:statuses")
+            return session
+    return None
+
+
+def _read(call: Call) -> list[Status]:
+    """`offset` counts the statuses that the viewer is shown, so it is no cursor."""
+    offset, limit = call.params.number("offset") or 0, read_limit(call, STATUSES)
+    end = offset + limit
+    page = tweets.list_trending_tweets(limit=min(end, MAX_LIMIT))
+    if page["next"]:
+        url = f"{call.site}{call.request.path}?limit={limit}&offset={end}"
+        call.headers["Link"] = f'<{url}>; rel="next"'
+    return show_statuses(call, page["tweets"][offset:])
