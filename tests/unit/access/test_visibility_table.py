@@ -26,27 +26,12 @@ from tests.support.moderation import report_tweet
 from tests.support.redis_lists import put
 from tests.support.rollback import rolled_back
 from tests.support.uploads import make_picture
-from tests.unit.access.visibility_table import TABLE
+from tests.unit.access.visibility_table import read_table
 from tweets import services, trending_tweets
 from tweets.models import Bookmark, Like, Pin, ThreadMute, Tweet, TweetMedia
 
 VISIBILITIES: tuple[Visibility, ...] = get_args(Visibility)
 STRANGERS = ("follower", "requested", "stranger", "self")  # whom no tweet mentions
-
-
-def read_table() -> dict[str, dict[str, str]]:
-    """By route, the cell of each relation."""
-    relations, *lines = (line for line in TABLE.splitlines() if line[:1] not in ("", "#"))
-    table, cells = {}, ""
-    for line in lines:
-        if line.startswith(" "):
-            row = " ".join(line.split())
-            table[row] = dict(zip(relations.split(), cells.split(), strict=True))
-        else:
-            cells = line
-    return table
-
-
 EXPECTED = read_table()
 RELATIONS = list(EXPECTED["GET /tweet"])
 

@@ -132,3 +132,16 @@ yes  yes      yes       yes      yes       yes   yes    no      no       no     
     GET    /tweet/<tweet_id>/reposts: users
     GET    /users: users
 """
+
+
+def read_table() -> dict[str, dict[str, str]]:
+    """By route, the cell of each relation."""
+    relations, *lines = (line for line in TABLE.splitlines() if line[:1] not in ("", "#"))
+    table, cells = {}, ""
+    for line in lines:
+        if line.startswith(" "):
+            row = " ".join(line.split())
+            table[row] = dict(zip(relations.split(), cells.split(), strict=True))
+        else:
+            cells = line
+    return table
