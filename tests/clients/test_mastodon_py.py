@@ -20,7 +20,8 @@ KNOWN = tomllib.loads(Path(__file__).with_name("mastodon_py.toml").read_text())
 
 PLUGINS = ("pytest_recording.plugin", "pytest_mock", "requests_mock.contrib._pytest_plugin")
 SCOPES = "read write follow push"
-PASSWORD = "5fc638e0e53eafd9c4145b6bb852667d"  # as in the suite; pragma: allowlist secret
+# As in the suite.
+PASSWORD = "5fc638e0e53eafd9c4145b6bb852667d"  # pragma: allowlist secret
 # The accounts of the suite's `setup.sql`, with the names of their tokens. `admin` is reserved here.
 ACCOUNTS = {
     "admin1": "ACCESS_TOKEN_2",
