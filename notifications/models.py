@@ -115,6 +115,8 @@ class Notification(models.Model):
     # For the kinds `ADDRESSED`, the chat of a direct message, or `NO_CHAT`. Older versions write
     # null, which `services.file_in_chats` replaces. Other kinds keep null.
     chat_id = models.BigIntegerField(null=True)
+    # The id in Mastodon's API. Older versions write null: see `services.app_ids`.
+    app_id = models.BigIntegerField(null=True)
 
     class Meta:
         constraints: ClassVar = [

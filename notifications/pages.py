@@ -17,6 +17,7 @@ from hydration.shapes import Json
 from notifications import selectors
 from notifications.models import ADDRESSED
 from notifications.selectors import Item
+from notifications.services import app_ids
 
 _MOST = 300  # items in one query
 # Web processes of format 3 fail on a kind that they do not know.
@@ -31,7 +32,8 @@ def read_page(user_id: int, find: Find[Item], *, bounds: Bounds, limit: int) -> 
     marks = selectors.get_marks(user_id)
 
     def show(items: Sequence[Item]) -> Iterator[bytes | None]:
-        visible = _show(items, user_id, marks.read_up_to)
+        numbered = _with_app_ids([(user_id, item) for item in items])
+        visible = _show([item for _, item in numbered], user_id, marks.read_up_to)
         yield from (visible.get(item.id) for item in items)
 
     uncleared = Bounds(lowest=marks.cleared_up_to).apply(find)
@@ -51,7 +53,7 @@ def show_to_recipients(ids: Collection[int], *, is_brief: bool = False) -> dict[
     The number of calls does not grow with the recipients. With `is_brief`, an actor who wrote the
     tweet has only the fields of an author, which saves reading the profile.
     """
-    received = selectors.find_received(ids)
+    received = _with_app_ids(selectors.find_received(ids))
     readers: dict[int, set[int]] = {}  # by tweet
     for user_id, item in received:
         if item.tweet_id:
@@ -73,6 +75,16 @@ def show_to_recipients(ids: Collection[int], *, is_brief: bool = False) -> dict[
         if json := _show_item(item, actors, tweet, read_up_to.get(user_id, 0)):
             shown[item.id] = json
     return shown
+
+
+def _with_app_ids(received: Sequence[tuple[int, Item]]) -> list[tuple[int, Item]]:
+    """Each item is with its recipient."""
+    new = app_ids.number((user_id, item.id) for user_id, item in received if not item.app_id)
+    return [
+        (user_id, item if item.app_id else item._replace(app_id=new[item.id]))
+        for user_id, item in received
+        if item.app_id or item.id in new
+    ]
 
 
 def _show(items: Sequence[Item], user_id: int, read_up_to: int) -> dict[int, bytes]:
@@ -101,6 +113,7 @@ def _show_item(
     facts = orjson.dumps(
         {
             "id": str(item.id),
+            "app_id": str(item.app_id),
             **(_ABOUT_A_REPORT if item.kind == "report" else {"kind": item.kind}),
             "actors": actors,
             "count": item.num_actors,

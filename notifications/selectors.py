@@ -59,7 +59,8 @@ _GROUPS_OF = (
     "SELECT own.* FROM ({}) single JOIN notifications_group own ON own.id = single.group_id"
 )
 _SINGLE = """
-SELECT listed.id, listed.kind, own.subject_id, 1, listed.marked_read, listed.actor_id
+SELECT listed.id, listed.kind, own.subject_id, 1, listed.marked_read, listed.app_id,
+    listed.actor_id
 FROM ({listed} ORDER BY id DESC LIMIT %s) listed
 JOIN notifications_group own ON own.id = listed.group_id
 ORDER BY listed.id DESC
@@ -70,7 +71,8 @@ _ACTOR = """(
 )"""
 _GROUPED = """
 SELECT newest_id, kind, subject_id, num_shown,
-    (SELECT marked_read FROM notifications_notification WHERE id = listed.newest_id), {actors}
+    (SELECT marked_read FROM notifications_notification WHERE id = listed.newest_id),
+    (SELECT app_id FROM notifications_notification WHERE id = listed.newest_id), {actors}
 FROM ({listed} ORDER BY newest_id DESC LIMIT %s) listed
 ORDER BY newest_id DESC
 """
@@ -88,6 +90,8 @@ NAMED = 3
 
 # The columns of a `Key`.
 _KEY = ("user_id", "kind", "group__subject_id", "actor_id")
+# The last columns of an `Item`.
+_OF_ITEM = ("marked_read", "app_id")
 
 
 class Row(NamedTuple):
@@ -110,6 +114,7 @@ class Item(NamedTuple):
     num_actors: int
     actor_ids: Sequence[int]  # the newest first, `NAMED` at most
     marked_read: bool
+    app_id: int | None
 
     @property
     def key(self) -> int:
@@ -251,8 +256,8 @@ def list_of_group(
         Notification.objects.filter(state=State.SHOWN, id__lt=key or MAX_ID), "group_id", group_id
     )
     return [
-        Item(id, kind, subject_id, 1, [actor_id], marked)
-        for id, actor_id, marked in rows.values_list("id", "actor_id", "marked_read")[:limit]
+        Item(id, kind, subject_id, 1, [actor_id], *rest)
+        for id, actor_id, *rest in rows.values_list("id", "actor_id", *_OF_ITEM)[:limit]
     ]
 
 
@@ -272,21 +277,21 @@ def list_of_actor(
     if not with_messages:
         rows = rows.exclude(chat_id__gt=NO_CHAT)
     rows = by_index(rows, "actor_id", actor_id, ("-actor_id", "-user_id", "-id"))
-    found = rows.values_list("id", "kind", "group__subject_id", "marked_read")
+    found = rows.values_list("id", "kind", "group__subject_id", *_OF_ITEM)
     return [
-        Item(id, cast(Kind, kind), subject_id, 1, [actor_id], marked)
-        for id, kind, subject_id, marked in found[:limit]
+        Item(id, cast(Kind, kind), subject_id, 1, [actor_id], *rest)
+        for id, kind, subject_id, *rest in found[:limit]
     ]
 
 
 def find_received(ids: Collection[int]) -> list[tuple[int, Item]]:
     """Those of the notifications that are shown, each with its recipient."""
     rows = Notification.objects.filter(id__in=ids, state=State.SHOWN).values_list(
-        "user_id", "id", "kind", "group__subject_id", "actor_id", "marked_read"
+        "user_id", "id", "kind", "group__subject_id", "actor_id", *_OF_ITEM
     )
     return [
-        (user_id, Item(id, cast(Kind, kind), subject_id, 1, [actor_id], marked))
-        for user_id, id, kind, subject_id, actor_id, marked in rows
+        (user_id, Item(id, cast(Kind, kind), subject_id, 1, [actor_id], *rest))
+        for user_id, id, kind, subject_id, actor_id, *rest in rows
     ]
 
 
@@ -323,8 +328,9 @@ def list_items(
             num_actors,
             [id for id in actors if id is not None],
             bool(marked),
+            app_id,
         )
-        for newest_id, kind, subject_id, num_actors, marked, *actors in rows
+        for newest_id, kind, subject_id, num_actors, marked, app_id, *actors in rows
     ]
 
 

@@ -65,6 +65,11 @@ class ListQuery(GroupedQuery, MessagesQuery, BoundedQuery):
     )
 
 
+class AppListQuery(GroupedQuery, BoundedQuery):
+    kinds = KindsField()
+    actor_id = IdField(required=False)
+
+
 class UnreadQuery(GroupedQuery):
     kinds = KindsField()
     limit = NumberField(min_value=1, max_value=1000)
@@ -91,6 +96,7 @@ class ReadEachBody(StrictSerializer):
 
 class NotificationSerializer(serializers.Serializer[Any]):
     id = serializers.CharField(help_text="of a group, its newest notification's")
+    app_id = serializers.CharField(help_text="its id in Mastodon's API")
     kind = serializers.ChoiceField(KINDS)
     about = serializers.CharField(
         required=False, help_text="`report` in a `moderation` that says that yours was handled"

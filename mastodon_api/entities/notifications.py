@@ -43,7 +43,7 @@ class GroupedNotifications(TypedDict):
 def show_notification(item: Json, statuses: Mapping[str, Status], site: str) -> Notification:
     """`statuses` are by the ids of their tweets."""
     shown: Notification = {
-        "id": item["id"],
+        "id": item["app_id"],
         "type": MASTODON_TYPES[item["kind"]],
         "created_at": item["created_at"],
         "group_key": _key_of(item, is_grouped=True),
@@ -59,11 +59,11 @@ def show_group(item: Json, *, is_grouped: bool) -> NotificationGroup:
         "group_key": _key_of(item, is_grouped=is_grouped),
         "notifications_count": item["count"],
         "type": MASTODON_TYPES[item["kind"]],
-        "most_recent_notification_id": int(item["id"]),
+        "most_recent_notification_id": int(item["app_id"]),
         # Apps page on from this id. A whole group has the place of its newest notification, so
         # the id of its oldest would skip other groups.
-        "page_min_id": item["id"],
-        "page_max_id": item["id"],
+        "page_min_id": item["app_id"],
+        "page_max_id": item["app_id"],
         "latest_page_notification_at": item["created_at"],
         "sample_account_ids": [actor["id"] for actor in item["actors"]],
     }
@@ -76,4 +76,4 @@ def _key_of(item: Json, *, is_grouped: bool) -> str:
     type = MASTODON_TYPES[item["kind"]]
     if is_grouped and type in GROUPED_KINDS:
         return f"{type}-{status_id(item['tweet']['id'] if item['tweet'] else '0')}"
-    return f"ungrouped-{item['id']}"
+    return f"ungrouped-{item['app_id']}"

@@ -37,7 +37,7 @@ def save(call: Call) -> Markers:
     if ids["home"]:
         accounts.save_position(str(tweet_id_of(ids["home"]) or 1))
     if ids["notifications"]:
-        notifications.mark_read(str(ids["notifications"]))
+        notifications.save_read_position(str(ids["notifications"]))
     return _show([name for name, id in ids.items() if id is not None])
 
 
@@ -48,8 +48,9 @@ def _show(timelines: list[str]) -> Markers:
         markers["home"] = Marker(
             last_read_id=id, version=position["version"], updated_at=position["saved_at"]
         )
-    if "notifications" in timelines and (id := notifications.get_read_position()["read_up_to"]):
+    if "notifications" in timelines and (read := notifications.get_read_position())["read_up_to"]:
+        updated_at = format_time(created_at(int(read["read_up_to"])))
         markers["notifications"] = Marker(
-            last_read_id=id, version=0, updated_at=format_time(created_at(int(id)))
+            last_read_id=read["app_id"], version=0, updated_at=updated_at
         )
     return markers

@@ -42,7 +42,7 @@ def get_single(call: Call, id: str) -> Notification:
 
 @endpoint("POST /api/v1/notifications/<id:id>/dismiss", scope="write:notifications")
 def dismiss_single(call: Call, id: str) -> None:
-    notifications.delete(id)
+    notifications.delete(_get_item(id)["id"])
 
 
 @endpoint("POST /api/v1/notifications/clear", scope="write:notifications")
@@ -119,7 +119,7 @@ def _read_items(call: Call, grouped: _Flag) -> list[Json]:
     kinds, actor_id = _read_kinds(call), call.params.id("account_id")
     if not kinds or actor_id == "0":
         return []
-    read = notifications.list_notifications
+    read = notifications.list_for_app
     return read_page(
         call, read, "notifications", OTHERS, kinds=kinds, grouped=grouped, actor_id=actor_id
     )

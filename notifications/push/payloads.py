@@ -71,7 +71,7 @@ def for_browser(notification: Json, subscription: Subscription) -> bytes:
 def for_app(notification: Json, subscription: Subscription, token: str) -> bytes:
     own = {
         "access_token": token,
-        "notification_id": int(notification["id"]),
+        "notification_id": int(notification["app_id"]),
         "notification_type": MASTODON_TYPES[notification["kind"]],
         "preferred_locale": "en",
     }

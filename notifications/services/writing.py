@@ -13,13 +13,15 @@ from notifications.announcing import announce
 from notifications.expected import BATCH, GroupKey, Key, find_expected, find_muted
 from notifications.models import Group, Inbox, Notification, State
 from notifications.selectors import Row, find_groups, find_rows, read_in_chats
+from notifications.services.app_ids import end_of_millisecond, next_app_id
 from notifications.services.push_queue import Devices, find_devices, queue_pushes
 
 # -1 stands for a null `chat_id`, because PostgreSQL finds no type for a column of nulls.
 _INSERT = """
-WITH new (id, group_id, actor_id, state, chat_id) AS ({rows})
-INSERT INTO notifications_notification (id, group_id, actor_id, state, chat_id, user_id, kind)
-SELECT new.id, group_id, actor_id, state, NULLIF(chat_id, -1), user_id, kind
+WITH new (id, app_id, group_id, actor_id, state, chat_id) AS ({rows})
+INSERT INTO notifications_notification
+    (id, app_id, group_id, actor_id, state, chat_id, user_id, kind)
+SELECT new.id, app_id, group_id, actor_id, state, NULLIF(chat_id, -1), user_id, kind
 FROM new JOIN notifications_group own ON own.id = group_id
 WHERE true ON CONFLICT DO NOTHING RETURNING id
 """
@@ -118,18 +120,13 @@ class Changes:
         existing: dict[Key, Row] = {}
         left = dict(wanted)
         while left:  # again for ids that are taken by another recipient's notification
-            ids = {}
-            for key, id in zip(left, new_ids(len(left)), strict=True):
-                inbox = self.inboxes[key.user_id]
-                if id <= inbox.newest_id:  # the clock of another worker was ahead
-                    id = new_id(after=inbox.newest_id)
-                ids[key] = inbox.newest_id = id
+            ids = self._draw_ids(left)
             values = [
-                (ids[key], groups[key.group], key.actor_id, int(left[key]), chat_ids.get(key, -1))
+                (*ids[key], groups[key.group], key.actor_id, int(left[key]), chat_ids.get(key, -1))
                 for key in left
             ]
             inserted = {id for (id,) in execute_with_values("notifications", _INSERT, values)}
-            for key, id in ids.items():
+            for key, (id, _) in ids.items():
                 if id in inserted:
                     row = Row(id, groups[key.group], key.user_id, left.pop(key))
                     self._count(row, row.state == State.SHOWN)
@@ -188,6 +185,19 @@ class Changes:
             execute_with_values("notifications", _UPDATE_GROUPS, list(self._shown.items()))
             inboxes = [(id, one.newest_id, one.num_unread) for id, one in self.inboxes.items()]
             execute_with_values("notifications", _UPDATE_INBOXES, inboxes)
+
+    def _draw_ids(self, keys: Collection[Key]) -> dict[Key, tuple[int, int]]:
+        """An id and an app id for each. A recipient's first is in a millisecond that has none."""
+        ids = {}
+        app_ids: dict[int, int] = {}  # the last of each recipient
+        for key, id in zip(keys, new_ids(len(keys)), strict=True):
+            inbox, previous = self.inboxes[key.user_id], app_ids.get(key.user_id, 0)
+            taken = inbox.newest_id if previous else end_of_millisecond(inbox.newest_id)
+            if id <= taken:  # also if the clock of another worker was ahead
+                id = new_id(after=taken)
+            inbox.newest_id, app_ids[key.user_id] = id, next_app_id(id, previous=previous)
+            ids[key] = id, app_ids[key.user_id]
+        return ids
 
     def _count(self, row: Row, shown: int) -> None:
         self._shown[row.group_id] += shown

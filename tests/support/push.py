@@ -20,6 +20,7 @@ from notifications.services.push_sender import Sender
 from tests.support.certificates import Authority
 from tests.support.fixture_types import Drain
 from tests.support.loopback_sites import Received, Site
+from tests.support.third_party import check_numbers
 
 # For tests that send no push.
 ENDPOINT = "https://push.invalid/device"
@@ -40,15 +41,10 @@ class Device:
         if encoding == "aesgcm":
             sent["salt"] = from_text(request.headers["Encryption"].removeprefix("salt="))
             sent["dh"] = from_text(request.headers["Crypto-Key"].split(";")[0].removeprefix("dh="))
-        return orjson.loads(
-            http_ece.decrypt(
-                request.body,
-                private_key=self.key,
-                auth_secret=self.secret,
-                version=encoding,
-                **sent,
-            )
+        payload = http_ece.decrypt(
+            request.body, private_key=self.key, auth_secret=self.secret, version=encoding, **sent
         )
+        return check_numbers(orjson.loads(payload))
 
 
 class PushService:

@@ -96,12 +96,23 @@ def check(response: Any) -> Any:
         assert isinstance(response.json()["error"], str)
         return response
     assert not _BOUND_WITH_ZERO.search(response.get("Link", ""))
+    check_numbers(response.json())
     route = "/" + response.resolver_match.route.removesuffix("/")
     function = find_endpoint(DECLARED[route], response.request["REQUEST_METHOD"]).function
     kind = _get_hints(getattr(function, "func", function))["return"]
     problem = find_problem(response.json(), dict[str, None] if kind is NoneType else kind, route)
     assert problem is None, problem
     return response
+
+
+def check_numbers(value: Any) -> Any:
+    """Fails if JavaScript would round a number in this JSON."""
+    if isinstance(value, dict | list):
+        for item in value.values() if isinstance(value, dict) else value:
+            check_numbers(item)
+    elif isinstance(value, int | float):
+        assert abs(value) < 2**53, f"JavaScript rounds {value}"
+    return value
 
 
 def find_problem(value: Any, kind: Any, where: str) -> str | None:

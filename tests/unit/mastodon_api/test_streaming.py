@@ -18,7 +18,7 @@ from mastodon_api.entities.statuses import Conversation, Status
 from messaging.worker import workers
 from tests.support.deliveries import handle, pending
 from tests.support.live import Connection, LiveProcess, live_process
-from tests.support.third_party import AppClient, app_of, find_problem
+from tests.support.third_party import AppClient, app_of, check_numbers, find_problem
 from tests.unit.mastodon_api.conftest import upload
 
 ENTITIES = {
@@ -87,7 +87,7 @@ class Socket:
             return frame["stream"], "delete", frame["payload"]
         payload = json.loads(frame["payload"])
         assert find_problem(payload, ENTITIES[frame["event"]], "payload") is None
-        return frame["stream"], frame["event"], payload
+        return frame["stream"], frame["event"], check_numbers(payload)
 
     def next_text(self) -> str:
         return self.next()[2]["content"]

@@ -1,0 +1,25 @@
+"""The things that users can do with their notifications: see `operations.declaring`."""
+
+from notifications.operations.apps import (
+    clear,
+    count_unread_of_kinds,
+    get_notification,
+    get_read_position,
+    list_for_app,
+    list_group,
+    save_read_position,
+)
+from notifications.operations.push import (
+    change_subscription,
+    get_push_key,
+    get_subscription,
+    subscribe,
+    unsubscribe,
+)
+from notifications.operations.reading import (
+    count_unread,
+    delete,
+    list_notifications,
+    mark_each_read,
+    mark_read,
+)

@@ -1,0 +1,115 @@
+"""The operations for Mastodon's API. Their bounds and ids are app ids: see `services.app_ids`."""
+
+from collections.abc import Sequence
+from functools import partial
+from typing import Literal, Unpack
+
+from common.errors import no_such
+from common.http.filling import Bounds, Find, Lower
+from common.http.pagination import DEFAULT_LIMIT, Page
+from common.ids import require_id
+from grpc_services.clients.notifications import Kind
+from hydration.shapes import Json
+from notifications import selectors, services
+from notifications import serializers as shapes
+from notifications.operations.reading import finder, read_kinds
+from notifications.pages import read_page, show_page
+from notifications.services import app_ids
+from operations.declaring import SignedIn, operation
+
+
+@operation("GET", internal=True, scope="read", query=shapes.AppListQuery)
+def list_for_app(
+    caller: SignedIn,
+    kinds: str,
+    grouped: Literal["true", "false"] = "false",
+    cursor: str | None = None,
+    limit: int = DEFAULT_LIMIT,
+    actor_id: str | None = None,
+    **lower: Unpack[Lower],
+) -> bytes:
+    find = _find(caller, kinds, grouped, actor_id)
+    return _show_page(caller.viewer_id, find, Bounds.read(cursor=cursor, **lower), limit)
+
+
+@operation("GET", internal=True, scope="read", query=shapes.NotificationQuery)
+def get_notification(caller: SignedIn, notification_id: str) -> bytes:
+    id = app_ids.find_id(caller.viewer_id, require_id(notification_id, "notification"))
+    received = selectors.find_received([id] if id else [])
+    own = [item for user_id, item in received if user_id == caller.viewer_id]
+    page = read_page(caller.viewer_id, lambda *_: own, bounds=Bounds(), limit=1)
+    if not page.items:
+        raise no_such("notification")
+    return b'{"notification":%b}' % page.items[0]
+
+
+@operation("GET", internal=True, scope="read", query=shapes.GroupQuery)
+def list_group(
+    caller: SignedIn,
+    kind: Kind,
+    tweet_id: str = "0",
+    cursor: str | None = None,
+    limit: int = DEFAULT_LIMIT,
+) -> bytes:
+    """The single notifications of a group: the likes or the reposts of a tweet, or the follows."""
+    find = partial(selectors.list_of_group, caller.viewer_id, kind=kind, subject_id=int(tweet_id))
+    return _show_page(caller.viewer_id, find, Bounds.read(cursor=cursor), limit)
+
+
+@operation("GET", internal=True, scope="read", query=shapes.UnreadQuery)
+def count_unread_of_kinds(caller: SignedIn, kinds: str, limit: int, grouped: str = "false") -> Json:
+    """Counts among the newest `limit` notifications of these kinds."""
+    read_up_to = selectors.get_marks(caller.viewer_id).read_up_to
+    items = _find(caller, kinds, grouped)(None, limit)
+    return {"unread": sum(item.id > read_up_to and not item.marked_read for item in items)}
+
+
+@operation("GET", internal=True, scope="read")
+def get_read_position(caller: SignedIn) -> Json:
+    id = selectors.get_marks(caller.viewer_id).read_up_to
+    if not id:
+        return {"read_up_to": None, "app_id": None}
+    return {"read_up_to": str(id), "app_id": str(app_ids.last_app_id_up_to(caller.viewer_id, id))}
+
+
+@operation("POST", internal=True, scope="write", body=shapes.ReadBody)
+def save_read_position(caller: SignedIn, up_to: str) -> None:
+    last = app_ids.last_id_up_to(caller.viewer_id, require_id(up_to, "notification"))
+    services.mark_read(user_id=caller.viewer_id, up_to=last)
+
+
+@operation("POST", internal=True, scope="write")
+def clear(caller: SignedIn) -> None:
+    services.clear(user_id=caller.viewer_id)
+
+
+def _find(
+    caller: SignedIn, kinds: str, grouped: str, actor_id: str | None = None
+) -> Find[selectors.Item]:
+    return finder(
+        caller.viewer_id,
+        read_kinds(kinds),
+        grouped=grouped == "true",
+        with_messages=True,
+        actor_id=actor_id,
+    )
+
+
+def _show_page(user_id: int, find: Find[selectors.Item], bounds: Bounds, limit: int) -> bytes:
+    own = Bounds(
+        bounds.cursor and app_ids.first_id_from(user_id, bounds.cursor),
+        bounds.lowest and app_ids.last_id_up_to(user_id, bounds.lowest),
+        bounds.is_upwards,
+    )
+    known: dict[int, int | None] = {}
+
+    def remember(key: int | None, limit: int) -> Sequence[selectors.Item]:
+        items = find(key, limit)
+        known.update((item.id, item.app_id) for item in items)
+        return items
+
+    def show(id: int | None) -> int | None:
+        return id and (known.get(id) or app_ids.last_app_id_up_to(user_id, id))
+
+    page = read_page(user_id, remember, bounds=own, limit=limit)
+    return show_page(Page(page.items, show(page.next), show(page.previous)))

@@ -1,0 +1,164 @@
+"""Users list their notifications, mark them as read, and delete them."""
+
+from collections.abc import Sequence
+from functools import partial
+from typing import Literal, Unpack, cast
+
+from common.http.filling import Bounds, Find, Lower
+from common.http.pagination import DEFAULT_LIMIT
+from common.ids import MAX_ID, require_id
+from grpc_services.clients.notifications import Kind, Unread
+from hydration.shapes import TWEET_EXAMPLE, USER_EXAMPLE, Json
+from notifications import selectors, services
+from notifications import serializers as shapes
+from notifications.models import KINDS
+from notifications.pages import read_page, show_page
+from operations.declaring import SignedIn, operation
+
+_NOTIFICATION = {
+    "id": "923456789012345690",
+    "app_id": "901813270519808",
+    "kind": "like",
+    "actors": [USER_EXAMPLE],
+    "count": 1,
+    "tweet": TWEET_EXAMPLE,
+    "created_at": "2026-11-23T07:31:00.000Z",
+    "read": False,
+}
+
+
+@operation(
+    "GET /users/me/notifications",
+    scope="read",
+    query=shapes.ListQuery,
+    response=shapes.NotificationsAnswer,
+    response_example={"notifications": [_NOTIFICATION], "next": None},
+)
+def list_notifications(
+    caller: SignedIn,
+    kinds: str = "",
+    grouped: Literal["true", "false"] = "false",
+    cursor: str | None = None,
+    limit: int = DEFAULT_LIMIT,
+    messages: Literal["true", "false"] = "true",
+    actor_id: str | None = None,
+    **lower: Unpack[Lower],
+) -> bytes:
+    """My notifications.
+
+    Newest first.
+    """
+    find = finder(
+        caller.viewer_id,
+        read_kinds(kinds),
+        grouped=grouped == "true",
+        with_messages=messages == "true",
+        actor_id=actor_id,
+    )
+    bounds = Bounds.read(cursor=cursor, **lower)
+    return show_page(read_page(caller.viewer_id, find, bounds=bounds, limit=limit))
+
+
+@operation(
+    "GET /users/me/notifications/unread",
+    id="count_unread_notifications",
+    scope="read",
+    query=shapes.MessagesQuery,
+    response=shapes.UnreadAnswer,
+    response_example={"unread": 3},
+)
+def count_unread(caller: SignedIn, messages: Literal["true", "false"] = "true") -> Json:
+    """The number of my unread notifications."""
+    unread = selectors.count_unread([caller.viewer_id]).get(caller.viewer_id, Unread())
+    return {"unread": unread.total if messages == "true" else unread.total - unread.messages}
+
+
+@operation(
+    "POST /users/me/notifications/read",
+    id="mark_notifications_read",
+    scope="write",
+    body=shapes.ReadBody,
+    response=shapes.UnreadAnswer,
+    errors=[404],
+    request_example={"up_to": _NOTIFICATION["id"]},
+    response_example={"unread": 0},
+)
+def mark_read(caller: SignedIn, up_to: str) -> Json:
+    """Mark my notifications as read.
+
+    Marks those up to an id. They stay read: a lower id than before changes nothing. The answer has
+    the number of those that are left.
+    """
+    last = require_id(up_to, "notification")
+    return {"unread": services.mark_read(user_id=caller.viewer_id, up_to=last)}
+
+
+@operation(
+    "POST /users/me/notifications/read-each",
+    id="mark_each_notification_read",
+    scope="write",
+    body=shapes.ReadEachBody,
+    response=shapes.UnreadAnswer,
+    errors=[404],
+    request_example={"ids": [_NOTIFICATION["id"]]},
+    response_example={"unread": 2},
+)
+def mark_each_read(caller: SignedIn, ids: Sequence[str]) -> Json:
+    """Mark some of my notifications as read.
+
+    Older ones stay unread, also those of the same group. The answer has the number of those that
+    are left.
+    """
+    seen = [require_id(id, "notification") for id in ids]
+    return {"unread": services.mark_each_read(user_id=caller.viewer_id, ids=seen)}
+
+
+@operation(
+    "DELETE /users/me/notifications/{notification_id}",
+    id="delete_notification",
+    scope="write",
+    query=shapes.GroupedQuery,
+)
+def delete(
+    caller: SignedIn, notification_id: str, grouped: Literal["true", "false"] = "false"
+) -> None:
+    """Delete a notification.
+
+    With `grouped=true` also the older ones of its group.
+    """
+    services.drop(
+        user_id=caller.viewer_id,
+        notification_id=require_id(notification_id, "notification"),
+        grouped=grouped == "true",
+    )
+
+
+def finder(
+    user_id: int,
+    kinds: Sequence[Kind],
+    *,
+    grouped: bool,
+    with_messages: bool,
+    actor_id: str | None = None,
+) -> Find[selectors.Item]:
+    if actor_id is not None:
+        return partial(
+            selectors.list_of_actor,
+            user_id,
+            actor_id=min(int(actor_id), MAX_ID),
+            kinds=kinds,
+            with_messages=with_messages,
+        )
+    return lambda key, limit: selectors.list_items(
+        user_id,
+        kinds=kinds,
+        grouped=grouped,
+        with_messages=with_messages,
+        before_id=key,
+        limit=limit,
+    )
+
+
+def read_kinds(text: str) -> Sequence[Kind]:
+    named = cast(list[Kind], text.split(",")) if text else KINDS
+    return [kind for kind in KINDS if ("moderation" if kind == "report" else kind) in named]

@@ -1,0 +1,115 @@
+"""The ids of notifications for Mastodon's apps, which read them as numbers of JavaScript.
+
+An *app id* is the milliseconds of the notification's id times 4,096, plus its place among the
+recipient's notifications of that millisecond. It stays below 2**53 until 2089. Both ids have the
+same order, and the rows of one millisecond translate between them, so app ids need no index.
+
+Older versions write no app id. Such a row gets one when it is first read. It never precedes a row
+of its millisecond that has one, because each write of this version begins a new millisecond.
+"""
+
+from collections.abc import Collection, Iterable
+from functools import reduce
+from operator import or_
+
+from django.db.models import Q, QuerySet
+
+from common.batches import batched
+from common.db import atomic, execute_with_values
+from common.ids import MAX_ID, RANDOM_BITS
+from notifications.models import Inbox, Notification
+
+_PLACE_BITS = 12
+# Every notification's own id is greater, because that has been so since January 2020.
+_LIMIT = 2**53
+_MILLISECONDS_IN_A_QUERY = 100
+
+_UPDATE = """
+WITH change (id, app_id) AS ({rows})
+UPDATE notifications_notification SET app_id = change.app_id
+FROM change WHERE notifications_notification.id = change.id
+"""
+
+
+def next_app_id(id: int, *, previous: int) -> int:
+    """`previous` is that of the recipient's last notification. A write has 1,000 rows at most."""
+    return max(id >> RANDOM_BITS << _PLACE_BITS, previous + 1)
+
+
+def end_of_millisecond(id: int) -> int:
+    return id | ((1 << RANDOM_BITS) - 1)
+
+
+def number(notifications: Iterable[tuple[int, int]]) -> dict[int, int]:
+    """Gives app ids to notifications that lack them. Each pair is a recipient and an id.
+
+    Returns the app ids of their milliseconds by id, without rows that are deleted meanwhile.
+    """
+    asked = {(user_id, id >> RANDOM_BITS) for user_id, id in notifications}
+    app_ids: dict[int, int] = {}
+    for batch in batched(sorted(asked), _MILLISECONDS_IN_A_QUERY):
+        with atomic("notifications"):
+            Inbox.objects.lock({user_id for user_id, _ in batch})
+            previous: dict[int, int] = {}  # by recipient
+            new = []
+            for user_id, id, stored in _select(batch).values_list("user_id", "id", "app_id"):
+                app_id = stored or next_app_id(id, previous=previous.get(user_id, 0))
+                previous[user_id] = app_ids[id] = app_id
+                if not stored:
+                    new.append((id, app_id))
+            execute_with_values("notifications", _UPDATE, new)
+    return app_ids
+
+
+# These three take an app id. They also take a notification's own id, which apps may have kept.
+
+
+def find_id(user_id: int, app_id: int) -> int | None:
+    if app_id >= _LIMIT:
+        return app_id
+    rows = _read_millisecond(user_id, app_id >> _PLACE_BITS)
+    return next((id for id, own in rows.items() if own == app_id), None)
+
+
+def first_id_from(user_id: int, app_id: int) -> int:
+    """The bound below which are exactly the notifications with lower app ids."""
+    return app_id if app_id >= _LIMIT else _find_bound(user_id, app_id, lowest=app_id)
+
+
+def last_id_up_to(user_id: int, app_id: int) -> int:
+    """The bound above which are exactly the notifications with greater app ids."""
+    if app_id >= _LIMIT or not app_id:
+        return app_id
+    return _find_bound(user_id, app_id, lowest=app_id + 1) - 1
+
+
+def last_app_id_up_to(user_id: int, id: int) -> int:
+    """The reverse of `last_id_up_to`. No notification needs to have the id."""
+    millisecond = id >> RANDOM_BITS
+    rows = _read_millisecond(user_id, millisecond)
+    above = (app_id - 1 for own, app_id in rows.items() if own > id)
+    return next(above, max(rows.values(), default=millisecond << _PLACE_BITS))
+
+
+def _find_bound(user_id: int, app_id: int, *, lowest: int) -> int:
+    """The first id in the millisecond of `app_id` whose app id is `lowest` or more, or its end."""
+    millisecond = app_id >> _PLACE_BITS
+    rows = _read_millisecond(user_id, millisecond)
+    found = (id for id, own in rows.items() if own >= lowest)
+    return next(found, min((millisecond + 1) << RANDOM_BITS, MAX_ID))
+
+
+def _read_millisecond(user_id: int, millisecond: int) -> dict[int, int]:
+    """The app ids by id, in ascending order."""
+    rows = dict(_select([(user_id, millisecond)]).values_list("id", "app_id"))
+    numbered = {id: app_id for id, app_id in rows.items() if app_id}
+    return numbered if numbered == rows else number((user_id, id) for id in rows)
+
+
+def _select(milliseconds: Collection[tuple[int, int]]) -> QuerySet[Notification]:
+    """Each pair is a recipient and a millisecond."""
+    ranges = (
+        Q(user_id=user_id, id__range=(ms << RANDOM_BITS, end_of_millisecond(ms << RANDOM_BITS)))
+        for user_id, ms in milliseconds
+    )
+    return Notification.objects.filter(reduce(or_, ranges)).order_by("id")
