@@ -4,7 +4,8 @@ This module imports no client: a client's import declares metrics, and models ar
 `manage.py serve` decides where its processes count.
 """
 
-from typing import Literal, get_args
+from collections.abc import Mapping
+from typing import Any, Literal, get_args
 
 # Every username matches it. Accounts has the exact rule.
 USERNAME = r"[A-Za-z0-9_.-]{1,30}"
@@ -72,3 +73,9 @@ MASTODON_TYPES = {
     "edited": "update",
     "poll": "poll",
 }
+
+
+def mastodon_type_of(notification: Mapping[str, Any]) -> str:
+    """For a notification as the API shows it. A direct message is a mention, even if it quotes."""
+    is_message = notification["kind"] == "quote" and notification["tweet"].get("conversation_id")
+    return "mention" if is_message else MASTODON_TYPES[notification["kind"]]

@@ -239,7 +239,7 @@ def _report_health(request: HttpRequest) -> HttpResponse:
 def _is_new_message(name: str, data: Json, delivery: Delivery) -> bool:
     """The timeline has the viewer's own messages. Those of strangers come only as notifications."""
     if name == NOTIFICATION:
-        tweet = data["tweet"] if data["kind"] in ("mention", "reply") else None
+        tweet = data["tweet"] if data["kind"] in ("mention", "reply", "quote") else None
         return bool(tweet and tweet.get("conversation_id"))
     is_own = name == TWEET and data["user_id"] == cast(AppClient, delivery.client).viewer_id
     return is_own and bool(data.get("conversation_id"))

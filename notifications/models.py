@@ -147,6 +147,12 @@ class Notification(models.Model):
                 & (Q(chat_id=NO_CHAT) | Q(chat_id__isnull=True)),
                 name="notifications_outside_chats",
             ),
+            # Apps list these among the mentions.
+            models.Index(
+                fields=["user_id", "-id"],
+                condition=Q(state=State.SHOWN, kind="quote", chat_id__gt=NO_CHAT),
+                name="notifications_quotes_in_chats",
+            ),
             models.Index(
                 fields=["user_id", "-id"],
                 condition=Q(kind__in=ADDRESSED, chat_id__isnull=True),
@@ -207,7 +213,7 @@ class Subscription(models.Model):
     user_id = models.BigIntegerField()
     epoch = models.IntegerField()
     family = models.CharField(max_length=64)
-    # the push service's URL for the device
+    # The push service's URL for the device. An app may use one for several accounts.
     endpoint = models.TextField()
     # the device's public key and its secret (RFC 8291), in URL-safe Base64
     p256dh = models.TextField()
@@ -232,8 +238,8 @@ class Subscription(models.Model):
     class Meta:
         constraints: ClassVar = [
             models.UniqueConstraint(fields=["user_id", "family"], name="notifications_device_once"),
-            models.UniqueConstraint(fields=["endpoint"], name="notifications_endpoint_once"),
         ]
+        indexes: ClassVar = [models.Index(fields=["endpoint"], name="notifications_by_endpoint")]
 
     def __str__(self) -> str:
         return f"{self.user_id} at {self.host}"

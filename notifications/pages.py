@@ -14,9 +14,9 @@ from hydration.filters import apply_filters, find_filters
 from hydration.people import show_people, show_people_to
 from hydration.read import load
 from hydration.shapes import Json
-from notifications import selectors
+from notifications import lists, selectors
+from notifications.lists import Item
 from notifications.models import ADDRESSED
-from notifications.selectors import Item
 from notifications.services import app_ids
 
 _MOST = 300  # items in one query
@@ -53,7 +53,7 @@ def show_to_recipients(ids: Collection[int], *, is_brief: bool = False) -> dict[
     The number of calls does not grow with the recipients. With `is_brief`, an actor who wrote the
     tweet has only the fields of an author, which saves reading the profile.
     """
-    received = _with_app_ids(selectors.find_received(ids))
+    received = _with_app_ids(lists.find_received(ids))
     readers: dict[int, set[int]] = {}  # by tweet
     for user_id, item in received:
         if item.tweet_id:

@@ -1,19 +1,17 @@
-"""Reads of notifications. The cost of a page does not grow with its groups."""
+"""Reads of notifications by their keys, and of counters."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from common.db import execute, execute_with_values
-from common.ids import MAX_ID
-from common.index_order import by_index, newest_of
+from common.index_order import newest_of
 from grpc_services.clients.accounts import Pair
-from grpc_services.clients.notifications import Kind, Unread
+from grpc_services.clients.notifications import Unread
 from notifications.expected import ABOUT_TWEETS, GroupKey, Key
 from notifications.models import (
     ADDRESSED,
-    KINDS,
     NO_CHAT,
     POSTS,
     Inbox,
@@ -47,35 +45,6 @@ JOIN notifications_group own ON own.id = stored.group_id
 WHERE stored.kind IN ('quote', 'edited', 'poll', 'follow_accepted')
 """
 
-# The newest rows of one kind. A list merges those of its kinds, so it reads no row of another kind.
-_OF_KIND = """SELECT * FROM (
-    SELECT * FROM {table} WHERE user_id = %s AND kind = %s AND {id} < %s{condition}
-    ORDER BY {id} DESC LIMIT %s
-) of_kind"""
-# The rest of the condition of the index `notifications_outside_chats`.
-_OUTSIDE_CHATS = " AND kind IN ('mention', 'reply', 'quote') AND (chat_id = 0 OR chat_id IS NULL)"
-# A group of these kinds has one notification, so that index finds the groups, too.
-_GROUPS_OF = (
-    "SELECT own.* FROM ({}) single JOIN notifications_group own ON own.id = single.group_id"
-)
-_SINGLE = """
-SELECT listed.id, listed.kind, own.subject_id, 1, listed.marked_read, listed.app_id,
-    listed.actor_id
-FROM ({listed} ORDER BY id DESC LIMIT %s) listed
-JOIN notifications_group own ON own.id = listed.group_id
-ORDER BY listed.id DESC
-"""
-_ACTOR = """(
-    SELECT actor_id FROM notifications_notification
-    WHERE group_id = listed.id AND state = 0 ORDER BY id DESC LIMIT 1 OFFSET {position}
-)"""
-_GROUPED = """
-SELECT newest_id, kind, subject_id, num_shown,
-    (SELECT marked_read FROM notifications_notification WHERE id = listed.newest_id),
-    (SELECT app_id FROM notifications_notification WHERE id = listed.newest_id), {actors}
-FROM ({listed} ORDER BY newest_id DESC LIMIT %s) listed
-ORDER BY newest_id DESC
-"""
 # A counter of messages would be wrong after an older version has marked or deleted some.
 _UNREAD = """
 SELECT user_id, num_unread, CASE WHEN num_unread = 0 THEN 0 ELSE (
@@ -85,13 +54,9 @@ SELECT user_id, num_unread, CASE WHEN num_unread = 0 THEN 0 ELSE (
 ) END
 FROM notifications_inbox inbox WHERE user_id IN ({})
 """
-# The newest actors that an item names.
-NAMED = 3
 
 # The columns of a `Key`.
 _KEY = ("user_id", "kind", "group__subject_id", "actor_id")
-# The last columns of an `Item`.
-_OF_ITEM = ("marked_read", "app_id")
 
 
 class Row(NamedTuple):
@@ -103,26 +68,6 @@ class Row(NamedTuple):
     state: int
     marked_read: bool = False
     chat_id: int | None = None
-
-
-class Item(NamedTuple):
-    """A notification, or a group as its newest one."""
-
-    id: int
-    kind: Kind
-    subject_id: int
-    num_actors: int
-    actor_ids: Sequence[int]  # the newest first, `NAMED` at most
-    marked_read: bool
-    app_id: int | None
-
-    @property
-    def key(self) -> int:
-        return self.id
-
-    @property
-    def tweet_id(self) -> int | None:
-        return self.subject_id if self.kind in ABOUT_TWEETS else None
 
 
 class Marks(NamedTuple):
@@ -247,98 +192,8 @@ def get_marks(user_id: int) -> Marks:
     return Marks(*inbox or ())
 
 
-def list_of_group(
-    user_id: int, key: int | None, limit: int, *, kind: Kind, subject_id: int
-) -> list[Item]:
-    """The shown notifications of one group, the newest first."""
-    group_id = find_groups([Key(user_id, kind, subject_id, 0)]).get((user_id, kind, subject_id), 0)
-    rows = newest_of(
-        Notification.objects.filter(state=State.SHOWN, id__lt=key or MAX_ID), "group_id", group_id
-    )
-    return [
-        Item(id, kind, subject_id, 1, [actor_id], *rest)
-        for id, actor_id, *rest in rows.values_list("id", "actor_id", *_OF_ITEM)[:limit]
-    ]
-
-
-def list_of_actor(
-    user_id: int,
-    key: int | None,
-    limit: int,
-    *,
-    actor_id: int,
-    kinds: Collection[Kind],
-    with_messages: bool,
-) -> list[Item]:
-    """The shown notifications that one user caused, the newest first."""
-    rows = Notification.objects.filter(
-        user_id=user_id, state=State.SHOWN, kind__in=kinds, id__lt=key or MAX_ID
-    )
-    if not with_messages:
-        rows = rows.exclude(chat_id__gt=NO_CHAT)
-    rows = by_index(rows, "actor_id", actor_id, ("-actor_id", "-user_id", "-id"))
-    found = rows.values_list("id", "kind", "group__subject_id", *_OF_ITEM)
-    return [
-        Item(id, cast(Kind, kind), subject_id, 1, [actor_id], *rest)
-        for id, kind, subject_id, *rest in found[:limit]
-    ]
-
-
-def find_received(ids: Collection[int]) -> list[tuple[int, Item]]:
-    """Those of the notifications that are shown, each with its recipient."""
-    rows = Notification.objects.filter(id__in=ids, state=State.SHOWN).values_list(
-        "user_id", "id", "kind", "group__subject_id", "actor_id", *_OF_ITEM
-    )
-    return [
-        (user_id, Item(id, cast(Kind, kind), subject_id, 1, [actor_id], *rest))
-        for user_id, id, kind, subject_id, actor_id, *rest in rows
-    ]
-
-
 def find_recipients_of_posts(user_ids: Collection[int]) -> list[int]:
     """Those of the users with a notification, shown or not, of a tweet that addresses them."""
     posts = Notification.objects.filter(user_id=OuterRef("pk"), kind__in=POSTS)  # has an index
     inboxes = Inbox.objects.filter(Exists(posts.filter(kind__in=ADDRESSED)), user_id__in=user_ids)
     return list(inboxes.values_list("user_id", flat=True))
-
-
-def list_items(
-    user_id: int,
-    *,
-    kinds: Collection[Kind] = KINDS,
-    grouped: bool = False,
-    with_messages: bool = True,
-    before_id: int | None = None,
-    limit: int,
-) -> list[Item]:
-    """The newest first, in one query."""
-    of_kinds = (_select_newest(kind, grouped, with_messages) for kind in kinds)
-    statement = (_GROUPED if grouped else _SINGLE).format(
-        listed=" UNION ALL ".join(of_kinds),
-        actors=", ".join(_ACTOR.format(position=position) for position in range(NAMED)),
-    )
-    before = before_id or MAX_ID
-    values = [value for kind in kinds for value in (user_id, kind, before, limit)]
-    rows = execute("notifications", statement, [*values, limit])
-    return [
-        Item(
-            newest_id,
-            kind,
-            subject_id,
-            num_actors,
-            [id for id in actors if id is not None],
-            bool(marked),
-            app_id,
-        )
-        for newest_id, kind, subject_id, num_actors, marked, app_id, *actors in rows
-    ]
-
-
-def _select_newest(kind: Kind, grouped: bool, with_messages: bool) -> str:
-    single = {"table": "notifications_notification", "id": "id"}
-    if kind in ADDRESSED and not with_messages:
-        rows = _OF_KIND.format(**single, condition=f" AND state = 0{_OUTSIDE_CHATS}")
-        return _GROUPS_OF.format(rows) if grouped else rows
-    if grouped:
-        return _OF_KIND.format(table="notifications_group", id="newest_id", condition="")
-    return _OF_KIND.format(**single, condition=" AND state = 0")

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import NotRequired, TypedDict
 
-from grpc_services.words import MASTODON_TYPES
+from grpc_services.words import mastodon_type_of
 from hydration.shapes import Json
 from mastodon_api.entities.accounts import Account, show_account
 from mastodon_api.entities.statuses import Status
@@ -44,7 +44,7 @@ def show_notification(item: Json, statuses: Mapping[str, Status], site: str) -> 
     """`statuses` are by the ids of their tweets."""
     shown: Notification = {
         "id": item["app_id"],
-        "type": MASTODON_TYPES[item["kind"]],
+        "type": mastodon_type_of(item),
         "created_at": item["created_at"],
         "group_key": _key_of(item, is_grouped=True),
         "account": show_account(item["actors"][0], site),
@@ -58,7 +58,7 @@ def show_group(item: Json, *, is_grouped: bool) -> NotificationGroup:
     shown: NotificationGroup = {
         "group_key": _key_of(item, is_grouped=is_grouped),
         "notifications_count": item["count"],
-        "type": MASTODON_TYPES[item["kind"]],
+        "type": mastodon_type_of(item),
         "most_recent_notification_id": int(item["app_id"]),
         # Apps page on from this id. A whole group has the place of its newest notification, so
         # the id of its oldest would skip other groups.
@@ -73,7 +73,7 @@ def show_group(item: Json, *, is_grouped: bool) -> NotificationGroup:
 
 
 def _key_of(item: Json, *, is_grouped: bool) -> str:
-    type = MASTODON_TYPES[item["kind"]]
+    type = mastodon_type_of(item)
     if is_grouped and type in GROUPED_KINDS:
         return f"{type}-{status_id(item['tweet']['id'] if item['tweet'] else '0')}"
     return f"ungrouped-{item['app_id']}"

@@ -10,9 +10,10 @@ from common.http.pagination import DEFAULT_LIMIT, Page
 from common.ids import require_id
 from grpc_services.clients.notifications import Kind
 from hydration.shapes import Json
-from notifications import selectors, services
+from notifications import lists, selectors, services
 from notifications import serializers as shapes
-from notifications.operations.reading import finder, read_kinds
+from notifications.models import ADDRESSED
+from notifications.operations.reading import read_kinds
 from notifications.pages import read_page, show_page
 from notifications.services import app_ids
 from operations.declaring import SignedIn, operation
@@ -35,7 +36,7 @@ def list_for_app(
 @operation("GET", internal=True, scope="read", query=shapes.NotificationQuery)
 def get_notification(caller: SignedIn, notification_id: str) -> bytes:
     id = app_ids.find_id(caller.viewer_id, require_id(notification_id, "notification"))
-    received = selectors.find_received([id] if id else [])
+    received = lists.find_received([id] if id else [])
     own = [item for user_id, item in received if user_id == caller.viewer_id]
     page = read_page(caller.viewer_id, lambda *_: own, bounds=Bounds(), limit=1)
     if not page.items:
@@ -52,7 +53,7 @@ def list_group(
     limit: int = DEFAULT_LIMIT,
 ) -> bytes:
     """The single notifications of a group: the likes or the reposts of a tweet, or the follows."""
-    find = partial(selectors.list_of_group, caller.viewer_id, kind=kind, subject_id=int(tweet_id))
+    find = partial(lists.list_of_group, caller.viewer_id, kind=kind, subject_id=int(tweet_id))
     return _show_page(caller.viewer_id, find, Bounds.read(cursor=cursor), limit)
 
 
@@ -85,17 +86,19 @@ def clear(caller: SignedIn) -> None:
 
 def _find(
     caller: SignedIn, kinds: str, grouped: str, actor_id: str | None = None
-) -> Find[selectors.Item]:
-    return finder(
-        caller.viewer_id,
-        read_kinds(kinds),
+) -> Find[lists.Item]:
+    """To apps, each direct message is a mention."""
+    named = read_kinds(kinds)
+    selection = lists.Selection(
+        kinds=named,
+        message_kinds=ADDRESSED if "mention" in named else (),
         grouped=grouped == "true",
-        with_messages=True,
-        actor_id=actor_id,
+        actor_id=None if actor_id is None else int(actor_id),
     )
+    return partial(lists.list_items, caller.viewer_id, selection)
 
 
-def _show_page(user_id: int, find: Find[selectors.Item], bounds: Bounds, limit: int) -> bytes:
+def _show_page(user_id: int, find: Find[lists.Item], bounds: Bounds, limit: int) -> bytes:
     own = Bounds(
         bounds.cursor and app_ids.first_id_from(user_id, bounds.cursor),
         bounds.lowest and app_ids.last_id_up_to(user_id, bounds.lowest),
@@ -103,7 +106,7 @@ def _show_page(user_id: int, find: Find[selectors.Item], bounds: Bounds, limit: 
     )
     known: dict[int, int | None] = {}
 
-    def remember(key: int | None, limit: int) -> Sequence[selectors.Item]:
+    def remember(key: int | None, limit: int) -> Sequence[lists.Item]:
         items = find(key, limit)
         known.update((item.id, item.app_id) for item in items)
         return items

@@ -4,12 +4,12 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Literal, Unpack, cast
 
-from common.http.filling import Bounds, Find, Lower
+from common.http.filling import Bounds, Lower
 from common.http.pagination import DEFAULT_LIMIT
 from common.ids import MAX_ID, require_id
 from grpc_services.clients.notifications import Kind, Unread
 from hydration.shapes import TWEET_EXAMPLE, USER_EXAMPLE, Json
-from notifications import selectors, services
+from notifications import lists, selectors, services
 from notifications import serializers as shapes
 from notifications.models import KINDS
 from notifications.pages import read_page, show_page
@@ -48,13 +48,13 @@ def list_notifications(
 
     Newest first.
     """
-    find = finder(
-        caller.viewer_id,
-        read_kinds(kinds),
+    selection = lists.Selection(
+        kinds=read_kinds(kinds),
+        message_kinds=read_kinds(kinds) if messages == "true" else (),
         grouped=grouped == "true",
-        with_messages=messages == "true",
-        actor_id=actor_id,
+        actor_id=None if actor_id is None else min(int(actor_id), MAX_ID),
     )
+    find = partial(lists.list_items, caller.viewer_id, selection)
     bounds = Bounds.read(cursor=cursor, **lower)
     return show_page(read_page(caller.viewer_id, find, bounds=bounds, limit=limit))
 
@@ -130,32 +130,6 @@ def delete(
         user_id=caller.viewer_id,
         notification_id=require_id(notification_id, "notification"),
         grouped=grouped == "true",
-    )
-
-
-def finder(
-    user_id: int,
-    kinds: Sequence[Kind],
-    *,
-    grouped: bool,
-    with_messages: bool,
-    actor_id: str | None = None,
-) -> Find[selectors.Item]:
-    if actor_id is not None:
-        return partial(
-            selectors.list_of_actor,
-            user_id,
-            actor_id=min(int(actor_id), MAX_ID),
-            kinds=kinds,
-            with_messages=with_messages,
-        )
-    return lambda key, limit: selectors.list_items(
-        user_id,
-        kinds=kinds,
-        grouped=grouped,
-        with_messages=with_messages,
-        before_id=key,
-        limit=limit,
     )
 
 

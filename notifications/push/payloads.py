@@ -3,7 +3,7 @@
 import orjson
 from django.conf import settings
 
-from grpc_services.words import MASTODON_TYPES
+from grpc_services.words import mastodon_type_of
 from hydration.shapes import Json
 from notifications.models import ADDRESSED, Subscription
 
@@ -72,7 +72,7 @@ def for_app(notification: Json, subscription: Subscription, token: str) -> bytes
     own = {
         "access_token": token,
         "notification_id": int(notification["app_id"]),
-        "notification_type": MASTODON_TYPES[notification["kind"]],
+        "notification_type": mastodon_type_of(notification),
         "preferred_locale": "en",
     }
     return orjson.dumps(own | _describe(notification, subscription))

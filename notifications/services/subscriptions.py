@@ -4,11 +4,10 @@ from collections.abc import Collection
 from datetime import timedelta
 
 from django.conf import settings
-from django.db import IntegrityError
 from django.utils import timezone
 
 from common.db import atomic
-from common.errors import Conflict, NotFound, no_such
+from common.errors import NotFound, no_such
 from grpc_services.clients.sessions import Session
 from grpc_services.words import PushPolicy
 from messaging import periodic
@@ -34,7 +33,11 @@ def subscribe(
     site: str,
     app_token: str | None = None,
 ) -> Subscription:
-    """Replaces the session's subscription, and any other that has this endpoint."""
+    """Replaces the session's subscription.
+
+    A browser has one user at a time, so its subscription also replaces that of an earlier session.
+    An app may have several accounts behind one endpoint.
+    """
     if not settings.PUSH:
         raise NotFound("this site sends no push notifications")
     create_inboxes([session.user_id])
@@ -52,20 +55,18 @@ def subscribe(
         "renewed_at": now,
         "check_at": now + _CHECKED_EVERY,
     }
-    key = {"user_id": session.user_id, "family": session.family}
-    try:
-        with atomic("notifications"):
-            if not Inbox.objects.lock([session.user_id]):
-                raise no_such("account")
-            Subscription.objects.filter(endpoint=endpoint).exclude(**key).delete()
-            subscription, _ = Subscription.objects.update_or_create(
-                defaults=values, user_id=session.user_id, family=session.family
-            )
-            own = Subscription.objects.filter(user_id=session.user_id).order_by("-renewed_at")
-            surplus = list(own.values_list("id", flat=True)[MAX_SUBSCRIPTIONS:])
-            Subscription.objects.filter(id__in=surplus).delete()
-    except IntegrityError:
-        raise Conflict("endpoint: another account has just subscribed with it; try again") from None
+    with atomic("notifications"):
+        if not Inbox.objects.lock([session.user_id]):
+            raise no_such("account")
+        subscription, _ = Subscription.objects.update_or_create(
+            defaults=values, user_id=session.user_id, family=session.family
+        )
+        if not app_token:
+            of_browser = Subscription.objects.filter(endpoint=endpoint, app_token="")
+            of_browser.exclude(id=subscription.id).delete()
+        own = Subscription.objects.filter(user_id=session.user_id).order_by("-renewed_at")
+        surplus = list(own.values_list("id", flat=True)[MAX_SUBSCRIPTIONS:])
+        Subscription.objects.filter(id__in=surplus).delete()
     return subscription
 
 

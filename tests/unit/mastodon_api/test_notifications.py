@@ -39,6 +39,23 @@ def test_types_and_an_account_narrow_the_list(
     assert types(alices, types=["status"]) == []
 
 
+def test_a_message_that_quotes_its_recipient_is_a_mention(
+    bob: User, alices: AppClient, bobs: AppClient, drain: Drain
+) -> None:
+    quoted = alices.post("statuses", status="Tea?")["id"]
+    for visibility in ("public", "direct"):
+        bobs.post("statuses", status="@alice Yes", visibility=visibility, quoted_status_id=quoted)
+        drain()
+
+    assert types(alices) == ["mention", "quote"]
+    for type in ("mention", "quote"):
+        assert types(alices, types=[type]) == [type]
+        assert types(alices, types=[type], account_id=bob.id) == [type]
+        [group] = alices.get(GROUPS, types=[type])["notification_groups"]
+        assert group["type"] == type
+        assert alices.get("notifications/unread_count", types=[type]) == {"count": 1}
+
+
 def test_a_group_has_its_accounts_and_can_be_dismissed(status_id: str, alices: AppClient) -> None:
     groups = alices.get(GROUPS)["notification_groups"]
     assert [(group["type"], group["notifications_count"]) for group in groups] == [

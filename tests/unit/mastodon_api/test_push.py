@@ -75,11 +75,31 @@ def test_a_bad_value_is_named(alices: AppClient, name: str, value: str) -> None:
     assert (status, error.partition(":")[0]) == (422, name)
 
 
-def test_an_endpoint_belongs_to_its_last_subscriber(alices: AppClient, bobs: AppClient) -> None:
+def test_two_accounts_on_one_phone_both_get_pushes(
+    alices: AppClient, bobs: AppClient, carols: AppClient, push_service: PushService
+) -> None:
+    phone = push_service.add_device()
     for app in (alices, bobs):
-        app.post(PATH, subscription=Device(ENDPOINT).subscription)
+        app.post(PATH, subscription=phone.subscription, data=MENTIONS)
 
-    assert (alices.refusal("GET", PATH)[0], bobs.get(PATH)["endpoint"]) == (404, ENDPOINT)
+    carols.post("statuses", status="@alice @bob Tea?")
+    push_service.send()
+
+    tokens = {payload["access_token"] for payload in push_service.read(phone)}
+    assert tokens == {alices.token, bobs.token}
+
+
+def test_a_message_that_quotes_its_recipient_is_pushed_as_a_mention(
+    alices: AppClient, bobs: AppClient, push_service: PushService
+) -> None:
+    phone = push_service.add_device()
+    alices.post(PATH, subscription=phone.subscription, data=MENTIONS)
+    quoted = alices.post("statuses", status="Tea?")["id"]
+
+    bobs.post("statuses", status="@alice Yes", visibility="direct", quoted_status_id=quoted)
+    push_service.send()
+
+    assert [payload["notification_type"] for payload in push_service.read(phone)] == ["mention"]
 
 
 def test_a_further_device_replaces_the_oldest(alice: User) -> None:

@@ -121,16 +121,20 @@ def test_the_user_stream_has_a_status_from_its_post_to_its_deletion(
     assert socket.next() == (["user"], "delete", id)
 
 
+@pytest.mark.parametrize("quotes", [False, True])
 def test_a_message_of_a_stranger_is_a_notification_and_a_conversation(
-    process: LiveProcess, alices: AppClient, bobs: AppClient
+    process: LiveProcess, alices: AppClient, bobs: AppClient, quotes: bool
 ) -> None:
+    quoted = post(bobs, "Tea?") if quotes else None
     direct, told = (
         Socket(process, bobs).subscribe(name) for name in ("direct", "user:notification")
     )
 
-    id = post(alices, "@bob psst", visibility="direct")
+    id = post(alices, "@bob psst", visibility="direct", quoted_status_id=quoted)
 
-    assert told.next()[2]["status"]["id"] == id
+    notification = told.next()[2]
+    assert (notification["type"], notification["status"]["id"]) == ("mention", id)
+    assert notification["id"] == bobs.get("notifications")[0]["id"]
     chat = direct.next()[2]
     assert (chat["id"], chat["unread"]) == (bobs.get("conversations")[0]["id"], True)
     assert ([account["acct"] for account in chat["accounts"]], chat["last_status"]["id"]) == (

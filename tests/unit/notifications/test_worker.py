@@ -19,7 +19,7 @@ from common.ids import first_id_at, new_id
 from grpc_services.clients import tweets as client
 from messaging.broker import broker
 from messaging.relay import relay_all
-from notifications import selectors, services
+from notifications import lists, selectors, services
 from notifications.expected import Key
 from notifications.handlers import WORKER
 from notifications.models import Group, Inbox, Notification, State
@@ -189,5 +189,5 @@ def test_old_notifications_are_deleted_in_batches(
     monkeypatch.setattr(pruning, "BATCH", 3)
     assert [services.prune_notifications() for _ in range(3)] == [3, 1, 0]
     assert selectors.count_unread([alice.id])[alice.id].total == 1
-    [item] = selectors.list_items(alice.id, grouped=True, before_id=later, limit=2)
+    [item] = lists.list_items(alice.id, lists.Selection(grouped=True), later, 2)
     assert (item.id, item.num_actors) == (newest.id, 1)

@@ -256,6 +256,18 @@ def test_a_log_out_holds_even_if_the_subscription_remains(
     assert (push_service.titles(device), push_service.titles(phone)) == ([], [MENTIONED])
 
 
+def test_a_browser_gets_only_the_pushes_of_its_last_user(
+    carol: User, bobs: AppClient, visit: Visit, device: Device, push_service: PushService
+) -> None:
+    subscribe(visit(carol), device)
+
+    bobs.post("statuses", status="@alice Tea?")
+    bobs.post("statuses", status="@carol Coffee?")
+    push_service.send()
+
+    assert [payload["body"] for payload in push_service.read(device)] == ["@carol Coffee?"]
+
+
 def test_a_browser_must_renew_its_subscription_and_an_app_need_not(
     alice: User,
     alices: AppClient,

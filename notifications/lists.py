@@ -1,0 +1,176 @@
+"""Reads of a recipient's lists. The cost of a page does not grow with its groups."""
+
+from collections.abc import Collection, Sequence
+from typing import NamedTuple, cast
+
+from django.db.models import Q
+
+from common.db import execute
+from common.ids import MAX_ID
+from common.index_order import by_index, newest_of
+from grpc_services.clients.notifications import Kind
+from notifications.expected import ABOUT_TWEETS, Key
+from notifications.models import (
+    ADDRESSED,
+    KINDS,
+    NO_CHAT,
+    Notification,
+    State,
+)
+from notifications.selectors import find_groups
+
+# The newest rows of one kind. A list merges those of its kinds, so it reads no row of another kind.
+_OF_KIND = """SELECT * FROM (
+    SELECT * FROM {table} WHERE user_id = %s AND kind = %s AND {id} < %s{condition}
+    ORDER BY {id} DESC LIMIT %s
+) of_kind"""
+# The rest of the condition of the index `notifications_outside_chats`.
+_OUTSIDE_CHATS = " AND kind IN ('mention', 'reply', 'quote') AND (chat_id = 0 OR chat_id IS NULL)"
+_IN_CHATS = " AND chat_id > 0"
+# The rest of the condition of the index `notifications_quotes_in_chats`.
+_QUOTES_IN_CHATS = f" AND kind = 'quote'{_IN_CHATS}"
+# A group of these kinds has one notification, so that index finds the groups, too.
+_GROUPS_OF = (
+    "SELECT own.* FROM ({}) single JOIN notifications_group own ON own.id = single.group_id"
+)
+_SINGLE = """
+SELECT listed.id, listed.kind, own.subject_id, 1, listed.marked_read, listed.app_id,
+    listed.actor_id
+FROM ({listed} ORDER BY id DESC LIMIT %s) listed
+JOIN notifications_group own ON own.id = listed.group_id
+ORDER BY listed.id DESC
+"""
+_ACTOR = """(
+    SELECT actor_id FROM notifications_notification
+    WHERE group_id = listed.id AND state = 0 ORDER BY id DESC LIMIT 1 OFFSET {position}
+)"""
+_GROUPED = """
+SELECT newest_id, kind, subject_id, num_shown,
+    (SELECT marked_read FROM notifications_notification WHERE id = listed.newest_id),
+    (SELECT app_id FROM notifications_notification WHERE id = listed.newest_id), {actors}
+FROM ({listed} ORDER BY newest_id DESC LIMIT %s) listed
+ORDER BY newest_id DESC
+"""
+# The newest actors that an item names.
+NAMED = 3
+# The last columns of an `Item`.
+_OF_ITEM = ("marked_read", "app_id")
+
+
+class Item(NamedTuple):
+    """A notification, or a group as its newest one."""
+
+    id: int
+    kind: Kind
+    subject_id: int
+    num_actors: int
+    actor_ids: Sequence[int]  # the newest first, `NAMED` at most
+    marked_read: bool
+    app_id: int | None
+
+    @property
+    def key(self) -> int:
+        return self.id
+
+    @property
+    def tweet_id(self) -> int | None:
+        return self.subject_id if self.kind in ABOUT_TWEETS else None
+
+
+class Selection(NamedTuple):
+    """The notifications that a list has."""
+
+    kinds: Collection[Kind] = KINDS  # apart from those of direct messages
+    message_kinds: Collection[Kind] = ADDRESSED
+    grouped: bool = False
+    actor_id: int | None = None  # a list of one actor has no groups
+
+
+def list_items(user_id: int, selection: Selection, key: int | None, limit: int) -> list[Item]:
+    """The newest items below the key."""
+    if selection.actor_id is not None:
+        return _list_of_actor(user_id, selection.actor_id, selection, key, limit)
+    return _list_of_kinds(user_id, selection, key, limit)
+
+
+def list_of_group(
+    user_id: int, key: int | None, limit: int, *, kind: Kind, subject_id: int
+) -> list[Item]:
+    """The shown notifications of one group, the newest first."""
+    group_id = find_groups([Key(user_id, kind, subject_id, 0)]).get((user_id, kind, subject_id), 0)
+    rows = newest_of(
+        Notification.objects.filter(state=State.SHOWN, id__lt=key or MAX_ID), "group_id", group_id
+    )
+    return [
+        Item(id, kind, subject_id, 1, [actor_id], *rest)
+        for id, actor_id, *rest in rows.values_list("id", "actor_id", *_OF_ITEM)[:limit]
+    ]
+
+
+def find_received(ids: Collection[int]) -> list[tuple[int, Item]]:
+    """Those of the notifications that are shown, each with its recipient."""
+    rows = Notification.objects.filter(id__in=ids, state=State.SHOWN).values_list(
+        "user_id", "id", "kind", "group__subject_id", "actor_id", *_OF_ITEM
+    )
+    return [
+        (user_id, Item(id, cast(Kind, kind), subject_id, 1, [actor_id], *rest))
+        for user_id, id, kind, subject_id, actor_id, *rest in rows
+    ]
+
+
+def _list_of_actor(
+    user_id: int, actor_id: int, selection: Selection, key: int | None, limit: int
+) -> list[Item]:
+    is_message = Q(chat_id__gt=NO_CHAT)
+    rows = Notification.objects.filter(
+        (Q(kind__in=selection.kinds) & ~is_message)
+        | (Q(kind__in=selection.message_kinds) & is_message),
+        user_id=user_id,
+        state=State.SHOWN,
+        id__lt=key or MAX_ID,
+    )
+    rows = by_index(rows, "actor_id", actor_id, ("-actor_id", "-user_id", "-id"))
+    found = rows.values_list("id", "kind", "group__subject_id", *_OF_ITEM)
+    return [
+        Item(id, cast(Kind, kind), subject_id, 1, [actor_id], *rest)
+        for id, kind, subject_id, *rest in found[:limit]
+    ]
+
+
+def _list_of_kinds(user_id: int, selection: Selection, key: int | None, limit: int) -> list[Item]:
+    """In one query."""
+    kinds = [kind for kind in KINDS if kind in selection.kinds or kind in selection.message_kinds]
+    statement = (_GROUPED if selection.grouped else _SINGLE).format(
+        listed=" UNION ALL ".join(_select_newest(kind, selection) for kind in kinds),
+        actors=", ".join(_ACTOR.format(position=position) for position in range(NAMED)),
+    )
+    values = [value for kind in kinds for value in (user_id, kind, key or MAX_ID, limit)]
+    rows = execute("notifications", statement, [*values, limit])
+    return [
+        Item(
+            newest_id,
+            kind,
+            subject_id,
+            num_actors,
+            [id for id in actors if id is not None],
+            bool(marked),
+            app_id,
+        )
+        for newest_id, kind, subject_id, num_actors, marked, app_id, *actors in rows
+    ]
+
+
+def _select_newest(kind: Kind, selection: Selection) -> str:
+    chats = _narrow_by_chats(kind, selection)
+    if selection.grouped and not chats:
+        return _OF_KIND.format(table="notifications_group", id="newest_id", condition="")
+    rows = _OF_KIND.format(
+        table="notifications_notification", id="id", condition=f" AND state = 0{chats}"
+    )
+    return _GROUPS_OF.format(rows) if selection.grouped else rows
+
+
+def _narrow_by_chats(kind: Kind, selection: Selection) -> str:
+    if kind not in selection.kinds:
+        return _QUOTES_IN_CHATS if kind == "quote" else _IN_CHATS
+    return _OUTSIDE_CHATS if kind in ADDRESSED and kind not in selection.message_kinds else ""
