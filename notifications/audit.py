@@ -1,23 +1,35 @@
 """Notifications, compared with what tweets and accounts say, and their counters with the rows."""
 
 from collections.abc import Collection, Iterator
+from typing import Any
 
 from django.db import connections
 from django.db.migrations.recorder import MigrationRecorder
-from django.db.models import Count, Exists, F, Max, OuterRef, Subquery
+from django.db.models import Count, Exists, F, Max, OuterRef, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 
 from common.batches import batched
 from common.db import alias, aliases, atomic
 from common.ids import first_id_at
 from grpc_services.clients import accounts, tweets
+from grpc_services.clients.accounts import Pair
 from messaging import events
 from messaging.codec import decode
 from messaging.models import OutboxEvent
 from notifications import selectors
 from notifications.announcing import announce_unread
 from notifications.expected import BATCH, NO_SUBJECT, Key, find_expected, keys_of
-from notifications.models import Group, Inbox, Notification, State, Subscription
+from notifications.models import (
+    AcceptedSender,
+    Group,
+    Inbox,
+    Notification,
+    Policy,
+    Request,
+    State,
+    Subscription,
+)
+from notifications.services.writing import update_requests
 
 _SHOWN = Notification.objects.filter(state=State.SHOWN).order_by()
 _OF_GROUP = _SHOWN.filter(group=OuterRef("pk")).values("group")
@@ -27,6 +39,14 @@ _UNREAD = _SHOWN.filter(
 _NUM_SHOWN = Coalesce(Subquery(_OF_GROUP.annotate(counted=Count("id")).values("counted")), 0)
 _NEWEST_ID = Subquery(_OF_GROUP.annotate(counted=Max("id")).values("counted"))
 _NUM_UNREAD = Coalesce(Subquery(_UNREAD.annotate(counted=Count("id")).values("counted")), 0)
+# The columns with users that an older version may leave behind when it deletes an account's inbox.
+_BESIDE_INBOXES: tuple[tuple[QuerySet[Any], str], ...] = (
+    (Subscription.objects.all(), "user_id"),
+    (Policy.objects.all(), "user_id"),
+    (Request.objects.all(), "user_id"),
+    (AcceptedSender.objects.all(), "user_id"),
+    (AcceptedSender.objects.all(), "actor_id"),
+)
 
 
 def iter_stored() -> Iterator[list[Key]]:
@@ -59,6 +79,8 @@ def find_wrong(keys: Collection[Key]) -> dict[Key, str]:
             found[key] = "a surplus"
         elif row.state not in (expected[key], State.DROPPED):
             found[key] = f"a wrongly {State(row.state).label.lower()}"
+        elif row.held_state not in (None, expected[key]):
+            found[key] = "a wrongly listed" if row.held_state == State.SHOWN else "a wrongly hidden"
         elif row.chat_id not in (None, chat_ids.get(key)):
             found[key] = "a misfiled"
         elif row.id in unmarked_ids:
@@ -75,14 +97,15 @@ def iter_inboxes() -> Iterator[list[int]]:
         after_id = page[-1]
 
 
-def iter_subscribers() -> Iterator[list[int]]:
-    """The users who have a push subscription but no inbox, which an older version has deleted."""
-    without = Subscription.objects.exclude(Exists(Inbox.objects.filter(pk=OuterRef("user_id"))))
-    user_ids = without.order_by("user_id").values_list("user_id", flat=True).distinct()
-    after_id = 0
-    while page := list(user_ids.filter(user_id__gt=after_id)[:BATCH]):
-        yield page
-        after_id = page[-1]
+def iter_without_inbox() -> Iterator[list[int]]:
+    """The users in other tables who have no inbox, which an older version may have deleted."""
+    for rows, column in _BESIDE_INBOXES:
+        without = rows.exclude(Exists(Inbox.objects.filter(pk=OuterRef(column))))
+        user_ids = without.order_by(column).values_list(column, flat=True).distinct()
+        after_id = 0
+        while page := list(user_ids.filter(**{f"{column}__gt": after_id})[:BATCH]):
+            yield page
+            after_id = page[-1]
 
 
 def find_miscounted(user_ids: Collection[int]) -> dict[int, list[str]]:
@@ -100,14 +123,16 @@ def find_miscounted(user_ids: Collection[int]) -> dict[int, list[str]]:
     for group in groups.alias(ahead=newest).exclude(num_shown=F("counted"), ahead=0):
         problem = f"group {group.id} shows {group.num_shown}, counted {group.counted}"
         found.setdefault(group.user_id, []).append(problem)
+    for user_id, actor_id in _find_wrong_requests(user_ids):
+        found.setdefault(user_id, []).append(f"the request of {actor_id} is missing or empty")
     return found
 
 
 def find_remaining(user_ids: Collection[int]) -> set[int]:
-    """Those who have an inbox or a push subscription, but no account."""
-    tables = (Inbox.objects.all(), Subscription.objects.all())
+    """Those who have an inbox or a row in `_BESIDE_INBOXES`, but no account."""
     owners = (
-        rows.filter(user_id__in=user_ids).values_list("user_id", flat=True) for rows in tables
+        rows.filter(**{f"{column}__in": user_ids}).values_list(column, flat=True).distinct()
+        for rows, column in ((Inbox.objects.all(), "user_id"), *_BESIDE_INBOXES)
     )
     return accounts.find_deleted(set().union(*owners))
 
@@ -117,7 +142,19 @@ def recount(user_id: int) -> None:
         Inbox.objects.lock([user_id])
         Group.objects.filter(user_id=user_id).update(num_shown=_NUM_SHOWN, newest_id=_NEWEST_ID)
         Inbox.objects.filter(user_id=user_id).update(num_unread=_NUM_UNREAD)
+        for pairs in batched(_find_wrong_requests([user_id]), BATCH):
+            update_requests(pairs)
     announce_unread([user_id])
+
+
+def _find_wrong_requests(user_ids: Collection[int]) -> list[Pair]:
+    """The recipients and actors with held notifications but no request, or the other way round."""
+    held, requests = Notification.objects.filter(held_state=State.SHOWN), Request.objects.all()
+    same = {"user_id": OuterRef("user_id"), "actor_id": OuterRef("actor_id")}
+    missing = held.filter(user_id__in=user_ids).exclude(Exists(requests.filter(**same)))
+    empty = requests.filter(user_id__in=user_ids, answer="").exclude(Exists(held.filter(**same)))
+    pair = ("user_id", "actor_id")
+    return [*missing.values_list(*pair).distinct(), *empty.values_list(*pair)]
 
 
 def _recent_events() -> Iterator[events.Event]:

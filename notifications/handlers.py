@@ -183,6 +183,12 @@ def refresh_between(events: Sequence[UserBlocked] | Sequence[UserUnblocked]) -> 
         services.refresh_caused(event.blocked_id, user_id=event.user_id)
 
 
+def apply_blocks(events: Sequence[UserBlocked]) -> None:
+    """A block also takes back the acceptance of a notification request."""
+    services.forget_acceptances({(event.user_id, event.blocked_id) for event in events})
+    refresh_between(events)
+
+
 def refresh_muted(events: Sequence[UserMuted] | Sequence[UserUnmuted]) -> None:
     for event in events:
         services.refresh_caused(event.muted_id, user_id=event.user_id)
@@ -248,7 +254,7 @@ HANDLERS: dict[str, Handler] = {
     "follow.requested": refresh_follows,
     "follow.refused": refresh_follows,
     "follow.accepted": notify_of_acceptances,
-    "user.blocked": refresh_between,
+    "user.blocked": apply_blocks,
     "user.unblocked": refresh_between,
     "user.muted": refresh_muted,
     "user.unmuted": refresh_muted,

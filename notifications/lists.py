@@ -35,7 +35,7 @@ _GROUPS_OF = (
 )
 _SINGLE = """
 SELECT listed.id, listed.kind, own.subject_id, 1, listed.marked_read, listed.app_id,
-    listed.actor_id
+    listed.held_state, listed.actor_id
 FROM ({listed} ORDER BY id DESC LIMIT %s) listed
 JOIN notifications_group own ON own.id = listed.group_id
 ORDER BY listed.id DESC
@@ -47,14 +47,15 @@ _ACTOR = """(
 _GROUPED = """
 SELECT newest_id, kind, subject_id, num_shown,
     (SELECT marked_read FROM notifications_notification WHERE id = listed.newest_id),
-    (SELECT app_id FROM notifications_notification WHERE id = listed.newest_id), {actors}
+    (SELECT app_id FROM notifications_notification WHERE id = listed.newest_id), NULL, {actors}
 FROM ({listed} ORDER BY newest_id DESC LIMIT %s) listed
 ORDER BY newest_id DESC
 """
+_SHOWN, _HELD = Q(state=State.SHOWN), Q(held_state=State.SHOWN)
 # The newest actors that an item names.
 NAMED = 3
 # The last columns of an `Item`.
-_OF_ITEM = ("marked_read", "app_id")
+_OF_ITEM = ("marked_read", "app_id", "held_state")
 
 
 class Item(NamedTuple):
@@ -67,6 +68,7 @@ class Item(NamedTuple):
     actor_ids: Sequence[int]  # the newest first, `NAMED` at most
     marked_read: bool
     app_id: int | None
+    held_state: int | None
 
     @property
     def key(self) -> int:
@@ -84,13 +86,22 @@ class Selection(NamedTuple):
     message_kinds: Collection[Kind] = ADDRESSED
     grouped: bool = False
     actor_id: int | None = None  # a list of one actor has no groups
+    is_held: bool = False  # those that the policy holds in place of the shown ones, without groups
 
 
 def list_items(user_id: int, selection: Selection, key: int | None, limit: int) -> list[Item]:
     """The newest items below the key."""
     if selection.actor_id is not None:
         return _list_of_actor(user_id, selection.actor_id, selection, key, limit)
+    if selection.is_held:
+        selection = selection._replace(grouped=False)
     return _list_of_kinds(user_id, selection, key, limit)
+
+
+def list_with_held(user_id: int, selection: Selection, key: int | None, limit: int) -> list[Item]:
+    shown = list_items(user_id, selection, key, limit)
+    held = list_items(user_id, selection._replace(is_held=True), key, limit)
+    return sorted({item.id: item for item in (*held, *shown)}.values(), reverse=True)[:limit]
 
 
 def list_of_group(
@@ -107,11 +118,11 @@ def list_of_group(
     ]
 
 
-def find_received(ids: Collection[int]) -> list[tuple[int, Item]]:
+def find_received(ids: Collection[int], *, with_held: bool = False) -> list[tuple[int, Item]]:
     """Those of the notifications that are shown, each with its recipient."""
-    rows = Notification.objects.filter(id__in=ids, state=State.SHOWN).values_list(
-        "user_id", "id", "kind", "group__subject_id", "actor_id", *_OF_ITEM
-    )
+    rows = Notification.objects.filter(
+        _SHOWN | _HELD if with_held else _SHOWN, id__in=ids
+    ).values_list("user_id", "id", "kind", "group__subject_id", "actor_id", *_OF_ITEM)
     return [
         (user_id, Item(id, cast(Kind, kind), subject_id, 1, [actor_id], *rest))
         for user_id, id, kind, subject_id, actor_id, *rest in rows
@@ -125,8 +136,8 @@ def _list_of_actor(
     rows = Notification.objects.filter(
         (Q(kind__in=selection.kinds) & ~is_message)
         | (Q(kind__in=selection.message_kinds) & is_message),
+        _HELD if selection.is_held else _SHOWN,
         user_id=user_id,
-        state=State.SHOWN,
         id__lt=key or MAX_ID,
     )
     rows = by_index(rows, "actor_id", actor_id, ("-actor_id", "-user_id", "-id"))
@@ -155,8 +166,9 @@ def _list_of_kinds(user_id: int, selection: Selection, key: int | None, limit: i
             [id for id in actors if id is not None],
             bool(marked),
             app_id,
+            held_state,
         )
-        for newest_id, kind, subject_id, num_actors, marked, app_id, *actors in rows
+        for newest_id, kind, subject_id, num_actors, marked, app_id, held_state, *actors in rows
     ]
 
 
@@ -164,8 +176,9 @@ def _select_newest(kind: Kind, selection: Selection) -> str:
     chats = _narrow_by_chats(kind, selection)
     if selection.grouped and not chats:
         return _OF_KIND.format(table="notifications_group", id="newest_id", condition="")
+    state = "held_state" if selection.is_held else "state"
     rows = _OF_KIND.format(
-        table="notifications_notification", id="id", condition=f" AND state = 0{chats}"
+        table="notifications_notification", id="id", condition=f" AND {state} = 0{chats}"
     )
     return _GROUPS_OF.format(rows) if selection.grouped else rows
 

@@ -5,7 +5,7 @@ exact, and notifications commit in the order of their ids.
 """
 
 from collections.abc import Collection
-from typing import ClassVar, get_args
+from typing import ClassVar, Literal, get_args
 from urllib.parse import urlsplit
 
 from django.db import models
@@ -19,6 +19,11 @@ ADDRESSED: tuple[Kind, ...] = ("mention", "reply", "quote")
 # The kinds whose tweet the actor wrote.
 POSTS: tuple[Kind, ...] = (*ADDRESSED, "edited", "poll")
 NO_CHAT = 0
+
+# The columns of a `Policy`, and their values.
+Rule = Literal["not_following", "not_followers", "new_accounts", "messages", "limited_accounts"]
+RULES: tuple[Rule, ...] = get_args(Rule)
+Verdict = Literal["show", "hold", "drop"]
 
 
 class InboxQuerySet(models.QuerySet["Inbox"]):
@@ -91,8 +96,9 @@ class State(models.IntegerChoices):
     # The recipient mutes the actor or a word of the tweet, or may not see the actor or the tweet.
     # It may be shown again.
     HIDDEN = 1
-    # For good: the recipient deleted it, muted the thread, or accepted the actor's request. The row
-    # remains, so that a repeated event does not notify again.
+    # The recipient deleted it, muted the thread, accepted the actor's follow request, or has a
+    # policy against it. The row remains, so that a repeated event does not notify again. Only one
+    # with a `held_state` can leave this state.
     DROPPED = 2
 
 
@@ -117,6 +123,9 @@ class Notification(models.Model):
     chat_id = models.BigIntegerField(null=True)
     # The id in Mastodon's API. Older versions write null: see `services.app_ids`.
     app_id = models.BigIntegerField(null=True)
+    # While the recipient's policy holds it, the state that it gets when it is accepted: shown or
+    # hidden. Until then `state` is dropped, which no version counts, lists or changes.
+    held_state = models.SmallIntegerField(choices=State.choices, null=True)
 
     class Meta:
         constraints: ClassVar = [
@@ -164,10 +173,88 @@ class Notification(models.Model):
                 condition=Q(kind__in=POSTS),
                 name="notifications_of_posts",
             ),
+            models.Index(
+                fields=["user_id", "kind", "-id"],
+                condition=Q(held_state=State.SHOWN),
+                name="notifications_held",
+            ),
+            models.Index(
+                fields=["user_id", "actor_id", "held_state", "-id"],
+                condition=Q(held_state__isnull=False),
+                name="notifications_held_by_actor",
+            ),
         ]
 
     def __str__(self) -> str:
         return f"{self.kind} by {self.actor_id}, to {self.user_id}"
+
+
+class Policy(models.Model):
+    """A recipient's `Verdict` for each `Rule`. A recipient who sees everything has no row."""
+
+    user_id = models.BigIntegerField(primary_key=True)
+    not_following = models.CharField(max_length=4, default="show")
+    not_followers = models.CharField(max_length=4, default="show")
+    new_accounts = models.CharField(max_length=4, default="show")
+    messages = models.CharField(max_length=4, default="show")
+    limited_accounts = models.CharField(max_length=4, default="show")
+
+    class Meta:
+        verbose_name_plural = "policies"
+
+    def __str__(self) -> str:
+        return f"the policy of {self.user_id}"
+
+    @property
+    def verdicts(self) -> dict[str, str]:
+        return {rule: getattr(self, rule) for rule in RULES}
+
+
+class Request(models.Model):
+    """An actor has notifications that the recipient's policy holds, and that are not hidden."""
+
+    # that of the first of these notifications
+    id = models.BigIntegerField(primary_key=True)
+    user_id = models.BigIntegerField()
+    actor_id = models.BigIntegerField()
+    # `accept` or `dismiss`, until that has happened to all of its notifications
+    answer = models.CharField(max_length=7, blank=True, db_default="")
+
+    class Meta:
+        constraints: ClassVar = [
+            models.UniqueConstraint(
+                fields=["user_id", "actor_id"], name="notifications_request_once"
+            ),
+        ]
+        indexes: ClassVar = [
+            models.Index(
+                fields=["user_id", "-id"], condition=Q(answer=""), name="notifications_unanswered"
+            ),
+            models.Index(
+                fields=["user_id", "id"], condition=Q(answer__gt=""), name="notifications_answered"
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.actor_id} to {self.user_id}"
+
+
+class AcceptedSender(models.Model):
+    """The recipient has accepted the actor's request, so the policy does not apply to the actor."""
+
+    id = models.BigAutoField(primary_key=True)
+    user_id = models.BigIntegerField()
+    actor_id = models.BigIntegerField(db_index=True)
+
+    class Meta:
+        constraints: ClassVar = [
+            models.UniqueConstraint(
+                fields=["user_id", "actor_id"], name="notifications_sender_once"
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.user_id} accepts {self.actor_id}"
 
 
 class ReadChat(models.Model):

@@ -119,6 +119,7 @@ def _show_item(
             "count": item.num_actors,
             "created_at": format_time(created_at(item.id)),
             "read": item.marked_read or item.id <= read_up_to,
+            **({} if item.held_state is None else {"held": True}),
         }
     )
     return b'%b,"tweet":%b}' % (facts[:-1], tweet.json if tweet else b"null")

@@ -29,8 +29,8 @@ JOIN notifications_group own ON own.subject_id = asked.subject_id
 """
 _FIND_ROWS = """
 WITH asked (group_id, actor_id) AS ({rows})
-SELECT asked.actor_id, stored.id, stored.group_id, stored.user_id, stored.state, stored.marked_read,
-    stored.chat_id
+SELECT stored.id, stored.group_id, stored.user_id, stored.actor_id, stored.state,
+    stored.marked_read, stored.chat_id, stored.held_state
 FROM asked
 JOIN notifications_notification stored
     ON stored.group_id = asked.group_id AND stored.actor_id = asked.actor_id
@@ -65,9 +65,11 @@ class Row(NamedTuple):
     id: int
     group_id: int
     user_id: int
+    actor_id: int
     state: int
     marked_read: bool = False
     chat_id: int | None = None
+    held_state: int | None = None
 
 
 class Marks(NamedTuple):
@@ -87,8 +89,13 @@ def find_groups(keys: Iterable[Key]) -> dict[GroupKey, int]:
 def find_rows(keys: Collection[Key], groups: Mapping[GroupKey, int]) -> dict[Key, Row]:
     """The notifications that exist, by key."""
     asked = {(groups[key.group], key.actor_id): key for key in keys if key.group in groups}
-    rows = execute_with_values("notifications", _FIND_ROWS, asked)
-    return {asked[row[1], actor_id]: Row(*row) for actor_id, *row in rows}
+    rows = map(Row._make, execute_with_values("notifications", _FIND_ROWS, asked))
+    return {asked[row.group_id, row.actor_id]: row for row in rows}
+
+
+def read_rows(notifications: QuerySet[Notification], *, limit: int | None = None) -> list[Row]:
+    rows = notifications.values_list(*Row._fields)
+    return [Row(*row) for row in (rows if limit is None else rows[:limit])]
 
 
 def filter_stored(keys: Collection[Key]) -> list[Key]:

@@ -1,12 +1,12 @@
 """The bodies and queries of requests, and the shapes of responses for the OpenAPI description."""
 
-from typing import Any
+from typing import Any, get_args
 
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
 from common.http.pagination import BoundedQuery, NumberField, PageQuery, previous_field
-from common.http.serializers import IdField, OptionField, StrictSerializer, TextField
+from common.http.serializers import IdField, ListField, OptionField, StrictSerializer, TextField
 from common.ids import PATTERN
 from hydration.shapes import TweetSerializer, UserSerializer
 from notifications import models
@@ -63,11 +63,17 @@ class ListQuery(GroupedQuery, MessagesQuery, BoundedQuery):
         error_messages={"invalid": "is not an id"},
         help_text="only those by this user",
     )
+    held = OptionField(
+        ["true", "false"],
+        default="false",
+        help_text="`true` lists those that your policy holds instead, without groups",
+    )
 
 
 class AppListQuery(GroupedQuery, BoundedQuery):
     kinds = KindsField()
     actor_id = IdField(required=False)
+    with_held = OptionField(["true", "false"], default="false")
 
 
 class UnreadQuery(GroupedQuery):
@@ -106,6 +112,7 @@ class NotificationSerializer(serializers.Serializer[Any]):
     tweet = TweetSerializer(allow_null=True, help_text="null if it is about no tweet")
     created_at = serializers.DateTimeField()
     read = serializers.BooleanField()
+    held = serializers.BooleanField(required=False, help_text="only if your policy holds it")
 
 
 class NotificationsAnswer(serializers.Serializer[Any]):
@@ -116,3 +123,63 @@ class NotificationsAnswer(serializers.Serializer[Any]):
 
 class UnreadAnswer(serializers.Serializer[Any]):
     unread = serializers.IntegerField()
+
+
+def _rule(help_text: str) -> OptionField:
+    return OptionField(get_args(models.Verdict), required=False, help_text=help_text)
+
+
+class NotificationPolicyBody(StrictSerializer):
+    not_following = _rule("from users whom you do not follow")
+    not_followers = _rule("from users who have not followed you for three days")
+    new_accounts = _rule("from accounts under 30 days old that you do not follow")
+    messages = _rule("direct messages from users whom you neither follow nor have written to")
+    limited_accounts = _rule("from accounts that moderators have hidden and you do not follow")
+
+
+class NotificationPolicySerializer(serializers.Serializer[Any]):
+    def get_fields(self) -> dict[str, Any]:
+        return {rule: serializers.ChoiceField(get_args(models.Verdict)) for rule in models.RULES}
+
+
+class WaitingNotificationsSerializer(serializers.Serializer[Any]):
+    requests = serializers.IntegerField(help_text="counted up to 100")
+    notifications = serializers.IntegerField(help_text="of these requests")
+
+
+class NotificationPolicyAnswer(serializers.Serializer[Any]):
+    policy = NotificationPolicySerializer()
+    waiting = WaitingNotificationsSerializer()
+
+
+class NotificationRequestSerializer(serializers.Serializer[Any]):
+    id = serializers.CharField()
+    actor = UserSerializer()
+    count = serializers.IntegerField(help_text="of the held notifications, up to 100")
+    tweet = TweetSerializer(
+        allow_null=True, help_text="the newest that mentions, answers or quotes you"
+    )
+    created_at = serializers.DateTimeField()
+    updated_at = serializers.DateTimeField()
+
+
+class NotificationRequestAnswer(serializers.Serializer[Any]):
+    request = NotificationRequestSerializer()
+
+
+class NotificationRequestsAnswer(serializers.Serializer[Any]):
+    requests = NotificationRequestSerializer(many=True)
+    previous = previous_field()
+    next = serializers.CharField(allow_null=True, help_text="the cursor of the next page")
+
+
+class NotificationRequestsBody(StrictSerializer):
+    ids = ListField(child=IdField(), max_length=100, help_text="unknown ones are skipped")
+
+
+class AllNotificationRequestsBody(StrictSerializer):
+    up_to = IdField(help_text="the id of the newest request that you have seen")
+
+
+class AnsweredAnswer(serializers.Serializer[Any]):
+    answered = serializers.IntegerField(help_text="the number of requests")

@@ -8,8 +8,8 @@ from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
 from grpc_services.own_data import answer_own_data
 from grpc_services.requests import read_ids
 from notifications import selectors
+from notifications.own_data import OWN_DATA
 from notifications.pages import show_to_recipients
-from notifications.push.selectors import OWN_DATA
 
 
 class NotificationServicer(Base):

@@ -1,13 +1,14 @@
 """Reads how a viewer and some users stand to each other."""
 
 from collections.abc import Collection
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from functools import lru_cache
 from typing import Any
 
 from django.utils import timezone
 
 from common.db import execute, execute_with_values
+from common.ids import first_id_at
 from grpc_services.clients.accounts import Pair, Relation
 
 # By fact: its table, the column with the viewer, and the one with the user. The mutes come first,
@@ -43,6 +44,8 @@ _OF_PAIRS = {
     "filtering": "SELECT 'filtering', viewer_id, person_id, NULL, NULL FROM pair "
     "WHERE (SELECT max(id) FROM accounts_filter WHERE user_id = viewer_id) IS NOT NULL",
 }
+# The fact `long_followed_by` sets `followed_by` only for a follow of this age.
+LONG_FOLLOW = timedelta(days=3)
 # The same for one viewer: a row without a user is a fact about all of them.
 _FILTERING = (
     "SELECT 'filtering', NULL, NULL, NULL "
@@ -64,6 +67,9 @@ def get_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relati
 def find_relations(pairs: Collection[Pair], *, facts: Collection[str] = ()) -> dict[Pair, Relation]:
     """These facts, or all, about the pairs that have any, in one query."""
     selects = [_OF_PAIRS[fact] for fact in _OF_PAIRS if fact in (facts or _OF_PAIRS)]
+    if "long_followed_by" in facts:
+        before_id = first_id_at(timezone.now() - LONG_FOLLOW)
+        selects.append(f"{_OF_PAIRS['followed_by']} AND accounts_follow.id < {before_id}")
     if not selects:  # `facts` may be unknown words
         return {}
     named = "WITH pair (viewer_id, person_id) AS ({rows}) "

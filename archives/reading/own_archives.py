@@ -68,6 +68,8 @@ NOT_IMPORTED = {
     "apps": "allowed apps",
     "app_settings": "settings for apps",
     "push_devices": "devices for push notifications",
+    "notification_policy": "the filter for notifications",
+    "accepted_senders": "accepted notification requests",
 }
 _OF_PROFILE = (
     *("display_name", "bio", "website", "location", "fields", "avatar", "header"),

@@ -36,6 +36,8 @@ PARTS = (
     Part("accounts", "apps", "Apps that may use your account"),
     Part("accounts", "app_settings", "Settings for apps"),
     Part("notifications", "push_devices", "Devices that get push notifications"),
+    Part("notifications", "notification_policy", "Your filter for notifications"),
+    Part("notifications", "accepted_senders", "Accounts whose notifications you accepted"),
     Part("moderation", "reports", "Reports that you sent"),
     Part("moderation", "moderation", "Moderators' actions and your appeals"),
     Part("media", "media", "Pictures and videos"),

@@ -1,4 +1,4 @@
-"""Notifications, single and in groups."""
+"""Notifications, single and in groups, and the policy that holds some as requests."""
 
 from collections.abc import Mapping
 from typing import NotRequired, TypedDict
@@ -11,6 +11,7 @@ from mastodon_api.ids import status_id
 
 # Our kind for each type whose notifications form groups.
 GROUPED_KINDS = {"favourite": "like", "reblog": "repost", "follow": "follow"}
+_ACTIONS = {"show": "accept", "hold": "filter", "drop": "drop"}
 
 
 class Notification(TypedDict):
@@ -20,6 +21,7 @@ class Notification(TypedDict):
     group_key: str
     account: Account
     status: NotRequired[Status]
+    filtered: NotRequired[bool]
 
 
 class NotificationGroup(TypedDict):
@@ -40,6 +42,37 @@ class GroupedNotifications(TypedDict):
     notification_groups: list[NotificationGroup]
 
 
+class PolicySummary(TypedDict):
+    pending_requests_count: int
+    pending_notifications_count: int
+
+
+class NotificationPolicy(TypedDict):
+    for_not_following: str
+    for_not_followers: str
+    for_new_accounts: str
+    for_private_mentions: str
+    for_limited_accounts: str
+    summary: PolicySummary
+
+
+class NotificationPolicyV1(TypedDict):
+    filter_not_following: bool
+    filter_not_followers: bool
+    filter_new_accounts: bool
+    filter_private_mentions: bool
+    summary: PolicySummary
+
+
+class NotificationRequest(TypedDict):
+    id: str
+    created_at: str
+    updated_at: str
+    account: Account
+    notifications_count: str
+    last_status: Status | None
+
+
 def show_notification(item: Json, statuses: Mapping[str, Status], site: str) -> Notification:
     """`statuses` are by the ids of their tweets."""
     shown: Notification = {
@@ -51,6 +84,8 @@ def show_notification(item: Json, statuses: Mapping[str, Status], site: str) -> 
     }
     if item["tweet"]:
         shown["status"] = statuses[item["tweet"]["id"]]
+    if item.get("held"):
+        shown["filtered"] = True
     return shown
 
 
@@ -72,8 +107,38 @@ def show_group(item: Json, *, is_grouped: bool) -> NotificationGroup:
     return shown
 
 
+def show_policy(response: Json) -> NotificationPolicy:
+    policy = response["policy"]
+    return {
+        "for_not_following": _ACTIONS[policy["not_following"]],
+        "for_not_followers": _ACTIONS[policy["not_followers"]],
+        "for_new_accounts": _ACTIONS[policy["new_accounts"]],
+        "for_private_mentions": _ACTIONS[policy["messages"]],
+        "for_limited_accounts": _ACTIONS[policy["limited_accounts"]],
+        "summary": _show_summary(response["waiting"]),
+    }
+
+
+def show_policy_v1(response: Json) -> NotificationPolicyV1:
+    policy = response["policy"]
+    return {
+        "filter_not_following": policy["not_following"] != "show",
+        "filter_not_followers": policy["not_followers"] != "show",
+        "filter_new_accounts": policy["new_accounts"] != "show",
+        "filter_private_mentions": policy["messages"] != "show",
+        "summary": _show_summary(response["waiting"]),
+    }
+
+
+def _show_summary(waiting: Json) -> PolicySummary:
+    return {
+        "pending_requests_count": waiting["requests"],
+        "pending_notifications_count": waiting["notifications"],
+    }
+
+
 def _key_of(item: Json, *, is_grouped: bool) -> str:
     type = mastodon_type_of(item)
-    if is_grouped and type in GROUPED_KINDS:
+    if is_grouped and type in GROUPED_KINDS and not item.get("held"):
         return f"{type}-{status_id(item['tweet']['id'] if item['tweet'] else '0')}"
     return f"ungrouped-{item['app_id']}"

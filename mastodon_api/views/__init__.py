@@ -10,6 +10,7 @@ from mastodon_api.views import (
     markers,
     marks,
     media,
+    notification_requests,
     notifications,
     people,
     polls,

@@ -20,7 +20,6 @@ _EMPTY = {
     "v1/announcements": ANY_SCOPE,
     "v1/domain_blocks": "read:blocks",
     "v1/endorsements": "read:accounts",
-    "v1/notifications/requests": "read:notifications",
     "v2/filters/<id:id>/statuses": "read:filters",
 }
 _REFUSED = {

@@ -95,7 +95,7 @@ def dismiss_group(call: Call, key: str) -> None:
 
 
 def show_notifications(viewer: Viewer, items: Sequence[Json]) -> list[Notification]:
-    statuses = _show_tweets(viewer, items)
+    statuses = show_tweets(viewer, items)
     return [show_notification(item, statuses, viewer.site) for item in items]
 
 
@@ -120,9 +120,9 @@ def _read_items(call: Call, grouped: _Flag) -> list[Json]:
     if not kinds or actor_id == "0":
         return []
     read = notifications.list_for_app
-    return read_page(
-        call, read, "notifications", OTHERS, kinds=kinds, grouped=grouped, actor_id=actor_id
-    )
+    with_held = "true" if call.params.flag("include_filtered") else None
+    selection: Json = {"kinds": kinds, "grouped": grouped, "actor_id": actor_id}
+    return read_page(call, read, "notifications", OTHERS, with_held=with_held, **selection)
 
 
 def _count(call: Call, grouped: _Flag) -> Count:
@@ -162,7 +162,7 @@ def _get_newest(call: Call, key: str) -> Json:
     return items[0]
 
 
-def _show_tweets(viewer: Viewer, items: Sequence[Json]) -> dict[str, Status]:
+def show_tweets(viewer: Viewer, items: Sequence[Json]) -> dict[str, Status]:
     tweets = {item["tweet"]["id"]: item["tweet"] for item in items if item["tweet"]}
     return dict(zip(tweets, show_statuses(viewer, list(tweets.values())), strict=True))
 
@@ -171,6 +171,6 @@ def _show_groups(call: Call, items: Sequence[Json], *, is_grouped: bool) -> Grou
     actors = {actor["id"]: actor for item in items for actor in item["actors"]}
     return {
         "accounts": [show_account(actor, call.site) for actor in actors.values()],
-        "statuses": list(_show_tweets(call, items).values()),
+        "statuses": list(show_tweets(call, items).values()),
         "notification_groups": [show_group(item, is_grouped=is_grouped) for item in items],
     }

@@ -23,3 +23,13 @@ from notifications.operations.reading import (
     mark_each_read,
     mark_read,
 )
+from notifications.operations.requests import (
+    accept_requests,
+    change_policy,
+    dismiss_all_requests,
+    dismiss_requests,
+    get_merging,
+    get_policy,
+    get_request,
+    list_requests,
+)

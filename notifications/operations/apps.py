@@ -27,16 +27,18 @@ def list_for_app(
     cursor: str | None = None,
     limit: int = DEFAULT_LIMIT,
     actor_id: str | None = None,
+    with_held: Literal["true", "false"] = "false",
     **lower: Unpack[Lower],
 ) -> bytes:
-    find = _find(caller, kinds, grouped, actor_id)
+    read = lists.list_with_held if with_held == "true" else lists.list_items
+    find = partial(read, caller.viewer_id, _select(kinds, grouped, actor_id))
     return _show_page(caller.viewer_id, find, Bounds.read(cursor=cursor, **lower), limit)
 
 
 @operation("GET", internal=True, scope="read", query=shapes.NotificationQuery)
 def get_notification(caller: SignedIn, notification_id: str) -> bytes:
     id = app_ids.find_id(caller.viewer_id, require_id(notification_id, "notification"))
-    received = lists.find_received([id] if id else [])
+    received = lists.find_received([id] if id else [], with_held=True)
     own = [item for user_id, item in received if user_id == caller.viewer_id]
     page = read_page(caller.viewer_id, lambda *_: own, bounds=Bounds(), limit=1)
     if not page.items:
@@ -61,7 +63,7 @@ def list_group(
 def count_unread_of_kinds(caller: SignedIn, kinds: str, limit: int, grouped: str = "false") -> Json:
     """Counts among the newest `limit` notifications of these kinds."""
     read_up_to = selectors.get_marks(caller.viewer_id).read_up_to
-    items = _find(caller, kinds, grouped)(None, limit)
+    items = lists.list_items(caller.viewer_id, _select(kinds, grouped), None, limit)
     return {"unread": sum(item.id > read_up_to and not item.marked_read for item in items)}
 
 
@@ -84,18 +86,15 @@ def clear(caller: SignedIn) -> None:
     services.clear(user_id=caller.viewer_id)
 
 
-def _find(
-    caller: SignedIn, kinds: str, grouped: str, actor_id: str | None = None
-) -> Find[lists.Item]:
+def _select(kinds: str, grouped: str, actor_id: str | None = None) -> lists.Selection:
     """To apps, each direct message is a mention."""
     named = read_kinds(kinds)
-    selection = lists.Selection(
+    return lists.Selection(
         kinds=named,
         message_kinds=ADDRESSED if "mention" in named else (),
         grouped=grouped == "true",
         actor_id=None if actor_id is None else int(actor_id),
     )
-    return partial(lists.list_items, caller.viewer_id, selection)
 
 
 def _show_page(user_id: int, find: Find[lists.Item], bounds: Bounds, limit: int) -> bytes:

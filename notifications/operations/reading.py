@@ -42,6 +42,7 @@ def list_notifications(
     limit: int = DEFAULT_LIMIT,
     messages: Literal["true", "false"] = "true",
     actor_id: str | None = None,
+    held: Literal["true", "false"] = "false",
     **lower: Unpack[Lower],
 ) -> bytes:
     """My notifications.
@@ -53,6 +54,7 @@ def list_notifications(
         message_kinds=read_kinds(kinds) if messages == "true" else (),
         grouped=grouped == "true",
         actor_id=None if actor_id is None else min(int(actor_id), MAX_ID),
+        is_held=held == "true",
     )
     find = partial(lists.list_items, caller.viewer_id, selection)
     bounds = Bounds.read(cursor=cursor, **lower)

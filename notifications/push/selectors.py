@@ -8,9 +8,7 @@ from django.utils import timezone
 
 from common.errors import no_such
 from grpc_services.clients import sessions
-from grpc_services.clients.own_data import Row
 from grpc_services.clients.sessions import Session
-from grpc_services.own_data import Source, each
 from notifications.models import Subscription
 
 # Pages renew their subscription. One that is not renewed ends a day before its session expires,
@@ -41,19 +39,3 @@ def find_ended_ids(subscriptions: Collection[Subscription]) -> set[int]:
         for one in subscriptions
         if of_id[one.id] in ended or (not one.app_token and one.renewed_at < expired_before)
     }
-
-
-def _show_own(subscription: Subscription) -> Row:
-    """Without the endpoint and the keys, which are the device's secrets."""
-    return {
-        "device": "app" if subscription.app_token else "browser",
-        "push_service": subscription.host,
-        "kinds": subscription.kinds.split(),
-        "policy": subscription.policy,
-        "renewed_at": subscription.renewed_at,
-    }
-
-
-OWN_DATA = {
-    "push_devices": Source(lambda id: Subscription.objects.filter(user_id=id), each(_show_own)),
-}

@@ -8,7 +8,7 @@ from common.db import atomic, prune
 from common.ids import first_id_at
 from notifications.announcing import announce_unread
 from notifications.models import Notification, ReadChat
-from notifications.selectors import Row
+from notifications.selectors import read_rows
 from notifications.services.writing import Changes
 
 KEPT = timedelta(days=180)
@@ -22,9 +22,7 @@ def prune_notifications() -> int:
     found = dict(old.values_list("id", "user_id")[:BATCH])
     with atomic("notifications"):
         changes = Changes(set(found.values()))
-        left = Notification.objects.filter(id__in=found)
-        rows = left.values_list("id", "group_id", "user_id", "state", "marked_read")
-        changes.delete([Row(*row) for row in rows])
+        changes.delete(read_rows(Notification.objects.filter(id__in=found)))
         changes.save()
     announce_unread(set(found.values()))
     return len(found)

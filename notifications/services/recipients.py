@@ -2,16 +2,18 @@
 
 from collections.abc import Collection
 
-from django.db.models import F, QuerySet
+from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 
 from common.db import atomic
 from common.errors import NotFound
+from common.ids import MAX_ID
 from messaging.events import NotificationsSliced
 from messaging.outbox import publish
 from notifications.announcing import announce_unread
 from notifications.models import KINDS, Inbox, Notification, State
-from notifications.selectors import Row
+from notifications.selectors import read_rows
+from notifications.services.requests import dismiss_all_requests
 from notifications.services.writing import Changes
 
 # Notifications that one transaction drops.
@@ -50,7 +52,11 @@ def mark_each_read(*, user_id: int, ids: Collection[int]) -> int:
 
 
 def clear(*, user_id: int) -> None:
-    """Takes all notifications so far out of the user's lists. Their rows are pruned as usual."""
+    """Takes all notifications so far out of the user's lists, also the held ones.
+
+    Their rows are pruned as usual.
+    """
+    dismiss_all_requests(user_id=user_id, up_to=MAX_ID)
     newest = F("newest_id")
     Inbox.objects.filter(user_id=user_id).update(
         cleared_up_to=newest, read_up_to=newest, num_unread=0
@@ -60,9 +66,11 @@ def clear(*, user_id: int) -> None:
 
 def drop(*, user_id: int, notification_id: int, grouped: bool = False) -> None:
     """The recipient deletes a notification, or with `grouped` also the older ones of its group."""
-    rows = _shown(user_id).filter(id=notification_id)
+    own = Notification.objects.filter(user_id=user_id, id=notification_id)
+    rows = own.filter(Q(state=State.SHOWN) | Q(held_state=State.SHOWN))
     if grouped:
-        rows = _shown(user_id).filter(group__in=rows.values("group"), id__lte=notification_id)
+        group = own.filter(state=State.SHOWN).values("group")
+        rows = _shown(user_id).filter(group__in=group, id__lte=notification_id)
     if not _drop_newest(user_id, rows):
         raise NotFound("there is no such notification")
 
@@ -79,8 +87,7 @@ def _drop_newest(user_id: int, notifications: QuerySet[Notification]) -> int:
     """
     with atomic("notifications"):
         changes = Changes([user_id])
-        found = notifications.order_by("-id").values_list("id", "group_id", "marked_read")[:BATCH]
-        rows = [Row(id, group_id, user_id, State.SHOWN, marked) for id, group_id, marked in found]
+        rows = read_rows(notifications.order_by("-id"), limit=BATCH)
         changes.update(rows, State.DROPPED)
         changes.save()
         if len(rows) == BATCH:

@@ -16,8 +16,17 @@ from messaging.events import EditSliced, FilteringSliced, NotificationsSliced, P
 from messaging.outbox import publish_alone
 from notifications import selectors
 from notifications.expected import ABOUT_TWEETS, BATCH, Key
-from notifications.models import Group, Inbox, Notification, ReadChat, Subscription
-from notifications.selectors import Row
+from notifications.models import (
+    AcceptedSender,
+    Group,
+    Inbox,
+    Notification,
+    Policy,
+    ReadChat,
+    Request,
+    Subscription,
+)
+from notifications.selectors import read_rows
 from notifications.services.writing import Changes, refresh
 
 # Notifications that one message changes.
@@ -70,14 +79,15 @@ def delete_received(user_id: int) -> None:
         Subscription.objects.filter(user_id=user_id).delete()
         group_ids = list(groups.values_list("id", flat=True)[:SLICE])
         rows = Notification.objects.filter(group_id__in=group_ids).order_by("group_id", "actor_id")
-        found = list(rows.values_list("id", "group_id", "user_id", "state")[:SLICE])
-        changes.delete([Row(*row) for row in found])
+        found = read_rows(rows, limit=SLICE)
+        changes.delete(found)
         changes.save()
         if len(found) < SLICE:
             Group.objects.filter(id__in=group_ids).delete()  # any that had no notification
             if len(group_ids) < SLICE:
-                ReadChat.objects.filter(user_id=user_id).delete()
-                Inbox.objects.filter(user_id=user_id).delete()
+                AcceptedSender.objects.filter(actor_id=user_id).delete()
+                for model in (AcceptedSender, Request, Policy, ReadChat, Inbox):
+                    model.objects.filter(user_id=user_id).delete()
                 return
     publish_alone(NotificationsSliced(user_id=user_id, at=timezone.now()), service="notifications")
 

@@ -3,25 +3,28 @@
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, F, OuterRef, QuerySet
 
 from common.batches import batched
 from common.db import atomic, execute_with_values
 from common.ids import new_id, new_ids
 from grpc_services.clients import accounts
+from grpc_services.clients.accounts import Pair
 from notifications.announcing import announce
 from notifications.expected import BATCH, GroupKey, Key, find_expected, find_muted
-from notifications.models import Group, Inbox, Notification, State
-from notifications.selectors import Row, find_groups, find_rows, read_in_chats
+from notifications.models import Group, Inbox, Notification, State, Verdict
+from notifications.policy import judge
+from notifications.selectors import Row, find_groups, find_rows, read_in_chats, read_rows
 from notifications.services.app_ids import end_of_millisecond, next_app_id
 from notifications.services.push_queue import Devices, find_devices, queue_pushes
 
-# -1 stands for a null `chat_id`, because PostgreSQL finds no type for a column of nulls.
+# -1 stands for null, because PostgreSQL finds no type for a column of nulls.
 _INSERT = """
-WITH new (id, app_id, group_id, actor_id, state, chat_id) AS ({rows})
+WITH new (id, app_id, group_id, actor_id, state, held_state, chat_id) AS ({rows})
 INSERT INTO notifications_notification
-    (id, app_id, group_id, actor_id, state, chat_id, user_id, kind)
-SELECT new.id, app_id, group_id, actor_id, state, NULLIF(chat_id, -1), user_id, kind
+    (id, app_id, group_id, actor_id, state, held_state, chat_id, user_id, kind)
+SELECT new.id, app_id, group_id, actor_id, state, NULLIF(held_state, -1), NULLIF(chat_id, -1),
+    user_id, kind
 FROM new JOIN notifications_group own ON own.id = group_id
 WHERE true ON CONFLICT DO NOTHING RETURNING id
 """
@@ -43,6 +46,23 @@ WITH change (user_id, newest_id, num_unread) AS ({rows})
 UPDATE notifications_inbox SET newest_id = change.newest_id, num_unread = change.num_unread
 FROM change WHERE notifications_inbox.user_id = change.user_id
 """
+_OLDEST_HELD = """(
+    SELECT min(id) FROM notifications_notification
+    WHERE user_id = pair.user_id AND actor_id = pair.actor_id AND held_state = 0
+)"""
+_ADD_REQUESTS = f"""
+WITH pair (user_id, actor_id) AS ({{rows}})
+INSERT INTO notifications_request (id, user_id, actor_id)
+SELECT * FROM (SELECT {_OLDEST_HELD} id, user_id, actor_id FROM pair) found
+WHERE id IS NOT NULL ON CONFLICT DO NOTHING
+"""  # noqa: S608 our own text
+_DELETE_REQUESTS = f"""
+WITH pair (user_id, actor_id) AS ({{rows}})
+DELETE FROM notifications_request WHERE answer = '' AND id IN (
+    SELECT id FROM pair JOIN notifications_request USING (user_id, actor_id)
+    WHERE {_OLDEST_HELD} IS NULL
+)
+"""  # noqa: S608 our own text
 
 
 def refresh(keys: Iterable[Key], *, dropped: Collection[Key] = (), is_repair: bool = False) -> None:
@@ -57,11 +77,12 @@ def refresh(keys: Iterable[Key], *, dropped: Collection[Key] = (), is_repair: bo
         silenced = {*find_muted(batch), *dropped}
         devices = Devices() if is_repair else find_devices(batch)
         written = None
+        withheld: set[Key] = set()
         while (expected := find_expected(batch)) != written:
             silent = dict.fromkeys(silenced & expected.states.keys(), State.DROPPED)
-            _write(batch, expected.states | silent, expected.chat_ids, devices)
+            withheld |= _write(batch, expected.states | silent, expected.chat_ids, devices)
             written = expected
-        announce(batch)
+        announce([key for key in batch if key not in withheld])
 
 
 def _write(
@@ -69,14 +90,18 @@ def _write(
     states: Mapping[Key, State],
     chat_ids: Mapping[Key, int],
     devices: Devices,
-) -> None:
-    """Gives each notification its state, and deletes those without one. Dropped ones stay so."""
+) -> set[Key]:
+    """Gives each notification its state, and deletes those without one. Dropped ones stay so.
+
+    Returns the new ones that a policy holds or drops.
+    """
     create_inboxes({key.user_id for key in states})
+    verdicts = judge(states, chat_ids)
     with atomic("notifications"):
         changes = Changes({key.user_id for key in keys})
         wanted = {key: state for key, state in states.items() if key.user_id in changes.inboxes}
         groups = find_groups(keys)
-        existing = changes.insert(wanted, groups, chat_ids)
+        existing = changes.insert(wanted, groups, chat_ids, verdicts)
         for state in (State.SHOWN, State.HIDDEN, State.DROPPED):
             changes.update([row for key, row in existing.items() if wanted[key] == state], state)
         gone = [key for key in keys if key not in states]
@@ -85,6 +110,13 @@ def _write(
         changes.mark_read_in_chats(key for key in wanted if chat_ids.get(key))
         changes.save()
         queue_pushes(changes.new_ids, chat_ids, devices)
+    return verdicts.keys() - existing.keys()
+
+
+def update_requests(pairs: Collection[Pair]) -> None:
+    """Adds and deletes the requests of these recipients and actors, whose inboxes are locked."""
+    execute_with_values("notifications", _ADD_REQUESTS, pairs)
+    execute_with_values("notifications", _DELETE_REQUESTS, pairs)
 
 
 def create_inboxes(user_ids: Collection[int]) -> None:
@@ -105,12 +137,14 @@ class Changes:
         self.inboxes = Inbox.objects.lock(user_ids)
         self.new_ids: dict[Key, int] = {}  # of the inserted notifications that are shown
         self._shown: Counter[int] = Counter()  # how many more are shown, by group
+        self._holding: set[Pair] = set()  # recipients and actors whose held notifications changed
 
     def insert(
         self,
         wanted: Mapping[Key, State],
         groups: Mapping[GroupKey, int],
         chat_ids: Mapping[Key, int],
+        verdicts: Mapping[Key, Verdict],
     ) -> dict[Key, Row]:
         """Creates the notifications that do not exist, and returns the others.
 
@@ -118,17 +152,30 @@ class Changes:
         """
         groups = {**groups, **_create_groups({key.group for key in wanted}.difference(groups))}
         existing: dict[Key, Row] = {}
-        left = dict(wanted)
+        left = {key: State.DROPPED if key in verdicts else state for key, state in wanted.items()}
+        held = {
+            key: int(wanted[key])
+            for key, verdict in verdicts.items()
+            if verdict == "hold" and wanted.get(key) in (State.SHOWN, State.HIDDEN)
+        }
+        self._holding.update(key.people for key in held)
         while left:  # again for ids that are taken by another recipient's notification
             ids = self._draw_ids(left)
             values = [
-                (*ids[key], groups[key.group], key.actor_id, int(left[key]), chat_ids.get(key, -1))
+                (
+                    *ids[key],
+                    groups[key.group],
+                    key.actor_id,
+                    int(left[key]),
+                    held.get(key, -1),
+                    chat_ids.get(key, -1),
+                )
                 for key in left
             ]
             inserted = {id for (id,) in execute_with_values("notifications", _INSERT, values)}
             for key, (id, _) in ids.items():
                 if id in inserted:
-                    row = Row(id, groups[key.group], key.user_id, left.pop(key))
+                    row = Row(id, groups[key.group], key.user_id, key.actor_id, left.pop(key))
                     self._count(row, row.state == State.SHOWN)
                     if row.state == State.SHOWN:
                         self.new_ids[key] = id
@@ -137,13 +184,26 @@ class Changes:
             left = {key: state for key, state in left.items() if key not in found}
         return existing
 
-    def update(self, rows: Iterable[Row], state: State) -> None:
-        """Dropped ones stay dropped."""
+    def update(self, rows: Collection[Row], state: State) -> None:
+        """Dropped ones stay dropped, and held ones stay held unless they are dropped."""
+        if held := [row for row in rows if row.held_state not in (None, state)]:
+            held_state = None if state == State.DROPPED else state
+            Notification.objects.filter(id__in=[row.id for row in held]).update(
+                held_state=held_state
+            )
+            self._holding.update((row.user_id, row.actor_id) for row in held)
         changed = [row for row in rows if row.state not in (state, State.DROPPED)]
         if changed:
             Notification.objects.filter(id__in=[row.id for row in changed]).update(state=state)
         for row in changed:
             self._count(row, (state == State.SHOWN) - (row.state == State.SHOWN))
+
+    def release(self, held: Collection[Row]) -> None:
+        """Gives held notifications their state. They keep their ids, and so their places."""
+        rows = Notification.objects.filter(id__in=[row.id for row in held])
+        rows.update(state=F("held_state"), held_state=None)
+        for row in held:
+            self._count(row, row.held_state == State.SHOWN)
 
     def delete(self, rows: Sequence[Row]) -> None:
         """Deletes the groups that become empty, too."""
@@ -152,6 +212,8 @@ class Changes:
         Notification.objects.filter(id__in=[row.id for row in rows]).delete()
         for row in rows:
             self._count(row, -(row.state == State.SHOWN))
+            if row.held_state is not None:
+                self._holding.add((row.user_id, row.actor_id))
         left = Notification.objects.filter(group=OuterRef("pk"))
         groups = Group.objects.filter(id__in={row.group_id for row in rows})
         groups.exclude(Exists(left)).delete()
@@ -171,8 +233,7 @@ class Changes:
 
     def mark_read(self, unmarked: QuerySet[Notification]) -> int:
         """For shown notifications. Returns their number."""
-        found = unmarked.values_list("id", "group_id", "user_id", "state")
-        rows = [Row(*row) for row in found]
+        rows = read_rows(unmarked)
         Notification.objects.filter(id__in=[row.id for row in rows]).update(marked_read=True)
         for row in rows:
             self._count(row, -1)
@@ -181,6 +242,7 @@ class Changes:
 
     def save(self) -> None:
         """Updates what counts the changed notifications."""
+        update_requests(self._holding)
         if self._shown:
             execute_with_values("notifications", _UPDATE_GROUPS, list(self._shown.items()))
             inboxes = [(id, one.newest_id, one.num_unread) for id, one in self.inboxes.items()]

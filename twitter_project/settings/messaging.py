@@ -66,6 +66,7 @@ PERIODIC: dict[str, list[str]] = {
     "notifications": [
         "notifications.services.file_in_chats",
         "notifications.services.check_subscriptions",
+        "notifications.services.finish_requests",
     ],
     "accounts": [
         "accounts.services.restore_revocations",

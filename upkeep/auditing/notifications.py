@@ -23,7 +23,7 @@ def find() -> Iterator[Checked]:
         yield Checked(len(keys), _compare(keys))
     for keys in audit.iter_recent():
         yield Checked(0, _compare(keys))
-    for user_ids in chain(audit.iter_inboxes(), audit.iter_subscribers()):
+    for user_ids in chain(audit.iter_inboxes(), audit.iter_without_inbox()):
         yield Checked(0, _compare_inboxes(user_ids))
 
 

@@ -49,6 +49,8 @@ EXPORTED = {
     "tweets.ChatMute": ["muted_chats"],
     "media.Media": ["media"],
     "notifications.Subscription": ["push_devices"],
+    "notifications.Policy": ["notification_policy"],
+    "notifications.AcceptedSender": ["accepted_senders"],
     "moderation.Report": ["reports"],
     "moderation.Action": ["moderation"],
 }
@@ -58,7 +60,7 @@ LEFT_OUT = {
         *("accounts.TweetCount", "accounts.Restriction", "tweets.Gap", "tweets.TweetTag"),
         *("tweets.TweetMedia", "tweets.OpenPoll", "tweets.SensitiveMark", "tweets.ChatTweet"),
         *("tweets.AddressedDraft", "tweets.DraftMedia", "media.LinkPreview", "media.LinkUse"),
-        *("notifications.Group", "notifications.Notification"),
+        *("notifications.Group", "notifications.Notification", "notifications.Request"),
     ],
     "only says how far the user has read": [
         *("tweets.ChatMember", "notifications.Inbox", "notifications.ReadChat"),

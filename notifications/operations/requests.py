@@ -1,0 +1,151 @@
+"""Users set a policy for their notifications, and answer the requests that it causes."""
+
+from collections.abc import Sequence
+from typing import Unpack
+
+from common.errors import no_such
+from common.http.filling import Bounds, Lower
+from common.http.pagination import DEFAULT_LIMIT, BoundedQuery, show_cursors
+from common.ids import require_id
+from hydration.shapes import TWEET_EXAMPLE, USER_EXAMPLE, Json
+from notifications import policy, requests, services
+from notifications import serializers as shapes
+from notifications.models import RULES, Policy, Verdict
+from operations.declaring import SignedIn, operation
+
+_PATH = "/users/me/notifications"
+_POLICY = {
+    "policy": dict.fromkeys(RULES, "show") | {"new_accounts": "hold"},
+    "waiting": {"requests": 1, "notifications": 2},
+}
+_REQUEST = {
+    "id": "923456789012345690",
+    "actor": USER_EXAMPLE,
+    "count": 2,
+    "tweet": TWEET_EXAMPLE,
+    "created_at": "2026-11-23T07:31:00.000Z",
+    "updated_at": "2026-11-23T07:45:00.000Z",
+}
+
+
+@operation(
+    f"GET {_PATH}/policy",
+    id="get_notification_policy",
+    scope="read",
+    response=shapes.NotificationPolicyAnswer,
+    response_example=_POLICY,
+)
+def get_policy(caller: SignedIn) -> Json:
+    """My policy for notifications, and how many wait because of it."""
+    return _show_policy(policy.get_policy(caller.viewer_id))
+
+
+@operation(
+    f"PATCH {_PATH}/policy",
+    id="change_notification_policy",
+    scope="write",
+    body=shapes.NotificationPolicyBody,
+    response=shapes.NotificationPolicyAnswer,
+    request_example={"new_accounts": "hold"},
+    response_example=_POLICY,
+)
+def change_policy(caller: SignedIn, **verdicts: Verdict | None) -> Json:
+    """Change my policy for notifications.
+
+    Rules that the body does not name stay as they are. The policy applies to later notifications.
+    """
+    return _show_policy(services.change_policy(user_id=caller.viewer_id, verdicts=verdicts))
+
+
+@operation(
+    f"GET {_PATH}/requests",
+    id="list_notification_requests",
+    scope="read",
+    query=BoundedQuery,
+    response=shapes.NotificationRequestsAnswer,
+    response_example={"requests": [_REQUEST], "next": None},
+)
+def list_requests(
+    caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT, **lower: Unpack[Lower]
+) -> Json:
+    """The users whose notifications my policy holds.
+
+    The newest request comes first.
+    """
+    bounds = Bounds.read(cursor=cursor, **lower)
+    page = requests.read_page(caller.viewer_id, bounds=bounds, limit=limit)
+    return {"requests": page.items, **show_cursors(page)}
+
+
+@operation(
+    f"GET {_PATH}/requests/{{request_id}}",
+    id="get_notification_request",
+    scope="read",
+    response=shapes.NotificationRequestAnswer,
+    response_example={"request": _REQUEST},
+)
+def get_request(caller: SignedIn, request_id: str) -> Json:
+    """One of my notification requests."""
+    request = requests.find_request(caller.viewer_id, require_id(request_id, "request"))
+    if request is None:
+        raise no_such("request")
+    return {"request": request}
+
+
+@operation(
+    f"POST {_PATH}/requests/accept",
+    id="accept_notification_requests",
+    scope="write",
+    body=shapes.NotificationRequestsBody,
+    response=shapes.AnsweredAnswer,
+    request_example={"ids": [_REQUEST["id"]]},
+    response_example={"answered": 1},
+)
+def accept_requests(caller: SignedIn, ids: Sequence[str]) -> Json:
+    """Accept notification requests.
+
+    Their notifications join my list, and my policy does not apply to their users again.
+    """
+    return {"answered": services.accept_requests(user_id=caller.viewer_id, ids=[*map(int, ids)])}
+
+
+@operation(
+    f"POST {_PATH}/requests/dismiss",
+    id="dismiss_notification_requests",
+    scope="write",
+    body=shapes.NotificationRequestsBody,
+    response=shapes.AnsweredAnswer,
+    request_example={"ids": [_REQUEST["id"]]},
+    response_example={"answered": 1},
+)
+def dismiss_requests(caller: SignedIn, ids: Sequence[str]) -> Json:
+    """Dismiss notification requests.
+
+    Their notifications are deleted. A later one from the same user causes a new request.
+    """
+    return {"answered": services.dismiss_requests(user_id=caller.viewer_id, ids=[*map(int, ids)])}
+
+
+@operation(
+    f"POST {_PATH}/requests/dismiss-all",
+    id="dismiss_all_notification_requests",
+    scope="write",
+    body=shapes.AllNotificationRequestsBody,
+    response=shapes.AnsweredAnswer,
+    request_example={"up_to": _REQUEST["id"]},
+    response_example={"answered": 1},
+)
+def dismiss_all_requests(caller: SignedIn, up_to: str) -> Json:
+    """Dismiss all notification requests up to an id."""
+    return {"answered": services.dismiss_all_requests(user_id=caller.viewer_id, up_to=int(up_to))}
+
+
+@operation("GET", internal=True, scope="read")
+def get_merging(caller: SignedIn) -> Json:
+    """Whether notifications of accepted requests are still missing from the list."""
+    accepted = requests.answered().filter(user_id=caller.viewer_id, answer="accept")
+    return {"is_merging": accepted.exists()}
+
+
+def _show_policy(own: Policy) -> Json:
+    return {"policy": own.verdicts, "waiting": requests.count_waiting(own.user_id)}

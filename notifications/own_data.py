@@ -1,0 +1,35 @@
+"""This service's sections of an export."""
+
+from collections.abc import Iterator, Sequence
+
+from grpc_services.clients import accounts
+from grpc_services.clients.own_data import Row
+from grpc_services.own_data import Source, each
+from notifications.models import AcceptedSender, Policy, Subscription
+
+
+def _show_device(subscription: Subscription) -> Row:
+    """Without the endpoint and the keys, which are the device's secrets."""
+    return {
+        "device": "app" if subscription.app_token else "browser",
+        "push_service": subscription.host,
+        "kinds": subscription.kinds.split(),
+        "policy": subscription.policy,
+        "renewed_at": subscription.renewed_at,
+    }
+
+
+def _show_senders(senders: Sequence[AcceptedSender]) -> Iterator[Row]:
+    users = accounts.get_users([sender.actor_id for sender in senders])
+    for sender in senders:
+        if user := users.get(sender.actor_id):
+            yield {"user_id": str(user.id), "username": user.username}
+
+
+OWN_DATA = {
+    "push_devices": Source(lambda id: Subscription.objects.filter(user_id=id), each(_show_device)),
+    "notification_policy": Source(
+        lambda id: Policy.objects.filter(user_id=id), each(lambda policy: policy.verdicts)
+    ),
+    "accepted_senders": Source(lambda id: AcceptedSender.objects.filter(user_id=id), _show_senders),
+}

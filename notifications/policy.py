@@ -1,0 +1,93 @@
+"""Decides whether a recipient's policy holds or drops a new notification.
+
+The decision is made once, when the row is inserted. A later follow or a changed policy leaves the
+stored notifications as they are.
+"""
+
+from collections.abc import Collection, Iterator, Mapping
+from datetime import timedelta
+
+from django.utils import timezone
+
+from common.db import execute_with_values
+from grpc_services.clients import accounts
+from grpc_services.clients.accounts import Pair, Relation, User
+from hydration.visibility import NO_RELATION
+from notifications.expected import REACTIONS, Key
+from notifications.models import ADDRESSED, Policy, Rule, Verdict
+
+NEW_ACCOUNT_AGE = timedelta(days=30)
+
+# The other kinds follow from something that the recipient or a moderator did.
+_JUDGED = (*ADDRESSED, *REACTIONS, "follow", "follow_request")
+
+_WITH_POLICY = """
+WITH asked (user_id) AS ({rows})
+SELECT user_id FROM asked JOIN notifications_policy USING (user_id)
+"""
+_ACCEPTED = """
+WITH asked (user_id, actor_id) AS ({rows})
+SELECT user_id, actor_id FROM asked JOIN notifications_acceptedsender USING (user_id, actor_id)
+"""
+# The recipient has sent the actor a direct message, of which the actor has a notification.
+_WRITTEN_TO = """
+WITH asked (user_id, actor_id) AS ({rows})
+SELECT user_id, actor_id FROM asked WHERE (
+    SELECT sent.id FROM notifications_notification sent
+    WHERE sent.actor_id = asked.user_id AND sent.user_id = asked.actor_id AND sent.chat_id > 0
+    LIMIT 1
+) IS NOT NULL
+"""
+
+
+def get_policy(user_id: int) -> Policy:
+    return Policy.objects.filter(user_id=user_id).first() or Policy(user_id=user_id)
+
+
+def judge(keys: Collection[Key], chat_ids: Mapping[Key, int]) -> dict[Key, Verdict]:
+    """Leaves out the notifications to show. Costs one query if no recipient has a policy."""
+    recipients = {(key.user_id,) for key in keys if key.kind in _JUDGED}
+    user_ids = {id for (id,) in execute_with_values("notifications", _WITH_POLICY, recipients)}
+    if not user_ids:
+        return {}
+    policies = Policy.objects.in_bulk(user_ids)
+    judged = [key for key in keys if key.kind in _JUDGED and key.user_id in policies]
+    accepted = _find_pairs(_ACCEPTED, judged)
+    judged = [key for key in judged if key.people not in accepted]
+
+    actors = accounts.get_users({key.actor_id for key in judged})
+    relations = accounts.find_relations(
+        {key.people for key in judged}, facts=("following", "long_followed_by")
+    )
+    written_to = _find_pairs(_WRITTEN_TO, [key for key in judged if chat_ids.get(key)])
+    verdicts: dict[Key, Verdict] = {}
+    for key in judged:
+        rules = _match(
+            actors.get(key.actor_id),
+            relations.get(key.people, NO_RELATION),
+            is_unasked_message=bool(chat_ids.get(key)) and key.people not in written_to,
+        )
+        chosen = {getattr(policies[key.user_id], rule) for rule in rules} - {"show"}
+        if chosen:
+            verdicts[key] = "drop" if "drop" in chosen else "hold"
+    return verdicts
+
+
+def _match(actor: User | None, relation: Relation, *, is_unasked_message: bool) -> Iterator[Rule]:
+    """A suspended actor is None, and counts as new and limited."""
+    if not relation.followed_by:
+        yield "not_followers"
+    if relation.following:
+        return
+    yield "not_following"
+    if actor is None or actor.created_at > timezone.now() - NEW_ACCOUNT_AGE:
+        yield "new_accounts"
+    if actor is None or actor.limited:
+        yield "limited_accounts"
+    if is_unasked_message:
+        yield "messages"
+
+
+def _find_pairs(statement: str, keys: Collection[Key]) -> set[Pair]:
+    rows = execute_with_values("notifications", statement, {key.people for key in keys})
+    return {(user_id, actor_id) for user_id, actor_id in rows}

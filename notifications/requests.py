@@ -1,0 +1,106 @@
+"""Reads of requests: the users whose notifications a recipient's policy holds."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+import orjson
+from django.db.models import QuerySet
+
+from common.db import execute
+from common.http.filling import Bounds, fill_page
+from common.http.pagination import Page
+from common.ids import MAX_ID, created_at
+from common.times import format_time
+from hydration.filters import apply_filters
+from hydration.people import show_people
+from hydration.read import load
+from hydration.shapes import Json
+from notifications.models import Request
+
+# Requests, and the notifications of each, are counted up to this number.
+MAX_COUNTED = 100
+_MOST = 300  # requests in one query
+
+_NEWEST_HELD = f"""(
+    SELECT id, group_id FROM notifications_notification
+    WHERE user_id = listed.user_id AND actor_id = listed.actor_id AND held_state = 0
+    ORDER BY id DESC LIMIT {MAX_COUNTED}
+) held"""  # noqa: S608 a number
+_LIST = f"""
+SELECT id, actor_id,
+    (SELECT count(*) FROM {_NEWEST_HELD}),
+    (SELECT max(id) FROM {_NEWEST_HELD}),
+    (SELECT max((
+        SELECT subject_id FROM notifications_group
+        WHERE id = held.group_id AND kind IN ('mention', 'reply', 'quote')
+    )) FROM {_NEWEST_HELD})
+FROM (
+    SELECT * FROM notifications_request WHERE user_id = %s AND id < %s AND answer = ''
+    ORDER BY id DESC LIMIT %s
+) listed ORDER BY id DESC
+"""  # noqa: S608 our own text
+
+
+class Listed(NamedTuple):
+    id: int
+    actor_id: int
+    num_held: int  # 0 if an older version has deleted them
+    newest_id: int  # of its notifications
+    tweet_id: int | None  # the actor's newest tweet that addresses the recipient
+
+    @property
+    def key(self) -> int:
+        return self.id
+
+
+def answered() -> QuerySet[Request]:
+    """The requests whose notifications are still being shown or dropped."""
+    return Request.objects.filter(answer__gt="").order_by("user_id", "id")
+
+
+def count_waiting(user_id: int) -> Json:
+    counts = [one.num_held for one in _list(user_id, None, MAX_COUNTED) if one.num_held]
+    return {"requests": len(counts), "notifications": sum(counts)}
+
+
+def read_page(user_id: int, *, bounds: Bounds, limit: int) -> Page[Json]:
+    return fill_page(
+        lambda key, limit: _list(user_id, key, limit),
+        lambda listed: _show(listed, user_id),
+        bounds=bounds,
+        limit=limit,
+        most=_MOST,
+    )
+
+
+def find_request(user_id: int, request_id: int) -> Json | None:
+    listed = [one for one in _list(user_id, min(request_id + 1, MAX_ID), 1) if one.id == request_id]
+    return _show(listed, user_id)[0] if listed else None
+
+
+def _list(user_id: int, key: int | None, limit: int) -> list[Listed]:
+    return [
+        Listed(*row) for row in execute("notifications", _LIST, [user_id, key or MAX_ID, limit])
+    ]
+
+
+def _show(listed: Sequence[Listed], user_id: int) -> list[Json | None]:
+    """None for a request whose actor the user may not see."""
+    actors = show_people([one.actor_id for one in listed], viewer_id=user_id)
+    people = {int(actor["id"]): actor for actor in actors}
+    found = load([one.tweet_id for one in listed if one.tweet_id], viewer_id=user_id)
+    found = apply_filters(found, "notifications", viewer_id=user_id, may_hide=False)
+    tweets = {tweet.entry_id: orjson.loads(tweet.json) for tweet in found if tweet.is_visible}
+    return [
+        {
+            "id": str(one.id),
+            "actor": people[one.actor_id],
+            "count": one.num_held,
+            "tweet": tweets.get(one.tweet_id or 0),
+            "created_at": format_time(created_at(one.id)),
+            "updated_at": format_time(created_at(one.newest_id)),
+        }
+        if one.num_held and one.actor_id in people
+        else None
+        for one in listed
+    ]

@@ -1,0 +1,101 @@
+"""The visitor's policy for notifications, and the users whose notifications it holds."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import HttpResponse
+from django.shortcuts import redirect
+
+from common.errors import NotFound
+from notifications import operations as notifications
+from web.pages import back, show_list, signed_in, submit
+from web.views.notifications import present_items
+from web.visitors import Request
+
+_LIST = "/notifications/requests"
+# The label and the explanation of each rule.
+_RULES = {
+    "not_following": ("People you don't follow", ""),
+    "not_followers": (
+        "People who don't follow you",
+        "Also those who have followed you for less than three days.",
+    ),
+    "new_accounts": ("New accounts", "They are under 30 days old, and you don't follow them."),
+    "messages": (
+        "Direct messages from strangers",
+        "You neither follow them nor have written to them. Their chats still appear in Messages.",
+    ),
+    "limited_accounts": ("Accounts that moderators have hidden", "Unless you follow them."),
+}
+_VERDICTS = {"show": "Notify me", "hold": "Let them wait", "drop": "Discard them"}
+_ANSWERS = {
+    "accept": (notifications.accept_requests, "Their notifications are in your list."),
+    "dismiss": (notifications.dismiss_requests, "Their notifications are deleted."),
+}
+
+
+@signed_in
+def policy(request: Request) -> HttpResponse:
+    sent: dict[str, Any] = {rule: request.POST[rule] for rule in _RULES if rule in request.POST}
+
+    def save() -> HttpResponse:
+        notifications.change_policy(**sent)
+        messages.success(request, "Your filter is saved.")
+        return redirect(request.path)
+
+    chosen = notifications.get_policy()["policy"] | sent
+    return submit(
+        request, "notification_policy.html", save, rules=_RULES, verdicts=_VERDICTS, chosen=chosen
+    )
+
+
+@signed_in
+def overview(request: Request) -> HttpResponse:
+    found = notifications.list_requests(cursor=request.GET.get("cursor"))
+    return show_list(
+        request,
+        "notification_requests.html",
+        "notification_requests_part.html",
+        cursor=found["next"],
+        requests=found["requests"],
+        is_first_page=not request.GET.get("cursor"),
+    )
+
+
+@signed_in
+def read(request: Request, request_id: int) -> HttpResponse:
+    """Reading the held notifications does not accept them."""
+    waiting = notifications.get_request(str(request_id))["request"]
+    found = notifications.list_notifications(
+        actor_id=waiting["actor"]["id"], held="true", cursor=request.GET.get("cursor")
+    )
+    return show_list(
+        request,
+        "notification_request.html",
+        "notices.html",
+        cursor=found["next"],
+        items=present_items(request, found["notifications"]),
+        asking=waiting,
+    )
+
+
+@signed_in
+def answer(request: Request, request_id: int, action: str) -> HttpResponse:
+    if action not in _ANSWERS:
+        raise NotFound("there is no such page")
+    operation, words = _ANSWERS[action]
+    if operation([str(request_id)])["answered"]:
+        messages.success(request, words)
+    return back(request, _LIST)
+
+
+@signed_in
+def dismiss_all(request: Request, request_id: int) -> HttpResponse:
+    """Requests that are newer than this one stay, because the visitor has not seen them."""
+
+    def save() -> HttpResponse:
+        notifications.dismiss_all_requests(str(request_id))
+        messages.success(request, "The requests are dismissed.")
+        return redirect(_LIST)
+
+    return submit(request, "notification_requests_dismiss.html", save, back=_LIST)
