@@ -164,15 +164,22 @@ UPDATE notice SET id = tid($T) + (1 << 21) + newest.position FROM (
     SELECT id, kind, row_number() OVER (PARTITION BY kind ORDER BY id DESC) place FROM notice WHERE user_id = uid(1)
   ) ranked WHERE place <= 4
 ) newest WHERE newest.id = notice.id;
+-- The star's policy has held the others of every third person.
+ALTER TABLE notice ADD is_held boolean NOT NULL DEFAULT false;
+UPDATE notice SET is_held = true WHERE user_id = uid(1) AND (actor >> 22) % 3 = 0 AND id < tid($T) + (1 << 21);
+INSERT INTO notifications_request (id, user_id, actor_id)
+SELECT min(id), user_id, actor FROM notice WHERE is_held GROUP BY 2, 3;
 INSERT INTO notifications_group (user_id, kind, subject_id, num_shown, newest_id)
-SELECT user_id, kind, subject, count(*), max(id) FROM notice GROUP BY 1, 2, 3 ORDER BY min(id);
+SELECT user_id, kind, subject, count(*) FILTER (WHERE NOT is_held), max(id) FILTER (WHERE NOT is_held)
+FROM notice GROUP BY 1, 2, 3 ORDER BY min(id);
 ANALYZE notice, notifications_group;
-INSERT INTO notifications_notification (id, group_id, actor_id, user_id, kind, chat_id)
-SELECT n.id, g.id, actor, n.user_id, n.kind, chat FROM notice n
+INSERT INTO notifications_notification (id, group_id, actor_id, user_id, kind, chat_id, state, held_state, app_id)
+SELECT n.id, g.id, actor, n.user_id, n.kind, chat, 2 * is_held::int, CASE WHEN is_held THEN 0 END,
+  (n.id >> 22 << 12) + row_number() OVER (PARTITION BY n.user_id, n.id >> 22 ORDER BY n.id) FROM notice n
 JOIN notifications_group g ON (g.user_id, g.kind, g.subject_id) = (n.user_id, n.kind, n.subject) ORDER BY 1;
 INSERT INTO notifications_inbox (user_id, newest_id, read_up_to, num_unread)
-SELECT user_id, max(id), least(max(id), tid($T / 100 * 99)), count(*) FILTER (WHERE id > tid($T / 100 * 99))
-    FROM notice GROUP BY 1;
+SELECT user_id, max(id), least(max(id), tid($T / 100 * 99)),
+    count(*) FILTER (WHERE id > tid($T / 100 * 99) AND NOT is_held) FROM notice GROUP BY 1;
 
 -- Every other person has a device, and some pushes wait for a retry.
 INSERT INTO notifications_subscription (user_id, family, endpoint, p256dh, auth, is_standard, kinds, policy,

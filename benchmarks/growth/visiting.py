@@ -85,6 +85,10 @@ _IN_SQL = {
     "chat": "chat_id FROM tweets_chatmember WHERE user_id = uid(8)"
     " ORDER BY written_id DESC LIMIT 1",
     "notification": "max(id) FROM notifications_notification WHERE state = 0 AND user_id = uid(1)",
+    "app_notification": "max(app_id) FROM notifications_notification"
+    " WHERE state = 0 AND user_id = uid(1)",
+    "request": "max(id) FROM notifications_request",
+    "early_request": "id FROM notifications_request ORDER BY id LIMIT 1 OFFSET 3",
 }
 
 

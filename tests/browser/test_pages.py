@@ -32,7 +32,7 @@ SIGNED_IN = [
     "/@bob/replies", "/likes", "/tags", "/t/{id}/folder",
     "{thread}/likes", "{thread}/quotes", "{thread}/history", "{thread}/edit", "{thread}/delete",
     "/@bob", "/@bob/mute", "/@bob/note", "/@alice/followers", "/requests",
-    "/lists", "/settings/filters",
+    "/lists", "/settings/filters", "/settings/notifications/filter", "/notifications/requests",
     "/settings/email",
     "/settings", "/settings/profile", "/settings/privacy", "/settings/password", "/settings/delete",
     "/settings/data", "/blocks", "/@bob/block", "/@bob/unfollow",

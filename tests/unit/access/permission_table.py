@@ -140,6 +140,13 @@ GET     /users/me/notifications/unread                      401     200    200  
 POST    /users/me/notifications/read                        401     200    200    401        200
 POST    /users/me/notifications/read-each                   401     200    200    401        200
 DELETE  /users/me/notifications/<notification_id>           401     204    404    401        404
+GET     /users/me/notifications/policy                      401     200    200    401        200
+PATCH   /users/me/notifications/policy                      401     200    200    401        200
+GET     /users/me/notifications/requests                    401     200    200    401        200
+GET     /users/me/notifications/requests/<request_id>       401     200    404    401        404
+POST    /users/me/notifications/requests/accept             401     200    200    401        200
+POST    /users/me/notifications/requests/dismiss            401     200    200    401        200
+POST    /users/me/notifications/requests/dismiss-all        401     200    200    401        200
 
 POST    /reports                                            401     422    200    401        200
 GET     /reports                                            401     200    200    401        200

@@ -32,6 +32,7 @@ from notifications.services import refresh
 from tests.support.drafts import body_of, later
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserFactory
 from tests.support.jobs import make_export, start_import
+from tests.support.notifications import add_request
 from tests.support.rollback import rolled_back
 from tests.support.uploads import make_picture, send_file
 from tests.unit.access import admin_table, permission_table
@@ -145,6 +146,7 @@ class Scenario:
         Like.objects.create(tweet=self.tweet, user_id=friend_id, created_at=timezone.now())
         refresh([Key(self.owner.id, "like", self.tweet.id, friend_id)])
         self.notification = Notification.objects.get()
+        self.request_id = str(add_request(self.owner.id, self.tweet.id))
         self.filter = services.create_filter(user_id=self.owner.id, phrase="rain")
         self.list = services.create_list(user_id=self.owner.id, name="Friends")
         self.export = make_export(self.owner.id)
@@ -228,6 +230,7 @@ class Scenario:
             "<following_id>": str(self.friend.following_id),
             "<conversation_id>": str(chat_id_of([self.owner.id, self.friend.following_id])),
             "<notification_id>": str(self.notification.id),
+            "<request_id>": self.request_id,
             "<media_id>": str(self.picture.id),
             "<job_id>": str(self.export.id),
             "<file_name>": name_of(self.picture, self.picture.file_key),
@@ -271,6 +274,10 @@ class Scenario:
             "PATCH /lists/<list_id>": {"name": "Family"},
             "POST /users/me/notifications/read-each": {"ids": [str(self.notification.id)]},
             "POST /users/me/notifications/read": {"up_to": str(self.notification.id)},
+            "PATCH /users/me/notifications/policy": {"new_accounts": "hold"},
+            "POST /users/me/notifications/requests/accept": {"ids": [self.request_id]},
+            "POST /users/me/notifications/requests/dismiss": {"ids": [self.request_id]},
+            "POST /users/me/notifications/requests/dismiss-all": {"up_to": self.request_id},
             "POST /reports": {"user_id": str(self.owner.id), "reason": "spam"},
             "POST /users/me/moderation/<action_id>/answer": {"text": "hello"},
             "POST /users/login/suspended": {"email": f"{role}@example.com", "password": PASSWORD},

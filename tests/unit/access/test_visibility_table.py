@@ -16,13 +16,13 @@ from common.chat_ids import chat_id_of
 from common.ids import MAX_ID, new_id
 from grpc_services.clients import tweets as rpcs
 from grpc_services.clients.tweets import Marked, Visibility
-from notifications.models import Group, Notification
 from search.index import index
 from search.rebuild import rebuild
 from tests.support.drafts import refer_to
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
 from tests.support.fixture_types import SignIn
 from tests.support.moderation import report_tweet
+from tests.support.notifications import add_mention, add_request
 from tests.support.redis_lists import put
 from tests.support.rollback import rolled_back
 from tests.support.uploads import make_picture
@@ -156,10 +156,12 @@ def name_chats(scenario: Scenario, tweets: Sequence[Tweet]) -> Made:
 def notify(scenario: Scenario, tweets: Sequence[Tweet]) -> Made:
     """The viewer was notified of each tweet when it was visible."""
     for tweet in tweets:
-        ids: dict[str, Any] = {"user_id": scenario.viewer.id, "kind": "mention"}
-        group = Group.objects.create(**ids, subject_id=tweet.id, num_shown=1, newest_id=tweet.id)
-        Notification.objects.create(**ids, id=tweet.id, group=group, actor_id=tweet.user_id)
+        add_mention(scenario.viewer.id, tweet)
     return {}
+
+
+def hold(scenario: Scenario, tweets: Sequence[Tweet]) -> Made:
+    return {tweet.id: add_request(scenario.viewer.id, tweet.id) for tweet in tweets}
 
 
 def index_all(scenario: Scenario, tweets: Sequence[Tweet]) -> Made:
@@ -216,6 +218,7 @@ SHOWN: dict[str, tuple[Callable[..., Made], str]] = {
     "GET /users/me/conversations/lookup": (nothing, "/users/me/conversations/lookup?ids={author}"),
     "GET /users/me/likes": (mark(Like), "/users/me/likes?limit=100"),
     "GET /users/me/notifications": (notify, "/users/me/notifications?limit=100"),
+    "GET /users/me/notifications/requests": (hold, "/users/me/notifications/requests?limit=100"),
     "GET /feed: by offset": (deliver(), "/feed?limit=100"),
     "GET /feed: by cursor": (deliver(), f"/feed?limit=100&cursor={MAX_ID}"),
     "GET /feed: reposts": (deliver(react("repost_of_id")), "/feed?limit=100"),

@@ -135,6 +135,15 @@ guest  app    owner  other
     GET    /api/v1/notifications/unread_count                      read:notifications
     GET    /api/v2/notifications/unread_count                      read:notifications
     GET    /api/v1/notifications/requests                          read:notifications
+    GET    /api/v1/notifications/requests/merged                   read:notifications
+    POST   /api/v1/notifications/requests/accept                   write:notifications
+    POST   /api/v1/notifications/requests/dismiss                  write:notifications
+    GET    /api/v1/notifications/policy                            read:notifications
+    PATCH  /api/v1/notifications/policy                            write:notifications
+    PUT    /api/v1/notifications/policy                            write:notifications
+    GET    /api/v2/notifications/policy                            read:notifications
+    PATCH  /api/v2/notifications/policy                            write:notifications
+    PUT    /api/v2/notifications/policy                            write:notifications
     GET    /api/v2/notifications/<key>/accounts                    read:notifications
     POST   /api/v1/notifications/clear                             write:notifications
     POST   /api/v2/notifications/clear                             write:notifications
@@ -174,6 +183,9 @@ guest  app    owner  other
     GET    /api/v2/notifications/<key>                             read:notifications
     POST   /api/v1/notifications/<id>/dismiss                      write:notifications
     POST   /api/v2/notifications/<key>/dismiss                     write:notifications
+    GET    /api/v1/notifications/requests/<id>                     read:notifications
+    POST   /api/v1/notifications/requests/<id>/accept              write:notifications
+    POST   /api/v1/notifications/requests/<id>/dismiss             write:notifications
 
 # Each token has a subscription of its own, and these have none.
 401    401    404    404

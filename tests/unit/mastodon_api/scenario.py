@@ -14,6 +14,7 @@ from notifications.expected import Key
 from notifications.services import refresh
 from tests.support.drafts import later
 from tests.support.factories import PASSWORD, FollowFactory, UserFactory
+from tests.support.notifications import add_request
 from tests.support.push import ENDPOINT, Device
 from tests.support.third_party import REDIRECT_URI, AppClient, app_of, check, register_app
 from tests.unit.mastodon_api.conftest import picture, upload
@@ -57,6 +58,7 @@ class Scenario:
             **dict.fromkeys(("v1/filters", "keywords"), group["keywords"][0]["id"]),
             "featured_tags": app.post("featured_tags", name="snow")["id"],
             "v1/notifications": app.get("notifications")[0]["id"],
+            "notifications/requests": str(add_request(self.owner.id, tweet_id_of(int(status_id)))),
             "v2/notifications": f"favourite-{status_id}",
         }
         self.registration = register_app()

@@ -15,6 +15,7 @@ from tests.unit.mastodon_api.scenario import ENDPOINTS
 from tweets.models import Tweet
 
 ONE = "GET /tweet/<tweet_id>"
+REQUESTS = "GET /users/me/notifications/requests"
 OF_USER = "GET /users/<name>/tweets"
 # A route, the request, and our row. Before the request, our row's preparation runs.
 SHOWN = [
@@ -45,6 +46,8 @@ SHOWN = [
         "/api/v2/notifications/ungrouped-{tweet}",
         "GET /users/me/notifications",
     ),
+    ("notifications/requests", "notifications/requests?limit=80", REQUESTS),
+    ("notifications/requests/<id>", "notifications/requests/{made}", REQUESTS),
     ("v2/search", "/api/v2/search?q=hello&limit=40", "GET /search"),
 ]
 # Routes that take a status's id, and our row.
