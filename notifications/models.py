@@ -217,7 +217,8 @@ class Request(models.Model):
     id = models.BigIntegerField(primary_key=True)
     user_id = models.BigIntegerField()
     actor_id = models.BigIntegerField()
-    # `accept` or `dismiss`, until that has happened to all of its notifications
+    # `accept` or `dismiss`, until that has happened to all of its notifications. `all` dismisses
+    # it together with the recipient's older requests.
     answer = models.CharField(max_length=7, blank=True, db_default="")
 
     class Meta:

@@ -26,6 +26,13 @@ _NEWEST_HELD = f"""(
     WHERE user_id = listed.user_id AND actor_id = listed.actor_id AND held_state = 0
     ORDER BY id DESC LIMIT {MAX_COUNTED}
 ) held"""  # noqa: S608 a number
+_WAITING = """(
+    SELECT * FROM notifications_request WHERE user_id = %s AND id < %s AND answer = '' AND id > (
+        SELECT coalesce(max(id), 0) FROM notifications_request
+        WHERE user_id = %s AND answer > '' AND answer = 'all'
+    ) ORDER BY id DESC LIMIT %s
+) listed"""
+_COUNT = f"SELECT (SELECT count(*) FROM {_NEWEST_HELD}) FROM {_WAITING}"  # noqa: S608 our own text
 _LIST = f"""
 SELECT id, actor_id,
     (SELECT count(*) FROM {_NEWEST_HELD}),
@@ -34,10 +41,7 @@ SELECT id, actor_id,
         SELECT subject_id FROM notifications_group
         WHERE id = held.group_id AND kind IN ('mention', 'reply', 'quote')
     )) FROM {_NEWEST_HELD})
-FROM (
-    SELECT * FROM notifications_request WHERE user_id = %s AND id < %s AND answer = ''
-    ORDER BY id DESC LIMIT %s
-) listed ORDER BY id DESC
+FROM {_WAITING} ORDER BY id DESC
 """  # noqa: S608 our own text
 
 
@@ -59,7 +63,8 @@ def answered() -> QuerySet[Request]:
 
 
 def count_waiting(user_id: int) -> Json:
-    counts = [one.num_held for one in _list(user_id, None, MAX_COUNTED) if one.num_held]
+    rows = execute("notifications", _COUNT, [user_id, MAX_ID, user_id, MAX_COUNTED])
+    counts = [count for (count,) in rows if count]
     return {"requests": len(counts), "notifications": sum(counts)}
 
 
@@ -80,7 +85,8 @@ def find_request(user_id: int, request_id: int) -> Json | None:
 
 def _list(user_id: int, key: int | None, limit: int) -> list[Listed]:
     return [
-        Listed(*row) for row in execute("notifications", _LIST, [user_id, key or MAX_ID, limit])
+        Listed(*row)
+        for row in execute("notifications", _LIST, [user_id, key or MAX_ID, user_id, limit])
     ]
 
 

@@ -164,9 +164,10 @@ UPDATE notice SET id = tid($T) + (1 << 21) + newest.position FROM (
     SELECT id, kind, row_number() OVER (PARTITION BY kind ORDER BY id DESC) place FROM notice WHERE user_id = uid(1)
   ) ranked WHERE place <= 4
 ) newest WHERE newest.id = notice.id;
--- The star's policy has held the others of every third person.
+-- The star's policy holds a mention in every tenth recent tweet of the others.
 ALTER TABLE notice ADD is_held boolean NOT NULL DEFAULT false;
-UPDATE notice SET is_held = true WHERE user_id = uid(1) AND (actor >> 22) % 3 = 0 AND id < tid($T) + (1 << 21);
+INSERT INTO notice SELECT tid(i) + (1 << 22) - 1, uid(1), 'mention', tid(i), uid(u), 0, true FROM entry
+WHERE i > $T / 100 * 84 AND i < $T AND i % 10 = 0 AND u >= 10;
 INSERT INTO notifications_request (id, user_id, actor_id)
 SELECT min(id), user_id, actor FROM notice WHERE is_held GROUP BY 2, 3;
 INSERT INTO notifications_group (user_id, kind, subject_id, num_shown, newest_id)

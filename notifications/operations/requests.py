@@ -131,13 +131,11 @@ def dismiss_requests(caller: SignedIn, ids: Sequence[str]) -> Json:
     id="dismiss_all_notification_requests",
     scope="write",
     body=shapes.AllNotificationRequestsBody,
-    response=shapes.AnsweredAnswer,
     request_example={"up_to": _REQUEST["id"]},
-    response_example={"answered": 1},
 )
-def dismiss_all_requests(caller: SignedIn, up_to: str) -> Json:
+def dismiss_all_requests(caller: SignedIn, up_to: str) -> None:
     """Dismiss all notification requests up to an id."""
-    return {"answered": services.dismiss_all_requests(user_id=caller.viewer_id, up_to=int(up_to))}
+    services.dismiss_all_requests(user_id=caller.viewer_id, up_to=int(up_to))
 
 
 @operation("GET", internal=True, scope="read")

@@ -6,10 +6,9 @@ relay handles the rest, so an answer to thousands takes no longer than an answer
 
 from collections.abc import Collection, Mapping
 
-from django.db.models import Q
-
 from common.db import atomic
 from common.errors import no_such
+from common.index_order import newest_of
 from grpc_services.clients.accounts import Pair
 from messaging import periodic
 from notifications import requests
@@ -43,16 +42,16 @@ def change_policy(*, user_id: int, verdicts: Mapping[str, object]) -> Policy:
 
 def accept_requests(*, user_id: int, ids: Collection[int]) -> int:
     """Shows their notifications, and the actors' later ones. Returns the number of requests."""
-    return _answer(user_id, Q(id__in=ids), "accept")
+    return _answer(user_id, ids, "accept")
 
 
 def dismiss_requests(*, user_id: int, ids: Collection[int]) -> int:
     """Drops their notifications. Returns the number of requests."""
-    return _answer(user_id, Q(id__in=ids), "dismiss")
+    return _answer(user_id, ids, "dismiss")
 
 
-def dismiss_all_requests(*, user_id: int, up_to: int) -> int:
-    return _answer(user_id, Q(id__lte=up_to), "dismiss")
+def dismiss_all_requests(*, user_id: int, up_to: int) -> None:
+    _answer(user_id, _find_unanswered(user_id, up_to=up_to, limit=1), "all")
 
 
 def forget_acceptances(pairs: Collection[Pair]) -> None:
@@ -70,10 +69,10 @@ def finish_requests() -> None:
         _finish_batch(request.user_id)
 
 
-def _answer(user_id: int, which: Q, answer: str) -> int:
+def _answer(user_id: int, ids: Collection[int], answer: str) -> int:
     with atomic("notifications"):
         Inbox.objects.lock([user_id])
-        waiting = Request.objects.filter(which, user_id=user_id, answer="")
+        waiting = Request.objects.filter(id__in=ids, user_id=user_id, answer="")
         if answer == "accept":
             actor_ids = waiting.values_list("actor_id", flat=True)
             senders = [AcceptedSender(user_id=user_id, actor_id=id) for id in actor_ids]
@@ -88,7 +87,9 @@ def _finish_batch(user_id: int) -> None:
     with atomic("notifications"):
         changes = Changes([user_id])
         answered = requests.answered().filter(user_id=user_id)
-        answers = dict(answered.values_list("actor_id", "answer")[:BATCH])
+        if newest := answered.filter(answer="all").last():
+            _dismiss_older(newest)
+        answers = dict(answered.exclude(answer="all").values_list("actor_id", "answer")[:BATCH])
         held = Notification.objects.filter(
             user_id=user_id, actor_id__in=answers, held_state__isnull=False
         )
@@ -98,6 +99,19 @@ def _finish_batch(user_id: int) -> None:
         changes.mark_read(read_in_chats().filter(id__in=[row.id for row in accepted]))
         changes.update([row for row in rows if answers[row.actor_id] != "accept"], State.DROPPED)
         if len(rows) < BATCH:
-            answered.filter(actor_id__in=answers).delete()
+            Request.objects.filter(user_id=user_id, actor_id__in=answers).delete()
         changes.save()
     announce_unread([user_id])
+
+
+def _dismiss_older(request: Request) -> None:
+    """Answers a batch of the older requests, and with the last batch this one."""
+    ids = _find_unanswered(request.user_id, up_to=request.id, limit=BATCH)
+    if len(ids) < BATCH:
+        ids.append(request.id)
+    Request.objects.filter(id__in=ids).update(answer="dismiss")
+
+
+def _find_unanswered(user_id: int, *, up_to: int, limit: int) -> list[int]:
+    rows = newest_of(Request.objects.filter(answer="", id__lte=up_to), "user_id", user_id)
+    return list(rows.values_list("id", flat=True)[:limit])

@@ -146,7 +146,7 @@ GET     /users/me/notifications/requests                    401     200    200  
 GET     /users/me/notifications/requests/<request_id>       401     200    404    401        404
 POST    /users/me/notifications/requests/accept             401     200    200    401        200
 POST    /users/me/notifications/requests/dismiss            401     200    200    401        200
-POST    /users/me/notifications/requests/dismiss-all        401     200    200    401        200
+POST    /users/me/notifications/requests/dismiss-all        401     204    204    401        204
 
 POST    /reports                                            401     422    200    401        200
 GET     /reports                                            401     200    200    401        200

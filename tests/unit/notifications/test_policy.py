@@ -234,7 +234,7 @@ def test_dismissing_all_leaves_the_newer_requests(
 
     response = recipient.client.post(f"{PATH}/requests/dismiss-all", {"up_to": seen})
 
-    assert (response.json(), recipient.waiting()) == ({"answered": 4}, {"carol": 1})
+    assert (response.status_code, recipient.waiting()) == (204, {"carol": 1})
     services.finish_requests()
     assert Notification.objects.filter(held_state__isnull=False).count() == 1
     assert Request.objects.count() == 1
