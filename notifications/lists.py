@@ -176,9 +176,9 @@ def _select_newest(kind: Kind, selection: Selection) -> str:
     chats = _narrow_by_chats(kind, selection)
     if selection.grouped and not chats:
         return _OF_KIND.format(table="notifications_group", id="newest_id", condition="")
-    state = "held_state" if selection.is_held else "state"
+    state = "held_state = 0 AND state = 2" if selection.is_held else "state = 0"
     rows = _OF_KIND.format(
-        table="notifications_notification", id="id", condition=f" AND {state} = 0{chats}"
+        table="notifications_notification", id="id", condition=f" AND {state}{chats}"
     )
     return _GROUPS_OF.format(rows) if selection.grouped else rows
 

@@ -173,9 +173,11 @@ class Notification(models.Model):
                 condition=Q(kind__in=POSTS),
                 name="notifications_of_posts",
             ),
+            # Only lists name the state. Without it, PostgreSQL would also choose this index for
+            # one actor's rows, and read a whole pile-on for each.
             models.Index(
                 fields=["user_id", "kind", "-id"],
-                condition=Q(held_state=State.SHOWN),
+                condition=Q(held_state=State.SHOWN, state=State.DROPPED),
                 name="notifications_held",
             ),
             models.Index(

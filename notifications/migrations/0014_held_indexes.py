@@ -14,7 +14,7 @@ class Migration(migrations.Migration):
     operations = [
         AddIndexOnline(
             model_name='notification',
-            index=models.Index(condition=models.Q(('held_state', 0)), fields=['user_id', 'kind', '-id'], name='notifications_held'),
+            index=models.Index(condition=models.Q(('held_state', 0), ('state', 2)), fields=['user_id', 'kind', '-id'], name='notifications_held'),
         ),
         AddIndexOnline(
             model_name='notification',
