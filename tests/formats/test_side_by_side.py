@@ -18,6 +18,8 @@ from accounts.models import User
 from common.db import alias
 from media.models import Media
 from media.services import claims
+from notifications.expected import Key
+from notifications.services import refresh
 from tests.formats.stored import COMMITS, LAST_RELEASE
 from tests.support.commands import ROOT
 from tests.support.drafts import DRAFTS, make_due, save, schedule
@@ -71,6 +73,18 @@ reply = app.post("/api/v1/statuses", {{"status": "from old code", "in_reply_to_i
 user = User.objects.get(id={user})
 token = services.create_grant(app=App.objects.get(), user=user, scope="read")
 print(json.dumps([read["content"], reply.json()["id"], token]))
+"""
+# Writes a notification, and refreshes, lists and audits those of the new code.
+_STEPS_OF_NOTIFICATIONS = """
+import json
+from notifications import audit, selectors, services
+from notifications.expected import Key
+
+services.refresh([Key({user}, "mention", {tweet}, {author})])
+services.refresh_caused({stranger})
+wrong = [problem for keys in audit.iter_stored() for problem in audit.find_wrong(keys).values()]
+listed = [item.actor_ids[0] for item in selectors.list_items({user}, limit=10)]
+print(json.dumps([listed, wrong, audit.find_miscounted([{user}])]))
 """
 _PAGE_OF_DECISIONS = """
 from django.test import Client
@@ -198,6 +212,26 @@ def test_the_last_release_keeps_the_pictures_of_earlier_versions(
 
     assert list(map(loads, urls)) == [False, False, False]
     assert not Media.objects.filter(unused_since=None).exists()
+
+
+def test_the_last_release_writes_notifications_and_leaves_held_ones_alone(
+    alice: User, bob: User, carol: User, empty_redis: None, tmp_path: Path
+) -> None:
+    app = app_of(alice)
+    app.patch("/api/v2/notifications/policy", for_not_following="filter")
+    refresh([Key(alice.id, "mention", Person(carol).post("@alice boo"), carol.id)])
+    tweet = Person(bob).post("@alice hi")
+    code = _STEPS_OF_NOTIFICATIONS.format(
+        user=alice.id, tweet=tweet, author=bob.id, stranger=carol.id
+    )
+
+    assert run_old_code(LAST_RELEASE, tmp_path, code) == [[bob.id], [], {}]
+
+    [request] = app.get("notifications/requests")
+    app.post(f"notifications/requests/{request['id']}/accept")
+    old, held = app.get("notifications")
+    assert (old["account"]["acct"], held["account"]["acct"]) == ("bob", "carol")
+    assert int(held["id"]) < int(old["id"]) < 2**53
 
 
 def test_the_guides_statement_lets_the_last_release_show_removed_previews(
