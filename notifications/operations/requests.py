@@ -49,7 +49,7 @@ def get_policy(caller: SignedIn) -> Json:
     request_example={"new_accounts": "hold"},
     response_example=_POLICY,
 )
-def change_policy(caller: SignedIn, **verdicts: Verdict | None) -> Json:
+def change_policy(caller: SignedIn, /, **verdicts: Verdict | None) -> Json:
     """Change my policy for notifications.
 
     Rules that the body does not name stay as they are. The policy applies to later notifications.
