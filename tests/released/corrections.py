@@ -14,6 +14,9 @@ CORRECTIONS: dict[str, dict[str, str]] = {
         "^(replies|reposts|messages)(,(replies|reposts|messages)){0,2}$": "The pattern is wider.",
     },
     "mastodon": {
+        "GET /api/v1/notifications/requests > response 200 > items: type was null, is object": (
+            "The list was always empty."
+        ),
         "GET /api/v1/featured_tags/suggestions > response 200 > items: type was null, is object": (
             "The list was always empty."
         ),

@@ -27,7 +27,8 @@ from common.media_limits import MEGABYTE
 from media import selectors as of_media
 from moderation import selectors as of_moderation
 from moderation.models import Action, Case
-from notifications.push import selectors as of_notifications
+from notifications import own_data as of_notifications
+from notifications.models import AcceptedSender
 from operations.declaring import operations_of
 from tests.support.factories import FollowFactory, TweetFactory
 from tests.support.fixture_types import Rates, SignIn
@@ -90,6 +91,8 @@ def use_everything(owner: APIClient, alice: User, bob: User, bobs: APIClient) ->
     app.post("/api/v2/filters", title=MARKUP, context=["home"])
     app.patch("accounts/update_credentials", source={"language": "de"})
     app_of(alice, "push").post("push/subscription", subscription=Device(ENDPOINT).subscription)
+    app.patch("/api/v2/notifications/policy", for_limited_accounts="filter")
+    AcceptedSender.objects.create(user_id=alice.id, actor_id=bob.id)
 
 
 def test_it_has_everything_as_text_and_nothing_of_others(

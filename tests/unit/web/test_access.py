@@ -40,6 +40,7 @@ def fill(route: str, author: User) -> str:
         "<int:filter_id>": "1",
         "<int:list_id>": "1",
         "<int:chat_id>": "1",
+        "<int:request_id>": "1",
         "<str:names>": author.username,
         "<str:tag>": "bread",
         "<str:action>": "like" if route.startswith("t/") else "follow",
