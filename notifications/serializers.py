@@ -79,6 +79,7 @@ class AppListQuery(GroupedQuery, BoundedQuery):
 class UnreadQuery(GroupedQuery):
     kinds = KindsField()
     limit = NumberField(min_value=1, max_value=1000)
+    actor_id = IdField(required=False)
 
 
 class NotificationQuery(serializers.Serializer[Any]):

@@ -127,11 +127,10 @@ def _read_items(call: Call, grouped: _Flag) -> list[Json]:
 
 def _count(call: Call, grouped: _Flag) -> Count:
     kinds, limit = _read_kinds(call), read_limit(call, _COUNTED)
-    return {
-        "count": notifications.count_unread_of_kinds(kinds, limit, grouped)["unread"]
-        if kinds
-        else 0
-    }
+    actor_id = call.params.id("account_id")
+    if not kinds or actor_id == "0":
+        return {"count": 0}
+    return {"count": notifications.count_unread_of_kinds(kinds, limit, grouped, actor_id)["unread"]}
 
 
 def _get_item(id: str) -> Json:

@@ -60,10 +60,12 @@ def list_group(
 
 
 @operation("GET", internal=True, scope="read", query=shapes.UnreadQuery)
-def count_unread_of_kinds(caller: SignedIn, kinds: str, limit: int, grouped: str = "false") -> Json:
+def count_unread_of_kinds(
+    caller: SignedIn, kinds: str, limit: int, grouped: str = "false", actor_id: str | None = None
+) -> Json:
     """Counts among the newest `limit` notifications of these kinds."""
     read_up_to = selectors.get_marks(caller.viewer_id).read_up_to
-    items = lists.list_items(caller.viewer_id, _select(kinds, grouped), None, limit)
+    items = lists.list_items(caller.viewer_id, _select(kinds, grouped, actor_id), None, limit)
     return {"unread": sum(item.id > read_up_to and not item.marked_read for item in items)}
 
 

@@ -37,6 +37,7 @@ def test_types_and_an_account_narrow_the_list(
     assert types(alices, exclude_types=["favourite", "admin.report"]) == ["follow", "mention"]
     assert types(alices, account_id=carol.id) == ["favourite", "mention"]
     assert types(alices, types=["status"]) == []
+    assert alices.get("notifications/unread_count", account_id=carol.id) == {"count": 2}
 
 
 def test_a_message_that_quotes_its_recipient_is_a_mention(
