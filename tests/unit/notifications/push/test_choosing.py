@@ -11,6 +11,7 @@ from pytest_django import Settings
 
 from accounts import services as accounts
 from accounts.models import User
+from mastodon_api.ids import tweet_id_of
 from notifications import services
 from notifications.models import Group, Inbox, Notification, Push, Subscription
 from notifications.push.selectors import BROWSER_LIFETIME
@@ -18,6 +19,7 @@ from tests.support.factories import PASSWORD, UserFactory
 from tests.support.fixture_types import Drain
 from tests.support.push import Device, PushService
 from tests.support.third_party import AppClient, app_of
+from tests.support.timelines import Person
 from tests.unit.notifications.push.conftest import MENTIONED, PAGE, subscribe
 from tests.unit.web.conftest import Visit
 
@@ -35,9 +37,9 @@ def test_each_kind_leads_to_its_page(
 
     [chat] = alices.get("conversations")
     assert {(one["title"], one["body"], one["url"]) for one in push_service.read(device)} == {
-        ("Bob replied to you", "@alice Yes", f"/t/{reply_id}"),
+        ("Bob replied to you", "@alice Yes", f"/t/{tweet_id_of(reply_id)}"),
         ("Bob sent you a message", "@alice At five", f"/messages/{chat['id']}"),
-        ("Bob liked your tweet", "Tea?", f"/t/{own_id}"),
+        ("Bob liked your tweet", "Tea?", f"/t/{tweet_id_of(own_id)}"),
         ("Bob followed you", "", "/@bob"),
     }
     assert Push.objects.count() == 0
@@ -56,26 +58,26 @@ def test_each_device_has_its_own_choice(
 
 
 @pytest.mark.parametrize(
-    ("status", "body"),
+    ("tweet", "body"),
     [
-        ({"status": "@alice He dies", "spoiler_text": "Film"}, "Content warning: Film"),
-        ({"status": "@alice He dies", "sensitive": True}, "Content warning: Sensitive"),
-        ({"status": "@alice A spoiler"}, ""),
-        ({"status": "@alice " + "😀" * 135}, "@alice " + "😀" * 132 + "…"),
+        ({"content": "@alice He dies", "content_warning": "Film"}, "Content warning: Film"),
+        ({"content": "@alice He dies", "sensitive": True}, "Content warning: Sensitive"),
+        ({"content": "@alice A spoiler"}, ""),
+        ({"content": "@alice " + "😀" * 135}, "@alice " + "😀" * 132 + "…"),
     ],
     ids=["warning", "sensitive", "muted word", "long"],
 )
 def test_a_lock_screen_shows_no_hidden_text(
     alices: AppClient,
-    bobs: AppClient,
+    bob: User,
     device: Device,
     push_service: PushService,
-    status: dict[str, Any],
+    tweet: dict[str, Any],
     body: str,
 ) -> None:
     alices.post("filters", phrase="spoiler", context=["notifications"])
 
-    bobs.post("statuses", **status)
+    Person(bob).post(**tweet)
     push_service.send()
 
     [payload] = push_service.read(device)
