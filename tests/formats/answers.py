@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from deploy.local.conditions import wait_until
+from tests.formats.app_answers import correct_notifications, correct_statuses
 from tests.formats.people import Site, is_app
 from tests.formats.reading import Read, read
 
@@ -25,7 +26,7 @@ def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]
         if not is_app(name):
             site.log_in(name)
     before = [_without_messages(site, old, _MESSAGES.get(format, {})) for old in before]
-    before = [_with_app_ids(site, old) for old in before]
+    before = [correct_notifications(site, correct_statuses(old)) for old in before]
     return [
         f"{old.name} {old.path} {loss}"
         for old in before
@@ -56,33 +57,6 @@ def _without_messages(site: Site, old: Read, sent: Mapping[str, int]) -> Read:
             )
         return found
 
-    return old._replace(body=json.loads(json.dumps(old.body), object_hook=correct))
-
-
-def _with_app_ids(site: Site, old: Read) -> Read:
-    """Format 4 gave apps ids of notifications that JavaScript rounds. Each leads to its new id."""
-
-    def convert(id: object) -> str:
-        new = site.do(old.name, "GET", f"/api/v1/notifications/{id}")["id"]
-        assert int(new) >> 12 == int(str(id)) >> 22  # the millisecond
-        return new
-
-    def correct(found: Any) -> Any:
-        if found.get("group_key", "").startswith("ungrouped-"):
-            found["group_key"] = f"ungrouped-{convert(found['group_key'].partition('-')[2])}"
-        if "most_recent_notification_id" in found:
-            id = convert(found["most_recent_notification_id"])
-            found |= {"most_recent_notification_id": int(id), "page_min_id": id, "page_max_id": id}
-        elif "group_key" in found:
-            found["id"] = convert(found["id"])
-        elif "last_read_id" in found.get("notifications", ()):
-            found["notifications"]["last_read_id"] = convert(found["notifications"]["last_read_id"])
-        return found
-
-    if not old.path.startswith(
-        ("/api/v1/notifications", "/api/v2/notifications", "/api/v1/markers")
-    ):
-        return old
     return old._replace(body=json.loads(json.dumps(old.body), object_hook=correct))
 
 

@@ -9,6 +9,7 @@ import pytest
 from deploy.local.conditions import wait_until
 from tests.formats import moderating_4, postgresql, writing_4
 from tests.formats.answers import find_losses
+from tests.formats.app_answers import correct_statuses
 from tests.formats.apps_4 import HEIDIS
 from tests.formats.clients import Browser
 from tests.formats.credentials import Credentials
@@ -97,7 +98,7 @@ def assert_format_4_has_aged(site: Site, credentials: Credentials, before: list[
     for name in writing_4.PEOPLE:
         site.log_in(name)
     # The token of an app lasts, and so do its marker and its subscription.
-    old = {old.path: old.body for old in before if old.name == HEIDIS}
+    old = {old.path: correct_statuses(old).body for old in before if old.name == HEIDIS}
     marker = next(body["home"] for path, body in old.items() if "/markers" in path)
     assert site.do(HEIDIS, "GET", "/api/v1/markers?timeline[]=home")["home"] == marker
     subscription = site.do(HEIDIS, "GET", "/api/v1/push/subscription")

@@ -9,6 +9,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from deploy.local.conditions import wait_until
 from notifications.push.keys import from_text
 from tests.formats import apps_4, moderating_4, writing_3, writing_4
+from tests.formats.app_answers import correct_statuses
 from tests.formats.apps_4 import HEIDIS, IVANS, READ_ONLY, REVOKED, WITHOUT_USER
 from tests.formats.clients import Browser, exchange_code, request_token
 from tests.formats.credentials import Credentials
@@ -77,7 +78,7 @@ def _use_sessions(site: Site, credentials: Credentials) -> None:
 
 
 def _use_preferences_and_markers(site: Site, before: list[Read]) -> None:
-    [liked] = next(old.body for old in before if old.path == "/api/v1/favourites")
+    [liked] = next(correct_statuses(old).body for old in before if old.path == "/api/v1/favourites")
     assert apps_4.post_repeatably(site)["url"] == liked["url"]
 
     status = site.do(HEIDIS, "POST", "/api/v1/statuses", status="With my defaults")

@@ -1,0 +1,74 @@
+"""Corrects what format 4 answered to apps, where Mastodon's clients need other values."""
+
+import json
+import re
+from typing import Any
+
+from tests.formats.people import Site
+from tests.formats.reading import Read
+
+_OFFSET = 2 * 10**18
+_STATUS_IDS = ("in_reply_to_id", "quoted_status_id", "status_id")
+# A boost repeated these fields of its status.
+_OF_THE_BOOSTED = (
+    *("uri", "url", "content", "spoiler_text", "sensitive", "language", "card"),
+    *("replies_count", "reblogs_count", "favourites_count", "quotes_count"),
+    *("media_attachments", "mentions", "tags"),
+)
+_MARKS = ("favourited", "reblogged", "bookmarked", "muted", "pinned")
+
+
+def correct_statuses(old: Read) -> Read:
+    if not old.path.startswith("/api/"):
+        return old
+    return old._replace(body=json.loads(json.dumps(old.body), object_hook=_correct))
+
+
+def correct_notifications(site: Site, old: Read) -> Read:
+    """Format 4 gave apps ids of notifications that JavaScript rounds. Each leads to its new id."""
+
+    def convert(id: object) -> str:
+        new = site.do(old.name, "GET", f"/api/v1/notifications/{id}")["id"]
+        assert int(new) >> 12 == int(str(id)) >> 22  # the millisecond
+        return new
+
+    def correct(found: Any) -> Any:
+        if found.get("group_key", "").startswith("ungrouped-"):
+            found["group_key"] = f"ungrouped-{convert(found['group_key'].partition('-')[2])}"
+        if "most_recent_notification_id" in found:
+            id = convert(found["most_recent_notification_id"])
+            found |= {"most_recent_notification_id": int(id), "page_min_id": id, "page_max_id": id}
+        elif "group_key" in found:
+            found["id"] = convert(found["id"])
+        elif "last_read_id" in found.get("notifications", ()):
+            found["notifications"]["last_read_id"] = convert(found["notifications"]["last_read_id"])
+        return found
+
+    if not old.path.startswith(
+        ("/api/v1/notifications", "/api/v2/notifications", "/api/v1/markers")
+    ):
+        return old
+    return old._replace(body=json.loads(json.dumps(old.body), object_hook=correct))
+
+
+def _correct(found: dict[str, Any]) -> Any:
+    """Gets each object, the inner ones first. A field that it removes is not compared."""
+    for name in filter(found.get, _STATUS_IDS):
+        found[name] = _add_offset(found[name])
+    if found.keys() & {"reblog", "voters_count"} or found.keys() == {"id", "text", "spoiler_text"}:
+        found["id"] = _add_offset(found["id"])
+    if "reblog" in found:
+        found["uri"] = found["url"] = re.sub(r"/0+(\d+)$", r"/\1", found["url"])
+    if found.get("reblog"):
+        found = {name: value for name, value in found.items() if name not in _OF_THE_BOOSTED}
+    if quoted := found.get("quoted_status"):  # its marks were always false
+        found["quoted_status"] = {name: quoted[name] for name in quoted.keys() - _MARKS}
+    if "last_read_id" in found.get("home", ()):
+        found["home"]["last_read_id"] = _add_offset(found["home"]["last_read_id"])
+    if key := re.fullmatch(r"(favourite|reblog|follow)-(\d+)", found.get("group_key", "")):
+        found["group_key"] = f"{key[1]}-{_add_offset(key[2])}"
+    return found
+
+
+def _add_offset(id: str) -> str:
+    return str(int(id) + _OFFSET)
