@@ -55,11 +55,11 @@ def _correct(found: dict[str, Any]) -> Any:
     """Gets each object, the inner ones first. A field that it removes is not compared."""
     for name in filter(found.get, _STATUS_IDS):
         found[name] = _add_offset(found[name])
-    if found.keys() & {"reblog", "voters_count"} or found.keys() == {"id", "text", "spoiler_text"}:
+    if "quote_approval" in found or "voters_count" in found:  # a status or a poll
         found["id"] = _add_offset(found["id"])
-    if "reblog" in found:
+    if "quote_approval" in found:
         found["uri"] = found["url"] = re.sub(r"/0+(\d+)$", r"/\1", found["url"])
-    if found.get("reblog"):
+    if "quote_approval" in found and found["reblog"]:
         found = {name: value for name, value in found.items() if name not in _OF_THE_BOOSTED}
     if quoted := found.get("quoted_status"):  # its marks were always false
         found["quoted_status"] = {name: quoted[name] for name in quoted.keys() - _MARKS}
