@@ -18,8 +18,12 @@ from tests.support.push import ENDPOINT, Device
 
 pytestmark = [pytest.mark.long, pytest.mark.demo]
 
-# It expects a preview that was made from an uploaded thumbnail, which this server ignores.
-TOOT_FAILURES = ["tests/integration/test_post.py::test_media_thumbnail"]
+TOOT_FAILURES = [
+    # It expects a preview that was made from an uploaded thumbnail, which this server ignores.
+    "tests/integration/test_post.py::test_media_thumbnail",
+    # It takes the end of a status's URL for its id. Here the URL ends with the tweet's id.
+    "tests/integration/test_post.py::test_reply_last",
+]
 
 
 def test_toot_passes_its_own_tests(tmp_path: Path) -> None:
@@ -38,7 +42,7 @@ def test_toot_passes_its_own_tests(tmp_path: Path) -> None:
     closing_line = output.splitlines()[-1]
     print(f"\ntoot: {closing_line}")  # noqa: T201
     assert re.findall(r"(?m)^(?:FAILED|ERROR) (\S+)", output) == TOOT_FAILURES, output
-    assert closing_line.startswith("1 failed, 113 passed"), output
+    assert closing_line.startswith("2 failed, 112 passed"), output
 
 
 def test_megalodon_reads_writes_and_streams(tmp_path: Path) -> None:
