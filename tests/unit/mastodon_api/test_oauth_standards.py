@@ -49,15 +49,28 @@ def test_the_code_may_go_into_the_fragment(alice: User, visit: Visit) -> None:
     assert ask_for_token(app, code=parse_qs(location.fragment)["code"][0]).status_code == 200
 
 
+def read_fields(page: str) -> dict[str, str]:
+    return dict(re.findall(r'<input type="hidden" name="(\w+)" value="([^"]*)">', page))
+
+
+def test_the_form_for_an_app_cannot_act_on_the_site(alice: User, bob: User, visit: Visit) -> None:
+    app, browser = register_app(redirect_uris="http://testserver/@bob/follow"), visit(alice)
+    page = browser.post(authorize_url(app, response_mode="form_post"), {"refuse": ""})
+
+    response = browser.post("/@bob/follow", read_fields(page.content.decode()))
+
+    assert response.status_code == 403
+
+
 def test_the_code_may_go_into_a_form(alice: User, visit: Visit) -> None:
     app = register_app(redirect_uris="https://a.example/in")
     url = authorize_url(app, response_mode="form_post", state='"><b>')
 
     page = visit(alice).post(url, {"allow": ""}).content.decode()
 
-    fields = dict(re.findall(r'<input type="hidden" name="(\w+)" value="([^"]*)">', page))
+    fields = read_fields(page)
     assert '<form method="post" action="https://a.example/in">' in page
-    assert fields.keys() == {"code", "state"}
+    assert fields.keys() == {"code", "state", "visitor"}
     assert "<b>" not in fields["state"]
     assert ask_for_token(app, code=fields["code"]).status_code == 200
 
