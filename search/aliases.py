@@ -11,10 +11,10 @@ from search.query import QUOTED, QUOTES
 # A whole term, also inside brackets. Text in quotes matches first, and stays as it is.
 _ALIAS = re.compile(
     rf"{QUOTED.pattern}|(?<![^\s(])(?P<minus>-?)(?:"
-    rf"during:(?P<day>{DAY})"
-    r"|in:(?P<place>all|public|library)"
-    rf"|(?P<operator>from|to):@?(?P<name>{USERNAME})@(?P<host>[^\s()]+)"
-    r")(?![^\s)])",
+    rf'during:"?(?P<day>{DAY})'
+    r'|in:"?(?P<place>all|public|library)'
+    rf'|(?P<operator>from|to):"?@?(?P<name>{USERNAME})@(?P<host>[^\s()"]+)'
+    r')"?(?![^\s)])',
     re.IGNORECASE,
 )
 _LIBRARY = "(from:me OR @me OR in:bookmarks)"

@@ -92,6 +92,7 @@ QUERIES = {
     "during:2026-02-30": "", '"during:2026-01-01"': "", "in:library": "23567",
     "snow -in:library": "1", "snow in:all": "156", "in:public snow": "156", "in:all": "",
     "from:alice@localhost": "12", "from:@alice@localhost snow": "1", "from:alice@other.example": "",
+    'during:"2026-01-01"': "34", 'snow -in:"library"': "1", 'from:"alice@localhost" snow': "1",
 
     # words, not operators
     "has:wings": "8", "since:yesterday": "8", "from: bob": "8", '"from:bob"': "8", "in:the": "6",
