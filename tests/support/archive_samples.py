@@ -37,10 +37,10 @@ def x_tweet(id, text="hello", at="2022-03-04T10:00:00", answers=None, **more):
     return {"tweet": tweet | more}
 
 
-def x_photos(id, *names):
+def x_photos(id, *names, **fields):
     link = {"url": "https://t.co/pic", "expanded_url": f"https://x.com/a/status/{id}/photo/1"}
     media = [link | {"media_url_https": f"https://pbs.twimg.com/media/{name}"} for name in names]
-    return x_tweet(id, "look https://t.co/pic", extended_entities={"media": media})
+    return x_tweet(id, "look https://t.co/pic", extended_entities={"media": media}, **fields)
 
 
 def x_note(text, at="2022-03-04T10:00:01.000Z"):

@@ -22,7 +22,7 @@ from tweets.services.import_links import content_of, link_parent, link_quote, ma
 
 # The columns that a repair may change.
 COLUMNS = (
-    *("content", "media", "quote_of", "quote_user_id", "edited_at"),
+    *("content", "media", "sensitive", "quote_of", "quote_user_id", "edited_at"),
     *("parent_id", "parent_user_id", "root_id", "parent_url", "parent_name"),
 )
 _LINKS = re.compile(r"\s*https?://\S+(\s+https?://\S+)?")
@@ -50,6 +50,8 @@ def repair(
     present = {one.id: one for one in media.load(row.media)}
     if present.keys() <= set(tweet.media_ids) <= {*present, *claimed}:
         _add_media(row, [present.get(id) or claimed[id] for id in tweet.media_ids])
+        if row.media != before.media:  # an archive's flag counts only with its media
+            row.sensitive |= tweet.sensitive
         content = content_of(tweet, is_quote=bool(row.quote_of))
         _complete_text(row, content, may_lose_link=gains_quote or bool(tweet.media_ids))
 

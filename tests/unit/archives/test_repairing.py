@@ -49,6 +49,16 @@ def test_the_zip_replaces_a_link_by_its_photo_and_no_later_file_takes_it_away(al
     assert Media.objects.count() == 1
 
 
+def test_a_sensitive_photo_that_comes_later_is_veiled(alice):
+    tweets = x_file(x_photos(1, "a.jpg", possibly_sensitive=True))
+    import_file(alice, tweets)
+    assert stored("sensitive") == [False]
+
+    import_file(alice, zipped({"data/tweets.js": tweets, "data/tweets_media/1-a.jpg": photo()}))
+
+    assert (kinds(), stored("sensitive")) == ([["image"]], [True])
+
+
 def test_the_zip_completes_a_long_text_and_no_later_file_cuts_it(alice, api):
     cut = x_file(x_tweet(1, "Well… bread needs… https://t.co/averylonglinktotherest"))
     notes = x_file(x_note("Well… bread needs #time"), name="note_tweet")
