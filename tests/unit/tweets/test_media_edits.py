@@ -215,6 +215,22 @@ def test_no_edit_of_media_escapes_a_moderators_mark(author: Person, drain: Drain
     assert edit(author, id, upload(author)).status_code == 403
 
 
+def test_a_moderators_mark_veils_the_media_of_earlier_versions(
+    author: Person, drain: Drain
+) -> None:
+    id, _ = post_and_remove(author)
+    desk = Desk(make_moderator("mod"), author.id)
+
+    def read_first_version() -> Any:
+        drain()
+        return author.client.get(f"/tweet/{id}/history").json()["versions"][-1]
+
+    action_id = desk.act("sensitive", id)
+    assert read_first_version()["sensitive"] is True
+    desk.undo(action_id)
+    assert read_first_version()["sensitive"] is False
+
+
 def test_an_export_has_the_media_of_each_version(author: Person) -> None:
     _, picture = post_and_remove(author)
     source = OWN_DATA["tweets"]
