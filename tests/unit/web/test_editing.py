@@ -84,3 +84,14 @@ def test_a_refused_form_keeps_its_new_picture(alice: User, visit: Visit) -> None
 
     assert f'<img src="/media/files/{Media.objects.get().id}-' in refused.text
     assert not Tweet.objects.get().media
+
+
+def test_the_pictures_of_a_history_wait_for_a_press(alice: User, bob: User, visit: Visit) -> None:
+    author, media_ids = Person(alice), [str(make_picture(alice.id).id)]
+    id = author.post("@bob look", visibility="mentioned", media_ids=media_ids)
+    author.edit(id, "@bob look here")
+
+    page = visit(bob).get(f"/@alice/{id}/history").text
+
+    assert page.count("/media/files/") > 0
+    assert "/media/files/" not in re.sub("<details.*?</details>", "", page, flags=re.DOTALL)
