@@ -68,10 +68,9 @@ def edit(call: Call, id: str) -> Status:
     present, media_ids = [media["id"] for media in tweet["media"]], params.ids("media_ids")
     if descriptions and not (media_ids or params.has_list("media_ids")):
         media_ids = present
-    changes = {
-        "content_warning": "",
-        **_read_texts(call, needs_text=not (media_ids or tweet["quote_of"])),
-    }
+    keeps_text = tweet["content"] and params.clearable("status") is None
+    needs_text = not (keeps_text or media_ids or tweet["quote_of"])
+    changes = {"content_warning": "", **_read_texts(call, needs_text=needs_text)}
     changes |= _read_new_mark(params, tweet, changes["content_warning"], has_media=bool(media_ids))
     changes |= given(
         poll=_read_new_poll(params, tweet), media_ids=None if media_ids == present else media_ids

@@ -184,6 +184,14 @@ def test_a_warning_alone_becomes_the_text(alices: AppClient) -> None:
     assert shown == [("<p>Snow</p>", ""), ("<p>Ice</p>", "")]
 
 
+def test_an_edit_without_a_text_keeps_it_under_the_new_warning(alices: AppClient) -> None:
+    id = alices.post("statuses", status="Snow")["id"]
+
+    edited = alices.put(f"statuses/{id}", spoiler_text="Weather")
+
+    assert (edited["content"], edited["spoiler_text"]) == ("<p>Snow</p>", "Weather")
+
+
 def test_a_quote_needs_no_text(alices: AppClient, guest: AppClient) -> None:
     id = alices.post("statuses", status="First")["id"]
 
