@@ -143,8 +143,10 @@ def warning_of(tweet: Json) -> str:
 
 def preview(tweet: Json) -> str:
     """The content for a short look, or the warning that hides it."""
-    warning, text = warning_of(tweet), tweet["content"] or pictures.name_pictures(tweet)
-    return f"Content warning: {warning}" if warning else text
+    if warning := warning_of(tweet):
+        return f"Content warning: {warning}"
+    text: str = tweet["content"] or pictures.name_pictures(tweet)
+    return text or ("Quote" if tweet.get("quote_of") else "")
 
 
 def shorten(number: int | None) -> str:

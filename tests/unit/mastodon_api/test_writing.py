@@ -199,7 +199,9 @@ def test_a_quote_needs_no_text(alices: AppClient, guest: AppClient) -> None:
     alices.post("statuses", quoted_status_id=id, scheduled_at=later(days=1))
 
     assert quote["quote"]["quoted_status"]["id"] == id
-    assert "unavailable" not in guest.client.get(quote["url"], follow=True).text
+    page = guest.client.get(quote["url"], follow=True).text
+    assert "unavailable" not in page
+    assert "alice: “Quote”" in page
 
 
 def test_a_region_and_a_time_without_a_zone_are_understood(alices: AppClient) -> None:
