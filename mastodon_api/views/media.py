@@ -41,7 +41,7 @@ def get(call: Call, id: str) -> MediaAttachment:
 @endpoint("PUT /api/v1/media/<id:id>", scope="write:media", takes_files=True)
 def update(call: Call, id: str) -> MediaAttachment:
     return _show(
-        call, _describe_in_scope(call, id, read_description(call.params)), unfinished_status=206
+        call, describe_in_scope(call, id, read_description(call.params)), unfinished_status=206
     )
 
 
@@ -67,7 +67,7 @@ def describe(id: str, description: Json) -> Json:
     return described
 
 
-def _describe_in_scope(call: Call, id: str, description: Json) -> Json:
+def describe_in_scope(call: Call, id: str, description: Json) -> Json:
     """The scope `write:media` alone changes no status and no profile."""
     if call.session and (purpose := media.get_use(id)["purpose"]):
         call.session.check_scope("write:statuses" if purpose == "tweet" else "write:accounts")
@@ -81,7 +81,7 @@ def _receive(call: Call) -> Json:
     uploaded = store(
         call, "file", alt=description.pop("alt", None), idempotency_key=call.idempotency_key
     )
-    return _describe_in_scope(call, uploaded["id"], description) if description else uploaded
+    return describe_in_scope(call, uploaded["id"], description) if description else uploaded
 
 
 def _read_focus(params: Params) -> Json | None:

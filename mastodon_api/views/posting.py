@@ -14,7 +14,7 @@ from mastodon_api.entities.accounts import OUR_VISIBILITIES
 from mastodon_api.entities.statuses import Status, show_warning
 from mastodon_api.params import Params, given
 from mastodon_api.showing import get_accounts, get_tweet, show_one
-from mastodon_api.views.media import describe, read_description
+from mastodon_api.views.media import describe, describe_in_scope, read_description
 from mastodon_api.views.scheduled import ScheduledStatus, read_time, show_scheduled
 from tweets import operations as tweets
 
@@ -81,6 +81,9 @@ def edit(call: Call, id: str) -> Status:
     if tweet["visibility"] == MENTIONED:
         _check_reachable(_find_names(text) - _find_names(tweet["content"]))
 
+    # An added upload gets its description first, so that the edit makes only one version.
+    for media_id in filter(descriptions.get, set(media_ids) - set(present)):
+        describe_in_scope(call, media_id, descriptions.pop(media_id))
     edited = tweets.edit(id, check_names=True, **changes)["tweet"]
     changed = [media_id for media_id in media_ids if descriptions.get(media_id)]
     described = {media_id: describe(media_id, descriptions[media_id]) for media_id in changed}

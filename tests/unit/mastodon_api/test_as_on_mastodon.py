@@ -6,6 +6,7 @@ from django.test import Client
 from accounts.models import SitePage, User
 from tests.support.fixture_types import Drain
 from tests.support.third_party import AppClient
+from tests.unit.mastodon_api.conftest import upload
 
 MARKS = ("favourited", "reblogged", "bookmarked", "muted")
 
@@ -109,3 +110,16 @@ def test_my_public_hashtags_are_suggested_until_they_are_featured(alices: AppCli
     suggested = alices.get("featured_tags/suggestions")
 
     assert [tag["name"] for tag in suggested] == ["Snow", "hail", "ice"]
+
+
+def test_an_edit_that_adds_and_describes_an_upload_makes_one_version(
+    alices: AppClient, drain: Drain
+) -> None:
+    id, media_id = alices.post("statuses", status="Snow")["id"], upload(alices)["id"]
+    described = [{"id": media_id, "description": "Teal"}]
+
+    alices.put(f"statuses/{id}", status="Snow", media_ids=[media_id], media_attributes=described)
+    drain()
+
+    _, edited = alices.get(f"statuses/{id}/history")
+    assert [media["description"] for media in edited["media_attachments"]] == ["Teal"]
