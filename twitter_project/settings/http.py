@@ -118,6 +118,9 @@ SPECTACULAR_SETTINGS: dict[str, Any] = {
     "VERSION": "1.0.0",
     "OAS_VERSION": "3.1.0",
     "ENFORCE_NON_BLANK_FIELDS": True,
-    "ENUM_NAME_OVERRIDES": {"VisibilityEnum": ["public", "unlisted", "followers", "mentioned"]},
+    "ENUM_NAME_OVERRIDES": {
+        "VisibilityEnum": ["public", "unlisted", "followers", "mentioned"],
+        "VerdictEnum": ["show", "hold", "drop"],
+    },
     "ENUM_GENERATE_CHOICE_DESCRIPTION": False,
 }

@@ -219,6 +219,10 @@ SHOWN: dict[str, tuple[Callable[..., Made], str]] = {
     "GET /users/me/likes": (mark(Like), "/users/me/likes?limit=100"),
     "GET /users/me/notifications": (notify, "/users/me/notifications?limit=100"),
     "GET /users/me/notifications/requests": (hold, "/users/me/notifications/requests?limit=100"),
+    "GET /users/me/notifications/requests/<request_id>": (
+        hold,
+        "/users/me/notifications/requests/{made}",
+    ),
     "GET /feed: by offset": (deliver(), "/feed?limit=100"),
     "GET /feed: by cursor": (deliver(), f"/feed?limit=100&cursor={MAX_ID}"),
     "GET /feed: reposts": (deliver(react("repost_of_id")), "/feed?limit=100"),

@@ -45,6 +45,7 @@ pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----   
 pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----      401
     GET    /users/me/notifications
     GET    /users/me/notifications/requests
+    GET    /users/me/notifications/requests/<request_id>
     POST   /threads: a thread's parent
     POST   /users/me/scheduled: a thread's parent
     POST   /users/me/drafts/<draft_id>/publish: a thread's parent

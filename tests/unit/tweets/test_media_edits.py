@@ -10,10 +10,12 @@ from common import media_limits
 from media.models import Ban, Media, State
 from media.services import changes
 from moderation.models import Snapshot
+from search.index import index
 from tests.support.fixture_types import Drain
 from tests.support.moderation import Desk, make_moderator, report
 from tests.support.timelines import Person
 from tests.support.uploads import loads, make_picture, pass_a_day, prune
+from tests.unit.access.test_visibility_table import clean_index  # noqa: F401 fixture
 from tests.unit.moderation.test_own_data import grant_appeal
 from tweets.models import TweetMedia, TweetVersion
 from tweets.selectors.own_data import OWN_DATA
@@ -99,11 +101,13 @@ def test_the_versions_have_a_limit_of_uploads(author: Person) -> None:
     assert "20 uploads in all" in edit(author, id, upload(author)).json()["error"]["message"]
 
 
+@pytest.mark.usefixtures("clean_index")
 def test_search_and_the_media_tab_follow_the_edit(author: Person, drain: Drain) -> None:
     gaining, losing = author.post(), author.post(media_ids=[upload(author)])
 
     def find() -> set[int]:
         drain()
+        index().refresh()
         hits = author.client.get("/search", {"q": "has:media"}).json()["results"]
         tab = author.client.get("/users/alice/tweets", {"only": "media"}).json()["tweets"]
         feed = [tweet for tweet in author.feed()["tweets"] if tweet["media"]]
