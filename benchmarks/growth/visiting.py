@@ -178,7 +178,8 @@ def _prepare(case: Case, names: _Names) -> Callable[[], None]:
     if case.method in ("SUSPEND", "RESTORE"):
         user_id = User.objects.get(username=path).id
         return partial(getattr(restrictions, case.method.lower()), user_id=user_id)
-    sign_in = _browser if case.client == "page" else _app if path.startswith("/api/") else _api
+    is_of_app = path.startswith(("/api/", "/oauth/userinfo"))
+    sign_in = _browser if case.client == "page" else _app if is_of_app else _api
     client = sign_in(person)
     if body.startswith("@"):
         request = partial(client.post, path, {"file": _upload(body[1:])})
