@@ -46,6 +46,10 @@ ERRORS: dict[int, tuple[str, dict[str, Any]]] = {
     ),
     403: ("Not allowed.", error_body("forbidden", "not allowed")),
     404: ("Not found.", error_body("not_found", "there is no resource at this URL")),
+    405: (
+        "The path's parameter is the name of another route, which does not have this method.",
+        error_body("method_not_allowed", 'Method "DELETE" not allowed.'),
+    ),
     409: (
         "The request conflicts with existing data.",
         error_body("conflict", "email: is taken", {"email": ["is taken"]}),

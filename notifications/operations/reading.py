@@ -118,6 +118,7 @@ def mark_each_read(caller: SignedIn, ids: Sequence[str]) -> Json:
 @operation(
     "DELETE /users/me/notifications/{notification_id}",
     id="delete_notification",
+    errors=[405],
     scope="write",
     query=shapes.GroupedQuery,
 )

@@ -164,10 +164,10 @@ def test_the_profile_takes_the_chosen_parts_also_after_a_refusal(alice: Visitor)
     for _ in range(30):
         page.keyboard.press("ArrowRight")
     assert Axe().run(page, context=".form", options=AXE).violations_count == 0
-    page.locator("[name=field_name]").first.fill("Lacks a value")
+    page.locator("[name=field_value]").first.fill("Lacks a name")
     press(page, "Save")
     page.get_by_text("Give each fact a name").wait_for()
-    page.locator("[name=field_name]").first.fill("")
+    page.locator("[name=field_value]").first.fill("")
 
     press(page, "Save")
 

@@ -14,6 +14,9 @@ CORRECTIONS: dict[str, dict[str, str]] = {
         "^(replies|reposts|messages)(,(replies|reposts|messages)){0,2}$": "The pattern is wider.",
     },
     "mastodon": {
+        "GET /api/v2/notifications/unread_count > account_id: type was any, is integer": (
+            "It always was an account's id, but the count wrongly included all accounts."
+        ),
         "GET /api/v1/notifications/requests > response 200 > items: type was null, is object": (
             "The list was always empty."
         ),
