@@ -44,10 +44,15 @@ def _lacks_unwanted(query: Query) -> list[Sql]:
     return [Sql(f"NOT {_MATCHES}", [render_any(query.without)])] if query.without else []
 
 
-def _matches(query: Query) -> Sql:
-    """The whole query as a condition on one row of `entries`."""
-    words = [Sql(f"+{_MATCHES}", [render_words(query)])] if query.has_words else []
-    return join(" AND ", [*words, *_lacks_unwanted(query), *_conditions(query)])
+def _matches(query: Query, outer_words: str) -> Sql:
+    """The whole query as a condition on one row of `entries` that has `outer_words`."""
+    words = [_has_words(render_words(query), outer_words)] if query.has_words else []
+    return join(" AND ", [*words, *_lacks_unwanted(query), *_conditions(query, outer_words)])
+
+
+def _has_words(words: str, outer_words: str) -> Sql:
+    """SQLite lists all matches before it checks a row, so `outer_words` keep that list short."""
+    return Sql(f"+{_MATCHES}", [f"({outer_words}) AND ({words})" if outer_words else words])
 
 
 def _any(alternatives: Iterable[Sql], *, is_negated: bool) -> Sql:
@@ -55,18 +60,21 @@ def _any(alternatives: Iterable[Sql], *, is_negated: bool) -> Sql:
     return Sql(f"NOT ({sql})" if is_negated else f"({sql})", values)
 
 
-def _conditions(query: Query) -> Iterator[Sql]:
+def _conditions(query: Query, outer_words: str = "") -> Iterator[Sql]:
+    """The conditions are right only for rows that have the query's words and `outer_words`."""
+    words = render_words(query) or outer_words
     for one in query.filters:
-        yield _any(_alternatives(one), is_negated=one.is_negated)
+        yield _any(_alternatives(one, words), is_negated=one.is_negated)
     for condition in query.conditions:
-        yield _any(map(_matches, condition.alternatives), is_negated=condition.is_negated)
+        alternatives = (_matches(alternative, words) for alternative in condition.alternatives)
+        yield _any(alternatives, is_negated=condition.is_negated)
     if query.since_ms is not None:
         yield Sql("entries.created_ms >= ?", [query.since_ms])
     if query.until_ms is not None:
         yield Sql("entries.created_ms < ?", [query.until_ms])
 
 
-def _alternatives(one: Filter) -> Iterator[Sql]:
+def _alternatives(one: Filter, words: str) -> Iterator[Sql]:
     """Each plus keeps SQLite from using an index for the condition: `streams` chooses the index."""
     if one.author_ids:
         yield among("+entries.user_id", one.author_ids)
@@ -77,7 +85,7 @@ def _alternatives(one: Filter) -> Iterator[Sql]:
         own = f"SELECT 1 FROM traits WHERE traits.id = entries.id AND trait IN ({marks})"  # noqa: S608
         yield Sql(f"EXISTS ({own})", one.traits)
     if one.hashtags:
-        yield Sql(f"+{_MATCHES}", [" OR ".join(_column("hashtags", tag) for tag in one.hashtags)])
+        yield _has_words(" OR ".join(_column("hashtags", tag) for tag in one.hashtags), words)
 
 
 def among(column: str, values: Sequence[str | int]) -> Sql:
