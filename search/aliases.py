@@ -18,21 +18,21 @@ _ALIAS = re.compile(
     re.IGNORECASE,
 )
 _LIBRARY = "(from:me OR @me OR in:bookmarks)"
+# An `OR` beside these brackets still has a neighbour, so it does not become a word.
+_NO_CONDITION = "()"
 
 
 def expand_aliases(text: str) -> str:
     for match in reversed(list(_ALIAS.finditer(text.translate(QUOTES)))):
         if (meaning := _find_meaning(match)) is not None:
-            text = (
-                text[: match.start()] + (meaning and match["minus"] + meaning) + text[match.end() :]
-            )
+            text = text[: match.start()] + match["minus"] + meaning + text[match.end() :]
     return text
 
 
 def _find_meaning(match: re.Match[str]) -> str | None:
     """None leaves the term as it is."""
     if match["place"]:
-        return _LIBRARY if match["place"].lower() == "library" else ""
+        return _LIBRARY if match["place"].lower() == "library" else _NO_CONDITION
     if match["host"] and is_own_host(match["host"]):
         return f"{match['operator']}:{match['name']}"
     if match["day"]:

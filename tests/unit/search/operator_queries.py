@@ -60,6 +60,8 @@ QUERIES = {
     "in:bookmarks": "26", "snow in:bookmarks": "6", "snow -in:bookmarks": "15",
     "in:home": "12347", "-in:home": "568", "snow in:home": "1", "in:home in:bookmarks": "2",
     "in:home -from:me has:media lang:de since:2026-01-01 schnee": "4",
+    "schnee OR snow in:home": "14", "schnee OR snow -in:home": "56",
+    "schnee OR snow (in:home OR rain)": "145", "schnee OR snow -(in:home OR rain)": "6",
 
     "snow -rain": "16", "snow -raining": "16", "-snow": "23478", "-snow -bread": "478",
     "snow -snow": "", 'bread -"rye bread"': "3", "bread -“rye bread”": "3", "bread -rye-bread": "3",
@@ -91,6 +93,7 @@ QUERIES = {
     "during:2026-01-01": "34", "-during:2026-01-01": "125678", "(during:2026-1-2 OR wings)": "58",
     "during:2026-02-30": "", '"during:2026-01-01"': "", "in:library": "23567",
     "snow -in:library": "1", "snow in:all": "156", "in:public snow": "156", "in:all": "",
+    "snow OR in:public": "156", "in:all OR snow": "156", "(snow in:all) OR wings": "1568",
     "from:alice@localhost": "12", "from:@alice@localhost snow": "1", "from:alice@other.example": "",
     'during:"2026-01-01"': "34", 'snow -in:"library"': "1", 'from:"alice@localhost" snow': "1",
 
