@@ -90,6 +90,14 @@ def require_id(text: str, what: str) -> int:
     return id
 
 
+def possible_tweet_ids(id: int) -> tuple[int, ...]:
+    """Returns the ids to try, in order, for the id in a link. Apps build links from statuses' ids.
+
+    The id as given comes first, because tweets' own ids will pass the offset in 2035.
+    """
+    return (id, id - STATUS_ID_OFFSET) if id > STATUS_ID_OFFSET else (id,)
+
+
 def find_named_id(name: str) -> int | None:
     """The id in a URL that takes an id or a username. Returns None for a username.
 

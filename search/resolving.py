@@ -7,6 +7,7 @@ from datetime import UTC, datetime, tzinfo
 from functools import cached_property
 
 from common.errors import Unavailable
+from common.ids import possible_tweet_ids
 from common.times import to_ms
 from grpc_services.clients import accounts, tweets
 from hydration.read import load_people
@@ -153,7 +154,7 @@ class _Resolver:
 
 def _is_or_links(url: Term) -> Condition:
     """A tweet's URL finds that tweet, and the tweets that contain the URL."""
-    itself = Query((), (), filters=(Filter(tweet_ids=(int(url.value),)),))
+    itself = Query((), (), filters=(Filter(tweet_ids=possible_tweet_ids(int(url.value))),))
     return Condition((itself, parse(url.text)), is_negated=url.is_negated)
 
 

@@ -9,7 +9,7 @@ from django.http import HttpRequest, HttpResponse
 
 from common.admin import LargeTableAdmin
 from common.errors import NotFound
-from common.ids import parse_id
+from common.ids import parse_id, possible_tweet_ids
 from common.text.tags import require_hashtag
 from common.text.tweet_urls import parse_tweet_url
 from grpc_services.words import PUBLIC
@@ -45,8 +45,11 @@ class HiddenTweetForm(forms.ModelForm):  # type: ignore[type-arg]
 
     def clean_id(self) -> int:
         text = self.cleaned_data["id"]
-        id = url.tweet_id if (url := parse_tweet_url(text)) else parse_id(text)
-        if id is None or not Tweet.objects.tweets().filter(id=id, visibility=PUBLIC).exists():
+        given = url.tweet_id if (url := parse_tweet_url(text)) else parse_id(text)
+        public = Tweet.objects.tweets().filter(visibility=PUBLIC)
+        ids = possible_tweet_ids(given) if given else ()
+        id = next((id for id in ids if public.filter(id=id).exists()), None)
+        if id is None:
             raise forms.ValidationError("Enter the URL or the id of a public tweet.")
         if HiddenTrendingTweet.objects.filter(id=id).exists():
             raise forms.ValidationError("This tweet is kept out of the trends already.")

@@ -9,6 +9,7 @@ from django.conf import settings
 from common.batches import batched
 from common.errors import TooMany, Unauthenticated, Unavailable
 from common.http.pagination import MAX_LIMIT
+from common.ids import possible_tweet_ids
 from common.text.tweet_urls import parse_tweet_url
 from hydration.shapes import Json
 from tweets import operations
@@ -48,4 +49,5 @@ def _find_linked_id(tweet: Json) -> str | None:
     if not links or tweet.get("quote_of"):
         return None
     ids = (find_own_tweet_id(tweet["content"][link["start"] : link["end"]]) for link in links)
-    return next((id for id in ids if id and id != tweet["id"]), None)
+    own_id = int(tweet["id"])
+    return next((id for id in ids if id and own_id not in possible_tweet_ids(int(id))), None)

@@ -9,13 +9,13 @@ from common import scopes
 from common.errors import NotFound, Unavailable
 from common.handles import is_own_host
 from common.http.pagination import MAX_LIMIT
+from common.ids import possible_tweet_ids
 from common.text.tweet_urls import parse_profile_url, parse_tweet_url
 from grpc_services.words import PUBLIC, UNLISTED
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, show_account
 from mastodon_api.entities.statuses import Status
-from mastodon_api.ids import tweet_id_of
 from mastodon_api.names import find_username, is_own_url, require_account_id
 from mastodon_api.paging import OTHERS, STATUSES, Limits, read_limit
 from mastodon_api.showing import get_tweet, show_statuses
@@ -108,8 +108,7 @@ def _find_tweets(call: Call, text: str) -> list[Json]:
 def _find_by_url(call: Call, text: str) -> list[Json]:
     window = _read_window(call, STATUSES)
     url = parse_tweet_url(text) if is_own_url(text, call.site) else None
-    # Apps build URLs from the ids of statuses, too.
-    for id in dict.fromkeys((url.tweet_id, tweet_id_of(url.tweet_id))) if url else ():
+    for id in possible_tweet_ids(url.tweet_id) if url else ():
         with suppress(NotFound):
             return [get_tweet(str(id))][window]
     return []

@@ -40,7 +40,7 @@ class HiddenTrend(models.Model):
 
 
 class HiddenTrendingTweet(models.Model):
-    """Moderators keep a tweet out of the trends. The row outlives the tweet."""
+    """Moderators keep a tweet out of the trends."""
 
     # the tweet's
     id = models.BigIntegerField(primary_key=True)

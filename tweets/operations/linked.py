@@ -4,6 +4,7 @@ import orjson
 
 from common.errors import Invalid
 from common.http.lookups import read_ids
+from common.ids import possible_tweet_ids
 from grpc_services.clients import accounts
 from grpc_services.words import MENTIONED
 from hydration.filters import apply_filters
@@ -24,15 +25,19 @@ def look_up_linked(caller: OptionalAuth, ids: str, linked_by: str) -> Json:
     viewer_id, tweet_ids, linker_ids = caller.viewer_id, ids.split(","), linked_by.split(",")
     if len(tweet_ids) != len(linker_ids):
         raise Invalid("linked_by: must have one id for each tweet")
-    loaded = load(read_ids(ids), viewer_id=viewer_id)
+    possible = {id for given in read_ids(ids) for id in possible_tweet_ids(given)}
+    loaded = load(list(possible), viewer_id=viewer_id)
     marked = apply_filters(loaded, "threads", viewer_id=viewer_id, may_hide=False)
     visible = (orjson.loads(tweet.json) for tweet in marked if tweet.is_visible)
     found = {
-        tweet["id"]: tweet
+        int(tweet["id"]): tweet
         for tweet in visible
         if tweet["visibility"] != MENTIONED and not tweet.get("filtered")
     }
-    links = [(int(linker), found.get(id)) for linker, id in zip(linker_ids, tweet_ids, strict=True)]
+    links = [
+        (int(linker), next((found[id] for id in possible_tweet_ids(given) if id in found), None))
+        for linker, given in zip(linker_ids, map(int, tweet_ids), strict=True)
+    ]
     relations = accounts.find_relations(
         {
             (user_id, int(tweet["user_id"]))

@@ -30,6 +30,7 @@ from tweets.models import (
     ChatMember,
     ChatMute,
     Gap,
+    HiddenTrendingTweet,
     Like,
     OpenPoll,
     Origin,
@@ -84,6 +85,7 @@ def clear_remains(authors: Mapping[int, int], batches: int, replies_before: int 
     gone = {id: author for id, author in authors.items() if id not in existing}
     TweetMedia.objects.filter(tweet_id__in=list(gone)).delete()  # older processes leave them
     SensitiveMark.objects.filter(tweet_id__in=list(gone)).delete()
+    HiddenTrendingTweet.objects.filter(id__in=list(gone)).delete()
     replies_before = _drop_replies(list(gone), batches, replies_before)
     if _clear(gone, batches) or replies_before:
         _publish_remains(gone, replies_before or 1)  # an event's ids begin at 1

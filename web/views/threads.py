@@ -1,6 +1,7 @@
 """A tweet's page, which shows the conversation around it."""
 
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from functools import partial
 from itertools import pairwise
 from typing import Any
@@ -8,8 +9,8 @@ from typing import Any
 from django.http import HttpResponse
 from django.shortcuts import redirect
 
-from common.errors import NotFound
-from common.ids import STATUS_ID_OFFSET
+from common.errors import NotFound, no_such
+from common.ids import possible_tweet_ids
 from hydration.messages import is_in_chat
 from hydration.shapes import Json
 from tweets import operations as tweets
@@ -91,13 +92,10 @@ def mark_read_only(tweet: Json) -> Json:
 
 
 def _get_thread(tweet_id: str, **arguments: Any) -> Json:
-    """Also takes the id that apps have for the tweet, because they build links from it."""
-    try:
-        return tweets.get_thread(tweet_id, **arguments)
-    except NotFound:
-        if int(tweet_id) <= STATUS_ID_OFFSET:
-            raise
-        return tweets.get_thread(str(int(tweet_id) - STATUS_ID_OFFSET), **arguments)
+    for id in possible_tweet_ids(int(tweet_id)):
+        with suppress(NotFound):
+            return tweets.get_thread(str(id), **arguments)
+    raise no_such("tweet")
 
 
 def _show_beside(focus: Json, tweet: Json, *, viewer_id: int | None, among: str = "thread") -> str:

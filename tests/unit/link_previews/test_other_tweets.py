@@ -6,6 +6,7 @@ from django.test.utils import CaptureQueriesContext
 from pytest_django import Settings
 
 from accounts.models import User
+from common.ids import STATUS_ID_OFFSET
 from tests.support.link_previews import TITLE, LinkedSite, card_of
 from tests.support.timelines import Person
 from tests.unit.web.conftest import Visit
@@ -61,6 +62,14 @@ def test_a_linked_tweet_is_shown_and_nothing_is_fetched(
 
     assert WORDS in html
     assert f'href="{link}"' not in html
+
+
+def test_a_link_may_have_an_apps_id(
+    author: Person, reader: Person, bob: User, visit: Visit
+) -> None:
+    reader.post(f"{SITE}/@alice/{author.post(WORDS) + STATUS_ID_OFFSET}")
+
+    assert WORDS in visit(bob).get("/@bob").text
 
 
 def test_a_notification_shows_a_linked_tweet(

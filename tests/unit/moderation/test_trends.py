@@ -5,13 +5,14 @@ from django.core.cache import cache
 from django.test import Client
 
 from accounts.models import User
+from common.ids import STATUS_ID_OFFSET
 from tests.support.factories import UserFactory
 from tests.support.fixture_types import Drain
 from tests.support.moderation import Desk
 from tests.support.third_party import app_of
 from tests.support.timelines import Person
 from tweets import trending_tweets
-from tweets.models import HiddenTrend
+from tweets.models import HiddenTrend, HiddenTrendingTweet
 from tweets.trends import Trend
 
 ADD = "/admin/tweets/hiddentrend/add/"
@@ -118,3 +119,23 @@ def test_only_a_public_tweet_is_accepted(desk: Desk, author: Person) -> None:
     """The list shows the text, and moderators may not read messages."""
     for text in (author.post("A note", visibility="mentioned"), 5, "9" * 30, "#snow"):
         assert "the id of a public tweet" in desk.client.post(ADD_TWEET, {"id": text}).text
+
+
+@pytest.mark.parametrize("form", ["{}", "http://testserver/@alice/{}"])
+def test_an_apps_id_names_the_tweet_too(desk: Desk, author: Person, form: str) -> None:
+    id = author.post("Buy now")
+
+    desk.client.post(ADD_TWEET, {"id": form.format(id + STATUS_ID_OFFSET)})
+
+    assert HiddenTrendingTweet.objects.get().id == id
+
+
+def test_a_deleted_tweet_leaves_the_list(desk: Desk, author: Person, drain: Drain) -> None:
+    deleted, kept = author.post("Buy now"), author.post("Buy later")
+    for id in (deleted, kept):
+        desk.client.post(ADD_TWEET, {"id": id})
+
+    author.client.delete(f"/tweet/{deleted}")
+    drain()
+
+    assert [hidden.id for hidden in HiddenTrendingTweet.objects.all()] == [kept]

@@ -11,6 +11,7 @@ from rest_framework.test import APIClient
 
 from accounts.models import User
 from common.errors import Invalid
+from common.ids import STATUS_ID_OFFSET
 from search.expressions import MAX_DEPTH, MAX_SETS, MAX_TERMS
 from search.index import Position, index, this_hour
 from search.rebuild import read_documents
@@ -89,6 +90,7 @@ def test_a_url_finds_its_tweet_and_those_that_link_to_it(as_bob: APIClient, post
 
     assert search(as_bob, url) == [f"see {url}", "snow"]
     assert search(as_bob, f"http://10.0.0.1:8000/t/{id}") == ["snow"]
+    assert search(as_bob, f"https://example.com/@alice/{int(id) + STATUS_ID_OFFSET}") == ["snow"]
     assert search(as_bob, f"from:alice -{url}") == []
 
 
