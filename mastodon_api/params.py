@@ -91,6 +91,11 @@ class Params:
         """Returns the id of each tweet once."""
         return list(dict.fromkeys(str(tweet_id_of(number)) for number in self.numbers(name)))
 
+    def language(self, name: str) -> str | None:
+        """Returns `pt` for `pt-BR` and `pt_BR`, and an empty text for an empty value."""
+        text = self.clearable(name)
+        return text and re.split("[-_]", text)[0].lower()
+
     def option(self, name: str, meanings: dict[str, T]) -> T | None:
         if (text := self.text(name)) is None:
             return None

@@ -156,6 +156,11 @@ def show_status(tweet: Json, setting: Setting) -> Status:
     }
 
 
+def is_sensitive(tweet: Json) -> bool:
+    """On Mastodon, every status with a warning is sensitive."""
+    return bool(tweet["sensitive"] or tweet["content_warning"])
+
+
 def show_warning(tweet: Json) -> str:
     """Apps hide only media for `sensitive`, so a text that the pages fold needs a warning."""
     is_folded = tweet["sensitive"] and not tweet.get("media")
@@ -198,7 +203,7 @@ def _show_tweet(tweet: Json, setting: Setting) -> Status:
         "edited_at": tweet["edited_at"],
         "in_reply_to_id": tweet["parent_id"] and status_id(tweet["parent_id"]),
         "in_reply_to_account_id": tweet["parent_user_id"],
-        "sensitive": tweet["sensitive"] or bool(tweet["content_warning"]),
+        "sensitive": is_sensitive(tweet),
         "spoiler_text": show_warning(tweet),
         "visibility": VISIBILITIES[visibility],
         "language": tweet["language"] or None,

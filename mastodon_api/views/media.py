@@ -3,6 +3,8 @@
 import math
 import time
 
+from django.core.files import File
+
 from common import uploads
 from common.errors import Invalid
 from common.media_limits import MAX_ALT_LENGTH
@@ -45,12 +47,15 @@ def update(call: Call, id: str) -> MediaAttachment:
     )
 
 
-def store(call: Call, name: str, **options: str | None) -> Json:
-    """Uploads the file of this parameter."""
-    if name not in call.request.FILES:
-        raise call.params.refuse(name, "must be a file")
-    with uploads.stored(call.request.FILES.getlist(name)[-1]) as key:
-        uploaded: Json = media.upload(key, **given(**options))["media"]
+def store(file: "File[bytes]", name: str, **options: str | None) -> Json:
+    """Uploads the file. A refusal of the file names the parameter `name`."""
+    try:
+        with uploads.stored(file) as key:
+            uploaded: Json = media.upload(key, **given(**options))["media"]
+    except Invalid as error:
+        if "file" not in error.fields:
+            raise
+        raise Invalid.of_field(name, error.fields["file"][0]) from None
     return uploaded
 
 
@@ -78,8 +83,11 @@ def _receive(call: Call) -> Json:
     """It ignores `thumbnail`, because the server makes each preview itself."""
     call.require_user()
     description = read_description(call.params)
+    if "file" not in call.request.FILES:
+        raise call.params.refuse("file", "must be a file")
+    file = call.request.FILES.getlist("file")[-1]
     uploaded = store(
-        call, "file", alt=description.pop("alt", None), idempotency_key=call.idempotency_key
+        file, "file", alt=description.pop("alt", None), idempotency_key=call.idempotency_key
     )
     return describe_in_scope(call, uploaded["id"], description) if description else uploaded
 

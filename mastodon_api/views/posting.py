@@ -120,11 +120,10 @@ def _read_texts(call: Call, *, needs_text: bool) -> Json:
     text, warning = params.clearable("status"), params.clearable("spoiler_text")
     if needs_text and warning and not (text or "").strip():
         text, warning = warning, ""
-    language = params.text("language")
     return given(
         content=text and drop_own_host(text, call.site),
         content_warning=warning,
-        language=language and re.split("[-_]", language)[0].lower(),
+        language=params.language("language") or None,
     )
 
 

@@ -8,7 +8,6 @@ from typing import TypedDict
 from django.core.files.base import ContentFile
 
 from accounts import operations as accounts
-from common import uploads
 from common.errors import Malformed
 from grpc_services.words import FOLLOWERS, MENTIONED
 from hydration.shapes import Json
@@ -22,7 +21,6 @@ from mastodon_api.entities.accounts import (
 )
 from mastodon_api.params import Params, given
 from mastodon_api.views.media import store
-from media import operations as media
 
 _DATA_URI = re.compile(r"data:[^,]*;base64,(.+)", re.DOTALL)
 # Web apps send these for a picture that the user has not changed.
@@ -98,10 +96,8 @@ def get_preferences(call: Call) -> Preferences:
 def _read_preferences(params: Params) -> Json:
     """Checks them before the profile changes, so that a refusal changes nothing."""
     source = params.part("source")
-    language = source.clearable("language")
-    if language and not re.fullmatch(
-        "[a-z]{2,3}", language := re.split("[-_]", language)[0].lower()
-    ):
+    language = source.language("language")
+    if source.text("language") and not re.fullmatch("[a-z]{2,3}", language or ""):
         raise source.refuse("language", "must be an ISO 639 code, such as en")
     visibility = source.option("privacy", OUR_VISIBILITIES)
     if source.option("quote_policy", _QUOTE_POLICIES) and not _is_private(params, visibility):
@@ -136,12 +132,9 @@ def _is_private(params: Params, visibility: str | None) -> bool:
 
 def _upload_picture(call: Call, purpose: str) -> Json | None:
     if purpose in call.request.FILES:
-        return store(call, purpose, purpose=purpose)
-    if (content := _read_data_uri(call, purpose)) is None:
-        return None
-    with uploads.stored(ContentFile(content)) as key:
-        uploaded: Json = media.upload(key, purpose=purpose)["media"]
-    return uploaded
+        return store(call.request.FILES.getlist(purpose)[-1], purpose, purpose=purpose)
+    content = _read_data_uri(call, purpose)
+    return None if content is None else store(ContentFile(content), purpose, purpose=purpose)
 
 
 def _read_data_uri(call: Call, name: str) -> bytes | None:

@@ -14,7 +14,7 @@ from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import VISIBILITIES, Visibility
 from mastodon_api.entities.media import MediaAttachment, show_attachment
-from mastodon_api.entities.statuses import show_warning
+from mastodon_api.entities.statuses import is_sensitive, show_warning
 from mastodon_api.ids import status_id
 from mastodon_api.paging import STATUSES, read_downwards
 from mastodon_api.params import Params
@@ -94,7 +94,7 @@ def show_scheduled(draft: Json, site: str) -> ScheduledStatus:
         "params": {
             "text": part.get("content", ""),
             "visibility": VISIBILITIES[narrowest(draft["visibility"], draft["widest_visibility"])],
-            "sensitive": marked["sensitive"] or bool(marked["content_warning"]),
+            "sensitive": is_sensitive(marked),
             "spoiler_text": show_warning(marked),
             "language": part.get("language") or None,
             "media_ids": part.get("media_ids", []),

@@ -8,7 +8,7 @@ from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities import html
 from mastodon_api.entities.accounts import Account, Empty
 from mastodon_api.entities.media import MediaAttachment, show_attachment
-from mastodon_api.entities.statuses import Status, show_warning
+from mastodon_api.entities.statuses import Status, is_sensitive, show_warning
 from mastodon_api.ids import status_id
 from mastodon_api.paging import read_accounts
 from mastodon_api.showing import get_tweet, show_one, show_statuses
@@ -101,7 +101,7 @@ def _show_version(version: Json, status: Status, present: list[Json], site: str)
     return {
         "content": html.show_content(version["content"], version["entities"], site),
         "spoiler_text": show_warning(version),
-        "sensitive": version["sensitive"] or bool(version["content_warning"]),
+        "sensitive": is_sensitive(version),
         "created_at": version["written_at"],
         "account": status["account"],
         "media_attachments": [show_attachment(media, site) for media in version["media"]],

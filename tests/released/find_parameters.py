@@ -16,7 +16,7 @@ from tests.released.describe_http import Json
 _INTEGER = {"type": "integer"}
 # The schema of each reader's values. An empty one takes text, numbers and flags alike.
 _READERS: dict[str, Json] = {
-    **{name: {} for name in ("text", "clearable", "required", "option")},
+    **{name: {} for name in ("text", "clearable", "required", "option", "language")},
     **dict.fromkeys(("number", "id", "status_id"), _INTEGER),
     **{name: {"type": "array", "items": _INTEGER} for name in ("numbers", "ids", "status_ids")},
     "texts": {"type": "array"},

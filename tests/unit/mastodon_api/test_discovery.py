@@ -1,11 +1,14 @@
 """Trends, suggestions, and what apps learn about other accounts."""
 
+import json
+
 import pytest
 
 from accounts.models import User
 from accounts.services import preferences
 from tests.support.factories import FollowFactory, UserFactory
-from tests.support.fixture_types import Drain
+from tests.support.fixture_types import Drain, SignIn
+from tests.support.jobs import export
 from tests.support.third_party import AppClient, app_of
 from tweets import trending_tweets
 
@@ -59,6 +62,17 @@ def test_the_newest_dismissed_suggestions_stay_away(
 
     assert dismiss(carol) == dismiss(bob) == dismiss(bob) == []
     assert dismiss(UserFactory.create()) == ["carol"]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_the_export_has_the_dismissed_suggestions(
+    alice: User, bob: User, alices: AppClient, sign_in: SignIn
+) -> None:
+    alices.delete(f"suggestions/{bob.id}")
+
+    exported = json.loads(export(sign_in(alice)).read("app_settings.jsonl"))
+
+    assert exported["dismissed_suggestions"] == [str(bob.id)]
 
 
 def test_a_muted_account_has_the_end_of_its_mute(bob: User, carol: User, alices: AppClient) -> None:

@@ -108,6 +108,15 @@ def test_a_picture_may_be_a_data_uri(alices: AppClient, name: str) -> None:
         assert alices.patch(UPDATE, **{name: unchanged})[name] == url
 
 
+@pytest.mark.parametrize("name", ["avatar", "header"])
+def test_the_refusal_of_a_broken_picture_names_its_parameter(alices: AppClient, name: str) -> None:
+    uri = f"data:image/png;base64,{b64encode(b'no picture').decode()}"
+
+    status, error = alices.refusal("PATCH", UPDATE, **{name: uri})
+
+    assert (status, error.partition(":")[0]) == (422, name)
+
+
 def test_a_picture_without_a_file_name_is_refused(alices: AppClient) -> None:
     body = encode_multipart(BOUNDARY, {"avatar": picture().read()})
 
