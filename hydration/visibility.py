@@ -114,6 +114,10 @@ class People:
         user = orjson.loads(self.show(user_id))
         return user is not None and not user["locked"]
 
+    def may_name_reposter(self, user_id: int, *, author_id: int) -> bool:
+        """The author of the reposted tweet sees every reposter, as the notifications name them."""
+        return self.viewer_id == author_id or self.may_list_reposts(user_id)
+
     def filters_words_of(self, author_id: int) -> bool:
         """Whether the viewer has muted words. They never apply to the viewer's own tweets."""
         return author_id != self.viewer_id and self._relation(author_id).filtering

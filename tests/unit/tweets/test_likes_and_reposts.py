@@ -9,7 +9,8 @@ from accounts import services as accounts_services
 from accounts.models import User
 from messaging.codec import decode
 from messaging.models import OutboxEvent
-from tests.support.factories import UserFactory
+from tests.support.factories import FollowFactory, UserFactory
+from tests.support.fixture_types import SignIn
 from tests.support.responses import assert_refused, published
 from tests.support.tweets import tick
 from tweets import services
@@ -232,3 +233,28 @@ def test_a_locked_account_reposts_for_its_followers(
     ]
 
     assert shown == [1, 0]
+
+
+@pytest.mark.parametrize(
+    ("viewer", "is_named"),
+    [("reposter", True), ("follower", True), ("author", True), ("other", False), ("guest", False)],
+)
+def test_strangers_do_not_find_a_locked_account_among_the_reposters(
+    api: APIClient,
+    sign_in: SignIn,
+    bob: User,
+    carol: User,
+    tweet: Tweet,
+    viewer: str,
+    is_named: bool,
+) -> None:
+    locked, author = UserFactory.create(locked=True), User.objects.get(id=tweet.user_id)
+    FollowFactory.create(follower=bob, following=locked)
+    services.repost(tweet_id=tweet.id, user_id=carol.id)
+    services.repost(tweet_id=tweet.id, user_id=locked.id)
+    users = {"reposter": locked, "follower": bob, "author": author, "other": carol}
+    client = sign_in(users[viewer]) if viewer in users else api
+
+    [newest] = client.get(f"/tweet/{tweet.id}/reposts?limit=1").json()["users"]
+
+    assert newest["username"] == (locked if is_named else carol).username
