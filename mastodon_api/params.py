@@ -108,11 +108,10 @@ class Params:
 
     def parts(self, name: str) -> list["Params"]:
         """A list of objects. One web app sends the text `undefined` for none."""
-        return [
-            Params(item, f"{self._name(name)}[]")
-            for item in self._items(name)
-            if isinstance(item, dict)
-        ]
+        items = [item for item in self._items(name) if isinstance(item, dict)]
+        if any(item and all(isinstance(value, dict) for value in item.values()) for item in items):
+            raise self.refuse(name, "must be a list, or have whole numbers as its indexes")
+        return [Params(item, f"{self._name(name)}[]") for item in items]
 
     def refuse(self, name: str, problem: str) -> Malformed:
         return Malformed.of_field(self._name(name), problem)
@@ -121,10 +120,16 @@ class Params:
         return f"{self._prefix}[{name}]" if self._prefix else name
 
     def _items(self, name: str) -> list[Any]:
-        """Indexes only order the items, so a large one costs nothing."""
+        """Indexes only order the items, so a large one costs nothing.
+
+        With a negative index, the items keep the order of the request, as they do on Mastodon.
+        """
         value = self._values.get(name)
-        if isinstance(value, dict) and all(map(str.isdecimal, value)):
-            value = [value[index] for index in sorted(value, key=lambda text: (len(text), text))]
+        if isinstance(value, dict) and all(key.removeprefix("-").isdecimal() for key in value):
+            indexes = list(value)
+            if all(map(str.isdecimal, indexes)):
+                indexes.sort(key=lambda text: (len(text), text))
+            value = [value[index] for index in indexes]
             value = [item[-1] if isinstance(item, list) and item else item for item in value]
         return [
             item for item in (value if isinstance(value, list) else [value]) if item is not None

@@ -36,7 +36,7 @@ _REFUSED = {
     ),
     "PUT /api/v1/statuses/<status:id>/interaction_policy": (
         "write:statuses",
-        "a status's visibility decides who may quote it",
+        "a status's visibility decides who may quote it; post for followers to prevent quotes",
     ),
 }
 

@@ -42,7 +42,9 @@ def repost(call: Call, id: str) -> Status:
     if asked == MENTIONED or (
         asked == FOLLOWERS and not user["locked"] and get_tweet(id)["visibility"] != FOLLOWERS
     ):
-        raise Invalid.of_field("visibility", "everybody can see your boost of a public status here")
+        problem = "a boost has no audience of its own here"
+        remedy = "boost it publicly, or lock your account and boost it for your followers"
+        raise Invalid.of_field("visibility", f"{problem}; {remedy}")
     response = tweets.repost(id)
     if response.get("repost_id") is None:
         return show_one(call, response["tweet"])

@@ -2,6 +2,7 @@
 
 from common.errors import NotFound
 from feed import operations as feed
+from grpc_services.words import MENTIONED
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.statuses import Status
 from mastodon_api.names import require_account_id
@@ -47,6 +48,8 @@ def of_account(call: Call, id: str) -> list[Status]:
     params, name = call.params, require_account_id(id)
     if params.flag("pinned"):
         pinned = tweets.list_of_user(name, limit=1)["pinned"]
+        if params.flag("exclude_direct"):
+            pinned = [tweet for tweet in pinned if tweet["visibility"] != MENTIONED]
         return [] if params.text("max_id") else show_statuses(call, pinned)
     left_out = {
         "replies": params.flag("exclude_replies"),

@@ -99,6 +99,9 @@ def test_a_profile_can_leave_out_direct_messages(alice: User, bob: User, alices:
         return [status["id"] for status in alices.get(f"accounts/{alice.id}/statuses", **params)]
 
     assert (read(), read(exclude_direct=True)) == ([direct, public], [public])
+    for id in (public, direct):
+        alices.post(f"statuses/{id}/pin")
+    assert read(pinned=True, exclude_direct=True) == [public]
 
 
 def test_my_public_hashtags_are_suggested_until_they_are_featured(alices: AppClient) -> None:

@@ -19,7 +19,14 @@ def read(form: str) -> Params:
 
 @pytest.mark.parametrize(
     "form",
-    ["a[]=x&a[]=y", "a[0]=x&a[1]=y", "a[999999999]=y&a[2]=x", "a=x&a=y", "a%5B%5D=x&a[]=&a[]=y"],
+    [
+        "a[]=x&a[]=y",
+        "a[0]=x&a[1]=y",
+        "a[999999999]=y&a[2]=x",
+        "a[5]=x&a[-1]=y",
+        "a=x&a=y",
+        "a%5B%5D=x&a[]=&a[]=y",
+    ],
 )
 def test_a_list_has_many_spellings(form: str) -> None:
     assert read(form).texts("a") == ["x", "y"]

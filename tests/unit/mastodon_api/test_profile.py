@@ -77,6 +77,7 @@ def test_quotes_can_be_restricted_where_nobody_can_quote(
         ({"indexable": False}, "post as unlisted"),
         ({"source": {"quote_policy": "followers"}}, "let anyone quote"),
         ({"fields_attributes": [{"name": "", "value": "Green"}]}, "give each field a name"),
+        ({"fields_attributes": {"first": {"name": "Tea"}}}, "whole numbers as its indexes"),
         ({"avatar": "data:image/png;base64,A"}, "a data: URI in Base64"),
         ({"header": "https://elsewhere.example/a.png"}, "must be a file"),
     ],
@@ -89,6 +90,14 @@ def test_a_refusal_says_what_to_change_and_changes_nothing(
     assert status == 422
     assert remedy in error
     assert alices.get("accounts/verify_credentials")["note"] == ""
+
+
+def test_the_index_of_a_field_may_be_negative(alices: AppClient) -> None:
+    fields = {"7": {"name": "Tea", "value": "Green"}, "-3": {"name": "Bread", "value": "Rye"}}
+
+    saved = alices.patch(UPDATE, fields_attributes=fields)["fields"]
+
+    assert [field["name"] for field in saved] == ["Tea", "Bread"]
 
 
 def test_a_field_needs_no_value(alices: AppClient) -> None:
