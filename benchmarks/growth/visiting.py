@@ -84,6 +84,7 @@ _IN_SQL = {
     "media": "max(id) FROM media_media WHERE user_id = uid(1)",
     "file": "substring(picture(uid(1) + 1) FROM 'files/([^\"]*)')",
     "chat": "chat_id FROM tweets_chatmember WHERE user_id = uid(8)"
+    " AND chat_id IN (SELECT chat_id FROM tweets_chatmember WHERE user_id = uid(9))"
     " ORDER BY written_id DESC LIMIT 1",
     "notification": "max(id) FROM notifications_notification WHERE state = 0 AND user_id = uid(1)",
     "app_notification": "max(app_id) FROM notifications_notification"
