@@ -18,7 +18,7 @@ _ALIAS = re.compile(
     re.IGNORECASE,
 )
 _LIBRARY = "(from:me OR @me OR in:bookmarks)"
-# An `OR` beside these brackets still has a neighbour, so it does not become a word.
+# The parser drops these brackets together with an `OR` that would otherwise become a word.
 _NO_CONDITION = "()"
 
 

@@ -89,13 +89,24 @@ def _separate(term: str) -> list[str]:
 
 def _join(items: Sequence[_Item]) -> _Item:
     runs: list[list[_Item]] = []
-    following = iter(items)
+    following = iter(_drop_empty(items))
     for item in following:
         if item == _OR and runs and (other := next(following, None)) is not None:
             runs[-1].append(other)
         else:
             runs.append([item])
     return tuple(node for run in runs for node in (run[0] if len(run) == 1 else [Choice((*run,))]))
+
+
+def _drop_empty(items: Sequence[_Item]) -> Sequence[_Item]:
+    """Drops empty brackets, and each `OR` that has no neighbour without them."""
+    if all(items):
+        return items
+    kept: list[_Item] = []
+    for item in filter(None, items):
+        if item != _OR or (kept and kept[-1] != _OR):
+            kept.append(item)
+    return kept[:-1] if kept[-1:] == [_OR] else kept
 
 
 def _check_limits(nodes: Sequence[Node], num_terms: int, depth: int) -> None:

@@ -30,9 +30,11 @@ def resolve(text: str, *, viewer_id: int, newest: bool = False, zone: tzinfo = U
     Raises `Invalid` beyond the limits, and `Unavailable` if an operator needs a service that is
     down.
     """
-    text = expand_aliases(text) if ":" in text else text
-    nodes = parse_expression(text)
-    if all(isinstance(node, Term) and not (node.operator or node.is_negated) for node in nodes):
+    expanded = expand_aliases(text) if ":" in text else text
+    nodes = parse_expression(expanded)
+    if expanded == text and all(
+        isinstance(node, Term) and not (node.operator or node.is_negated) for node in nodes
+    ):
         plain = parse(text)
         return replace(plain, newest=True) if newest else plain
 

@@ -94,6 +94,7 @@ QUERIES = {
     "during:2026-02-30": "", '"during:2026-01-01"': "", "in:library": "23567",
     "snow -in:library": "1", "snow in:all": "156", "in:public snow": "156", "in:all": "",
     "snow OR in:public": "156", "in:all OR snow": "156", "(snow in:all) OR wings": "1568",
+    "rain in:all OR wings": "58", "rain OR in:all wings": "58", "rain OR in:all OR wings": "58",
     "from:alice@localhost": "12", "from:@alice@localhost snow": "1", "from:alice@other.example": "",
     'during:"2026-01-01"': "34", 'snow -in:"library"': "1", 'from:"alice@localhost" snow': "1",
 
