@@ -30,7 +30,7 @@ def look_up_linked(caller: OptionalAuth, ids: str, linked_by: str) -> Json:
     marked = apply_filters(loaded, "threads", viewer_id=viewer_id, may_hide=False)
     visible = (orjson.loads(tweet.json) for tweet in marked if tweet.is_visible)
     found = {
-        int(tweet["id"]): tweet
+        int(tweet.get("entry_id", tweet["id"])): tweet
         for tweet in visible
         if tweet["visibility"] != MENTIONED and not tweet.get("filtered")
     }

@@ -72,6 +72,15 @@ def test_a_link_may_have_an_apps_id(
     assert WORDS in visit(bob).get("/@bob").text
 
 
+def test_a_link_to_a_repost_shows_its_tweet(
+    author: Person, reader: Person, bob: User, visit: Visit
+) -> None:
+    repost_id = author.client.post(f"/tweet/{author.post(WORDS)}/repost").json()["repost_id"]
+    reader.post(f"{SITE}/t/{repost_id}")
+
+    assert WORDS in visit(bob).get("/@bob").text
+
+
 def test_a_notification_shows_a_linked_tweet(
     linked_site: LinkedSite, author: Person, bob: User, visit: Visit
 ) -> None:
