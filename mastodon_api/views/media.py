@@ -43,7 +43,7 @@ def get(call: Call, id: str) -> MediaAttachment:
 @endpoint("PUT /api/v1/media/<id:id>", scope="write:media", takes_files=True)
 def update(call: Call, id: str) -> MediaAttachment:
     return _show(
-        call, describe_in_scope(call, id, read_description(call.params)), unfinished_status=206
+        call, _describe_in_scope(call, id, read_description(call.params)), unfinished_status=206
     )
 
 
@@ -72,9 +72,15 @@ def describe(id: str, description: Json) -> Json:
     return described
 
 
-def describe_in_scope(call: Call, id: str, description: Json) -> Json:
+def find_purpose(id: str) -> str | None:
+    """Returns None for an upload that no status and no profile uses."""
+    purpose: str | None = media.get_use(id)["purpose"]
+    return purpose
+
+
+def _describe_in_scope(call: Call, id: str, description: Json) -> Json:
     """The scope `write:media` alone changes no status and no profile."""
-    if call.session and (purpose := media.get_use(id)["purpose"]):
+    if call.session and (purpose := find_purpose(id)):
         call.session.check_scope("write:statuses" if purpose == "tweet" else "write:accounts")
     return describe(id, description)
 
@@ -89,7 +95,7 @@ def _receive(call: Call) -> Json:
     uploaded = store(
         file, "file", alt=description.pop("alt", None), idempotency_key=call.idempotency_key
     )
-    return describe_in_scope(call, uploaded["id"], description) if description else uploaded
+    return _describe_in_scope(call, uploaded["id"], description) if description else uploaded
 
 
 def _read_focus(params: Params) -> Json | None:

@@ -14,7 +14,7 @@ from mastodon_api.entities.accounts import OUR_VISIBILITIES
 from mastodon_api.entities.statuses import Status, show_warning
 from mastodon_api.params import Params, given
 from mastodon_api.showing import get_accounts, get_tweet, show_one
-from mastodon_api.views.media import describe, describe_in_scope, read_description
+from mastodon_api.views.media import describe, find_purpose, read_description
 from mastodon_api.views.scheduled import ScheduledStatus, read_time, show_scheduled
 from tweets import operations as tweets
 
@@ -66,9 +66,11 @@ def edit(call: Call, id: str) -> Status:
         part.id("id"): read_description(part) for part in params.parts("media_attributes")
     }
     present, media_ids = [media["id"] for media in tweet["media"]], params.ids("media_ids")
-    if descriptions and not (media_ids or params.has_list("media_ids")):
+    is_partial = params.clearable("status") is None
+    # A form cannot send an empty list, so a whole status without `media_ids` has no media.
+    if (descriptions or is_partial) and not (media_ids or params.has_list("media_ids")):
         media_ids = present
-    keeps_text = tweet["content"] and params.clearable("status") is None
+    keeps_text = tweet["content"] and is_partial
     needs_text = not (keeps_text or media_ids or tweet["quote_of"])
     changes = {"content_warning": "", **_read_texts(call, needs_text=needs_text)}
     changes |= _read_new_mark(params, tweet, changes["content_warning"], has_media=bool(media_ids))
@@ -81,9 +83,10 @@ def edit(call: Call, id: str) -> Status:
     if tweet["visibility"] == MENTIONED:
         _check_reachable(_find_names(text) - _find_names(tweet["content"]))
 
-    # An added upload gets its description first, so that the edit makes only one version.
+    # An unused upload gets its description first, so that the edit makes only one version.
     for media_id in filter(descriptions.get, set(media_ids) - set(present)):
-        describe_in_scope(call, media_id, descriptions.pop(media_id))
+        if find_purpose(media_id) is None:
+            describe(media_id, descriptions.pop(media_id))
     edited = tweets.edit(id, check_names=True, **changes)["tweet"]
     changed = [media_id for media_id in media_ids if descriptions.get(media_id)]
     described = {media_id: describe(media_id, descriptions[media_id]) for media_id in changed}

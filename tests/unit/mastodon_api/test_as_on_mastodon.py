@@ -126,3 +126,30 @@ def test_an_edit_that_adds_and_describes_an_upload_makes_one_version(
 
     _, edited = alices.get(f"statuses/{id}/history")
     assert [media["description"] for media in edited["media_attachments"]] == ["Teal"]
+
+
+def test_a_refused_edit_does_not_describe_the_upload_of_another_status(
+    alices: AppClient, drain: Drain
+) -> None:
+    id, media_id = alices.post("statuses", status="Snow")["id"], upload(alices)["id"]
+    other = alices.post("statuses", status="Ice", media_ids=[media_id])
+    changes = {
+        "media_ids": [media_id],
+        "media_attributes": [{"id": media_id, "description": "Teal"}],
+    }
+
+    assert alices.refusal("PUT", f"statuses/{id}", status="Snow", **changes)[0] == 422
+    drain()
+
+    after = alices.get(f"statuses/{other['id']}")
+    assert (after["media_attachments"], after["edited_at"]) == (other["media_attachments"], None)
+
+
+@pytest.mark.parametrize("text", ["Snow", ""])
+def test_an_edit_with_only_a_warning_keeps_the_media(alices: AppClient, text: str) -> None:
+    posted = alices.post("statuses", status=text, media_ids=[upload(alices)["id"]])
+
+    edited = alices.put(f"statuses/{posted['id']}", spoiler_text="Weather")
+
+    assert (edited["content"], edited["spoiler_text"]) == (posted["content"], "Weather")
+    assert edited["media_attachments"] == posted["media_attachments"]
