@@ -56,6 +56,8 @@ _BUFFERS = """
 SELECT sum(pg_stat_get_blocks_fetched(oid))::bigint FROM pg_class
 WHERE relnamespace = 'public'::regnamespace
 """
+# Autovacuum is off here, and handlers empty these tables. The next case would read their dead rows.
+_VACUUM = "VACUUM messaging_queuedmessage, messaging_outboxevent, notifications_request"
 _SEARCHES = 5  # of which the quickest counts
 _NAMED = ("retired", "bot", "locked", "talker")
 _IN_SQL = {
@@ -168,7 +170,7 @@ def _measure_writes(writes: list[Case], names: _Names) -> Iterator[Cost]:
     for case in writes:
         yield Cost(str(case), _count_buffers(_prepare(case, names)))
         yield Cost(f"{case} (handlers)", _count_buffers(_handle_all), case.is_linear)
-        execute("tweets", "VACUUM messaging_queuedmessage, messaging_outboxevent", [])
+        execute("tweets", _VACUUM, [])
 
 
 def _prepare(case: Case, names: _Names) -> Callable[[], None]:
