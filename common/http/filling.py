@@ -125,21 +125,25 @@ def read_upwards(find: Find[Row], lowest: int, highest: int, limit: int) -> list
     """
     size = max(2 * limit, _STEP)
     found: list[Row] = []
-    pending: Sequence[Row] = ()  # the lowest rows known above `highest`, which may be the next ones
-    start, is_first = highest, True
+    start = ceiling = highest
     while len(found) < limit:
         rows = _above(find(start, size), lowest)
+        guess = MAX_ID
         if len(rows) == size:  # there may be more below them
-            pending, highest = rows, rows[-1].key
+            # These rows stay in the range. Without them it might hold less than a page, and the
+            # halving would go on through an empty gap.
+            ceiling = rows[0].key
+            if start == highest:
+                guess = (rows[0].key - rows[-1].key) * 3 // 4
         else:
             found += reversed(rows)
             lowest = start - 1
             if start >= highest:
-                found += reversed(pending)
                 break
-        width = highest - lowest
-        guess = (pending[0].key - highest) * 3 // 4 if is_first else width // 2
-        start, is_first = lowest + max(min(guess, width // 2), min(width, size)), False
+            if start >= ceiling:  # those rows were deleted meanwhile
+                ceiling = highest
+        width = ceiling - lowest
+        start = lowest + max(min(guess, width // 2), min(width, size))
     return found[:limit]
 
 

@@ -65,6 +65,27 @@ def test_an_even_list_takes_few_queries(behind: int, queries: int) -> None:
     assert table.queries == queries
 
 
+@pytest.mark.parametrize("count", [100, 101, 119, 120, 205, 1000])
+def test_the_gap_below_the_oldest_row_takes_few_queries(count: int) -> None:
+    table = Table([2**59 + number * 2**48 for number in range(count)])
+
+    rows = read_upwards(table.find, 0, MAX_ID, 20)
+
+    assert [row.key for row in rows] == sorted(table.keys)[:20]
+    assert table.queries < 12
+
+
+def test_reading_upwards_goes_past_rows_that_are_deleted_meanwhile() -> None:
+    table = Table(range(1000, 1200))
+
+    def find_and_delete(key: int | None, limit: int) -> list[Row]:
+        rows = table.find(key, limit)
+        table.keys = [1199, 1000]
+        return rows
+
+    assert read_upwards(find_and_delete, 0, MAX_ID, 20) == [Row(1000), Row(1199)]
+
+
 @given(BURSTS, st.integers(20, 40))
 def test_both_ways_show_each_visible_row_once(keys: list[int], limit: int) -> None:
     table = Table(keys)
