@@ -50,7 +50,7 @@ class TweetEdited(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class TweetsAmended(Event):
-    """These tweets changed without an edit: they lost a picture, or were completed."""
+    """These tweets changed without an edit: they lost a picture, or were marked or completed."""
 
     routing_key = "tweet.amended"
     ids: tuple[int, ...]

@@ -2,10 +2,14 @@
 
 from collections.abc import Collection
 
+from django.utils import timezone
+
 from common.batches import batched
 from common.db import atomic
 from grpc_services import link_previews
 from hydration.invalidate import Change, drop
+from messaging.events import TweetsAmended
+from messaging.outbox import publish
 from messaging.staff import Removed, publish_removals
 from tweets.models import SensitiveMark, Tweet
 from tweets.selectors.versions import list_media_ids
@@ -31,6 +35,8 @@ def mark_sensitive(tweet_ids: Collection[int], *, action_id: int, is_lifted: boo
         for id, tweet in tweets.items():
             tweet.sensitive = id in marked or chosen[id]
         Tweet.objects.bulk_update(tweets.values(), ["sensitive"])
+        if tweets:
+            publish(TweetsAmended(ids=tuple(tweets), at=timezone.now()), service="tweets")
     # Moderation repeats the call if this fails, so no event has to repeat the drop.
     drop(Change(entries=tweet_ids))
 

@@ -22,6 +22,7 @@ from search.index import index
 from search.outdated import rewrite_outdated
 from tests.support.factories import TweetFactory
 from tests.support.fixture_types import Drain
+from tests.support.moderation import Desk, make_moderator
 from tests.support.search import document
 from tests.support.uploads import make_picture
 from tweets.events import tweet_created
@@ -59,6 +60,19 @@ def test_traits_follow_every_change(count: Count, as_alice: APIClient, alice: Us
     assert count("lang:fr") == 0
     accounts.restore(user_id=alice.id)
     assert count("lang:fr") == 1
+
+
+def test_a_moderators_mark_reaches_the_index(
+    count: Count, as_alice: APIClient, alice: User
+) -> None:
+    id = int(as_alice.post("/tweet", {"content": "Tea"}).json()["tweet"]["id"])
+    desk = Desk(make_moderator("mona"), alice.id)
+
+    action_id = desk.act("sensitive", id)
+    assert (count("is:sensitive"), audit.recheck([id])) == (1, {})
+
+    desk.undo(action_id)
+    assert (count("is:sensitive"), audit.recheck([id])) == (0, {})
 
 
 def test_other_texts_follow_every_change(count: Count, as_alice: APIClient, alice: User) -> None:
