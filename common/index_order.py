@@ -15,6 +15,8 @@ from typing import Any, TypeVar
 
 from django.db.models import F, Lookup, QuerySet, Value
 
+from common.queries import Param
+
 Rows = TypeVar("Rows", bound=QuerySet[Any])
 
 
@@ -29,15 +31,16 @@ class _Is(Lookup):
         return f"{column} = %s", tuple(values)
 
 
-def by_index(rows: Rows, column: str, value: int | str, order: tuple[str, ...]) -> Rows:
+def by_index(rows: Rows, column: str, value: int | str | Param, order: tuple[str, ...]) -> Rows:
     """The rows whose column has the value.
 
     `order` has the column and the key, as an index has them or both reversed.
     """
-    return rows.filter(_Is(F(column), Value(value))).order_by(*order)
+    wanted = value if isinstance(value, Param) else Value(value)
+    return rows.filter(_Is(F(column), wanted)).order_by(*order)
 
 
-def newest_of(rows: Rows, column: str, value: int | str) -> Rows:
+def newest_of(rows: Rows, column: str, value: int | str | Param) -> Rows:
     """For an index on the column and the descending id."""
     return by_index(rows, column, value, (column, "-id"))
 

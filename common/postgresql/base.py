@@ -26,13 +26,15 @@ from typing import Any
 import psycopg2
 from django.db import OperationalError
 from django.db.backends.postgresql import base
+from django.db.backends.postgresql.operations import DatabaseOperations
 from django.db.utils import DatabaseErrorWrapper
 from psycopg2.errors import ReadOnlySqlTransaction
 
 from common.breakers import Breaker
 from common.errors import Unavailable
-from common.postgresql import deadlines, waiting
+from common.postgresql import deadlines, prepared, waiting
 from common.postgresql.schema import SchemaEditor
+from common.queries import Frequent
 
 # Well below the idle timeouts of firewalls and load balancers.
 IDLE_SECONDS = 30.0
@@ -59,7 +61,16 @@ def breaker(host: str, port: str) -> Breaker:
     return Breaker("PostgreSQL", lambda kind, _: issubclass(kind, waiting.NoAnswer))
 
 
+class _Operations(DatabaseOperations):
+    def last_executed_query(self, cursor: Any, sql: str, params: Any) -> Any:
+        """Debug logs and tests get a prepared statement's text instead of its name."""
+        if isinstance(sql, Frequent) and not cursor.closed:
+            return cursor.mogrify(sql, params).decode()
+        return super().last_executed_query(cursor, sql, params)
+
+
 class DatabaseWrapper(base.DatabaseWrapper):
+    ops_class = _Operations
     SchemaEditorClass = SchemaEditor
     health_check_enabled: bool
     health_check_done: bool
@@ -103,6 +114,7 @@ class DatabaseWrapper(base.DatabaseWrapper):
         host, port = server
         # None, because libpq replaces it from its environment, but not an empty string
         params = {**conn_params, "host": host or None, "port": port or None}
+        params |= {"connection_factory": prepared.Connection, "cursor_factory": prepared.Cursor}
         try:
             with breaker(*server).guard(), deadlines.while_connecting():
                 connection = super().get_new_connection(params)

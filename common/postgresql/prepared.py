@@ -1,0 +1,67 @@
+"""Prepared statements, which psycopg2 lacks: PostgreSQL then plans a frequent read only once.
+
+Planning a page's query takes several times as long as running it. A prepared statement belongs to
+one server process, so behind a pooler each statement is sent whole.
+"""
+
+import re
+from collections.abc import Mapping
+from hashlib import sha256
+from typing import Any
+
+from psycopg2 import errors, extensions
+
+from common.queries import Frequent
+
+# On one connection. Further ones are sent whole.
+MAX_STATEMENTS = 100
+
+_TABLE = re.compile(r'FROM "?([a-z]+_[a-z]+)')
+_TYPES = {int: "bigint", str: "text", list: "bigint[]"}
+# By default, PostgreSQL would go on planning each run of a statement whose limit is a parameter.
+_PREPARE = "SET plan_cache_mode = force_generic_plan; PREPARE {name} ({types}) AS {statement}"
+
+
+class Connection(extensions.connection):
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.may_prepare: bool | None = None  # unknown until the first frequent statement
+        self.prepared: dict[str, str] = {}  # the `EXECUTE` of each statement
+
+
+class Cursor(extensions.cursor):
+    connection: Connection
+
+    def execute(self, query: Any, vars: Any = None) -> None:
+        if type(query) is not Frequent:
+            return super().execute(query, vars)
+        connection = self.connection
+        try:
+            return super().execute(
+                connection.prepared.get(query) or self._prepare(query, vars), vars
+            )
+        except (errors.FeatureNotSupported, errors.InvalidSqlStatementName):
+            # A migration has changed the type of a column, or the session was reset.
+            connection.may_prepare = False
+            connection.prepared.clear()
+            if not connection.autocommit:
+                raise
+            return super().execute(query, vars)
+
+    def _prepare(self, statement: str, values: Mapping[str, object]) -> str:
+        """Returns the text to send in place of the statement."""
+        connection = self.connection
+        if connection.may_prepare is None:
+            super().execute("SELECT pg_backend_pid()")  # a pooler tells its clients a made-up one
+            connection.may_prepare = self.fetchone() == (connection.get_backend_pid(),)
+        if not connection.may_prepare or len(connection.prepared) >= MAX_STATEMENTS:
+            return statement
+
+        table = _TABLE.search(statement)  # `pg_stat_activity` shows only the name
+        name = f"{table[1] if table else 'read'}_{sha256(statement.encode()).hexdigest()[:16]}"
+        numbered = statement % {key: f"${number}" for number, key in enumerate(values, 1)}
+        types = ", ".join(_TYPES[type(value)] for value in values.values())
+        super().execute(_PREPARE.format(name=name, types=types, statement=numbered))
+        arguments = ", ".join(f"%({key})s" for key in values)
+        connection.prepared[statement] = f"EXECUTE {name} ({arguments})"
+        return connection.prepared[statement]

@@ -1,0 +1,105 @@
+"""Frequent reads, whose SQL is built and planned once instead of for each request.
+
+    @cache
+    def _select_pins() -> str:
+        return to_sql(Pin.objects.filter(user_id=Param("user_id")).values("tweet_id"))
+
+    fetch("tweets", _select_pins(), user_id=7)
+
+PostgreSQL uses one plan for all values, so a statement must suit one index: see
+`common.index_order`. The benchmark `growth` checks that.
+"""
+
+import re
+from datetime import UTC, datetime
+from functools import cache, lru_cache
+from typing import Any, TypeVar
+
+from django.db import connections
+from django.db.models import BigIntegerField, Expression, Model, QuerySet
+
+from common.db import alias
+
+Row = TypeVar("Row", bound=Model)
+
+_ANY = re.compile(r"= ANY\((%\(\w+\)s)\)")
+
+
+class Frequent(str):
+    """Marks a statement for `common.postgresql.prepared`."""
+
+    __slots__ = ()
+
+
+class Param(Expression):
+    """Stands in a queryset for the value that `fetch` gets under this name."""
+
+    def __init__(self, name: str) -> None:
+        super().__init__(BigIntegerField())  # the database gets a text as text all the same
+        self.name = name
+
+    def as_sql(self, compiler: Any, connection: Any) -> tuple[str, tuple[Any, ...]]:
+        return "%s", (self,)
+
+
+def to_sql(rows: QuerySet[Any, Any]) -> str:
+    """Compiles a queryset for `fetch`. Every value from a request must be a `Param`.
+
+    The other values become a part of the text, so that the plan can use partial indexes.
+    """
+    sql, values = rows.query.get_compiler(rows.db).as_sql()
+    return str(sql).replace("%%", "%%%%") % tuple(map(_write, values))
+
+
+def fetch(service: str, statement: str, **values: int | str | list[int]) -> list[tuple[Any, ...]]:
+    """Returns the rows of a statement with parameters such as `%(user_id)s`.
+
+    A list is for `= ANY(%(ids)s)`, or if it is not empty for `SELECT unnest(%(ids)s)`.
+    """
+    connection = connections[alias(service)]
+    with connection.cursor() as cursor:
+        if connection.vendor == "postgresql":
+            cursor.execute(_mark(statement), values)
+            rows: list[tuple[Any, ...]] = cursor.fetchall()
+            return rows
+        lists = {name: str(value) for name, value in values.items() if isinstance(value, list)}
+        cursor.execute(_for_sqlite(statement), {**values, **lists})
+        return [tuple(map(_with_zone, row)) for row in cursor.fetchall()]
+
+
+def find_row(model: type[Row], key: int) -> Row | None:
+    """Reads by the primary key. The model's fields must be numbers, flags, texts and times."""
+    service = model._meta.app_label
+    statement, columns = _select_row(model)
+    rows = fetch(service, statement, key=key)
+    return model.from_db(alias(service), columns, rows[0]) if rows else None
+
+
+@cache
+def _select_row(model: type[Model]) -> tuple[str, list[str]]:
+    columns = [field.attname for field in model._meta.concrete_fields]
+    return to_sql(model._default_manager.filter(pk=Param("key")).values_list(*columns)), columns
+
+
+_mark = lru_cache(256)(Frequent)
+
+
+@lru_cache(256)
+def _for_sqlite(statement: str) -> str:
+    """SQLite has no arrays, so it gets a list as JSON."""
+    statement = _ANY.sub(r"IN (SELECT unnest(\1))", statement)
+    return statement.replace("SELECT unnest(", "SELECT value FROM json_each(")
+
+
+def _with_zone(value: object) -> object:
+    return value.replace(tzinfo=UTC) if isinstance(value, datetime) else value
+
+
+def _write(value: object) -> str:
+    if isinstance(value, Param):
+        return f"%({value.name})s"
+    if isinstance(value, str):
+        return "'{}'".format(value.replace("'", "''").replace("%", "%%"))
+    if isinstance(value, int):
+        return str(value)
+    raise TypeError(f"a statement that is built once cannot contain {value!r}")
