@@ -5,9 +5,12 @@ from typing import Any, cast
 
 from django.core.exceptions import SuspiciousOperation
 from django.core.handlers.wsgi import WSGIHandler, WSGIRequest
+from django.http import HttpRequest
+from django.urls import ResolverMatch, get_resolver
 
 from twitter_project import request_bodies
 from twitter_project.forwarded import trust_forwarded
+from twitter_project.route_index import resolve
 
 
 def _read_headers(environ: dict[str, Any]) -> WSGIRequest:
@@ -27,6 +30,10 @@ def _read_headers(environ: dict[str, Any]) -> WSGIRequest:
 
 class Handler(WSGIHandler):
     request_class = staticmethod(_read_headers)  # type: ignore[assignment]
+
+    def resolve_request(self, request: HttpRequest) -> ResolverMatch:
+        request.resolver_match = resolve(get_resolver(), request.path_info)
+        return request.resolver_match
 
     def __call__(  # type: ignore[override]
         self, environ: dict[str, Any], start_response: Callable[..., Any]

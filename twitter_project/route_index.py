@@ -1,0 +1,50 @@
+"""Finds a request's route among the few that begin like its path.
+
+Django tries several hundred routes one after the other, which can take longer than the view.
+"""
+
+import re
+from collections.abc import Iterator
+from functools import cache
+
+from django.urls import ResolverMatch, URLPattern, URLResolver
+from django.urls.resolvers import RoutePattern
+
+
+def resolve(root: URLResolver, path: str) -> ResolverMatch:
+    """Gives the same result as `root.resolve`."""
+    beginning = _compile_beginnings(root).match(path, 1)
+    return _narrow(root, beginning[0] if beginning else "").resolve(path)
+
+
+@cache
+def _compile_beginnings(root: URLResolver) -> re.Pattern[str]:
+    longest_first = sorted(set(_list_beginnings(root)), key=len, reverse=True)
+    return re.compile("|".join(map(re.escape, longest_first)))
+
+
+def _list_beginnings(group: URLResolver) -> Iterator[str]:
+    for route in group.url_patterns:
+        yield (own := _beginning_of(route))
+        if isinstance(route, URLResolver) and own == str(route.pattern):
+            yield from (own + nested for nested in _list_beginnings(route))
+
+
+@cache
+def _narrow(group: URLResolver, beginning: str) -> URLResolver:
+    """Copies the group without the routes that cannot match a path with this beginning."""
+    kept: list[URLPattern | URLResolver] = []
+    for route in group.url_patterns:
+        own = _beginning_of(route)
+        if not beginning.startswith(own):
+            continue
+        if isinstance(route, URLResolver) and own == str(route.pattern):
+            kept.append(_narrow(route, beginning.removeprefix(own)))
+        else:
+            kept.append(route)
+    return URLResolver(group.pattern, kept, group.default_kwargs, group.app_name, group.namespace)
+
+
+def _beginning_of(route: URLPattern | URLResolver) -> str:
+    """Returns the text before the first parameter. A regular expression may begin with anything."""
+    return str(route.pattern).partition("<")[0] if isinstance(route.pattern, RoutePattern) else ""
