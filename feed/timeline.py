@@ -116,7 +116,7 @@ def skeleton_below(viewer_id: int, before_id: int, limit: int) -> Skeleton:
 def _join_older(
     viewer_id: int, before_id: int, limit: int, read_older: Callable[[int, int], list[int]]
 ) -> Skeleton:
-    part = read_part(viewer_id, before_id=before_id, limit=limit)
+    part = read_part(viewer_id, before_id=None if before_id == MAX_ID else before_id, limit=limit)
     if len(part.entries) == limit or not part.has_more:
         return part
     floor = part.cursor or before_id

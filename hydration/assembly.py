@@ -19,6 +19,7 @@ from hydration.codec import (
     decode_user,
     split_mark,
 )
+from hydration.mentions import find_mentioned, without_gone
 from hydration.polls import NO_BALLOT, Ballot, show_poll
 from hydration.visibility import People
 
@@ -47,7 +48,6 @@ class Parts:
     entries: dict[int, Entry | None] = field(default_factory=dict)
     marks: dict[int, bytes] = field(default_factory=dict)
     ballots: dict[int, Ballot] = field(default_factory=dict)
-    quoted_mark: bytes = ANONYMOUS  # only live updates have the marks of a quoted tweet
 
     def add(self, entry_id: int, cached: CachedEntry) -> None:
         decode_entry(self.entries, entry_id, cached.entry)
@@ -59,21 +59,26 @@ class Parts:
             if not (cached.original or b"").startswith(b"R"):  # a repost is never reposted
                 decode_entry(self.entries, entry.tweet_id, cached.original)
             decode_user(users, entry.user_id, cached.reposter)
-        mark, ballot = split_mark(cached.mark)
-        if mark:
-            self.marks[entry.tweet_id] = mark
-        if ballot:
-            self.ballots[entry.tweet_id] = ballot
+        mark, _, quoted_mark = (cached.mark or b"").partition(b"|")
+        self._add_mark(entry.tweet_id, mark)
         tweet = self.entries.get(entry.tweet_id)
         if tweet is None:
             return
         decode_user(users, tweet.user_id, cached.author)
         if tweet.quote_of is not None:
             decode_entry(self.entries, tweet.quote_of, cached.quoted)
+            self._add_mark(tweet.quote_of, mark if mark == ANONYMOUS else quoted_mark)
             if quoted := self.entries.get(tweet.quote_of):
                 decode_user(users, quoted.user_id, cached.quoted_author)
         if cached.relations:
             self._add_relations(self.people_of(entry, tweet), cached.relations)
+
+    def _add_mark(self, tweet_id: int, value: bytes) -> None:
+        mark, ballot = split_mark(value)
+        if mark:
+            self.marks[tweet_id] = mark
+        if ballot:
+            self.ballots[tweet_id] = ballot
 
     def _add_relations(self, user_ids: Sequence[int], relations: bytes) -> None:
         codes, _, viewer_id = relations.partition(b"/")
@@ -105,11 +110,15 @@ class Parts:
         """Whether it or its quoted tweet has a poll, or is not for everyone."""
         return any(one and (one.poll or one.audience) for one in (tweet, self._find_quoted(tweet)))
 
-    def lacking_ballots(self, tweet: Entry) -> list[int]:
-        """The ids of those of `with_polls` in which the viewer's part is not known."""
+    def lacking_marks(self, tweet: Entry) -> list[int]:
+        """The tweet and the one that it quotes, if the viewer's ballot or mark is not known."""
         if not (tweet.poll or tweet.quote_of) or self.marks[tweet.tweet_id] == ANONYMOUS:
             return []
-        return [one.tweet_id for one in self.with_polls(tweet) if not self._find_ballot(one)]
+        return [
+            shown.tweet_id
+            for shown in filter(None, (tweet, self._find_quoted(tweet)))
+            if shown.tweet_id not in self.marks or (shown.poll and not self._find_ballot(shown))
+        ]
 
     def pairs(self, entry_ids: Sequence[int]) -> Iterator[tuple[int, Entry, Entry]]:
         """The id of each entry that exists, the entry, and the tweet that it shows."""
@@ -125,6 +134,10 @@ class Parts:
         if quoted := self._find_quoted(tweet):
             people.append(quoted.user_id)
         return people
+
+    def mentioned_in(self, tweet: Entry) -> list[int]:
+        quoted = self._find_quoted(tweet)
+        return find_mentioned(tweet.json + quoted.json if quoted else tweet.json)
 
     def assemble(self, entry_id: int, entry: Entry, tweet: Entry) -> HydratedTweet:
         """Users who are not known, because accounts is down, are null."""
@@ -153,10 +166,11 @@ class Parts:
         )
 
     def _with_poll(self, tweet: Entry) -> bytes:
+        json = without_gone(tweet.json, self.people)
         if tweet.poll is None:
-            return tweet.json + b',"poll":null'
+            return json + b',"poll":null'
         shown = show_poll(tweet.poll, self._find_ballot(tweet) or NO_BALLOT)
-        return b'%b,"poll":%b' % (tweet.json, orjson.dumps(shown))
+        return b'%b,"poll":%b' % (json, orjson.dumps(shown))
 
     def _find_ballot(self, tweet: Entry) -> Ballot | None:
         """A reset drops no voter's cached ballot: one of another round counts as unknown."""
@@ -171,7 +185,8 @@ class Parts:
         quoted = self._find_quoted(tweet)
         if quoted is None or not self.people.may_see(quoted.audience, author_id=quoted.user_id):
             return b"null"
-        author, mark = self.people.show(quoted.user_id), MARK_JSON[self.quoted_mark]
+        author = self.people.show(quoted.user_id)
+        mark = MARK_JSON[self.marks.get(quoted.tweet_id, ANONYMOUS)]  # unknown while tweets is down
         return b'%b,"author":%b%b}' % (self._with_poll(quoted), author, mark)
 
 
@@ -185,7 +200,7 @@ def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
     cached = CachedEntry._make(row)
     parts = Parts(People())
     parts.add(entry_id, cached)
-    if not parts.has_tweet(entry_id):
+    if cached.author is None or not parts.has_tweet(entry_id):
         return None
     known = set(parts.people.users)
     if cached.mark != ANONYMOUS:
@@ -193,7 +208,9 @@ def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
     for _, entry, tweet in parts.pairs([entry_id]):
         if parts.people.is_limited(entry.user_id):
             return None  # the viewer may be the author, which the row does not say
-        if parts.lacking_ballots(tweet) or tweet.shown_recipient_ids:
+        if entry is not tweet and not parts.people.may_list_reposts(entry.user_id):
+            return None  # likewise, or the reposter
+        if parts.lacking_marks(tweet) or tweet.shown_recipient_ids:
             return None
         if parts.has_quoted(tweet) and known.issuperset(parts.people_of(entry, tweet)):
             return parts.assemble(entry_id, entry, tweet)

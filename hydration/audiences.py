@@ -27,7 +27,6 @@ def load_for_viewers(
 ) -> dict[tuple[int, int], HydratedTweet]:
     """The results of `hydration.read.load` for each viewer, by entry and viewer.
 
-    A quoted tweet has the viewer's marks here, because a stream cannot look them up for each one.
     `viewers` has the viewers of each entry. Entries that do not exist are left out.
     """
     loaded: dict[tuple[int, int], HydratedTweet] = {}
@@ -79,10 +78,9 @@ def _with_quoted(tweet: Entry) -> tuple[int, ...]:
 
 
 def _add_marks(parts: Parts, tweet: Entry, viewer_id: int, marks: Mapping[Marked, Marks]) -> None:
-    found = marks.get(Marked(tweet.tweet_id, viewer_id))
-    parts.marks[tweet.tweet_id] = mark_of(found) if found else _UNMARKED
-    if tweet.quote_of is not None:
-        parts.quoted_mark = mark_of(marks.get(Marked(tweet.quote_of, viewer_id), _NO_MARKS))
+    for tweet_id in _with_quoted(tweet):
+        found = marks.get(Marked(tweet_id, viewer_id))
+        parts.marks[tweet_id] = mark_of(found) if found else _UNMARKED
     for one in parts.with_polls(tweet):
         assert one.poll
         choices = marks.get(Marked(one.tweet_id, viewer_id), _NO_MARKS).choices

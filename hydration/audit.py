@@ -31,8 +31,8 @@ from hydration.codec import (
     user_key,
 )
 from hydration.filter_codec import decode_words, filters_key, words_of
+from hydration.mentions import keep_current
 from hydration.polls import find_ballot
-from hydration.read import keep_current
 from hydration.visibility import People
 
 _SCANNED = 500
@@ -91,6 +91,7 @@ def _find_stale_entries(entry_ids: Sequence[int]) -> list[int]:
             continue  # a repost of a deleted tweet shows nothing, so its key does no harm
         if entry != (entry_of(tweet) if tweet else None):
             stale[id] = tweet
+    # Processes of format 4 cache a tweet without its mentions of accounts that are gone.
     differing = [tweet for tweet in stale.values() if tweet]
     people = _find_gone({one.user_id for tweet in differing for one in tweet.entities.mentions})
     return [

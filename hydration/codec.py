@@ -24,7 +24,6 @@ keys, so they never show what only this version hides.
 
 import re
 from collections.abc import Collection, Sequence
-from dataclasses import replace
 from datetime import UTC, datetime
 from functools import lru_cache
 from itertools import product
@@ -36,7 +35,7 @@ import orjson
 from grpc_services.clients import polls
 from grpc_services.clients.accounts import Relation, User
 from grpc_services.clients.polls import Poll
-from grpc_services.clients.tweets import MENTIONED, Entities, Marks, Tweet
+from grpc_services.clients.tweets import MENTIONED, Marks, Tweet
 from hydration.polls import Ballot
 from hydration.shapes import MARKS, show_address, show_author, show_facts
 from hydration.visibility import Audience, audience_of
@@ -64,10 +63,12 @@ class CachedEntry(NamedTuple):
     entry: bytes | None  # `tweet:` of the entry itself
     original: bytes | None  # `tweet:` of the tweet that a repost shows; None for a tweet
     reposter: bytes | None  # `user:` of the reposter; None for a tweet
-    author: bytes | None  # `user:` of the tweet's author
+    # `user:` of the tweet's author. It is also None if the tweet or its quoted tweet mentions a
+    # user who is gone or not cached, so that the reader looks them up: see `hydration.mentions`.
+    author: bytes | None
     quoted: bytes | None  # `tweet:` of the quoted tweet; None without a quote
     quoted_author: bytes | None
-    mark: bytes | None  # the viewer's mark of the tweet
+    mark: bytes | None  # the viewer's mark of the tweet; after `|`, that of a quoted tweet
     # The viewer's relations to the author, the reposter and the quoted author, those who exist; `|`
     # separates them. If a tweet is not for everyone, the answer depends on the viewer: then `/` and
     # the viewer's id follow.
@@ -117,12 +118,9 @@ def relations_key(viewer_id: int) -> str:
     return f"relations.{VERSION}:{{feed:{viewer_id}}}"
 
 
-def original_of(tweet: Tweet, shown_entities: Entities | None = None) -> Entry:
-    """The tweet's own entry, also if `tweet` was read by the id of a repost.
-
-    `shown_entities` replace the tweet's in the JSON, but never change who may see it.
-    """
-    facts = show_facts(replace(tweet, entities=shown_entities) if shown_entities else tweet)
+def original_of(tweet: Tweet) -> Entry:
+    """The tweet's own entry, also if `tweet` was read by the id of a repost."""
+    facts = show_facts(tweet)
     if tweet.visibility == MENTIONED:
         facts |= show_address(tweet)
     json = orjson.dumps(facts)[:-1]

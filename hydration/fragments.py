@@ -11,6 +11,7 @@ from typing import Any
 
 from django.conf import settings
 
+from common.batches import batched
 from common.redis.commands import run_all, value
 from common.redis.lanes import Command
 from common.redis.scripts import Script, read_script
@@ -23,6 +24,7 @@ from hydration.codec import (
     tweet_key,
     user_key,
 )
+from hydration.mentions import find_mentioned
 
 # Defines `cached`, for scripts of other packages whose answers `complete` takes.
 LIBRARY = (
@@ -52,12 +54,15 @@ def fetch_people(
     user_ids: Sequence[int], *, viewer_id: int | None, related_ids: Sequence[int]
 ) -> tuple[list[bytes | None], list[bytes | None]]:
     """The cached values of users, and of the viewer's relations to others."""
-    commands: list[Command] = [("GET", user_key(id)) for id in user_ids]
+    names = list(map(user_key, user_ids))
+    # In a cluster, the keys of one command must be in one slot.
+    groups = list(batched(names, 1 if settings.REDIS_IS_CLUSTER else len(names) or 1))
+    commands: list[Command] = [("MGET", *group) for group in groups]
     if viewer_id is not None and related_ids:
         commands.append(("HMGET", relations_key(viewer_id), *related_ids))
-    found = list(map(value, run_all(commands, is_partial=True)))
-    codes = found.pop() if len(found) > len(user_ids) else None
-    return found, codes or [None] * len(related_ids)
+    replies = map(value, run_all(commands, is_partial=True))
+    users = [user for group in groups for user in next(replies) or [None] * len(group)]
+    return users, next(replies, None) or [None] * len(related_ids)
 
 
 class _Levels:
@@ -79,16 +84,16 @@ class _Levels:
         """The next level. Returns whether there was one."""
         tweets: set[int] = set()
         people: set[int] = set()
-        shown: set[int] = set()
+        mentioned: set[int] = set()
         for entry_id in entry_ids:
             tweet_id, reposter_id = self._repost(entry_id)
             author_id, quoted_id, _ = self._tweet(tweet_id)
             quoted_author_id, _, _ = self._tweet(quoted_id)
             tweets |= {id for id in (tweet_id, quoted_id) if id}
             people |= {id for id in (author_id, reposter_id, quoted_author_id) if id}
-            shown.add(tweet_id)
-        names = [*map(tweet_key, tweets), *map(user_key, people)]
-        return self._fetch(names, people - self._relations.keys(), shown - self._marks.keys())
+            mentioned.update(self._mentioned(tweet_id, quoted_id))
+        names = [*map(tweet_key, tweets), *map(user_key, people | mentioned)]
+        return self._fetch(names, people - self._relations.keys(), tweets - self._marks.keys())
 
     def _fetch(
         self, names: Iterable[str], people: Collection[int], tweets: Collection[int]
@@ -125,15 +130,21 @@ class _Levels:
             return None, None, False
         return int(match[1]), int(match[2]) if match[2] else None, bool(match[3])
 
+    def _mentioned(self, *tweet_ids: int | None) -> list[int]:
+        values = (self._values.get(tweet_key(id)) or b"" for id in tweet_ids if id)
+        return find_mentioned(b"".join(values))
+
     def _row(self, entry_id: int) -> Sequence[bytes | None]:
         tweet_id, reposter_id = self._repost(entry_id)
         author_id, quoted_id, is_restricted = self._tweet(tweet_id)
         quoted_author_id, _, is_quoted_restricted = self._tweet(quoted_id)
+        mentioned = (self._values.get(user_key(id)) for id in self._mentioned(tweet_id, quoted_id))
+        are_present = all(user and user.startswith(b"U") for user in mentioned)
         row = [
             self._values.get(tweet_key(entry_id)),
             self._values.get(tweet_key(tweet_id)) if reposter_id else None,
             self._values.get(user_key(reposter_id)) if reposter_id else None,
-            self._values.get(user_key(author_id)) if author_id else None,
+            self._values.get(user_key(author_id)) if author_id and are_present else None,
             self._values.get(tweet_key(quoted_id)) if quoted_id else None,
             self._values.get(user_key(quoted_author_id)) if quoted_author_id else None,
         ]
@@ -144,4 +155,7 @@ class _Levels:
         relations = b"|".join(codes) if author_id and len(codes) == len(people) else None
         if relations and (is_restricted or is_quoted_restricted):
             relations += b"/%d" % self._viewer_id
-        return [*row, self._marks.get(tweet_id), relations]
+        mark = self._marks.get(tweet_id)
+        if mark and quoted_id and (of_quoted := self._marks.get(quoted_id)):
+            mark += b"|" + of_quoted
+        return [*row, mark, relations]

@@ -2,8 +2,11 @@
 
 from collections.abc import Collection, Sequence
 
+import orjson
+
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Pair
+from hydration.read import load_people
 from hydration.shapes import Json, show_user
 from hydration.visibility import NO_RELATION
 
@@ -22,6 +25,12 @@ def show_people(user_ids: Sequence[int], *, viewer_id: int | None) -> list[Json]
         for id in user_ids
         if id in users and not relations[id].is_blocked
     ]
+
+
+def show_authors(user_ids: Sequence[int], *, viewer_id: int | None) -> list[Json]:
+    """As `show_people`, in the short form of a tweet's author, from the cache."""
+    people = load_people(user_ids, viewer_id=viewer_id, needs_all=True)
+    return [orjson.loads(people.show(id)) for id in user_ids if people.may_see(None, author_id=id)]
 
 
 def show_people_to(pairs: Collection[Pair]) -> dict[Pair, Json]:

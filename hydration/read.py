@@ -8,13 +8,12 @@ refuses writes or is down, the services are called.
 import logging
 from collections.abc import Collection, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from typing import Protocol, cast
 
 from common.errors import OUTAGES, Unavailable, no_such
 from common.observability.metrics import FRAGMENTS_MISSED, FRAGMENTS_READ
 from grpc_services.clients import accounts, tweets
-from grpc_services.clients.tweets import Entities, Tweet
+from grpc_services.clients.tweets import Tweet
 from hydration import fragments
 from hydration.assembly import HydratedTweet, Parts, assemble_cached
 from hydration.codec import (
@@ -50,7 +49,9 @@ class GetTweets(Protocol):
     def __call__(self, entry_ids: Collection[int], *, viewer_id: int | None) -> list[Tweet]: ...
 
 
-def load(entry_ids: Sequence[int], *, viewer_id: int | None) -> list[HydratedTweet]:
+def load(
+    entry_ids: Sequence[int], *, viewer_id: int | None, get_tweets: GetTweets | None = None
+) -> list[HydratedTweet]:
     """The entries that exist, in the order given.
 
     Raises `Unavailable` if tweets is down and an entry isn't cached. While accounts is down,
@@ -62,12 +63,16 @@ def load(entry_ids: Sequence[int], *, viewer_id: int | None) -> list[HydratedTwe
         values = fragments.fetch(entry_ids, viewer_id=viewer_id)
     except OUTAGES as error:
         log.warning("the cache is down: %s", error)
-        return _Reader(viewer_id, is_cacheable=False).read(entry_ids)
-    return complete(entry_ids, values, viewer_id=viewer_id)
+        return _Reader(viewer_id, is_cacheable=False, get_tweets=get_tweets).read(entry_ids)
+    return complete(entry_ids, values, viewer_id=viewer_id, get_tweets=get_tweets)
 
 
 def complete(
-    entry_ids: Sequence[int], values: CachedValues, *, viewer_id: int | None
+    entry_ids: Sequence[int],
+    values: CachedValues,
+    *,
+    viewer_id: int | None,
+    get_tweets: GetTweets | None = None,
 ) -> list[HydratedTweet]:
     """As `load`, from what `fragments.fetch` returned for the entries."""
     rows = rows_of(values)
@@ -75,7 +80,7 @@ def complete(
     assembled = list(map(assemble_cached, entry_ids, rows))
     if None not in assembled:
         return cast(list[HydratedTweet], assembled)
-    reader = _Reader(viewer_id)
+    reader = _Reader(viewer_id, get_tweets=get_tweets)
     for entry_id, row in zip(entry_ids, rows, strict=True):
         reader.parts.add(entry_id, CachedEntry._make(row))
     return reader.read(entry_ids)
@@ -113,14 +118,6 @@ def show(
     reader = _Reader(viewer_id, get_tweets=get_tweets, people=people)
     reader.add(found)
     return reader.read([tweet.entry_id for tweet in found])
-
-
-def keep_current(entities: Entities, people: People) -> Entities:
-    """Without mentions of accounts that are gone: their names are text, and may be another's."""
-    if not any(people.is_gone(one.user_id) for one in entities.mentions):
-        return entities
-    current = (one for one in entities.mentions if not people.is_gone(one.user_id))
-    return replace(entities, mentions=tuple(current))
 
 
 def check_visible(tweet: Tweet, *, viewer_id: int | None) -> None:
@@ -166,12 +163,8 @@ class _Reader:
 
     def add(self, found: Sequence[Tweet]) -> None:
         """Tweets that were read from their table."""
-        if mentioned := {one.user_id for tweet in found for one in tweet.entities.mentions}:
-            self.read_people(mentioned)
         for tweet in found:
-            entities = keep_current(tweet.entities, self.parts.people)
-            shown = None if entities is tweet.entities else entities
-            self.parts.entries[tweet.id] = original_of(tweet, shown)
+            self.parts.entries[tweet.id] = original_of(tweet)
             self.parts.marks[tweet.id] = ANONYMOUS if self._viewer_id is None else mark_of(tweet)
             if ballot := find_ballot(tweet, self._viewer_id):
                 self.parts.ballots[tweet.id] = ballot
@@ -184,12 +177,12 @@ class _Reader:
         quotes = [tweet for _, _, tweet in parts.pairs(entry_ids) if not parts.has_quoted(tweet)]
         self._read_tweets({tweet.quote_of for tweet in quotes if tweet.quote_of})
         pairs = list(parts.pairs(entry_ids))
-        if polls := {id for _, _, tweet in pairs for id in parts.lacking_ballots(tweet)}:
-            self._read_ballots(polls)
+        if unmarked := {id for _, _, tweet in pairs for id in parts.lacking_marks(tweet)}:
+            self._read_marks(unmarked)
             pairs = list(parts.pairs(entry_ids))
         user_ids = {id for _, *pair in pairs for id in parts.people_of(*pair)}
         user_ids.update(id for *_, tweet in pairs for id in tweet.shown_recipient_ids or ())
-        self.read_people(user_ids)
+        self.read_people(user_ids, [id for *_, tweet in pairs for id in parts.mentioned_in(tweet)])
         return [parts.assemble(*pair) for pair in pairs]
 
     def _read_tweets(self, missing: Collection[int]) -> None:
@@ -214,7 +207,7 @@ class _Reader:
             lease, values, {key.name: {one.id: self._mark(one.id) for one in fresh} for key in own}
         )
 
-    def _read_ballots(self, tweet_ids: Collection[int]) -> None:
+    def _read_marks(self, tweet_ids: Collection[int]) -> None:
         """Leaves the cached tweets alone. While tweets is down, polls look as before a vote."""
         own = Hash(marks_key(self._viewer_id or 0), tweet_ids)
         lease = take_lease((), [own]) if self._is_cacheable else None
@@ -227,10 +220,10 @@ class _Reader:
         mark, ballot = self.parts.marks[tweet_id], self.parts.ballots.get(tweet_id)
         return with_ballot(mark, ballot) if ballot else mark
 
-    def read_people(self, user_ids: Collection[int]) -> None:
+    def read_people(self, user_ids: Collection[int], mentioned_ids: Collection[int] = ()) -> None:
         """Tries the cache first: an author may be cached even if the tweet was not."""
         users, relations = self.parts.people.users, self.parts.people.relations
-        unknown = [id for id in user_ids if id not in users]
+        unknown = [id for id in dict.fromkeys([*user_ids, *mentioned_ids]) if id not in users]
         unrelated = [id for id in user_ids if self._lacks_relation(id)]
         if (unknown or unrelated) and self._is_cacheable:
             try:

@@ -317,6 +317,7 @@ QUOTED = (
     *FACTS,
     Field("poll", Kind(None, PollSerializer), None, is_nullable=True),
     Field("author", _AUTHOR, AUTHOR_EXAMPLE, "null while accounts is down", is_nullable=True),
+    *MARKS,
 )
 
 
@@ -326,7 +327,6 @@ class QuotedSerializer(ShapeSerializer):
 
 TWEET = (
     *QUOTED,
-    *MARKS,
     Field(
         "quoted",
         Kind(None, QuotedSerializer),

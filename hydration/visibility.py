@@ -75,7 +75,7 @@ class People:
         """Whether the viewer may see an author's tweet, by itself or as somebody's repost."""
         if not self._may_meet(author_id):
             return False
-        if reposter_id is not None and not self._may_meet(reposter_id):
+        if reposter_id is not None and not self._may_see_repost(reposter_id, author_id):
             return False
         if audience is None or self.viewer_id == author_id:
             return True
@@ -139,6 +139,13 @@ class People:
 
     def _may_meet(self, user_id: int) -> bool:
         return not self.is_gone(user_id) and not self._relation(user_id).is_blocked
+
+    def _may_see_repost(self, reposter_id: int, author_id: int) -> bool:
+        if not self._may_meet(reposter_id):
+            return False
+        return reposter_id not in self.users or self.may_name_reposter(
+            reposter_id, author_id=author_id
+        )
 
     def _hidden_until(self, user_id: int) -> float:
         relation = self._relation(user_id)

@@ -1,7 +1,7 @@
 """Turns Mastodon's bounds into those of operations, and their cursors into the header `Link`."""
 
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Protocol
 from urllib.parse import quote, unquote
 
 from django.utils.encoding import escape_uri_path
@@ -12,11 +12,15 @@ from mastodon_api.endpoints import Call
 from mastodon_api.entities.accounts import Account, show_account
 from mastodon_api.entities.statuses import Status
 from mastodon_api.ids import PLAIN_BOUNDS, STATUS_BOUNDS, Bounds
-from mastodon_api.showing import show_statuses
+from mastodon_api.showing import show_raw_tweets
 
 Read = Callable[..., Json]
 
 _NOT_IN_LINKS = ("max_id", "since_id", "min_id", "access_token")
+
+
+class ListsTweets(Protocol):
+    def with_raw_tweets(self, *args: Any, **kwargs: Any) -> Json: ...
 
 
 class Limits(NamedTuple):
@@ -31,9 +35,11 @@ def read_limit(call: Call, limits: Limits) -> int:
     return min(call.params.number("limit") or limits.usual, limits.most)
 
 
-def read_statuses(call: Call, read: Read, **arguments: Any) -> list[Status]:
-    tweets = read_page(call, read, "tweets", STATUSES, STATUS_BOUNDS, **arguments)
-    return show_statuses(call, tweets)
+def read_statuses(call: Call, read: ListsTweets, **arguments: Any) -> list[Status]:
+    tweets: list[Any] = read_page(
+        call, read.with_raw_tweets, "tweets", STATUSES, STATUS_BOUNDS, **arguments
+    )
+    return show_raw_tweets(call, tweets)
 
 
 def read_accounts(call: Call, read: Read, **arguments: Any) -> list[Account]:

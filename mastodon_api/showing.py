@@ -1,6 +1,6 @@
 """Completes tweets to statuses: each needs its author's whole profile, and the viewer's filters.
 
-A quoted tweet also needs the viewer's marks. A page takes one call for each at most.
+A page takes one call for each at most.
 """
 
 import time
@@ -12,15 +12,15 @@ import orjson
 from accounts import operations as accounts
 from common.batches import batched
 from common.errors import Unavailable, no_such
-from common.http.pagination import MAX_LIMIT
-from hydration.shapes import MARKS, Json
+from hydration.shapes import Json
 from mastodon_api.entities.accounts import Account, show_account
 from mastodon_api.entities.filters import Filter, show_filter
 from mastodon_api.entities.statuses import Setting, Status, authors_of, show_status
+from mastodon_api.rendering import Template, find_template
 from tweets import operations as tweets
 
-# Counts and bios in statuses may be this old. A changed name, avatar or lock counts at once,
-# because each tweet comes with these.
+# Counts and bios in statuses and notifications may be this old. A changed name, avatar or lock
+# counts at once, because each tweet comes with these.
 _FRESH_SECONDS = 60
 _MOST_KNOWN = 10_000
 _BATCH = 1000
@@ -35,29 +35,41 @@ class Viewer(Protocol):
 
 
 class _Known(NamedTuple):
-    account: Account
-    author: Json
+    account: bytes
     site: str
     until: float
 
 
-_known: dict[str, _Known] = {}  # by id
+_known: dict[bytes, _Known] = {}  # by the JSON of the author
 
 
 def show_statuses(viewer: Viewer, shown: Sequence[Json]) -> list[Status]:
-    if viewer.viewer_id is not None:
-        shown = _with_marks_of_quoted(shown)
-    authors = get_accounts((author for tweet in shown for author in authors_of(tweet)), viewer.site)
-    filters = list_filters() if any("filtered" in tweet for tweet in shown) else ()
-    setting = Setting(viewer.site, viewer.viewer_id, authors, filters)
-    return [show_status(tweet, setting) for tweet in shown]
+    return show_raw_tweets(viewer, list(map(orjson.dumps, shown)))
+
+
+def show_raw_tweets(viewer: Viewer, shown: Sequence[bytes]) -> list[Status]:
+    """Returns serialized statuses, which callers can only pass on."""
+    site, viewer_id = viewer.site, viewer.viewer_id
+    templates = [find_template(tweet, site, viewer_id) for tweet in shown]
+    if None in templates:
+        return _translate(viewer, list(map(orjson.loads, shown)))
+    found = cast(list[Template], templates)
+    known = _read_accounts({author for template in found for author, _ in template.gaps}, site)
+    return cast(list[Status], [orjson.Fragment(template.fill(known)) for template in found])
 
 
 def show_one(viewer: Viewer, tweet: Json | None) -> Status:
     """An operation gives None for a tweet that the viewer may not see."""
     if tweet is None:
         raise no_such("status")
-    return show_statuses(viewer, [tweet])[0]
+    return _translate(viewer, [tweet])[0]
+
+
+def _translate(viewer: Viewer, shown: Sequence[Json]) -> list[Status]:
+    authors = get_accounts((author for tweet in shown for author in authors_of(tweet)), viewer.site)
+    filters = list_filters() if any("filtered" in tweet for tweet in shown) else ()
+    setting = Setting(viewer.site, viewer.viewer_id, authors, filters)
+    return [show_status(tweet, setting) for tweet in shown]
 
 
 def get_tweet(id: str) -> Json:
@@ -75,53 +87,48 @@ def list_filters() -> list[Filter]:
 
 
 def get_accounts(authors: Iterable[Json | None], site: str) -> dict[str, Account]:
-    """By id. Raises `Unavailable` for an unknown author, because an app would remember a gap."""
-    found: dict[str, Account] = {}
-    missing: dict[str, Json] = {}
-    now = time.monotonic()
+    """Returns serialized accounts by id, which callers can only pass on."""
+    by_json = {}
     for author in authors:
         if author is None:
             raise _unknown_author()
-        known = _known.get(author["id"])
-        if known and known.until > now and known.author == author and known.site == site:
-            found[author["id"]] = known.account
+        by_json[orjson.dumps(author)] = author["id"]
+    known = _read_accounts(by_json, site)
+    return {id: cast(Account, orjson.Fragment(known[json])) for json, id in by_json.items()}
+
+
+def _read_accounts(authors: Iterable[bytes], site: str) -> dict[bytes, bytes]:
+    """Raises `Unavailable` for an unknown author, because an app would remember a gap."""
+    found: dict[bytes, bytes] = {}
+    missing: dict[bytes, str] = {}
+    now = time.monotonic()
+    for author in authors:
+        known = _known.get(author)
+        if known and known.until > now and known.site == site:
+            found[author] = known.account
         else:
-            missing[author["id"]] = author
+            missing[author] = orjson.loads(author)["id"]
+    if not missing:
+        return found
 
     if len(_known) > _MOST_KNOWN:
         _known.clear()
-    for ids in batched(missing, _BATCH):
-        for user in accounts.get_public_profiles(ids)["users"]:
-            # As JSON, so that no response serializes it again. Callers only pass it on.
-            account = cast(Account, orjson.Fragment(orjson.dumps(show_account(user, site))))
-            found[user["id"]] = account
-            _known[user["id"]] = _Known(account, missing[user["id"]], site, now + _FRESH_SECONDS)
-    if missing.keys() - found.keys():  # suspended or deleted just now
-        raise _unknown_author()
+    users = {
+        user["id"]: user
+        for ids in batched(missing.values(), _BATCH)
+        for user in accounts.get_public_profiles(ids)["users"]
+    }
+    for author, id in missing.items():
+        if id not in users:  # suspended or deleted just now
+            raise _unknown_author()
+        found[author] = orjson.dumps(show_account(users[id], site))
+        _known[author] = _Known(found[author], site, now + _FRESH_SECONDS)
     return found
 
 
 def forget_accounts() -> None:
     """Restores the state of a new process. Tests use it."""
     _known.clear()
-
-
-def _with_marks_of_quoted(shown: Sequence[Json]) -> Sequence[Json]:
-    """Apps keep one copy of each status, so a copy without marks would erase the viewer's like."""
-    ids = {quoted["id"] for tweet in shown if (quoted := tweet.get("quoted"))}
-    if not ids:
-        return shown
-    marks = {
-        tweet["id"]: {mark.name: tweet[mark.name] for mark in MARKS}
-        for batch in batched(ids, MAX_LIMIT)
-        for tweet in tweets.look_up_tweets(",".join(batch))["tweets"]
-    }
-    return [
-        tweet | {"quoted": tweet["quoted"] | marks[tweet["quote_of"]]}
-        if tweet.get("quoted") and tweet["quote_of"] in marks
-        else tweet
-        for tweet in shown
-    ]
 
 
 def _unknown_author() -> Unavailable:

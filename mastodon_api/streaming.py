@@ -28,7 +28,7 @@ from grpc_services.people import acting
 from grpc_services.words import MASTODON_TYPES
 from hydration.shapes import Json
 from mastodon_api.endpoints import PREFLIGHT, describe_error, find_token, show_error, site_of
-from mastodon_api.entities.accounts import Account
+from mastodon_api.entities.accounts import Account, show_account
 from mastodon_api.entities.notifications import show_notification
 from mastodon_api.entities.statuses import Conversation, Setting, authors_of, show_status
 from mastodon_api.ids import status_id
@@ -184,14 +184,15 @@ class _Batch:
 
     def _show(self, client: AppClient, event: str, parsed: Json, tweet: Json | None) -> Any:
         if tweet is None:
-            return show_notification(parsed, {}, client.site)
+            return show_notification(parsed, {}, show_account(parsed["actors"][0], client.site))
         accounts, filters = self._accounts[client.site], []
         if "filtered" in tweet:
             with client.acting():
                 filters = list_filters()
         status = show_status(tweet, Setting(client.site, client.viewer_id, accounts, filters))
         if event == "notification":
-            return show_notification(parsed, {tweet["id"]: status}, client.site)
+            actor = show_account(parsed["actors"][0], client.site)
+            return show_notification(parsed, {tweet["id"]: status}, actor)
         if event != "conversation":
             return status
         members = (user["id"] for user in (tweet["author"], *tweet["recipients"]))

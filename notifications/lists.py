@@ -1,13 +1,14 @@
 """Reads of a recipient's lists. The cost of a page does not grow with its groups."""
 
 from collections.abc import Collection, Sequence
+from functools import lru_cache
 from typing import NamedTuple, cast
 
 from django.db.models import Q
 
-from common.db import execute
 from common.ids import MAX_ID
 from common.index_order import by_index, newest_of
+from common.queries import fetch
 from grpc_services.clients.notifications import Kind
 from notifications.expected import ABOUT_TWEETS, Key
 from notifications.models import (
@@ -21,8 +22,9 @@ from notifications.selectors import find_groups
 
 # The newest rows of one kind. A list merges those of its kinds, so it reads no row of another kind.
 _OF_KIND = """SELECT * FROM (
-    SELECT * FROM {table} WHERE user_id = %s AND kind = %s AND {id} < %s{condition}
-    ORDER BY {id} DESC LIMIT %s
+    SELECT * FROM {table}
+    WHERE user_id = %(user_id)s AND kind = '{kind}' AND {id} < %(key)s{condition}
+    ORDER BY {id} DESC LIMIT %(limit)s
 ) of_kind"""
 # The rest of the condition of the index `notifications_outside_chats`.
 _OUTSIDE_CHATS = " AND kind IN ('mention', 'reply', 'quote') AND (chat_id = 0 OR chat_id IS NULL)"
@@ -34,11 +36,10 @@ _GROUPS_OF = (
     "SELECT own.* FROM ({}) single JOIN notifications_group own ON own.id = single.group_id"
 )
 _SINGLE = """
-SELECT listed.id, listed.kind, own.subject_id, 1, listed.marked_read, listed.app_id,
-    listed.held_state, listed.actor_id
-FROM ({listed} ORDER BY id DESC LIMIT %s) listed
-JOIN notifications_group own ON own.id = listed.group_id
-ORDER BY listed.id DESC
+SELECT id, kind, (SELECT subject_id FROM notifications_group WHERE id = listed.group_id), 1,
+    marked_read, app_id, held_state, actor_id
+FROM ({listed} ORDER BY id DESC LIMIT %(limit)s) listed
+ORDER BY id DESC
 """
 _ACTOR = """(
     SELECT actor_id FROM notifications_notification
@@ -48,7 +49,7 @@ _GROUPED = """
 SELECT newest_id, kind, subject_id, num_shown,
     (SELECT marked_read FROM notifications_notification WHERE id = listed.newest_id),
     (SELECT app_id FROM notifications_notification WHERE id = listed.newest_id), NULL, {actors}
-FROM ({listed} ORDER BY newest_id DESC LIMIT %s) listed
+FROM ({listed} ORDER BY newest_id DESC LIMIT %(limit)s) listed
 ORDER BY newest_id DESC
 """
 _SHOWN, _HELD = Q(state=State.SHOWN), Q(held_state=State.SHOWN)
@@ -82,8 +83,8 @@ class Item(NamedTuple):
 class Selection(NamedTuple):
     """The notifications that a list has."""
 
-    kinds: Collection[Kind] = KINDS  # apart from those of direct messages
-    message_kinds: Collection[Kind] = ADDRESSED
+    kinds: tuple[Kind, ...] = KINDS  # apart from those of direct messages
+    message_kinds: tuple[Kind, ...] = ADDRESSED
     grouped: bool = False
     actor_id: int | None = None  # a list of one actor has no groups
     is_held: bool = False  # those that the policy holds in place of the shown ones, without groups
@@ -150,13 +151,8 @@ def _list_of_actor(
 
 def _list_of_kinds(user_id: int, selection: Selection, key: int | None, limit: int) -> list[Item]:
     """In one query."""
-    kinds = [kind for kind in KINDS if kind in selection.kinds or kind in selection.message_kinds]
-    statement = (_GROUPED if selection.grouped else _SINGLE).format(
-        listed=" UNION ALL ".join(_select_newest(kind, selection) for kind in kinds),
-        actors=", ".join(_ACTOR.format(position=position) for position in range(NAMED)),
-    )
-    values = [value for kind in kinds for value in (user_id, kind, key or MAX_ID, limit)]
-    rows = execute("notifications", statement, [*values, limit])
+    statement = _select(selection)
+    rows = fetch("notifications", statement, user_id=user_id, key=key or MAX_ID, limit=limit)
     return [
         Item(
             newest_id,
@@ -172,13 +168,22 @@ def _list_of_kinds(user_id: int, selection: Selection, key: int | None, limit: i
     ]
 
 
+@lru_cache(64)
+def _select(selection: Selection) -> str:
+    kinds = [kind for kind in KINDS if kind in selection.kinds or kind in selection.message_kinds]
+    return (_GROUPED if selection.grouped else _SINGLE).format(
+        listed=" UNION ALL ".join(_select_newest(kind, selection) for kind in kinds),
+        actors=", ".join(_ACTOR.format(position=position) for position in range(NAMED)),
+    )
+
+
 def _select_newest(kind: Kind, selection: Selection) -> str:
     chats = _narrow_by_chats(kind, selection)
     if selection.grouped and not chats:
-        return _OF_KIND.format(table="notifications_group", id="newest_id", condition="")
+        return _OF_KIND.format(kind=kind, table="notifications_group", id="newest_id", condition="")
     state = "held_state = 0 AND state = 2" if selection.is_held else "state = 0"
     rows = _OF_KIND.format(
-        table="notifications_notification", id="id", condition=f" AND {state}{chats}"
+        kind=kind, table="notifications_notification", id="id", condition=f" AND {state}{chats}"
     )
     return _GROUPS_OF.format(rows) if selection.grouped else rows
 

@@ -11,7 +11,7 @@ from common.times import format_time
 from hydration.assembly import HydratedTweet
 from hydration.audiences import load_for_viewers
 from hydration.filters import apply_filters, find_filters
-from hydration.people import show_people, show_people_to
+from hydration.people import show_authors, show_people, show_people_to
 from hydration.read import load
 from hydration.shapes import Json
 from notifications import lists, selectors
@@ -24,16 +24,19 @@ _MOST = 300  # items in one query
 _ABOUT_A_REPORT = {"kind": "moderation", "about": "report"}
 
 
-def read_page(user_id: int, find: Find[Item], *, bounds: Bounds, limit: int) -> Page[bytes]:
+def read_page(
+    user_id: int, find: Find[Item], *, bounds: Bounds, limit: int, is_brief: bool = False
+) -> Page[bytes]:
     """The JSON of the next items. A page is short only at the end of the list.
 
     Items that became invisible just now are left out, although their event is not handled yet.
+    With `is_brief`, actors have only the fields of an author, which are cached.
     """
     marks = selectors.get_marks(user_id)
 
     def show(items: Sequence[Item]) -> Iterator[bytes | None]:
         numbered = _with_app_ids([(user_id, item) for item in items])
-        visible = _show([item for _, item in numbered], user_id, marks.read_up_to)
+        visible = _show([item for _, item in numbered], user_id, marks.read_up_to, is_brief)
         yield from (visible.get(item.id) for item in items)
 
     uncleared = Bounds(lowest=marks.cleared_up_to).apply(find)
@@ -87,7 +90,7 @@ def _with_app_ids(received: Sequence[tuple[int, Item]]) -> list[tuple[int, Item]
     ]
 
 
-def _show(items: Sequence[Item], user_id: int, read_up_to: int) -> dict[int, bytes]:
+def _show(items: Sequence[Item], user_id: int, read_up_to: int, is_brief: bool) -> dict[int, bytes]:
     """By id, without items whose tweet or actors the user may not see."""
     tweet_ids = list(dict.fromkeys(item.tweet_id for item in items if item.tweet_id))
     found = load(tweet_ids, viewer_id=user_id)
@@ -95,7 +98,8 @@ def _show(items: Sequence[Item], user_id: int, read_up_to: int) -> dict[int, byt
     found = apply_filters(found, "notifications", viewer_id=user_id, may_hide=False)
     tweets = {tweet.entry_id: tweet for tweet in found}
     actor_ids = list(dict.fromkeys(id for item in items for id in item.actor_ids))
-    people = {int(user["id"]): user for user in show_people(actor_ids, viewer_id=user_id)}
+    users = (show_authors if is_brief else show_people)(actor_ids, viewer_id=user_id)
+    people = {int(user["id"]): user for user in users}
     shown = {}
     for item in items:
         actors = [people[id] for id in item.actor_ids if id in people]

@@ -10,6 +10,7 @@ from datetime import timedelta
 from django.utils import timezone
 
 from common.db import execute_with_values
+from common.queries import find_row
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Pair, Relation, User
 from hydration.visibility import NO_RELATION
@@ -41,7 +42,7 @@ SELECT user_id, actor_id FROM asked WHERE (
 
 
 def get_policy(user_id: int) -> Policy:
-    return Policy.objects.filter(user_id=user_id).first() or Policy(user_id=user_id)
+    return find_row(Policy, user_id) or Policy(user_id=user_id)
 
 
 def judge(keys: Collection[Key], chat_ids: Mapping[Key, int]) -> dict[Key, Verdict]:

@@ -6,10 +6,10 @@ from typing import NamedTuple
 import orjson
 from django.db.models import QuerySet
 
-from common.db import execute
 from common.http.filling import Bounds, fill_page
 from common.http.pagination import Page
 from common.ids import MAX_ID, created_at
+from common.queries import fetch
 from common.times import format_time
 from hydration.filters import apply_filters
 from hydration.people import show_people
@@ -27,10 +27,11 @@ _NEWEST_HELD = f"""(
     ORDER BY id DESC LIMIT {MAX_COUNTED}
 ) held"""  # noqa: S608 a number
 _WAITING = """(
-    SELECT * FROM notifications_request WHERE user_id = %s AND id < %s AND answer = '' AND id > (
+    SELECT * FROM notifications_request
+    WHERE user_id = %(user_id)s AND id < %(key)s AND answer = '' AND id > (
         SELECT coalesce(max(id), 0) FROM notifications_request
-        WHERE user_id = %s AND answer > '' AND answer = 'all'
-    ) ORDER BY id DESC LIMIT %s
+        WHERE user_id = %(user_id)s AND answer > '' AND answer = 'all'
+    ) ORDER BY id DESC LIMIT %(limit)s
 ) listed"""
 _COUNT = f"SELECT (SELECT count(*) FROM {_NEWEST_HELD}) FROM {_WAITING}"  # noqa: S608 our own text
 _LIST = f"""
@@ -63,7 +64,7 @@ def answered() -> QuerySet[Request]:
 
 
 def count_waiting(user_id: int) -> Json:
-    rows = execute("notifications", _COUNT, [user_id, MAX_ID, user_id, MAX_COUNTED])
+    rows = fetch("notifications", _COUNT, user_id=user_id, key=MAX_ID, limit=MAX_COUNTED)
     counts = [count for (count,) in rows if count]
     return {"requests": len(counts), "notifications": sum(counts)}
 
@@ -86,7 +87,7 @@ def find_request(user_id: int, request_id: int) -> Json | None:
 def _list(user_id: int, key: int | None, limit: int) -> list[Listed]:
     return [
         Listed(*row)
-        for row in execute("notifications", _LIST, [user_id, key or MAX_ID, user_id, limit])
+        for row in fetch("notifications", _LIST, user_id=user_id, key=key or MAX_ID, limit=limit)
     ]
 
 

@@ -5,8 +5,9 @@ from typing import NamedTuple
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
-from common.db import execute, execute_with_values
+from common.db import execute_with_values
 from common.index_order import newest_of
+from common.queries import fetch
 from grpc_services.clients.accounts import Pair
 from grpc_services.clients.notifications import Unread
 from notifications.expected import ABOUT_TWEETS, GroupKey, Key
@@ -52,8 +53,9 @@ SELECT user_id, num_unread, CASE WHEN num_unread = 0 THEN 0 ELSE (
     WHERE user_id = inbox.user_id AND id > inbox.read_up_to
         AND chat_id > 0 AND NOT marked_read AND state = 0
 ) END
-FROM notifications_inbox inbox WHERE user_id IN ({})
+FROM notifications_inbox inbox WHERE user_id = ANY(%(ids)s)
 """
+_MARKS = "SELECT read_up_to, cleared_up_to FROM notifications_inbox WHERE user_id = %(user_id)s"
 
 # The columns of a `Key`.
 _KEY = ("user_id", "kind", "group__subject_id", "actor_id")
@@ -184,8 +186,7 @@ def count_unread(user_ids: Collection[int]) -> dict[int, Unread]:
     """
     if not user_ids:
         return {}
-    places = ", ".join(["%s"] * len(user_ids))
-    rows = execute("notifications", _UNREAD.format(places), list(user_ids))
+    rows = fetch("notifications", _UNREAD, ids=list(user_ids))
     return {user_id: Unread(total, messages) for user_id, total, messages in rows}
 
 
@@ -195,8 +196,8 @@ def find_read_up_to(user_ids: Collection[int]) -> dict[int, int]:
 
 
 def get_marks(user_id: int) -> Marks:
-    inbox = Inbox.objects.filter(user_id=user_id).values_list(*Marks._fields).first()
-    return Marks(*inbox or ())
+    rows = fetch("notifications", _MARKS, user_id=user_id)
+    return Marks(*rows[0]) if rows else Marks()
 
 
 def find_recipients_of_posts(user_ids: Collection[int]) -> list[int]:

@@ -37,7 +37,7 @@ def respond(operation: Operation[Any], arguments: Json, context: Any) -> bytes:
                 context.set_trailing_metadata([(VERDICT, dump_verdict(verdicts[0]))])
     if body is None:
         return b""
-    return body if isinstance(body, bytes) else orjson.dumps(body)
+    return bytes(body) if isinstance(body, bytes) else orjson.dumps(body)
 
 
 def _make_handler(operation: Operation[Any]) -> "grpc.RpcMethodHandler[Any, Any]":

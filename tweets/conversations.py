@@ -10,7 +10,6 @@ import orjson
 
 from common.errors import no_such
 from common.http.pagination import format_cursor
-from grpc_services.clients.tweets import Tweet
 from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
 from hydration.shapes import Json
@@ -18,7 +17,7 @@ from tweets.pages import read_entries, read_page
 from tweets.selectors import conversations, listings, reveal_kept
 from tweets.selectors.conversations import Gaps, Reply
 from tweets.selectors.listings import Listed
-from tweets.selectors.threads import Ancestors
+from tweets.selectors.threads import Ancestors, Place
 
 Sort = Literal["oldest", "newest", "top"]
 
@@ -30,14 +29,14 @@ MAX_DESCENDANTS = 500
 
 
 def read_conversation(
-    tweet: Tweet, *, viewer_id: int | None, depth: int, sort: Sort, cursor: str | None, limit: int
+    tweet: Place, *, viewer_id: int | None, depth: int, sort: Sort, cursor: str | None, limit: int
 ) -> Json:
     """Raises `NotFound` if the viewer may not see the tweet."""
     ancestors, shown = _read_with_ancestors(tweet, viewer_id)
 
     gaps = conversations.find_gaps(tweet)
     part_ids = conversations.find_parts(tweet, gaps)
-    find = partial(_find_replies, gaps.add_to([tweet.id]), sort=sort, without=part_ids)
+    find = partial(find_replies, gaps.add_to([tweet.id]), sort=sort, without=part_ids)
     page = read_page(find, viewer_id=viewer_id, context="threads", cursor=cursor, limit=limit)
 
     tree = _Tree(tweet.id, gaps, viewer_id)
@@ -58,7 +57,7 @@ def read_conversation(
     }
 
 
-def read_context(tweet: Tweet, *, viewer_id: int | None) -> Json:
+def read_context(tweet: Place, *, viewer_id: int | None) -> Json:
     """The visible ancestors, and the descendants as one list, depth first.
 
     As in `read_conversation`, a reply that the viewer may not see hides its branch.
@@ -82,23 +81,23 @@ def read_context(tweet: Tweet, *, viewer_id: int | None) -> Json:
     }
 
 
-def _read_with_ancestors(tweet: Tweet, viewer_id: int | None) -> tuple[Ancestors, dict[int, Json]]:
+def _read_with_ancestors(tweet: Place, viewer_id: int | None) -> tuple[Ancestors, dict[int, Json]]:
     """The second result has the visible ones. Raises `NotFound` unless the tweet is visible."""
     ancestors = conversations.find_ancestors_with_gaps(tweet)
-    found = read_entries([Listed(id, id) for id in (tweet.entry_id, *ancestors.ids)], viewer_id)
+    found = read_entries([tweet.entry_id, *ancestors.ids], viewer_id)
     shown = _keep_visible(reveal_kept(found, viewer_id), viewer_id, may_hide=False)
     if tweet.id not in shown:
         raise no_such("tweet")
     return ancestors, shown
 
 
-def _find_replies(
+def find_replies(
     parent_ids: Collection[int],
     key: int | None,
     limit: int,
     *,
     sort: Sort,
-    without: Collection[int],
+    without: Collection[int] = (),
 ) -> list[Listed]:
     asked = limit + len(without)
     if sort == "top":
@@ -114,8 +113,7 @@ def _find_replies(
 def _read(
     entry_ids: Sequence[int], viewer_id: int | None, *, may_hide: bool = False
 ) -> dict[int, Json]:
-    found = read_entries([Listed(id, id) for id in entry_ids], viewer_id)
-    return _keep_visible(found, viewer_id, may_hide=may_hide)
+    return _keep_visible(read_entries(entry_ids, viewer_id), viewer_id, may_hide=may_hide)
 
 
 def _keep_visible(

@@ -11,11 +11,14 @@ from grpc_services.clients.tweets import Tweet
 from hydration import shapes
 from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
-from hydration.read import keep_current, load_people, show
+from hydration.mentions import keep_current
+from hydration.read import load_people, show
 from hydration.shapes import Json
 from hydration.visibility import People
+from operations.tweet_lists import TweetList
 from tweets import selectors
-from tweets.pages import TweetPage
+from tweets.pages import TweetPage, read_entries
+from tweets.selectors.threads import Place
 from tweets.selectors.versions import Version
 from tweets.serializers import VERSION
 
@@ -40,9 +43,8 @@ def show_posted(ids: Sequence[int], *, viewer_id: int) -> bytes:
 
 def show_page(page: Page[bytes], **others: bytes) -> bytes:
     """`others` are further fields, as JSON."""
-    cursors = {name: orjson.dumps(cursor) for name, cursor in show_cursors(page).items()}
-    fields = {"tweets": join(page.items), **cursors, **others}
-    return b"{%b}" % b",".join(b'"%b":%b' % (name.encode(), json) for name, json in fields.items())
+    fields = {name: orjson.Fragment(json) for name, json in others.items()}
+    return TweetList(page.items, orjson.dumps(show_cursors(page) | fields))
 
 
 def show_own_page(page: TweetPage, **others: bytes) -> bytes:
@@ -52,14 +54,15 @@ def show_own_page(page: TweetPage, **others: bytes) -> bytes:
     return show_page(page, **others, unavailable=orjson.dumps(list(map(str, page.hidden))))
 
 
-def show_thread(tweet: Tweet, replies: Page[bytes], *, viewer_id: int | None) -> bytes:
+def show_thread(tweet: Place, replies: Page[bytes], *, viewer_id: int | None) -> bytes:
     """Raises `NotFound` if the viewer may not see the tweet. Ancestors that are hidden are null."""
     ancestors = selectors.find_ancestors(tweet)
-    above = selectors.get_tweets(ancestors.ids, viewer_id=viewer_id)
-    found = selectors.reveal_kept(_show([tweet, *above], viewer_id), viewer_id)
-    shown, *others = apply_filters(found, "threads", viewer_id=viewer_id, may_hide=False)
-    if not shown.is_visible:
+    found = selectors.reveal_kept(
+        read_entries([tweet.entry_id, *ancestors.ids], viewer_id), viewer_id
+    )
+    if not (found and found[0].entry_id == tweet.entry_id and found[0].is_visible):
         raise no_such("tweet")
+    shown, *others = apply_filters(found, "threads", viewer_id=viewer_id, may_hide=False)
     return b'{"tweet":%b,"ancestors":%b,"ancestors_more":%b,"replies":%b,"next":%b}' % (
         shown.json,
         join([other.json if other.is_visible else b"null" for other in others]),

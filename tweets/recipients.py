@@ -2,6 +2,7 @@
 
 from django.db.models import Q
 
+from common.queries import Param
 from grpc_services.clients.tweets import MENTIONED
 from grpc_services.recipients import find_chat_id, find_recipients
 from tweets.entities import load_mentions
@@ -28,7 +29,7 @@ def names(user_id: int) -> Q:
 
     The only other recipient is the parent's author, whom stored recipients always include.
     """
-    return Q(recipients__contains=f'"{user_id}"') | Q(mentions__contains=f'"user_id":"{user_id}"')
+    return _names(**spell(user_id))
 
 
 def concerns(user_id: int | None) -> Q:
@@ -36,3 +37,17 @@ def concerns(user_id: int | None) -> Q:
     if user_id is None:
         return Q(pk__in=[])
     return Q(user_id=user_id) | Q(parent_user_id=user_id) | names(user_id)
+
+
+def addresses_viewer() -> Q:
+    """The viewer is a recipient. The parameters are `viewer_id` and those that `spell` returns."""
+    return Q(parent_user_id=Param("viewer_id")) | _names(Param("recipient"), Param("mention"))
+
+
+def spell(user_id: int) -> dict[str, str]:
+    """Returns the user as the stored JSON has a recipient and a mention."""
+    return {"recipient": f'"{user_id}"', "mention": f'"user_id":"{user_id}"'}
+
+
+def _names(recipient: str | Param, mention: str | Param) -> Q:
+    return Q(recipients__contains=recipient) | Q(mentions__contains=mention)

@@ -60,6 +60,7 @@ from accounts.operations.lists import (
 )
 from accounts.operations.preferences import (
     feature_tag,
+    get_account_with_preferences,
     get_position,
     get_preferences,
     list_featured_tags,

@@ -2,6 +2,8 @@
 
 from accounts import app_serializers as shapes
 from accounts import selectors, services
+from accounts.models import User
+from accounts.presentation import show_account
 from common.errors import Invalid, NotFound
 from common.text.folding import fold
 from common.text.tags import require_hashtag
@@ -13,8 +15,22 @@ from operations.declaring import OptionalAuth, SignedIn, operation
 
 @operation("GET", internal=True, scope="read")
 def get_preferences(caller: SignedIn) -> Json:
+    return _show_preferences(selectors.get_account(caller.viewer_id))
+
+
+@operation("GET", internal=True, scope="read")
+def get_account_with_preferences(caller: SignedIn) -> Json:
+    user = selectors.get_account(caller.viewer_id)
+    return {
+        "user": show_account(user),
+        "preferences": _show_preferences(user),
+        "num_requests": selectors.count_requests(user.id) if user.locked else 0,
+    }
+
+
+def _show_preferences(user: User) -> Json:
     """A locked account's default is never wider than its followers."""
-    user, own = selectors.get_account(caller.viewer_id), selectors.get_preferences(caller.viewer_id)
+    own = selectors.get_preferences(user.id)
     return {
         "visibility": narrowest(own.visibility, FOLLOWERS if user.locked else PUBLIC),
         "sensitive": own.sensitive,

@@ -116,6 +116,7 @@ def get_public_profiles(caller: NoToken, ids: list[str]) -> Json:
 
 @operation("GET", internal=True, scope="read")
 def count_follow_requests(caller: SignedIn) -> Json:
+    """Only gateways of format 4 call it, during an upgrade."""
     return {"num_requests": selectors.count_requests(caller.viewer_id)}
 
 

@@ -14,6 +14,7 @@ from common.db import alias, execute, execute_with_values
 from common.http.pagination import Page, cut
 from common.ids import MAX_ID
 from common.index_order import newest_of
+from common.queries import fetch
 from grpc_services.clients.accounts import MAX_TAGS, Follow
 
 # The side of a follow on which a list's users are.
@@ -42,9 +43,10 @@ def find_follows_version(user_id: int) -> int | None:
 
     Read it before the follows: then it is theirs or older, never newer.
     """
-    versions = models.User.objects.filter(id=user_id).values_list("follows_version", flat=True)
-    version: int | None = versions.first()
-    return version
+    rows = fetch(
+        "accounts", "SELECT follows_version FROM accounts_user WHERE id = %(id)s", id=user_id
+    )
+    return int(rows[0][0]) if rows else None
 
 
 def get_follows(

@@ -19,9 +19,12 @@ from common.errors import NotFound
 from common.http.pagination import Page, cut
 from common.ids import created_at
 from common.index_order import newest_of
+from common.queries import fetch
 from grpc_services.clients.accounts import Relation, User
 
 COUNTED_REQUESTS = 100
+
+_NOTE = "SELECT text FROM accounts_note WHERE user_id = %(user_id)s AND target_id = %(target_id)s"
 
 Row = TypeVar("Row", bound=Model)
 
@@ -62,8 +65,8 @@ def get_profile(
     )
     if viewer_id is None:
         return person
-    notes = Note.objects.filter(user_id=viewer_id, target_id=person.user.id)
-    return replace(person, note=notes.values_list("text", flat=True).first() or "")
+    notes = fetch("accounts", _NOTE, user_id=viewer_id, target_id=person.user.id)
+    return replace(person, note=notes[0][0] if notes else "")
 
 
 def get_people(

@@ -3,12 +3,14 @@
 from collections.abc import Collection
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
+from itertools import compress
 from typing import Any
 
 from django.utils import timezone
 
-from common.db import execute, execute_with_values
+from common.db import execute_with_values
 from common.ids import first_id_at
+from common.queries import fetch
 from grpc_services.clients.accounts import Pair, Relation
 
 # By fact: its table, the column with the viewer, and the one with the user. The mutes come first,
@@ -46,22 +48,40 @@ _OF_PAIRS = {
 }
 # The fact `long_followed_by` sets `followed_by` only for a follow of this age.
 LONG_FOLLOW = timedelta(days=3)
-# The same for one viewer: a row without a user is a fact about all of them.
-_FILTERING = (
-    "SELECT 'filtering', NULL, NULL, NULL "
-    "WHERE EXISTS (SELECT 1 FROM accounts_filter WHERE user_id = %s)"
+
+
+def _look_up(fact: str, column: str) -> str:
+    """A subquery for each person uses the index of the pairs, however many rows the viewer has."""
+    table, viewer, user = _TABLES[fact]
+    return f"(SELECT {column} FROM {table} WHERE {viewer} = %(viewer_id)s AND {user} = person.id)"  # noqa: S608 our names
+
+
+_MUTES, _FLAGS = tuple(_TABLES)[:2], tuple(_TABLES)[2:]
+_OF_VIEWER = "WITH person (id) AS (SELECT unnest(%(ids)s)) SELECT id, {} FROM person".format(  # noqa: S608 our names
+    ", ".join(
+        [
+            *(_look_up(fact, name) for fact in _MUTES for name in ("until", "hides_notifications")),
+            *(_look_up(fact, "1") for fact in _FLAGS),
+            "(SELECT count(*) FROM accounts_filter WHERE user_id = %(viewer_id)s)",
+        ]
+    )
 )
 
 
 def get_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relation]:
     """One relation per id, unknown ids included, in one query."""
-    found: dict[int, dict[str, Any]] = {id: {} for id in user_ids}
-    if not found:
+    if not user_ids:
         return {}
-    for fact, user_id, *mute in execute("accounts", *_statement(viewer_id, list(found))):
-        for id in user_ids if user_id is None else [user_id]:
-            found[id] |= _fields(fact, *mute)
-    return {id: Relation(**fields) for id, fields in found.items()}
+    relations = {}
+    rows = fetch("accounts", _OF_VIEWER, viewer_id=viewer_id, ids=list(user_ids))
+    for id, until, hides, their_until, they_hide, *flags in rows:
+        fields: dict[str, Any] = dict.fromkeys(compress((*_FLAGS, "filtering"), flags), True)
+        if hides is not None:
+            fields |= _fields("muting", until, hides)
+        if they_hide is not None:
+            fields |= _fields("muted_by", their_until, they_hide)
+        relations[id] = _relation_of(**fields)
+    return relations
 
 
 def find_relations(pairs: Collection[Pair], *, facts: Collection[str] = ()) -> dict[Pair, Relation]:
@@ -95,19 +115,6 @@ def _fields(fact: str, stored_until: datetime | str | None, hides: int | None) -
     if fact == "muted_by":
         return {"ignored_by": bool(hides)}
     return {fact: True}
-
-
-def _statement(viewer_id: int, user_ids: list[int]) -> tuple[str, list[int]]:
-    """Written by hand: the ORM takes longer to compile this union than PostgreSQL to execute it."""
-    placeholders = ", ".join(["%s"] * len(user_ids))
-    selects = []
-    for fact, (table, viewer, user) in _TABLES.items():
-        selects.append(
-            f"SELECT '{fact}', {user}, {_mute(table)} FROM {table} "  # noqa: S608 our names
-            f"WHERE {viewer} = %s AND {user} IN ({placeholders})"
-        )
-    values = [viewer_id, *user_ids] * len(_TABLES)
-    return " UNION ALL ".join([*selects, _FILTERING]), [*values, viewer_id]
 
 
 def _as_time(stored: datetime | str | None) -> datetime | None:

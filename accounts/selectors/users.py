@@ -11,11 +11,15 @@ from accounts.usernames import is_username
 from common.db import execute_with_values, now_us
 from common.errors import no_such
 from common.ids import find_named_id
+from common.queries import fetch, find_row
 from grpc_services.clients import media
 from grpc_services.clients.accounts import Hidden, User
 
 # The columns that everyone may see have the names of the fields of `User`.
 _PUBLIC = tuple(field.name for field in fields(User))
+_ACTIVE = f"SELECT {', '.join(_PUBLIC)} FROM accounts_user WHERE suspended_at IS NULL"  # noqa: S608 our names
+_BY_IDS = f"{_ACTIVE} AND id = ANY(%(ids)s)"
+_BY_NAME = f"{_ACTIVE} AND lower(username) = %(name)s"
 
 # Every mention and every batch of new tweets runs one of these. The ORM takes longer to build them
 # than PostgreSQL to run them.
@@ -43,7 +47,7 @@ def as_shown(row: models.User) -> User:
 
 def get_account(user_id: int) -> models.User:
     """The viewer's own row. Raises `Unauthenticated` if it is deleted or suspended."""
-    row: models.User | None = models.User.objects.filter(id=user_id).first()
+    row = find_row(models.User, user_id)
     permissions.use_account.check(row)
     assert row is not None  # refused by the rule
     return row
@@ -65,15 +69,14 @@ def find_user(user_id: int) -> User | None:
 def find_user_named(username: str) -> User | None:
     if not is_username(username):
         return None
-    row = models.User.objects.active().named(username).values_list(*_PUBLIC).first()
-    return _shown(row) if row else None
+    return next(map(_shown, fetch("accounts", _BY_NAME, name=username.lower())), None)
 
 
 def get_users(user_ids: Collection[int]) -> dict[int, User]:
     """The users that exist, by id, in one query."""
-    if not user_ids:  # the ORM would take long to build a query that it does not run
+    if not user_ids:
         return {}
-    rows = models.User.objects.active().filter(id__in=user_ids).values_list(*_PUBLIC)
+    rows = fetch("accounts", _BY_IDS, ids=list(user_ids))
     return {user.id: user for user in map(_shown, rows)}
 
 

@@ -5,7 +5,7 @@ from typing import NotRequired, TypedDict
 
 from grpc_services.words import mastodon_type_of
 from hydration.shapes import Json
-from mastodon_api.entities.accounts import Account, show_account
+from mastodon_api.entities.accounts import Account
 from mastodon_api.entities.statuses import Status
 from mastodon_api.ids import status_id
 
@@ -73,14 +73,14 @@ class NotificationRequest(TypedDict):
     last_status: Status | None
 
 
-def show_notification(item: Json, statuses: Mapping[str, Status], site: str) -> Notification:
+def show_notification(item: Json, statuses: Mapping[str, Status], actor: Account) -> Notification:
     """`statuses` are by the ids of their tweets."""
     shown: Notification = {
         "id": item["app_id"],
         "type": mastodon_type_of(item),
         "created_at": item["created_at"],
         "group_key": _key_of(item, is_grouped=True),
-        "account": show_account(item["actors"][0], site),
+        "account": actor,
     }
     if item["tweet"]:
         shown["status"] = statuses[item["tweet"]["id"]]

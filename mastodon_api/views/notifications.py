@@ -19,7 +19,7 @@ from mastodon_api.entities.notifications import (
 from mastodon_api.entities.statuses import Status
 from mastodon_api.ids import tweet_id_of
 from mastodon_api.paging import OTHERS, Limits, read_downwards, read_limit, read_page
-from mastodon_api.showing import Viewer, show_statuses
+from mastodon_api.showing import Viewer, get_accounts, show_statuses
 from notifications import operations as notifications
 
 _Flag = Literal["true", "false"]
@@ -95,8 +95,13 @@ def dismiss_group(call: Call, key: str) -> None:
 
 
 def show_notifications(viewer: Viewer, items: Sequence[Json]) -> list[Notification]:
-    statuses = show_tweets(viewer, items)
-    return [show_notification(item, statuses, viewer.site) for item in items]
+    statuses, actors = show_tweets(viewer, items), _show_actors(viewer, items)
+    return [show_notification(item, statuses, actors[item["actors"][0]["id"]]) for item in items]
+
+
+def _show_actors(viewer: Viewer, items: Sequence[Json]) -> dict[str, Account]:
+    actors = {actor["id"]: actor for item in items for actor in item["actors"]}
+    return get_accounts(actors.values(), viewer.site)
 
 
 def _read_kinds(call: Call) -> str:
@@ -167,9 +172,8 @@ def show_tweets(viewer: Viewer, items: Sequence[Json]) -> dict[str, Status]:
 
 
 def _show_groups(call: Call, items: Sequence[Json], *, is_grouped: bool) -> GroupedNotifications:
-    actors = {actor["id"]: actor for item in items for actor in item["actors"]}
     return {
-        "accounts": [show_account(actor, call.site) for actor in actors.values()],
+        "accounts": list(_show_actors(call, items).values()),
         "statuses": list(show_tweets(call, items).values()),
         "notification_groups": [show_group(item, is_grouped=is_grouped) for item in items],
     }

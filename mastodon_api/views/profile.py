@@ -43,7 +43,7 @@ Preferences = TypedDict(
 
 @endpoint("GET /api/v1/accounts/verify_credentials", scope="profile")
 def get(call: Call) -> CredentialAccount:
-    return _show(call, accounts.get_account())
+    return _show(call)
 
 
 @endpoint("PATCH /api/v1/accounts/update_credentials", scope="write:accounts", takes_files=True)
@@ -63,20 +63,22 @@ def update(call: Call) -> CredentialAccount:
     for purpose in ("avatar", "header"):
         if uploaded := _upload_picture(call, purpose):
             changes[f"{purpose}_id"] = uploaded["id"]
-    response = accounts.update_profile(**changes)
+    accounts.update_profile(**changes)
     if preferences:
         accounts.update_preferences(**preferences)
-    return _show(call, response)
+    return _show(call)
 
 
 @endpoint("DELETE /api/v1/profile/avatar", scope="write:accounts")
 def remove_avatar(call: Call) -> CredentialAccount:
-    return _show(call, accounts.update_profile(avatar_id=""))
+    accounts.update_profile(avatar_id="")
+    return _show(call)
 
 
 @endpoint("DELETE /api/v1/profile/header", scope="write:accounts")
 def remove_header(call: Call) -> CredentialAccount:
-    return _show(call, accounts.update_profile(header_id=""))
+    accounts.update_profile(header_id="")
+    return _show(call)
 
 
 @endpoint("GET /api/v1/preferences", scope="read:accounts")
@@ -164,8 +166,6 @@ def _read_fields(params: Params) -> list[Json] | None:
     return [row for row in rows if row["name"]]
 
 
-def _show(call: Call, response: Json) -> CredentialAccount:
-    num_requests = (
-        accounts.count_follow_requests()["num_requests"] if response["user"]["locked"] else 0
-    )
-    return show_own_account(response["user"], accounts.get_preferences(), num_requests, call.site)
+def _show(call: Call) -> CredentialAccount:
+    own = accounts.get_account_with_preferences()
+    return show_own_account(own["user"], own["preferences"], own["num_requests"], call.site)

@@ -32,7 +32,9 @@ def list_for_app(
 ) -> bytes:
     read = lists.list_with_held if with_held == "true" else lists.list_items
     find = partial(read, caller.viewer_id, _select(kinds, grouped, actor_id))
-    return _show_page(caller.viewer_id, find, Bounds.read(cursor=cursor, **lower), limit)
+    return _show_page(
+        caller.viewer_id, find, Bounds.read(cursor=cursor, **lower), limit, is_brief=True
+    )
 
 
 @operation("GET", internal=True, scope="read", query=shapes.NotificationQuery)
@@ -99,7 +101,9 @@ def _select(kinds: str, grouped: str, actor_id: str | None = None) -> lists.Sele
     )
 
 
-def _show_page(user_id: int, find: Find[lists.Item], bounds: Bounds, limit: int) -> bytes:
+def _show_page(
+    user_id: int, find: Find[lists.Item], bounds: Bounds, limit: int, *, is_brief: bool = False
+) -> bytes:
     own = Bounds(
         bounds.cursor and app_ids.first_id_from(user_id, bounds.cursor),
         bounds.lowest and app_ids.last_id_up_to(user_id, bounds.lowest),
@@ -115,5 +119,5 @@ def _show_page(user_id: int, find: Find[lists.Item], bounds: Bounds, limit: int)
     def show(id: int | None) -> int | None:
         return id and (known.get(id) or app_ids.last_app_id_up_to(user_id, id))
 
-    page = read_page(user_id, remember, bounds=own, limit=limit)
+    page = read_page(user_id, remember, bounds=own, limit=limit, is_brief=is_brief)
     return show_page(Page(page.items, show(page.next), show(page.previous)))

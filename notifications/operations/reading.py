@@ -136,6 +136,6 @@ def delete(
     )
 
 
-def read_kinds(text: str) -> Sequence[Kind]:
+def read_kinds(text: str) -> tuple[Kind, ...]:
     named = cast(list[Kind], text.split(",")) if text else KINDS
-    return [kind for kind in KINDS if ("moderation" if kind == "report" else kind) in named]
+    return tuple(kind for kind in KINDS if ("moderation" if kind == "report" else kind) in named)

@@ -8,6 +8,7 @@ from django.utils import timezone
 from common.db import atomic
 from common.errors import NotFound
 from common.ids import MAX_ID
+from common.queries import find_row
 from messaging.events import NotificationsSliced
 from messaging.outbox import publish
 from notifications.announcing import announce_unread
@@ -25,6 +26,8 @@ def mark_read(*, user_id: int, up_to: int) -> int:
 
     A lower id than before changes nothing. Ids that do not exist yet stay unread.
     """
+    if (inbox := find_row(Inbox, user_id)) and up_to <= inbox.read_up_to:
+        return inbox.num_unread  # as for most views of the page, so they take no lock
     with atomic("notifications"):
         inbox = Inbox.objects.lock([user_id]).get(user_id)
         if inbox is None:

@@ -16,7 +16,7 @@ from common.text.tags import require_hashtag
 from common.times import format_time
 from grpc_services.clients import accounts
 from hydration.filters import drop_muted_hashtags
-from hydration.read import load, load_people
+from hydration.read import load_people
 from hydration.shapes import TWEET_EXAMPLE, Json
 from operations.declaring import OptionalAuth, SignedIn, operation
 from tweets import examples, selectors, trending_tweets, trends
@@ -25,7 +25,6 @@ from tweets.operations.shared import Cursor, lists_tweets
 from tweets.pages import Find, read_entries, read_page
 from tweets.presentation import join, show_own_page, show_page
 from tweets.selectors import conditions, listings, profiles, reveal_kept
-from tweets.selectors.listings import Listed
 from tweets.selectors.spellings import find_spellings
 
 
@@ -103,10 +102,11 @@ def list_of_user(
     people = load_people([author_id], viewer_id=viewer_id)
     if not people.may_see(None, author_id=author_id):
         # For the blocked, their blocker does not exist.
-        if viewer_id is None or not _is_blocking(viewer_id, author_id):
+        if viewer_id is None or people.is_gone(author_id) or not _is_blocking(viewer_id, author_id):
             raise no_such("user")
         return show_page(Page([], None), pinned=join([]))
     author = orjson.loads(people.show(author_id))  # None while accounts is down
+    left_out = set(filter(None, without.split(",")))
     find = partial(
         profiles.of_author,
         author_id,
@@ -114,17 +114,20 @@ def list_of_user(
         follows=people.follows(author_id),
         is_locked=author is None or author["locked"],
         only=only,
-        with_replies="replies" not in without.split(","),
+        with_replies="replies" not in left_out,
     )
-    left_out = (conditions.WITHOUT[name] for name in without.split(",") if name)
-    condition = Q(*left_out) & conditions.of_tags(needed=_fold_tags(all_of))
+    if not only:
+        left_out.discard("replies")  # `find` does that
+    condition = conditions.of_tags(needed=_fold_tags(all_of))
+    for kind in left_out:
+        condition &= conditions.WITHOUT[kind]
     tweets = read_page(
         find, viewer_id=viewer_id, condition=condition, cursor=cursor, limit=limit, **lower
     )
     show = show_own_page if viewer_id == author_id else show_page
     if cursor is not None or lower:
         return show(tweets)
-    pinned = [Listed(id, id) for id in selectors.pinned_by(author_id)]
+    pinned = selectors.pinned_by(author_id)
     shown = [tweet.json for tweet in read_entries(pinned, viewer_id) if tweet.is_visible]
     return show(tweets, pinned=join(shown))
 
@@ -314,5 +317,5 @@ def look_up_tweets(caller: OptionalAuth, ids: str) -> bytes:
     In the order given, without those that do not exist or that you may not see. The id of a repost
     gives the reposted tweet with `reposted_by`.
     """
-    found = reveal_kept(load(read_ids(ids), viewer_id=caller.viewer_id), caller.viewer_id)
+    found = reveal_kept(read_entries(read_ids(ids), caller.viewer_id), caller.viewer_id)
     return b'{"tweets":%b}' % join([tweet.json for tweet in found if tweet.is_visible])

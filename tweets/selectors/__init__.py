@@ -33,6 +33,7 @@ from tweets.selectors.threads import (
     find_involved_ids,
     find_thread_mutes,
     find_undone,
+    get_place,
     list_involved_ids,
     list_reactors,
 )

@@ -19,6 +19,8 @@ WITH_MEDIA = TABS["media"]
 
 def of_tags(*, needed: Collection[str] = (), refused: Collection[str] = ()) -> Q:
     """For folded hashtags. Only public tweets count as having any."""
+    if not (needed or refused):
+        return Q()
     own = TweetTag.objects.filter(tweet_id=OuterRef("id"))
     has_all = Q(*(Exists(own.filter(tag=tag)) for tag in needed))
     return has_all & ~Q(Exists(own.filter(tag__in=refused))) if refused else has_all

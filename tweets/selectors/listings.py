@@ -6,24 +6,28 @@ rule would drop in bulk.
 """
 
 from collections.abc import Collection
-from typing import NamedTuple
+from functools import cache
+from typing import Any, NamedTuple
 
 from django.db.models import Q, QuerySet
 
 from common.db import execute
-from common.errors import Unavailable, no_such
+from common.errors import no_such
 from common.ids import MAX_ID, find_named_id
 from common.index_order import by_index, newest_of
+from common.queries import Param, fetch, to_sql
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import PUBLIC, FollowedTag
-from tweets.models import Bookmark, Like, Pin, Tweet, TweetMedia, TweetTag
+from tweets.models import Bookmark, Like, Tweet, TweetMedia, TweetTag
 from tweets.selectors.conditions import IN_OWN_THREAD
 from tweets.selectors.unions import select_newest
 
 MAX_FOLDERS = 100
 # The first replies to a tweet, which `top_replies_to` ranks.
 MAX_RANKED = 10_000
+KEY = Param("key")
 
+_PINNED = "SELECT tweet_id FROM tweets_pin WHERE user_id = %(author_id)s ORDER BY id DESC"
 # The subquery hides the limit from the planner, which would sort all replies to find the first.
 _RANKED = """
 SELECT id FROM (
@@ -47,26 +51,34 @@ def list_bookmarked_ids(user_id: int, *, limit: int) -> list[int]:
 
 def pinned_by(author_id: int) -> list[int]:
     """The last pinned first."""
-    pins = Pin.objects.filter(user_id=author_id).order_by("-id")
-    return list(pins.values_list("tweet_id", flat=True))
+    return [id for (id,) in fetch("tweets", _PINNED, author_id=author_id)]
 
 
 def public(key: int | None, limit: int) -> list[Listed]:
     """Everyone's tweets for everyone, without replies, reposts and imported ones."""
-    posted = Tweet.objects.tweets().filter(visibility=PUBLIC, parent_id=None, imported=False)
-    return _below(posted.order_by("-id"), key, limit)
+    return fetch_below(_select_public(with_threads=False), key, limit)
 
 
 def public_with_threads(key: int | None, limit: int) -> list[Listed]:
     """As `public`, with the replies of authors to their own tweets."""
-    posted = Tweet.objects.tweets().filter(visibility=PUBLIC, imported=False)
-    is_of_thread = Q(parent_id=None) | IN_OWN_THREAD
-    return _below(posted.filter(is_of_thread).order_by("-id"), key, limit)
+    return fetch_below(_select_public(with_threads=True), key, limit)
+
+
+@cache
+def _select_public(*, with_threads: bool) -> str:
+    posted = Tweet.objects.tweets().filter(visibility=PUBLIC, imported=False, id__lt=KEY)
+    shown = Q(parent_id=None) | IN_OWN_THREAD if with_threads else Q(parent_id=None)
+    return select_page(posted.filter(shown).order_by("-id"), "id")
 
 
 def tagged(tag: str, key: int | None, limit: int) -> list[Listed]:
-    ids = select_tagged(FollowedTag(tag=tag, after_id=0), key).values_list("tweet_id", flat=True)
-    return [Listed(id, id) for id in ids[:limit]]
+    return fetch_below(_select_of_tag(), key, limit, tag=tag)
+
+
+@cache
+def _select_of_tag() -> str:
+    rows = TweetTag.objects.filter(tweet_id__lt=KEY)
+    return select_page(by_index(rows, "tag", Param("tag"), ("-tag", "-tweet_id")), "tweet_id")
 
 
 def tagged_with_any(tags: Collection[str], key: int | None, limit: int) -> list[Listed]:
@@ -80,7 +92,8 @@ def select_tagged(tag: FollowedTag, before_id: int | None) -> QuerySet[TweetTag]
 
 
 def quotes_of(tweet_id: int, key: int | None, limit: int) -> list[Listed]:
-    return _below(newest_of(Tweet.objects.all(), "quote_of", tweet_id), key, limit)
+    quotes = newest_of(Tweet.objects.filter(id__lt=key or MAX_ID), "quote_of", tweet_id)
+    return [Listed(id, id) for id in quotes.values_list("id", flat=True)[:limit]]
 
 
 def bookmarked_by(
@@ -101,13 +114,6 @@ def list_folders(user_id: int) -> list[str]:
 def liked_by(user_id: int, key: int | None, limit: int) -> list[Listed]:
     """The last liked first."""
     return _marked(newest_of(Like.objects.all(), "user_id", user_id), key, limit)
-
-
-def replies_to(tweet_id: int, key: int | None, limit: int, *, newest_first: bool) -> list[Listed]:
-    if newest_first:
-        return _below(select_replies(tweet_id).reverse(), key, limit)
-    ids = select_replies(tweet_id).filter(id__gt=key or 0).values_list("id", flat=True)
-    return [Listed(id, id) for id in ids[:limit]]
 
 
 def select_replies(tweet_id: int) -> QuerySet[Tweet]:
@@ -132,9 +138,14 @@ def top_replies_to(tweet_ids: Collection[int], key: int | None, limit: int) -> l
     return [Listed(position, id) for position, id in enumerate(ids, start=first + 1)]
 
 
-def _below(newest: QuerySet[Tweet], key: int | None, limit: int) -> list[Listed]:
-    ids = newest.filter(id__lt=key or MAX_ID).values_list("id", flat=True)
-    return [Listed(id, id) for id in ids[:limit]]
+def select_page(rows: QuerySet[Any], column: str) -> str:
+    return f"{to_sql(rows.values(column))} LIMIT %(limit)s"
+
+
+def fetch_below(statement: str, key: int | None, limit: int, **values: int | str) -> list[Listed]:
+    """Runs a statement that selects the ids of entries below `KEY`."""
+    rows = fetch("tweets", statement, key=key or MAX_ID, limit=limit, **values)
+    return [Listed(id, id) for (id,) in rows]
 
 
 def _marked(
@@ -170,17 +181,9 @@ def list_reply_ids(parent_ids: Collection[int], *, limit: int) -> list[int]:
 
 
 def get_author_id(name: str) -> int:
-    """The id of the user with this id or username. While accounts is down, an id is not checked."""
-    author_id = find_named_id(name)
-    try:
-        if author_id is None:
-            author = accounts.find_user(username=name)
-        else:
-            author = accounts.find_user(user_id=author_id)
-    except Unavailable:
-        if author_id is None:
-            raise
+    """Returns the id for an id or a username. The caller checks that an id has an account."""
+    if (author_id := find_named_id(name)) is not None:
         return author_id
-    if author is None:
+    if (author := accounts.find_user(username=name)) is None:
         raise no_such("user")
     return author.id

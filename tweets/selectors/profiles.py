@@ -7,7 +7,8 @@ No index finds the tweets that the viewer may read only as a recipient, or the r
 author's own threads. A page seeks them among a bounded number of the author's tweets.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
+from functools import cache
 from typing import Literal
 
 from django.db.models import Count, Exists, Max, Min, OuterRef, Q, QuerySet, Subquery
@@ -17,13 +18,13 @@ from django.db.models.functions import Coalesce
 from common.db import execute
 from common.ids import MAX_ID
 from common.index_order import newest_of
+from common.queries import Param
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
 from tweets.models import ChatTweet, Tweet, TweetTag
 from tweets.models.tweets import ADDRESSES_SOMEBODY, MAY_BE_A_NOTE, TABS
-from tweets.recipients import concerns
-from tweets.selectors.conditions import IN_OWN_THREAD
-from tweets.selectors.listings import Listed
-from tweets.selectors.unions import select_newest
+from tweets.recipients import addresses_viewer, spell
+from tweets.selectors.conditions import IN_OWN_THREAD, WITHOUT
+from tweets.selectors.listings import KEY, Listed, fetch_below, select_page
 
 PUBLIC_DEPTH = 10_000  # the newest entries of an author, among which public tweets are sought
 TAG_USES_DEPTH = 10_000  # the newest entries of an author, in which hashtags are counted
@@ -31,11 +32,15 @@ EXCEPTIONS_DEPTH = 10_000  # the tweets among which a page seeks those without a
 
 # The tabs of a profile. Tweets include reposts. No tab has messages.
 Only = Literal["tweets", "replies", "media"]
+_Viewer = Literal["guest", "stranger", "follower", "author"]
+
+_AUTHOR = Param("author_id")
 
 # The exceptions are sought only as far down as the page reaches without them.
 _WITH_EXCEPTIONS = """
 WITH usual (id) AS ({usual})
-SELECT id FROM usual UNION ALL SELECT * FROM ({exceptions}) exceptions ORDER BY 1 DESC LIMIT %s
+SELECT id FROM usual UNION ALL SELECT * FROM ({exceptions}) exceptions
+ORDER BY 1 DESC LIMIT %(limit)s
 """
 _END_OF_PAGE = "SELECT CASE WHEN count(*) < %s THEN 0 ELSE min(id) END FROM usual"
 
@@ -63,66 +68,78 @@ def of_author(
     """Tweets, replies and reposts. `follows` says whether the viewer follows the author.
 
     Reposts of a locked account are for its followers. Without `with_replies`, the author's own
-    threads stay, and so may some replies that address the viewer.
+    threads stay; that option has no effect on a tab.
     """
-    is_own = viewer_id == author_id
-    is_close = follows or is_own
-    entries = Tweet.objects.filter(id__lt=key or MAX_ID)
+    viewer: _Viewer = "follower" if follows else "stranger"
+    if viewer_id in (None, author_id):
+        viewer = "guest" if viewer_id is None else "author"
+    statement = _select(viewer, is_locked, only, with_replies, EXCEPTIONS_DEPTH)
+    viewer_id = viewer_id or 0
+    return fetch_below(
+        statement, key, limit, author_id=author_id, viewer_id=viewer_id, **spell(viewer_id)
+    )
+
+
+@cache
+def _select(
+    viewer: _Viewer, is_locked: bool, only: Only | None, with_replies: bool, depth: int
+) -> str:
+    is_own, is_close = viewer == "author", viewer in ("author", "follower")
+    entries = Tweet.objects.filter(id__lt=KEY)
     if is_locked and not is_close:
         entries = entries.filter(repost_of=None)
     readable = [PUBLIC, UNLISTED, *[FOLLOWERS] * is_close, *[MENTIONED] * (is_own and not only)]
-    has_only_threads = not (only or with_replies)
     tabs = [TABS[only or "tweets"]]
     if with_replies and not only:
         tabs.append(TABS["replies"])
-    own = entries.filter(user_id=author_id)
-    usual = [newest_of(own.filter(tab), "visibility", one) for tab in tabs for one in readable]
-    statement, values = select_newest(usual, "id", limit)
+    own = entries.filter(user_id=_AUTHOR)
+    usual = _merge(
+        newest_of(own.filter(tab), "visibility", word) for tab in tabs for word in readable
+    )
 
-    exceptions = list(_exceptions(entries, author_id, viewer_id, follows=follows, only=only))
-    if has_only_threads:
+    exceptions = list(_exceptions(entries, viewer, only))
+    if not (only or with_replies):
         replies = own.filter(TABS["replies"])
-        exceptions += [(newest_of(replies, "visibility", one), IN_OWN_THREAD) for one in readable]
-    if exceptions:
-        above = Q(id__gt=RawSQL(_END_OF_PAGE, [limit]))  # noqa: S611 a constant
-        parts = [_cap(rows.filter(above)).filter(wanted) for rows, wanted in exceptions]
-        others, more = select_newest(parts, "id", limit)
-        statement = _WITH_EXCEPTIONS.format(usual=statement, exceptions=others)
-        values += [*more, limit]
-    return [Listed(id, id) for (id,) in execute("tweets", statement, values)]
+        exceptions = [
+            *((rows, wanted & WITHOUT["replies"]) for rows, wanted in exceptions),
+            *((newest_of(replies, "visibility", word), IN_OWN_THREAD) for word in readable),
+        ]
+    if not exceptions:
+        return usual
+    above = Q(id__gt=RawSQL(_END_OF_PAGE, [Param("limit")]))  # noqa: S611 a constant
+    others = _merge(_cap(rows.filter(above), depth).filter(wanted) for rows, wanted in exceptions)
+    return _WITH_EXCEPTIONS.format(usual=usual, exceptions=others)
 
 
-def _cap(rows: QuerySet[Tweet]) -> QuerySet[Tweet]:
-    beyond = Subquery(rows.values("id")[EXCEPTIONS_DEPTH : EXCEPTIONS_DEPTH + 1])
+def _merge(parts: Iterable[QuerySet[Tweet]]) -> str:
+    """Selects the newest ids of all parts. No entry may be in two of them."""
+    pages = (f"SELECT * FROM ({select_page(rows, 'id')}) part" for rows in parts)  # noqa: S608
+    return f"{' UNION ALL '.join(pages)} ORDER BY 1 DESC LIMIT %(limit)s"
+
+
+def _cap(rows: QuerySet[Tweet], depth: int) -> QuerySet[Tweet]:
+    beyond = Subquery(rows.values("id")[depth : depth + 1])
     return rows.filter(id__gt=Coalesce(beyond, 0))
 
 
 def _exceptions(
-    entries: QuerySet[Tweet],
-    author_id: int,
-    viewer_id: int | None,
-    *,
-    follows: bool,
-    only: Only | None,
+    entries: QuerySet[Tweet], viewer: _Viewer, only: Only | None
 ) -> Iterator[tuple[QuerySet[Tweet], Q]]:
     """The entries that the viewer may read for another reason than their visibility.
 
     Each kind is the rows of an index, and a condition on them.
     """
-    if viewer_id is None:
-        return
-    is_own = viewer_id == author_id
     in_tab = TABS[only] if only else Q()
-    if not (follows or is_own):
-        addressing = newest_of(entries.filter(ADDRESSES_SOMEBODY), "user_id", author_id)
-        yield addressing, in_tab & concerns(viewer_id)
-    if is_own and only:
+    if viewer == "stranger":
+        addressing = newest_of(entries.filter(ADDRESSES_SOMEBODY), "user_id", _AUTHOR)
+        yield addressing, in_tab & addresses_viewer()
+    if viewer == "author" and only:
         in_no_chat = Q(~Exists(ChatTweet.objects.filter(id=OuterRef("id"))))
-        yield newest_of(entries.filter(MAY_BE_A_NOTE), "user_id", author_id), in_tab & in_no_chat
-    if not (is_own or only):
-        own = entries.filter(user_id=author_id)
+        yield newest_of(entries.filter(MAY_BE_A_NOTE), "user_id", _AUTHOR), in_tab & in_no_chat
+    if viewer in ("stranger", "follower") and not only:
+        own = entries.filter(user_id=_AUTHOR)
         for tab in (TABS["tweets"], TABS["replies"]):
-            yield newest_of(own.filter(tab), "visibility", MENTIONED), concerns(viewer_id)
+            yield newest_of(own.filter(tab), "visibility", MENTIONED), addresses_viewer()
 
 
 def public_of_author(author_id: int, key: int | None, limit: int) -> list[Listed]:

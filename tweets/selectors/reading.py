@@ -2,13 +2,11 @@
 
 from collections.abc import Collection, Sequence
 from dataclasses import fields, replace
-from datetime import UTC
 from typing import Any, NamedTuple
 
-from django.db import connections
-
-from common.db import alias, execute_with_values
+from common.db import execute_with_values
 from common.errors import no_such
+from common.queries import fetch
 from grpc_services import link_previews, recipients
 from grpc_services.clients import media, polls
 from grpc_services.clients.tweets import Marked, Marks
@@ -81,10 +79,7 @@ def find_marked(entry_id: int, *, viewer_id: int) -> MarkedTweet:
 
 def list_tweets(*, after_id: int | None = None, limit: int) -> list[TweetRecord]:
     """The tweets (no reposts) above `after_id` in order of id."""
-    rows = _read(
-        "repost_of_id IS NULL AND id > %s ORDER BY id LIMIT %s", [after_id or 0, limit], None
-    )
-    return [row.tweet for row in rows]
+    return [row.tweet for row in _read(_AFTER, None, after_id=after_id or 0, limit=limit)]
 
 
 def find_marks(pairs: Collection[Marked]) -> dict[Marked, Marks]:
@@ -111,8 +106,7 @@ class _Row(NamedTuple):
 def _find_rows(ids: Collection[int], viewer_id: int | None) -> dict[int, _Row]:
     if not ids:
         return {}
-    placeholders = ", ".join(["%s"] * len(ids))
-    return {row.tweet.id: row for row in _read(f"id IN ({placeholders})", list(ids), viewer_id)}
+    return {row.tweet.id: row for row in _read(_BY_IDS, viewer_id, ids=list(ids))}
 
 
 def _add_choices(rows: dict[int, _Row], viewer_id: int) -> None:
@@ -122,7 +116,9 @@ def _add_choices(rows: dict[int, _Row], viewer_id: int) -> None:
 
 
 def _is_marked(table: str, tweet_id: str = "mark.tweet_id = tweet.id") -> str:
-    return f"EXISTS (SELECT 1 FROM {table} mark WHERE {tweet_id} AND mark.user_id = %s)"  # noqa: S608 our names
+    """For `EXISTS`, PostgreSQL might read all of the viewer's marks."""
+    found = f"SELECT 1 FROM {table} mark WHERE {tweet_id} AND mark.user_id = %(viewer_id)s"  # noqa: S608 our names
+    return f"({found} LIMIT 1) IS NOT NULL"
 
 
 # The viewer's marks of a shown tweet. Each takes the viewer as a parameter.
@@ -135,13 +131,13 @@ _MARKS = {
 }
 _MARKED = f"""
 WITH pair (tweet_id, viewer_id) AS ({{rows}})
-SELECT id, viewer_id, poll, {", ".join(_MARKS.values()).replace("%s", "viewer_id")}
+SELECT id, viewer_id, poll, {", ".join(_MARKS.values()).replace("%(viewer_id)s", "viewer_id")}
 FROM pair JOIN tweets_tweet tweet ON id = tweet_id
 """  # noqa: S608 our names
 # The computed fields, all booleans.
 _COMPUTED = {
     "parent_deleted": """parent_id IS NOT NULL
-        AND NOT EXISTS (SELECT 1 FROM tweets_tweet parent WHERE parent.id = tweet.parent_id)""",
+        AND (SELECT 1 FROM tweets_tweet parent WHERE parent.id = tweet.parent_id) IS NULL""",
     **_MARKS,
 }
 _DERIVED = ("entry_id", "reposted_by_id", "entities", "choices", "addressed_ids")
@@ -158,14 +154,13 @@ _FLAGS = tuple({*_COMPUTED, *(field.name for field in fields(TweetRecord) if fie
 # execute it.
 _COLUMNS = ", ".join(["repost_of_id", *_STORED, *_COMPUTED.values()])
 _SELECT = " ".join(["SELECT", _COLUMNS, "FROM tweets_tweet tweet WHERE "])
+_BY_IDS = _SELECT + "id = ANY(%(ids)s)"
+_AFTER = _SELECT + "repost_of_id IS NULL AND id > %(after_id)s ORDER BY id LIMIT %(limit)s"
 _NO_VIEWER = 0
 
 
-def _read(condition: str, values: Sequence[int], viewer_id: int | None) -> list[_Row]:
-    viewer = _NO_VIEWER if viewer_id is None else viewer_id
-    with connections[alias("tweets")].cursor() as cursor:
-        cursor.execute(_SELECT + condition, [*[viewer] * len(_MARKS), *values])
-        found = cursor.fetchall()
+def _read(statement: str, viewer_id: int | None, **values: int | list[int]) -> list[_Row]:
+    found = fetch("tweets", statement, viewer_id=viewer_id or _NO_VIEWER, **values)
     return [_row(selected, repost_of_id, viewer_id) for repost_of_id, *selected in found]
 
 
@@ -175,9 +170,6 @@ def _row(selected: Sequence[Any], repost_of_id: int | None, viewer_id: int | Non
         values[name] = bool(values[name])
     if viewer_id is None:
         values |= dict.fromkeys(_MARKS)
-    for name in ("created_at", "edited_at"):
-        if values[name] is not None:
-            values[name] = values[name].replace(tzinfo=UTC)  # SQLite omits it
     values["media"] = media.load(values["media"])
     values["poll"] = polls.load(values["poll"])
     values["link_preview"] = link_previews.load(values["link_preview"])

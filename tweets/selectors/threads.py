@@ -3,15 +3,15 @@
 from collections.abc import Collection
 from typing import Literal, NamedTuple
 
-from django.db import connections
 from django.db.models import Q
 
-from common.db import alias, execute_with_values
+from common.db import execute_with_values
+from common.errors import no_such
 from common.http.pagination import Page, cut
 from common.ids import MAX_ID
 from common.index_order import newest_of
+from common.queries import fetch
 from grpc_services.clients.tweets import ReactionKind, ThreadMute
-from grpc_services.clients.tweets import Tweet as TweetRecord
 from tweets import models
 from tweets.models import Tweet
 from tweets.recipients import chat_of
@@ -42,15 +42,35 @@ _UNDONE: dict[ReactionKind, str] = {
     "repost": _MISSING.format(table="tweets_tweet", tweet="repost_of_id"),
 }
 
+# The order keeps PostgreSQL on the index of the gaps, even if most of them are in one thread.
+_PLACE = """
+SELECT id, user_id, parent_id, root_id, (
+    SELECT root_id FROM tweets_gap WHERE root_id >= COALESCE(tweet.root_id, tweet.id)
+    ORDER BY root_id LIMIT 1
+) = COALESCE(root_id, id)
+FROM tweets_tweet tweet
+WHERE id = (SELECT COALESCE(repost_of_id, id) FROM tweets_tweet WHERE id = %(id)s)
+"""
 _ANCESTORS = """
 WITH RECURSIVE chain (id, parent_id, depth) AS (
-    SELECT id, parent_id, 0 FROM tweets_tweet WHERE id = %s
+    SELECT id, parent_id, 0 FROM tweets_tweet WHERE id = %(id)s
     UNION ALL
     SELECT tweet.id, tweet.parent_id, depth + 1
-    FROM tweets_tweet tweet JOIN chain ON tweet.id = chain.parent_id WHERE depth <= %s
+    FROM tweets_tweet tweet JOIN chain ON tweet.id = chain.parent_id WHERE depth <= %(depth)s
 )
 SELECT id FROM chain WHERE depth > 0 ORDER BY depth DESC
 """
+
+
+class Place(NamedTuple):
+    """The position of a tweet in its thread."""
+
+    entry_id: int  # by which it was asked for; it may be a repost's
+    id: int
+    user_id: int
+    parent_id: int | None
+    root_id: int | None
+    has_gaps: bool | None  # whether the thread has a `Gap`
 
 
 class Reactor(NamedTuple):
@@ -63,13 +83,18 @@ class Ancestors(NamedTuple):
     has_more: bool
 
 
-def find_ancestors(tweet: TweetRecord) -> Ancestors:
+def get_place(entry_id: int) -> Place:
+    """Raises `NotFound` for a deleted tweet. The caller checks that the viewer may see it."""
+    for row in fetch("tweets", _PLACE, id=entry_id):
+        return Place(entry_id, *row)
+    raise no_such("tweet")
+
+
+def find_ancestors(tweet: Place) -> Ancestors:
     """The tweets that this one answers, in one query at most. A deleted tweet ends them."""
     if tweet.parent_id is None:
         return Ancestors([], has_more=False)
-    with connections[alias("tweets")].cursor() as cursor:
-        cursor.execute(_ANCESTORS, [tweet.id, MAX_ANCESTORS])
-        ids = [id for (id,) in cursor.fetchall()]
+    ids = [id for (id,) in fetch("tweets", _ANCESTORS, id=tweet.id, depth=MAX_ANCESTORS)]
     return Ancestors(ids[-MAX_ANCESTORS:], len(ids) > MAX_ANCESTORS)
 
 

@@ -110,9 +110,10 @@ def test_a_cached_quote_has_the_json_of_both_tweets() -> None:
         quote,
         quoted=encode_entry(9, original_of(quoted)),
         quoted_author=encode_user(BOB.id, author_json(BOB)),
+        mark=b"%b|%b" % (mark_of(quote), mark_of(quoted)),
         relations=b"f|-",
     )
-    shown_quoted = show_facts(quoted) | {"poll": None, "author": show_author(BOB)}
+    shown_quoted = shown_json(quoted) | {"author": show_author(BOB)}
     assert assembled(10, row) == shown_json(quote) | {"quoted": shown_quoted}
     assert assembled(10, row._replace(relations=b"f|b"))["quoted"] is None
 

@@ -9,6 +9,8 @@ from rest_framework.test import APIClient
 
 from accounts.models import User
 from common.db import alias
+from common.redis.client import redis_client
+from deploy.local import claims
 from tweets import services
 from tweets.models import Gap, Tweet
 
@@ -105,10 +107,11 @@ def test_queries_do_not_grow_with_the_conversation(
         talk(tweet.id, *[alice] * size)
         for _ in range(size):
             talk(tweet.id, bob, alice, bob)
+        claims.empty_redis(redis_client())
         with CaptureQueriesContext(connections[alias("tweets")]) as ran:
             read(api, tweet.id)
         counts.add(len([query for query in ran if "tweets_" in query["sql"]]))
-    assert counts == {11}
+    assert counts == {10}
 
 
 def test_a_busy_branch_leaves_room_for_others(api: APIClient, tweet: Tweet, bob: User) -> None:

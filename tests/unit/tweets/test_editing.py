@@ -33,7 +33,8 @@ def test_an_edit_changes_the_named_fields_only(as_alice: APIClient, bob: User, a
     services.like(tweet_id=tweet.id, user_id=bob.id)
     before = as_alice.get(f"/tweet/{tweet.id}").json()["tweet"]
 
-    after = edit(as_alice, tweet, content=" first snow ", sensitive=True).json()["tweet"]
+    with TestCase.captureOnCommitCallbacks(execute=True):
+        after = edit(as_alice, tweet, content=" first snow ", sensitive=True).json()["tweet"]
 
     changed = {"content": "first snow", "sensitive": True, "edited_at": after["edited_at"]}
     assert after == before | changed

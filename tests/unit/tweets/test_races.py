@@ -16,8 +16,8 @@ from tests.support.factories import TweetFactory, UserFactory
 from tests.support.races import at_once, kinds
 from tests.support.responses import published
 from tweets import selectors, services
+from tweets.conversations import find_replies
 from tweets.models import IdempotencyKey, Like, Pin, Tweet, TweetTag, TweetVersion
-from tweets.selectors import listings
 
 pytestmark = [
     pytest.mark.real,
@@ -105,7 +105,7 @@ def test_a_client_that_pages_through_a_growing_thread_misses_no_reply(
         seen: list[int] = []
         while len(seen) < 60:
             after = seen[-1] if seen else None
-            found = listings.replies_to(tweet.id, after, 3, newest_first=False)
+            found = find_replies([tweet.id], after, 3, sort="oldest")
             seen += [reply.entry_id for reply in found]
             assert time.monotonic() < deadline, f"saw {len(seen)} of 60 replies"
         return seen

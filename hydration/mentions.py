@@ -1,0 +1,36 @@
+"""The mention of a suspended or deleted account is shown as text.
+
+No index finds the tweets that mention an account, so nothing could invalidate them. The cache keeps
+every mention instead, and each read looks the accounts up.
+"""
+
+import re
+from dataclasses import replace
+
+import orjson
+
+from grpc_services.clients.tweets import Entities
+from hydration.visibility import People
+
+# Within a string of JSON, the quotation marks would be escaped. scripts/cached.lua has it, too.
+_MENTION = re.compile(rb'\{"user_id":"(\d+)"')
+
+
+def find_mentioned(fragment: bytes) -> list[int]:
+    return list(map(int, _MENTION.findall(fragment)))
+
+
+def without_gone(fragment: bytes, people: People) -> bytes:
+    """Takes and returns a tweet's JSON without its closing brace."""
+    if not any(map(people.is_gone, find_mentioned(fragment))):
+        return fragment
+    facts = orjson.loads(fragment + b"}")
+    mentions = facts["entities"]["mentions"]
+    mentions[:] = [mention for mention in mentions if not people.is_gone(int(mention["user_id"]))]
+    return orjson.dumps(facts)[:-1]
+
+
+def keep_current(entities: Entities, people: People) -> Entities:
+    """Does for entities what `without_gone` does for JSON."""
+    current = (mention for mention in entities.mentions if not people.is_gone(mention.user_id))
+    return replace(entities, mentions=tuple(current))
