@@ -1,8 +1,10 @@
 """Static files in production: under hashed names, compressed, and cached for a year.
 
 The hash is in the name of the top folder, as in `web.3f2a9c1b7d4e/app.js`, and covers all files in
-that folder. Imports and source maps are relative, so no file is rewritten, and a page loads only
+that folder. Imports and source maps are relative, so no URL is rewritten, and a page loads only
 modules of one version. Django's manifest hashes each file, which fails for circular imports.
+
+A style sheet is served as one file with the sheets that it imports, also without `collectstatic`.
 """
 
 import hashlib
@@ -16,7 +18,8 @@ from typing import Any, cast
 
 from django.contrib.staticfiles import finders
 from django.contrib.staticfiles.storage import StaticFilesStorage
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.utils.cache import get_conditional_response, set_response_etag
 from whitenoise.compress import Compressor
 from whitenoise.middleware import WhiteNoiseMiddleware
 
@@ -26,6 +29,16 @@ _HASH = re.compile(rf"\.[0-9a-f]{{{_HASH_LENGTH}}}(?=/|$)")
 _IGNORED = [".*", "*~"]
 # The files are public, and the user who collects them may not be the one who serves them.
 _FILE_MODE, _FOLDER_MODE = 0o644, 0o755
+# Only a sheet of the same folder matches, so its relative URLs stay valid.
+_IMPORT = re.compile(rb'^@import url\("([\w-]+\.css)"\);', re.MULTILINE)
+
+
+def _read_joined(source: Path) -> bytes:
+    """Reads a file. In a style sheet, it replaces each import with the imported sheet."""
+    content = source.read_bytes()
+    if source.suffix != ".css":
+        return content
+    return _IMPORT.sub(lambda match: _read_joined(source.with_name(match[1].decode())), content)
 
 
 class HashedStorage(StaticFilesStorage):
@@ -73,7 +86,7 @@ class HashedStorage(StaticFilesStorage):
     def _hash(self, folder: str) -> str:
         digest = hashlib.sha256()
         for name, source in sorted(self._sources[folder].items()):
-            digest.update(name.encode() + hashlib.sha256(source.read_bytes()).digest())
+            digest.update(name.encode() + hashlib.sha256(_read_joined(source)).digest())
         return f"{folder}.{digest.hexdigest()[:_HASH_LENGTH]}"
 
     def _is_complete(self, folder: str, hashed: str) -> bool:
@@ -87,7 +100,7 @@ class HashedStorage(StaticFilesStorage):
         compressor = Compressor(use_brotli=False, quiet=True)
         for name, source in self._sources[folder].items():
             (aside / name).parent.mkdir(parents=True, exist_ok=True)
-            shutil.copyfile(source, aside / name)
+            (aside / name).write_bytes(_read_joined(source))
             if compressor.should_compress(name) and not name.endswith(".map"):
                 compressor.compress(str(aside / name))
         for path in (aside, *aside.rglob("*")):
@@ -120,6 +133,8 @@ class StaticFiles(WhiteNoiseMiddleware):  # type: ignore[misc]
         for candidate in (path, _HASH.sub("", path, count=1)):
             if file := self.files.get(candidate):
                 if not self.immutable_file_test("", candidate):
+                    if joined := self._serve_joined(candidate, request):
+                        return joined
                     # `git pull` may have changed the file's size since it was listed.
                     file = self.find_file(candidate) or file
                 try:
@@ -128,6 +143,16 @@ class StaticFiles(WhiteNoiseMiddleware):  # type: ignore[misc]
                     continue
         otherwise = super().__call__ if self.autorefresh else self.get_response
         return cast(HttpResponseBase, otherwise(request))
+
+    def _serve_joined(self, url: str, request: HttpRequest) -> HttpResponse | None:
+        """Joins a style sheet from its current sources. Returns None for a file without imports."""
+        source = url.endswith(".css") and finders.find(url.removeprefix(self.static_prefix))
+        if not source or not _IMPORT.search(Path(source).read_bytes()):
+            return None
+        response = HttpResponse(_read_joined(Path(source)), "text/css; charset=utf-8")
+        self.add_cache_headers(response.headers, source, url)
+        set_response_etag(response)
+        return get_conditional_response(request, etag=response["ETag"], response=response)
 
     def immutable_file_test(self, path: str, url: str) -> bool:
         return _HASH.search(url.removeprefix(self.static_prefix).partition("/")[0]) is not None

@@ -117,3 +117,34 @@ def test_a_running_process_serves_a_changed_file_whole(sources: Path) -> None:
     response = running(RequestFactory().head("/static/web/app.js"))
 
     assert response["Content-Length"] == "3"
+
+
+@pytest.fixture
+def sheets(sources: Path) -> None:
+    (sources / "page.css").write_text('@import url("base.css");\n@import url("polls.css");\np {}')
+    (sources / "base.css").write_text('@import url("icons.css");\nbody {}')
+    (sources / "icons.css").write_text("i {}")
+    (sources / "polls.css").write_text("meter {}")
+
+
+@pytest.mark.usefixtures("sheets")
+@pytest.mark.parametrize(("is_collected", "caching"), [(True, A_YEAR), (False, A_MINUTE)])
+def test_a_style_sheet_contains_its_imports_in_order(is_collected: bool, caching: str) -> None:
+    if is_collected:
+        collect()
+
+    response, content = get(HashedStorage().url("web/page.css"))
+
+    assert (content, response["Cache-Control"]) == (b"i {}\nbody {}\nmeter {}\np {}", caching)
+    assert response["Content-Type"].startswith("text/css")
+
+
+@pytest.mark.usefixtures("sheets")
+@pytest.mark.parametrize("url", ["/static/web/page.css", "/static/web.0123456789ab/page.css"])
+def test_a_cached_style_sheet_is_valid_until_an_import_changes(sources: Path, url: str) -> None:
+    etag = get(url)[0]["ETag"]
+    assert get(url, if_none_match=etag)[0].status_code == 304
+
+    (sources / "icons.css").write_text("em {}")
+
+    assert get(url, if_none_match=etag)[1].startswith(b"em {}")
