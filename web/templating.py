@@ -21,6 +21,7 @@ from hydration.shapes import Json
 from web import pictures
 from web.avatars import avatar_of, draw_banner, drawn_avatar_of
 from web.content import external_link, show_content, show_text, show_unlinked
+from web.scripts import load_module
 
 _AUDIENCES = {
     "unlisted": "Everyone, but not in searches",
@@ -75,6 +76,7 @@ def environment(**options: Any) -> Environment:
         "icon": icon,
         "link": external_link,
         "linked": show_text,
+        "module": load_module,
         "noun": pictures.noun,
         "open_pictures": pictures.open_pictures,
         "pluralize": pluralize,
