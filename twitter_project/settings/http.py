@@ -44,6 +44,7 @@ MIDDLEWARE = ["twitter_project.middleware.EveryRequest"]
 STATIC_URL = "/static/"
 WHITENOISE_USE_FINDERS = True  # serves files from the apps, without collectstatic
 WHITENOISE_ALLOW_ALL_ORIGINS = False  # only our own pages load them
+WHITENOISE_MIMETYPES = {"prefetch_rules.json": "application/speculationrules+json"}
 
 # Rates of requests, enforced by common/http/throttling.py and, for guesses, accounts/attempts.py.
 RATES: dict[str, str | None] = {

@@ -25,6 +25,7 @@ for (const start of parts) {
 function startOnDemand() {
   if (navigator.share) import("./share.js");
   if (hasAutosave("outbox")) import("./outbox.js"); // messages that an earlier page has not sent yet
+  document.addEventListener("mousemove", () => import("./prefetch.js").catch(() => {}), { once: true });
   document.addEventListener("click", (event) => {
     const link = event.target.closest("[data-view]");
     if (!link || event.ctrlKey || event.metaKey || event.shiftKey || event.button) return;
@@ -78,8 +79,7 @@ function startMenus() {
   });
 }
 
-// Who uses this browser next finds no autosaves, no lists and no pages: the first page after a log-out, which
-// has the cookie, clears what earlier pages kept.
+// The first page after a log-out clears the autosaves, lists and pages, so the next user finds none.
 function startAfresh() {
   if (/(^|; )left=/.test(document.cookie)) {
     document.cookie = "left=; path=/; max-age=0";

@@ -97,7 +97,7 @@ function watch() {
 }
 
 // The next page continues from here: its live updates begin after the last event of this one.
-function tellNextPage() {
+export function tellNextPage() {
   const { number } = document.getElementById("unread").dataset;
   const told = [sender["X-Visitor"], number, page.position].join(".");
   if (isOpen()) document.cookie = `live=${told}; path=/; max-age=5; samesite=lax`;
