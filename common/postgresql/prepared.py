@@ -19,7 +19,12 @@ MAX_STATEMENTS = 100
 _TABLE = re.compile(r'FROM "?([a-z]+_[a-z]+)')
 _TYPES = {int: "bigint", str: "text", list: "bigint[]"}
 # By default, PostgreSQL would go on planning each run of a statement whose limit is a parameter.
-_PREPARE = "SET plan_cache_mode = force_generic_plan; PREPARE {name} ({types}) AS {statement}"
+# Without knowing the limit, it expects a tenth of all rows, for which it might compile the
+# statement or start parallel workers. Either takes far longer than reading a page.
+_PREPARE = """
+SET plan_cache_mode = force_generic_plan; SET jit = off; SET max_parallel_workers_per_gather = 0;
+PREPARE {name} ({types}) AS {statement}
+"""
 
 
 class Connection(extensions.connection):

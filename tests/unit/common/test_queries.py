@@ -72,6 +72,17 @@ def test_one_plan_serves_all_values(cursor: Any) -> None:
 
 
 @pytest.mark.real
+def test_a_page_of_a_large_table_is_not_compiled(cursor: Any) -> None:
+    page = Frequent("SELECT generate_series(1, 1000000000) LIMIT %(limit)s")
+    read(cursor, page, limit=1)
+
+    [plan] = read(cursor, f"EXPLAIN (FORMAT JSON) {cursor.connection.prepared[page]}", limit=1)
+
+    assert plan["Plan"]["Total Cost"] > float(read(cursor, "SHOW jit_above_cost"))
+    assert "JIT" not in plan
+
+
+@pytest.mark.real
 def test_a_connection_keeps_a_bounded_number(cursor: Any) -> None:
     for added in range(MAX_STATEMENTS + 2):
         assert read(cursor, Frequent(f"SELECT %(number)s + {added}"), number=1) == 1 + added
