@@ -12,6 +12,7 @@ from common.db import execute_with_values, now_us
 from common.errors import no_such
 from common.ids import find_named_id
 from common.queries import fetch, find_row
+from common.single_rows import execute_frequent
 from grpc_services.clients import media
 from grpc_services.clients.accounts import Hidden, User
 
@@ -114,8 +115,8 @@ def _read_named(names: Collection[str]) -> tuple[list[User], set[str]]:
 
 def find_deleted(user_ids: Collection[int]) -> set[int]:
     """The ids without an account, in one query. A suspended account is not deleted."""
-    existing = models.User.objects.filter(id__in=user_ids).values_list("id", flat=True)
-    return set(user_ids).difference(existing)
+    rows = execute_frequent("accounts", _HIDDEN.format(shown="true"), [(id,) for id in user_ids])
+    return {id for (id,) in rows}
 
 
 def get_accounts(user_ids: Collection[int]) -> list[models.User]:
@@ -143,5 +144,5 @@ def find_hidden(user_ids: Collection[int], *, with_limited: bool = False) -> Hid
     """
     as_of_us = now_us("accounts")
     shown = "suspended_at IS NULL AND NOT limited" if with_limited else "suspended_at IS NULL"
-    rows = execute_with_values("accounts", _HIDDEN.format(shown=shown), [(id,) for id in user_ids])
+    rows = execute_frequent("accounts", _HIDDEN.format(shown=shown), [(id,) for id in user_ids])
     return Hidden(user_ids=frozenset(id for (id,) in rows), as_of_us=as_of_us)

@@ -5,13 +5,13 @@ from typing import Literal, NamedTuple
 
 from django.db.models import Q
 
-from common.db import execute_with_values
 from common.errors import no_such
 from common.http.pagination import Page, cut
 from common.ids import MAX_ID
 from common.index_order import newest_of
 from common.queries import fetch
-from grpc_services.clients.tweets import ReactionKind, ThreadMute
+from common.single_rows import execute_frequent
+from grpc_services.clients.tweets import MENTIONED, ReactionKind, ThreadMute
 from tweets import models
 from tweets.models import Tweet
 from tweets.recipients import chat_of
@@ -51,6 +51,15 @@ SELECT id, user_id, parent_id, root_id, (
 FROM tweets_tweet tweet
 WHERE id = (SELECT COALESCE(repost_of_id, id) FROM tweets_tweet WHERE id = %(id)s)
 """
+_THREAD_MUTES = """
+WITH asked (tweet_id, user_id) AS ({rows})
+SELECT asked.tweet_id, asked.user_id, visibility, (
+    SELECT 1 FROM tweets_threadmute mute
+    WHERE mute.tweet_id = COALESCE(root_id, tweet.id) AND mute.user_id = asked.user_id
+)
+FROM asked JOIN tweets_tweet tweet ON tweet.id = asked.tweet_id
+"""
+
 _ANCESTORS = """
 WITH RECURSIVE chain (id, parent_id, depth) AS (
     SELECT id, parent_id, 0 FROM tweets_tweet WHERE id = %(id)s
@@ -101,23 +110,24 @@ def find_ancestors(tweet: Place) -> Ancestors:
 def find_thread_mutes(pairs: Collection[ThreadMute]) -> list[ThreadMute]:
     """Those among the pairs whose user muted the tweet's thread or chat.
 
-    Takes two queries, and a third if there are messages.
+    Takes one query, and two more if there are messages.
     """
-    columns = ("root_id", "visibility", "user_id", "parent_user_id", "mentions", "recipients")
+    rows = execute_frequent("tweets", _THREAD_MUTES, [(p.tweet_id, p.user_id) for p in pairs])
+    muted = {ThreadMute(*pair) for *pair, _, is_muted in rows if is_muted}
+    if messages := [ThreadMute(*pair) for *pair, visibility, _ in rows if visibility == MENTIONED]:
+        muted.update(_find_chat_mutes(messages))
+    return [pair for pair in pairs if pair in muted]
+
+
+def _find_chat_mutes(pairs: Collection[ThreadMute]) -> list[ThreadMute]:
+    columns = ("visibility", "user_id", "parent_user_id", "mentions", "recipients")
     tweets = Tweet.objects.filter(id__in={pair.tweet_id for pair in pairs}).only(*columns)
-    roots = {tweet.id: tweet.root_id or tweet.id for tweet in tweets}
     chats = {tweet.id: chat_id for tweet in tweets if (chat_id := chat_of(tweet))}
-    own = Q(user_id__in={pair.user_id for pair in pairs})
-    threads = models.ThreadMute.objects.filter(own, tweet_id__in=set(roots.values()))
-    muted_threads = set(threads.values_list("tweet_id", "user_id"))
-    of_chats = models.ChatMute.objects.filter(own, chat_id__in=set(chats.values()))
-    muted_chats = set(of_chats.values_list("chat_id", "user_id"))
-    return [
-        pair
-        for pair in pairs
-        if (roots.get(pair.tweet_id), pair.user_id) in muted_threads
-        or (chats.get(pair.tweet_id), pair.user_id) in muted_chats
-    ]
+    mutes = models.ChatMute.objects.filter(
+        user_id__in={pair.user_id for pair in pairs}, chat_id__in=set(chats.values())
+    )
+    muted = set(mutes.values_list("chat_id", "user_id"))
+    return [pair for pair in pairs if (chats.get(pair.tweet_id), pair.user_id) in muted]
 
 
 def find_undone(kind: ReactionKind, reactions: Collection[tuple[int, int]]) -> set[tuple[int, int]]:
@@ -126,7 +136,7 @@ def find_undone(kind: ReactionKind, reactions: Collection[tuple[int, int]]) -> s
         return set()
     return {
         (tweet_id, user_id)
-        for tweet_id, user_id in execute_with_values("tweets", _UNDONE[kind], reactions)
+        for tweet_id, user_id in execute_frequent("tweets", _UNDONE[kind], reactions)
     }
 
 

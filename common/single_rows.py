@@ -1,0 +1,33 @@
+"""Prepares the statements of workers for batches of one row, which are usual on a small site."""
+
+from collections.abc import Collection, Sequence
+from functools import cache
+from typing import Any
+
+from django.db import connections
+
+from common.db import alias, execute_with_values
+from common.queries import Frequent
+
+
+def execute_frequent(
+    service: str, statement: str, rows: Collection[Sequence[int | str]]
+) -> list[tuple[Any, ...]]:
+    """As `execute_with_values`, for a statement whose text is constant.
+
+    PostgreSQL plans it only once for single rows. A larger batch gets a plan for its size.
+    """
+    connection = connections[alias(service)]
+    if len(rows) != 1 or connection.vendor != "postgresql":
+        return execute_with_values(service, statement, rows)
+    [row] = rows
+    values = {str(number): value for number, value in enumerate(row)}
+    with connection.cursor() as cursor:
+        cursor.execute(_for_one_row(statement, len(row)), values)
+        return cursor.fetchall() if cursor.description else []
+
+
+@cache
+def _for_one_row(statement: str, num_columns: int) -> Frequent:
+    parameters = ", ".join(f"%({number})s" for number in range(num_columns))
+    return Frequent(statement.format(rows=f"VALUES ({parameters})"))
