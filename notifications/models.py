@@ -8,9 +8,10 @@ from collections.abc import Collection
 from typing import ClassVar, Literal, get_args
 from urllib.parse import urlsplit
 
-from django.db import models
+from django.db import connections, models
 from django.db.models import Q
 
+from common.single_rows import execute_frequent
 from grpc_services.words import NotificationKind as Kind
 
 KINDS: tuple[Kind, ...] = get_args(Kind)
@@ -30,10 +31,19 @@ class InboxQuerySet(models.QuerySet["Inbox"]):
     def lock(self, user_ids: Collection[int]) -> "dict[int, Inbox]":
         """The existing inboxes, locked until the transaction ends.
 
-        All callers lock in the same order, so they cannot deadlock.
+        All callers lock in the same order, so they cannot deadlock. Every notification needs this
+        statement, and the ORM takes longer to build it than the database to run it.
         """
-        rows = self.filter(user_id__in=user_ids).order_by("user_id")
-        return {inbox.user_id: inbox for inbox in rows.select_for_update(no_key=True)}
+        using = self.db
+        columns = [field.attname for field in Inbox._meta.concrete_fields]
+        lock = "FOR NO KEY UPDATE" if connections[using].vendor == "postgresql" else ""
+        statement = (
+            f"SELECT {', '.join(columns)} FROM notifications_inbox "  # noqa: S608 our names
+            f"WHERE user_id IN ({{rows}}) ORDER BY user_id {lock}"
+        )
+        rows = execute_frequent("notifications", statement, [(id,) for id in user_ids])
+        inboxes = (Inbox.from_db(using, columns, row) for row in rows)
+        return {inbox.user_id: inbox for inbox in inboxes}
 
 
 class Inbox(models.Model):

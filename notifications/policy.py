@@ -22,10 +22,6 @@ NEW_ACCOUNT_AGE = timedelta(days=30)
 # The other kinds follow from something that the recipient or a moderator did.
 _JUDGED = (*ADDRESSED, *REACTIONS, "follow", "follow_request")
 
-_WITH_POLICY = """
-WITH asked (user_id) AS ({rows})
-SELECT user_id FROM asked JOIN notifications_policy USING (user_id)
-"""
 _ACCEPTED = """
 WITH asked (user_id, actor_id) AS ({rows})
 SELECT user_id, actor_id FROM asked JOIN notifications_acceptedsender USING (user_id, actor_id)
@@ -46,9 +42,8 @@ def get_policy(user_id: int) -> Policy:
 
 
 def judge(keys: Collection[Key], chat_ids: Mapping[Key, int]) -> dict[Key, Verdict]:
-    """Leaves out the notifications to show. Costs one query if no recipient has a policy."""
-    recipients = {(key.user_id,) for key in keys if key.kind in _JUDGED}
-    user_ids = {id for (id,) in execute_with_values("notifications", _WITH_POLICY, recipients)}
+    """Leaves out the notifications to show."""
+    user_ids = {key.user_id for key in keys if key.kind in _JUDGED}
     if not user_ids:
         return {}
     policies = Policy.objects.in_bulk(user_ids)

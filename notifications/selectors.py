@@ -8,6 +8,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from common.db import execute_with_values
 from common.index_order import newest_of
 from common.queries import fetch
+from common.single_rows import execute_frequent
 from grpc_services.clients.accounts import Pair
 from grpc_services.clients.notifications import Unread
 from notifications.expected import ABOUT_TWEETS, GroupKey, Key
@@ -21,6 +22,14 @@ from notifications.models import (
     State,
 )
 
+_FIND_RECIPIENTS = """
+WITH asked (user_id) AS ({rows})
+SELECT user_id,
+    (SELECT 1 FROM notifications_inbox WHERE user_id = asked.user_id),
+    (SELECT 1 FROM notifications_policy WHERE user_id = asked.user_id),
+    (SELECT 1 FROM notifications_subscription WHERE user_id = asked.user_id LIMIT 1)
+FROM asked
+"""
 _FIND_GROUPS = """
 WITH asked (user_id, kind, subject_id) AS ({rows})
 SELECT own.user_id, own.kind, own.subject_id, own.id
@@ -81,17 +90,34 @@ class Marks(NamedTuple):
     cleared_up_to: int = 0
 
 
+class Recipients(NamedTuple):
+    """The users whose notifications need further queries."""
+
+    without_inbox: set[int]
+    with_policy: set[int]
+    with_devices: set[int]
+
+
+def find_recipients(keys: Iterable[Key]) -> Recipients:
+    rows = execute_frequent("notifications", _FIND_RECIPIENTS, {(key.user_id,) for key in keys})
+    return Recipients(
+        without_inbox={id for id, has_inbox, _, _ in rows if not has_inbox},
+        with_policy={id for id, _, has_policy, _ in rows if has_policy},
+        with_devices={id for id, _, _, has_devices in rows if has_devices},
+    )
+
+
 def find_groups(keys: Iterable[Key]) -> dict[GroupKey, int]:
     """The ids of those groups of the keys that exist."""
     asked = {key.group for key in keys}
-    rows = execute_with_values("notifications", _FIND_GROUPS, asked)
+    rows = execute_frequent("notifications", _FIND_GROUPS, asked)
     return {(user_id, kind, subject_id): id for user_id, kind, subject_id, id in rows}
 
 
 def find_rows(keys: Collection[Key], groups: Mapping[GroupKey, int]) -> dict[Key, Row]:
     """The notifications that exist, by key."""
     asked = {(groups[key.group], key.actor_id): key for key in keys if key.group in groups}
-    rows = map(Row._make, execute_with_values("notifications", _FIND_ROWS, asked))
+    rows = map(Row._make, execute_frequent("notifications", _FIND_ROWS, asked))
     return {asked[row.group_id, row.actor_id]: row for row in rows}
 
 

@@ -8,15 +8,24 @@ from django.db.models import Exists, F, OuterRef, QuerySet
 from common.batches import batched
 from common.db import atomic, execute_with_values
 from common.ids import new_id, new_ids
+from common.single_rows import execute_frequent
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Pair
 from notifications.announcing import announce
 from notifications.expected import BATCH, GroupKey, Key, find_expected, find_muted
 from notifications.models import Group, Inbox, Notification, State, Verdict
 from notifications.policy import judge
-from notifications.selectors import Row, find_groups, find_rows, read_in_chats, read_rows
+from notifications.selectors import (
+    Row,
+    find_groups,
+    find_recipients,
+    find_rows,
+    read_in_chats,
+    read_rows,
+)
 from notifications.services.app_ids import end_of_millisecond, next_app_id
-from notifications.services.push_queue import Devices, find_devices, queue_pushes
+from notifications.services.push_queue import find_devices, queue_pushes
+from notifications.services.single import add_if_plain
 
 # -1 stands for null, because PostgreSQL finds no type for a column of nulls.
 _INSERT = """
@@ -27,6 +36,11 @@ SELECT new.id, app_id, group_id, actor_id, state, NULLIF(held_state, -1), NULLIF
     user_id, kind
 FROM new JOIN notifications_group own ON own.id = group_id
 WHERE true ON CONFLICT DO NOTHING RETURNING id
+"""
+_INSERT_GROUPS = """
+WITH new (user_id, kind, subject_id) AS ({rows})
+INSERT INTO notifications_group (user_id, kind, subject_id, num_shown) SELECT *, 0 FROM new
+RETURNING user_id, kind, subject_id, id
 """
 _UPDATE_CHATS = """
 WITH change (id, chat_id) AS ({rows})
@@ -75,12 +89,12 @@ def refresh(keys: Iterable[Key], *, dropped: Collection[Key] = (), is_repair: bo
     by_recipient = sorted(dict.fromkeys(keys), key=lambda key: key.user_id)
     for batch in batched(by_recipient, BATCH):
         silenced = {*find_muted(batch), *dropped}
-        devices = Devices() if is_repair else find_devices(batch)
         written = None
         withheld: set[Key] = set()
         while (expected := find_expected(batch)) != written:
             silent = dict.fromkeys(silenced & expected.states.keys(), State.DROPPED)
-            withheld |= _write(batch, expected.states | silent, expected.chat_ids, devices)
+            if len(batch) > 1 or silent or not add_if_plain(batch[0], expected):
+                withheld |= _write(batch, expected.states | silent, expected.chat_ids, is_repair)
             written = expected
         announce([key for key in batch if key not in withheld])
 
@@ -89,14 +103,18 @@ def _write(
     keys: Collection[Key],
     states: Mapping[Key, State],
     chat_ids: Mapping[Key, int],
-    devices: Devices,
+    is_repair: bool,
 ) -> set[Key]:
     """Gives each notification its state, and deletes those without one. Dropped ones stay so.
 
     Returns the new ones that a policy holds or drops.
     """
-    create_inboxes({key.user_id for key in states})
-    verdicts = judge(states, chat_ids)
+    recipients = find_recipients(states)
+    if recipients.without_inbox:
+        create_inboxes(recipients.without_inbox)
+    verdicts = judge([key for key in states if key.user_id in recipients.with_policy], chat_ids)
+    pushed = [] if is_repair else [key for key in states if key.user_id in recipients.with_devices]
+    devices = find_devices(pushed)
     with atomic("notifications"):
         changes = Changes({key.user_id for key in keys})
         wanted = {key: state for key, state in states.items() if key.user_id in changes.inboxes}
@@ -172,7 +190,7 @@ class Changes:
                 )
                 for key in left
             ]
-            inserted = {id for (id,) in execute_with_values("notifications", _INSERT, values)}
+            inserted = {id for (id,) in execute_frequent("notifications", _INSERT, values)}
             for key, (id, _) in ids.items():
                 if id in inserted:
                     row = Row(id, groups[key.group], key.user_id, key.actor_id, left.pop(key))
@@ -244,9 +262,9 @@ class Changes:
         """Updates what counts the changed notifications."""
         update_requests(self._holding)
         if self._shown:
-            execute_with_values("notifications", _UPDATE_GROUPS, list(self._shown.items()))
+            execute_frequent("notifications", _UPDATE_GROUPS, list(self._shown.items()))
             inboxes = [(id, one.newest_id, one.num_unread) for id, one in self.inboxes.items()]
-            execute_with_values("notifications", _UPDATE_INBOXES, inboxes)
+            execute_frequent("notifications", _UPDATE_INBOXES, inboxes)
 
     def _draw_ids(self, keys: Collection[Key]) -> dict[Key, tuple[int, int]]:
         """An id and an app id for each. A recipient's first is in a millisecond that has none."""
@@ -269,9 +287,5 @@ class Changes:
 
 
 def _create_groups(keys: Collection[GroupKey]) -> dict[GroupKey, int]:
-    groups = {
-        (user_id, kind, subject_id): Group(user_id=user_id, kind=kind, subject_id=subject_id)
-        for user_id, kind, subject_id in keys
-    }
-    Group.objects.bulk_create(groups.values())
-    return {key: group.id for key, group in groups.items()}
+    rows = execute_frequent("notifications", _INSERT_GROUPS, keys)
+    return {(user_id, kind, subject_id): id for user_id, kind, subject_id, id in rows}

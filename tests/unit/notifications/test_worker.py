@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from datetime import timedelta
+from functools import partial
 from itertools import count
 from typing import Any
 
@@ -43,12 +44,13 @@ def count_queries(act: Callable[[], object]) -> int:
     return len(captured)
 
 
-def test_a_batch_of_likes_costs_as_much_as_one(tweet: Tweet) -> None:
+def test_a_batch_of_likes_costs_as_much_as_two(tweet: Tweet) -> None:
+    """On PostgreSQL, a single one costs less."""
     services.refresh(likes(tweet, 1))
-    one, many = likes(tweet, 1), likes(tweet, 30)
-    assert count_queries(lambda: services.refresh(one)) == count_queries(
-        lambda: services.refresh(many)
+    one, two, many = (
+        count_queries(partial(services.refresh, likes(tweet, number))) for number in (1, 2, 30)
     )
+    assert one <= two == many == 13
 
 
 def test_ids_ascend_also_if_the_clock_of_another_worker_was_ahead(

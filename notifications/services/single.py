@@ -1,0 +1,69 @@
+"""Adds one plain notification by one statement, where `writing.Changes` takes nine round trips.
+
+On a small site, most batches have one message.
+"""
+
+from django.db import IntegrityError, connections
+
+from common.db import alias, violated
+from common.ids import RANDOM_BITS, new_id
+from common.queries import fetch
+from notifications.expected import Expected, Key
+from notifications.models import State
+from notifications.services.app_ids import next_app_id
+
+# Each part reads the one before it, so the inbox is locked first. The subqueries may miss a
+# notification that was committed during the wait for that lock; its constraint then undoes all.
+_ADD = """
+WITH inbox AS (
+    UPDATE notifications_inbox
+    SET newest_id = %(id)s, num_unread = num_unread + (%(id)s > read_up_to)::int
+    WHERE user_id = %(user_id)s AND newest_id < %(millisecond_start)s AND COALESCE(
+        (SELECT 1 FROM notifications_policy WHERE user_id = %(user_id)s),
+        (SELECT 1 FROM notifications_subscription WHERE user_id = %(user_id)s LIMIT 1),
+        (SELECT 1 FROM notifications_notification WHERE actor_id = %(actor_id)s AND group_id = (
+            SELECT id FROM notifications_group
+            WHERE subject_id = %(subject_id)s AND user_id = %(user_id)s AND kind = %(kind)s
+        ))
+    ) IS NULL
+    RETURNING user_id
+), own AS (
+    INSERT INTO notifications_group (user_id, kind, subject_id, num_shown, newest_id)
+    SELECT user_id, %(kind)s, %(subject_id)s, 1, %(id)s FROM inbox
+    ON CONFLICT (subject_id, user_id, kind)
+    DO UPDATE SET num_shown = notifications_group.num_shown + 1, newest_id = %(id)s
+    RETURNING id, user_id, kind
+)
+INSERT INTO notifications_notification
+    (id, app_id, group_id, actor_id, state, chat_id, user_id, kind)
+SELECT %(id)s, %(app_id)s, id, %(actor_id)s, 0, NULLIF(%(chat_id)s, -1), user_id, kind FROM own
+RETURNING id
+"""
+
+
+def add_if_plain(key: Key, expected: Expected) -> bool:
+    """Returns False and changes nothing unless the notification is new, shown and in no chat.
+
+    Its recipient must have an inbox, no policy, no device, and no notification of this millisecond
+    or a later one. The database must be PostgreSQL.
+    """
+    if expected.states.get(key) != State.SHOWN or expected.chat_ids.get(key):
+        return False
+    if connections[alias("notifications")].vendor != "postgresql":
+        return False
+    id = new_id()
+    try:
+        added = fetch(
+            "notifications",
+            _ADD,
+            id=id,
+            app_id=next_app_id(id, previous=0),
+            millisecond_start=id >> RANDOM_BITS << RANDOM_BITS,
+            chat_id=expected.chat_ids.get(key, -1),
+            **key._asdict(),
+        )
+    except IntegrityError as error:
+        if not violated(error, "notifications_once", "notifications_notification_pkey"):
+            raise
+        return False
+    return bool(added)
