@@ -4,11 +4,14 @@
 A `NOTIFY` inside the writing transaction would make all commits queue on one lock, which costs two
 thirds of the write throughput (docs/decisions/outbox.md). So a thread sends it
 after the commit, at most once in 20 ms. Each `NOTIFY` costs as much CPU as a tenth of a post.
+A process that runs the relay itself wakes it through a socket instead.
 """
 
 import logging
 import select
+import socket
 import threading
+from contextlib import suppress
 from functools import cache
 from typing import Any, Protocol, cast
 
@@ -53,6 +56,23 @@ class InProcessWakeup:
         return self._woken.setdefault(using, threading.Event())
 
 
+class _LocalRelay:
+    """The calling thread, and a socket by which other threads end its wait for PostgreSQL."""
+
+    def __init__(self) -> None:
+        self.thread = threading.current_thread()
+        self.receiver, self._sender = socket.socketpair()
+        self._sender.setblocking(False)
+
+    def __del__(self) -> None:
+        self.receiver.close()
+        self._sender.close()
+
+    def wake(self) -> None:
+        with suppress(BlockingIOError):  # the socket is full of wake-ups
+            self._sender.send(b"!")
+
+
 class PostgresWakeup:
     """For a relay and writers that are processes on one PostgreSQL."""
 
@@ -62,8 +82,13 @@ class PostgresWakeup:
         self._work = threading.Event()
         self._sender: threading.Thread | None = None
         self._listening_on: dict[str, Any] = {}
+        self._relays: dict[str, _LocalRelay] = {}
 
     def wake(self, using: str) -> None:
+        relay = self._relays.get(using)
+        if relay and relay.thread.is_alive():
+            relay.wake()
+            return
         if using in self._pending and self._sender and self._sender.is_alive():
             return  # the next `NOTIFY` is sent after this commit
         with self._lock:
@@ -76,6 +101,9 @@ class PostgresWakeup:
         self._work.set()
 
     def wait(self, using: str, timeout: float) -> bool:
+        relay = self._relays.get(using)
+        if relay is None or relay.thread is not threading.current_thread():
+            relay = self._relays[using] = _LocalRelay()
         if self._listen(using):
             return True
         connection = connections[using]
@@ -85,8 +113,13 @@ class PostgresWakeup:
                 # silent then
                 if _take_notifications(connection.connection):
                     return True
-                select.select([connection.connection], [], [], timeout)
-                return _take_notifications(connection.connection)
+                ready, _, _ = select.select(
+                    [connection.connection, relay.receiver], [], [], timeout
+                )
+                if relay.receiver in ready:
+                    relay.receiver.recv(4096)
+                    return True
+                return bool(ready) and _take_notifications(connection.connection)
         except Error:
             connection.close()
             raise

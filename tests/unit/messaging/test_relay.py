@@ -14,15 +14,17 @@ from django.utils import timezone
 from common import db
 from common.db import alias
 from common.errors import OUTAGES, Unavailable
+from common.ids import new_id
 from deploy.local.conditions import wait_until
 from messaging import loop_health, relay, wakeup
 from messaging.backlog import Backlog
 from messaging.broker import Message, broker
+from messaging.codec import encode
 from messaging.models import OutboxEvent, RefusedMessage
 from messaging.outbox import KEPT
 from messaging.worker import workers
 from tests.support.channels import CLOSED_PORT
-from tests.support.publishing import USING, publish_all
+from tests.support.publishing import AT, USING, deleted, publish_all
 from tests.support.relays import relay_running
 
 
@@ -145,6 +147,14 @@ def test_the_relay_stops_while_events_keep_coming(transactional_db, monkeypatch,
 
 @pytest.mark.real
 def test_wake_ups_continue_after_the_notifying_connection_is_closed(relaying):
+    of_another_process = wakeup.PostgresWakeup()
+
+    def publish_elsewhere() -> None:
+        OutboxEvent.objects.create(
+            id=new_id(), routing_key="tweet.deleted", body=encode(deleted()), created_at=AT
+        )
+        of_another_process.wake(USING)
+
     def cut() -> bool:
         with connection.cursor() as cursor:
             cursor.execute(
@@ -153,11 +163,11 @@ def test_wake_ups_continue_after_the_notifying_connection_is_closed(relaying):
             )
             return bool(cursor.fetchone()[0])
 
-    publish_all(1)
+    publish_elsewhere()
     wait_until(cut)
     wait_until(lambda: not OutboxEvent.objects.pending().exists(), seconds=10)
 
-    publish_all(1)
+    publish_elsewhere()
 
     wait_until(lambda: not OutboxEvent.objects.pending().exists(), seconds=10)
 
@@ -262,3 +272,15 @@ def test_a_broken_listening_connection_is_an_outage_and_replaced():
         listening.wait(using, timeout=5)
 
     listening.wait(using, timeout=0)
+
+
+@pytest.mark.real
+@pytest.mark.django_db(transaction=True)
+def test_a_relay_in_the_writers_process_is_woken_without_a_notify():
+    own, threads = wakeup.PostgresWakeup(), set(threading.enumerate())
+    own.wait(USING, timeout=0)
+
+    own.wake(USING)
+
+    assert set(threading.enumerate()) <= threads  # a thread would send the NOTIFY
+    assert own.wait(USING, timeout=0)
