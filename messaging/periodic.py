@@ -67,9 +67,16 @@ def run(path: str, stop: threading.Event) -> None:
         work = list_work(path)
         watch = stack.enter_context(watching(*work, seconds=seconds)) if work else None
         job = Job(path, watch)
+        woken = threading.Event()
+        if watch:
+            watch.subscribe(woken.set, stop)
         while not stop.is_set():
             job.take_turn()
-            stop.wait(until_next_tick(seconds))
+            if job.idle_seconds > 0:
+                woken.wait(job.idle_seconds)
+            else:
+                stop.wait(until_next_tick(seconds))
+            woken.clear()
     connections.close_all()
 
 
@@ -78,6 +85,11 @@ class Job:
         self._path, self._watch = path, watch
         self._function = import_string(path)
         self._idle_until = 0.0  # by the monotonic clock
+
+    @property
+    def idle_seconds(self) -> float:
+        """The time until the next call without work. Negative after work or an error."""
+        return self._idle_until - time.monotonic()
 
     def take_turn(self) -> None:
         loop = self._path.rpartition(".")[2]
@@ -94,9 +106,9 @@ class Job:
             loop_health.mark(loop, up=True)
 
     def _call_if_due(self) -> None:
+        idle_until, self._idle_until = self._idle_until, 0.0  # an error leaves the job due
         has_work = self._watch is None or self._watch.holds()
-        if has_work or time.monotonic() >= self._idle_until:
-            self._idle_until = 0.0
+        if has_work or time.monotonic() >= idle_until:
             self._function()
-            if not has_work:
-                self._idle_until = time.monotonic() + IDLE_SECONDS
+            idle_until = 0.0 if has_work else time.monotonic() + IDLE_SECONDS
+        self._idle_until = idle_until

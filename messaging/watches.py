@@ -3,20 +3,24 @@
 Some thirty loops wait for rows: periodic jobs, the relay and the embedded broker's consumers. If
 each asked by itself, an idle site would spend most of its time on building and running queries.
 
-Time is divided into ticks. The first loop that asks in a tick runs the statement, and the others
-read its result. So a loop that starts at the beginning of a tick learns of work without delay.
+Time is divided into ticks. The first thread that asks in a tick runs the statement, and the others
+read its result. Idle loops sleep: one thread asks at the beginning of each tick, and wakes those
+that have work.
 """
 
 import threading
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Any
 
-from django.db import connections
+from django.db import close_old_connections, connections
 from django.db.models import DateTimeField, Expression, QuerySet
 from django.utils import timezone
+
+from common.queries import Frequent
 
 SECONDS = 2.0
 PUNCTUAL_SECONDS = 0.5
@@ -43,6 +47,13 @@ class Watch:
         """As of the current tick. It is also true while the database is slow to respond."""
         return self.group.holds(self)
 
+    def subscribe(self, wake: Callable[[], None], stop: threading.Event) -> None:
+        """Calls `wake` from another thread in each tick with work, and once `stop` is set.
+
+        A statement that fails or is slow counts as work, so that each loop tries for itself.
+        """
+        self.group.subscribe(self, wake, stop)
+
 
 class _Group:
     """The watches with the same database and the same length of a tick."""
@@ -53,6 +64,7 @@ class _Group:
         self._lock = threading.Lock()
         self._tick = -1.0
         self._results: dict[Watch, bool] = {}
+        self._subscribers: dict[threading.Event, dict[Watch, Callable[[], None]]] = {}  # by `stop`
 
     def holds(self, watch: Watch) -> bool:
         if not self._lock.acquire(timeout=self._seconds):
@@ -60,18 +72,73 @@ class _Group:
         try:
             tick = time.monotonic() // self._seconds
             if tick != self._tick or watch not in self._results:
-                self._results, self._tick = self._ask(list(self.watches)), tick
+                self._results, self._tick = self._ask(tuple(self.watches)), tick
             return self._results[watch]
         finally:
             self._lock.release()
 
-    def _ask(self, watches: Sequence[Watch]) -> dict[Watch, bool]:
+    def subscribe(self, watch: Watch, wake: Callable[[], None], stop: threading.Event) -> None:
+        first = {watch: wake}
+        subscribers = self._subscribers.setdefault(stop, first)
+        subscribers[watch] = wake
+        if subscribers is first:
+            threading.Thread(target=self._run, args=(stop,), name="watches", daemon=True).start()
+        if stop.is_set():  # the thread may have ended
+            wake()
+
+    def _run(self, stop: threading.Event) -> None:
+        while not stop.wait(until_next_tick(self._seconds)):
+            self._wake_due(self._subscribers[stop].copy())
+        connections.close_all()
+        _call_all(self._subscribers.pop(stop).copy().values())
+
+    def _wake_due(self, subscribers: dict[Watch, Callable[[], None]]) -> None:
+        # A lock on one loop's table must not delay the other loops.
+        if_slow = threading.Timer(self._seconds, _call_all, [subscribers.values()])
+        if_slow.start()
+        try:
+            close_old_connections()
+            for watch, wake in subscribers.items():
+                if watch in self.watches and self.holds(watch):
+                    wake()
+        except Exception:  # each loop meets the error itself, and reports it
+            _call_all(subscribers.values())
+        finally:
+            if_slow.cancel()
+
+    def _ask(self, watches: tuple[Watch, ...]) -> dict[Watch, bool]:
         connection = connections[self._using]
-        now = connection.ops.adapt_datetimefield_value(timezone.now())
-        values = [now if isinstance(one, Now) else one for w in watches for one in w.values]
+        now = str(connection.ops.adapt_datetimefield_value(timezone.now()))
         with connection.cursor() as cursor:
-            cursor.execute(f"SELECT {', '.join(watch.sql for watch in watches)}", values)
+            if connection.vendor == "postgresql":
+                cursor.execute(_build_frequent(watches, self._using), {"now": now})
+            else:
+                values = [now if isinstance(one, Now) else one for w in watches for one in w.values]
+                cursor.execute(_join(watches), values)
             return dict(zip(watches, map(bool, cursor.fetchone()), strict=True))
+
+
+def _call_all(functions: Iterable[Callable[[], None]]) -> None:
+    for function in functions:
+        function()
+
+
+def _join(watches: Iterable[Watch]) -> str:
+    return f"SELECT {', '.join(watch.sql for watch in watches)}"
+
+
+@lru_cache(32)
+def _build_frequent(watches: tuple[Watch, ...], using: str) -> Frequent:
+    """The time is its only parameter, so that its one plan can use partial indexes."""
+    with connections[using].cursor() as cursor:
+        literals = [
+            "%(now)s::timestamptz"
+            if isinstance(value, Now)
+            else cursor.mogrify("%s", [value]).decode().replace("%", "%%")
+            for watch in watches
+            for value in watch.values
+        ]
+    return Frequent(_join(watches).replace("%%", "%%%%") % tuple(literals))
 
 
 _groups: dict[tuple[str, float], _Group] = {}

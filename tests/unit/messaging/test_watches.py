@@ -1,14 +1,18 @@
 """Loops learn of their work by one statement."""
 
-from collections.abc import Callable
+import threading
+from collections.abc import Callable, Iterator
 from datetime import timedelta
 from typing import Any
 
 import pytest
+from django.db.models import Func
 from django.utils import timezone
 
+from common.db import atomic, execute
+from deploy.local.conditions import wait_until
 from messaging import periodic
-from messaging.watches import Now, watching
+from messaging.watches import PUNCTUAL_SECONDS, SECONDS, Now, watching
 from messaging.worker import workers
 from tweets.models import OpenPoll
 
@@ -76,3 +80,58 @@ def test_a_job_is_called_at_first_while_it_has_work_and_once_after(
             job.take_turn()
             job.take_turn()
     assert calls == [0, 1, 1, 0]
+
+
+@pytest.fixture
+def stop(transactional_db: None) -> Iterator[threading.Event]:
+    others, stop = set(threading.enumerate()), threading.Event()
+    yield stop
+    stop.set()
+    wait_until(lambda: set(threading.enumerate()) <= others)
+
+
+def test_a_loop_without_work_is_woken_only_to_stop(stop: threading.Event) -> None:
+    idle, busy = threading.Event(), threading.Event()
+    OpenPoll.objects.create(tweet_id=1, expires_at=timezone.now())
+    with (
+        watching(OpenPoll.objects.filter(tweet_id=2), seconds=SECONDS) as without,
+        watching(OpenPoll.objects.filter(tweet_id=1), seconds=SECONDS) as with_rows,
+    ):
+        without.subscribe(idle.set, stop)
+        with_rows.subscribe(busy.set, stop)
+        wait_until(busy.is_set)
+        assert not idle.is_set()
+
+        stop.set()
+        wait_until(idle.is_set)
+
+
+def test_an_idle_job_is_woken_for_its_work(
+    stop: threading.Event, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    calls.clear()
+    monkeypatch.setattr(periodic, "SECONDS", 0.05)
+    monkeypatch.setattr(periodic, "IDLE_SECONDS", 3600)
+    threading.Thread(target=periodic.run, args=(f"{__name__}.count_polls", stop)).start()
+    wait_until(lambda: calls)
+
+    OpenPoll.objects.create(tweet_id=1, expires_at=timezone.now())
+
+    wait_until(lambda: 1 in calls)
+
+
+def test_a_failing_statement_wakes_the_loops(stop: threading.Event) -> None:
+    woken = threading.Event()
+    failing = OpenPoll.objects.filter(tweet_id=Func("tweet_id", function="no_such_function"))
+    with watching(failing, seconds=PUNCTUAL_SECONDS) as watch:
+        watch.subscribe(woken.set, stop)
+        wait_until(woken.is_set)
+
+
+@pytest.mark.real
+def test_a_locked_table_wakes_the_loops(stop: threading.Event) -> None:
+    woken = threading.Event()
+    with watching(OpenPoll.objects.all(), seconds=0.05) as watch, atomic("tweets"):
+        execute("tweets", "LOCK TABLE tweets_openpoll", [])
+        watch.subscribe(woken.set, stop)
+        wait_until(woken.is_set)
