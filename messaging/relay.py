@@ -25,6 +25,7 @@ from common.errors import OUTAGES, Unavailable
 from common.observability import tracing
 from common.observability.metrics import OUTBOX_PUBLISHED
 from messaging import loop_health, periodic, wakeup, watches
+from messaging.backends.in_process import InProcessBroker
 from messaging.broker import Broker, Message, broker
 from messaging.models import OutboxEvent, RefusedMessage
 from messaging.pruning import prune_batch
@@ -53,6 +54,16 @@ def relay_batch(using: str, to: Broker, limit: int = BATCH) -> int:
     The rows stay locked until the broker has confirmed them, so two relays share the work. If a
     relay dies in between, the rows stay unmarked and are published again.
     """
+    if isinstance(to, InProcessBroker) and to.can_move_from(using) and not tracing.is_on():
+        count = to.move_pending(limit)
+    else:
+        count = _publish_pending(using, to, limit)
+    if count:
+        OUTBOX_PUBLISHED.labels(using).inc(count)
+    return count
+
+
+def _publish_pending(using: str, to: Broker, limit: int) -> int:
     with _atomic(using):
         pending = OutboxEvent.objects.using(using).pending().select_for_update(skip_locked=True)
         events = pending.values_list("id", "routing_key", "body", "created_at", "traceparent")
@@ -62,7 +73,6 @@ def relay_batch(using: str, to: Broker, limit: int = BATCH) -> int:
         refused = _publish(messages, to)
         _mark(using, (message.message_id for message in messages))
         _store_refused(using, refused)
-    OUTBOX_PUBLISHED.labels(using).inc(len(messages))
     return len(messages)
 
 
@@ -80,8 +90,10 @@ def publish_refused(using: str, to: Broker, limit: int = BATCH) -> int:
 
     Returns the number that the queues accepted.
     """
-    if not RefusedMessage.objects.using(using).exists():
-        return 0
+    with connections[using].cursor() as cursor:
+        cursor.execute("SELECT 1 FROM messaging_refusedmessage LIMIT 1")
+        if cursor.fetchone() is None:
+            return 0
     return sum(_publish_to_queue(using, to, worker, limit) for worker in workers().values())
 
 

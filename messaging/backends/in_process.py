@@ -1,98 +1,153 @@
 """The embedded broker. Its queues are rows, so a restart loses no message.
 
 It publishes in the relay's transaction, so an event moves from the outbox to the queues atomically.
-It works in one process only, because an event of `threading` wakes the consumers.
+It works in one process only, because an event of `threading` wakes the consumers. A consumer that
+keeps up also gets its messages in memory, so its only statement is the one that deletes them.
 """
 
 import logging
 import threading
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from functools import partial
+from typing import Any
 
-from django.db import close_old_connections
+import orjson
+from django.db import close_old_connections, connections
 from django.db.models import QuerySet
 
 from common import embedded_parts
 from common.backoff import waits
-from common.db import atomic, on_commit
+from common.db import alias, execute, on_commit
 from common.errors import OUTAGES, Unavailable
+from common.queries import fetch
+from common.single_rows import execute_frequent
 from messaging import loop_health, watches
 from messaging.broker import Message, dead_queue
 from messaging.models import QueuedMessage
 from messaging.worker import Delivery, Worker, workers
 
-_TIMER_SECONDS = 1.0  # for messages from other processes, such as dead letters that are sent back
+# `bindings` has the routing keys by queue, as JSON. Each row has the number of events and
+# a message. Without messages, there is one row with nulls.
+_MOVE = """
+WITH event AS (
+    UPDATE messaging_outboxevent SET published_at = now() WHERE id = ANY(ARRAY(
+        SELECT id FROM messaging_outboxevent WHERE published_at IS NULL
+        ORDER BY id LIMIT %(limit)s FOR UPDATE SKIP LOCKED
+    ))
+    RETURNING id, routing_key, body, traceparent
+), message AS (
+    INSERT INTO messaging_queuedmessage (queue, message_id, routing_key, body, traceparent)
+    SELECT queue.key, id, routing_key, convert_to(body, 'UTF8'), traceparent
+    FROM event JOIN jsonb_each(%(bindings)s::jsonb) queue ON queue.value ? routing_key
+    ORDER BY id
+    RETURNING queue, id, message_id, routing_key, body, traceparent
+)
+SELECT * FROM (SELECT count(*) FROM event) moved LEFT JOIN message ON true ORDER BY id
+"""
+_READ = """
+SELECT id, message_id, routing_key, body, traceparent FROM messaging_queuedmessage
+WHERE queue = %s ORDER BY id LIMIT %s
+"""
+_DELETE = "DELETE FROM messaging_queuedmessage WHERE id IN ({rows})"
+# The commit does not wait for the disk. If PostgreSQL loses it, the messages are handled again.
+_WITHOUT_FLUSH = " RETURNING set_config('synchronous_commit', 'off', true)"
 
 log = logging.getLogger(__name__)
+
+
+class _Arrivals:
+    """Wakes the consumer of a queue. Keeps the messages of one commit at most."""
+
+    def __init__(self) -> None:
+        self._lock = threading.Lock()
+        self._woken = threading.Event()
+        self._deliveries: Sequence[Delivery] = ()
+
+    def announce(self, deliveries: Sequence[Delivery] = ()) -> None:
+        with self._lock:
+            self._deliveries = () if self._woken.is_set() else deliveries
+            self._woken.set()
+
+    def take(self) -> Sequence[Delivery]:
+        """Waits for new messages. Returns them all, or none if the caller must read the table."""
+        self._woken.wait()
+        with self._lock:
+            self._woken.clear()
+            deliveries, self._deliveries = self._deliveries, ()
+        return deliveries
 
 
 class InProcessBroker:
     def __init__(self) -> None:
         embedded_parts.register("broker", self)
-        self._arrivals: dict[str, threading.Event] = {}
+        self._arrivals: dict[str, _Arrivals] = {}
 
     def declare(self, workers: Sequence[Worker]) -> None:
         pass
 
     def publish(self, messages: Sequence[Message]) -> list[Message]:
-        with atomic("messaging"):
-            rows = QueuedMessage.objects.bulk_create(
-                QueuedMessage(
-                    queue=worker.queue,
-                    message_id=message.message_id,
-                    routing_key=message.routing_key,
-                    body=message.body,
-                    traceparent=message.traceparent,
-                )
-                for message in messages
-                for worker in workers().values()
-                if message.routing_key in worker.handlers and message.queue in (None, worker.queue)
+        stored = QueuedMessage.objects.bulk_create(
+            QueuedMessage(
+                queue=worker.queue,
+                message_id=message.message_id,
+                routing_key=message.routing_key,
+                body=message.body,
+                traceparent=message.traceparent,
             )
-            on_commit("messaging", partial(self._wake_consumers, {row.queue for row in rows}))
+            for message in messages
+            for worker in workers().values()
+            if message.routing_key in worker.handlers and message.queue in (None, worker.queue)
+        )
+        rows = [(m.queue, m.id, m.message_id, m.routing_key, m.body, m.traceparent) for m in stored]
+        on_commit("messaging", partial(self._announce, rows))
         return []
 
+    def can_move_from(self, using: str) -> bool:
+        """Whether `move_pending` works for the outbox of this database."""
+        return using == alias("messaging") and _is_postgresql()
+
+    def move_pending(self, limit: int) -> int:
+        """Does the work of `messaging.relay.relay_batch` by one statement."""
+        bindings = {worker.queue: list(worker.handlers) for worker in workers().values()}
+        rows = fetch("messaging", _MOVE, limit=limit, bindings=orjson.dumps(bindings).decode())
+        on_commit("messaging", partial(self._announce, [row[1:] for row in rows if row[1]]))
+        return int(rows[0][0])
+
     def run_once(self, worker: Worker) -> int:
-        waiting = self._queue(worker.queue).order_by("id")[: worker.batch]
-        deliveries = [
-            Delivery(
-                tag=row.id,
-                message_id=row.message_id,
-                routing_key=row.routing_key,
-                body=bytes(row.body),
-                traceparent=row.traceparent,
-            )
-            for row in waiting
-        ]
-        if not deliveries:
-            return 0
-        dead = worker.process(deliveries)
-        with atomic("messaging"):
-            tags = {delivery.tag for delivery in deliveries}
-            QueuedMessage.objects.filter(id__in=tags - dead).delete()
-            QueuedMessage.objects.filter(id__in=dead).update(queue=dead_queue(worker.queue))
+        deliveries = _read_batch(worker)
+        _handle(worker, deliveries)
         return len(deliveries)
 
     def consume(self, worker: Worker, stop: threading.Event) -> None:
         waiting = self._queue(worker.queue).order_by("id")
         with watches.watching(waiting, seconds=watches.SECONDS) as watch:
-            self._consume(worker, watch, stop)
+            # for messages from other processes, such as dead letters that are sent back
+            watch.subscribe(self._arrivals_in(worker.queue).announce, stop)
+            self._consume(worker, stop)
 
-    def _consume(self, worker: Worker, watch: watches.Watch, stop: threading.Event) -> None:
+    def _consume(self, worker: Worker, stop: threading.Event) -> None:
         pauses = waits()
-        arrival = self._arrival_in(worker.queue)
-        arrival.set()
-        while not stop.is_set():
+        arrivals = self._arrivals_in(worker.queue)
+        arrivals.announce()
+        newest_tag = 0
+        while True:
+            deliveries = arrivals.take()[: worker.batch]
+            if stop.is_set():
+                return
             try:
                 close_old_connections()
-                if arrival.is_set() or watch.holds():
-                    arrival.clear()
-                    if self.run_once(worker) == worker.batch:
-                        arrival.set()
+                # A read of the table may have found them before they were announced.
+                if not deliveries or deliveries[0].tag <= newest_tag:
+                    deliveries = _read_batch(worker)
+                newest_tag = max([newest_tag, *(delivery.tag for delivery in deliveries)])
+                _handle(worker, deliveries)
+                if len(deliveries) == worker.batch:
+                    arrivals.announce()
                 loop_health.mark(worker.queue, up=True)
                 pauses = waits()
-                arrival.wait(_TIMER_SECONDS)
             except (Unavailable, *OUTAGES) as error:
-                arrival.set()
+                arrivals.announce()
                 loop_health.mark(worker.queue, up=False)
                 pause = next(pauses)
                 log.warning("%s: retrying in %.1f s: %s", worker.queue, pause, error)
@@ -122,7 +177,7 @@ class InProcessBroker:
             .values_list("id", flat=True)[:limit]
         )
         count = QueuedMessage.objects.filter(id__in=list(ids)).update(queue=worker.queue)
-        self._wake_consumers([worker.queue])
+        self._arrivals_in(worker.queue).announce()
         return count
 
     def close(self) -> None:
@@ -131,9 +186,38 @@ class InProcessBroker:
     def _queue(self, queue: str) -> QuerySet[QueuedMessage]:
         return QueuedMessage.objects.filter(queue=queue)
 
-    def _wake_consumers(self, queues: Iterable[str]) -> None:
-        for queue in queues:
-            self._arrival_in(queue).set()
+    def _announce(self, rows: Iterable[Sequence[Any]]) -> None:
+        """Each row has a queue and the arguments of `_delivery`."""
+        by_queue = defaultdict(list)
+        for queue, *columns in rows:
+            by_queue[queue].append(_delivery(*columns))
+        for queue, deliveries in by_queue.items():
+            self._arrivals_in(queue).announce(deliveries)
 
-    def _arrival_in(self, queue: str) -> threading.Event:
-        return self._arrivals.setdefault(queue, threading.Event())
+    def _arrivals_in(self, queue: str) -> _Arrivals:
+        return self._arrivals.get(queue) or self._arrivals.setdefault(queue, _Arrivals())
+
+
+def _read_batch(worker: Worker) -> list[Delivery]:
+    return [_delivery(*row) for row in execute("messaging", _READ, [worker.queue, worker.batch])]
+
+
+def _handle(worker: Worker, deliveries: Sequence[Delivery]) -> None:
+    """Handles the messages, and removes them from their queue."""
+    if not deliveries:
+        return
+    if dead := worker.process(deliveries):
+        QueuedMessage.objects.filter(id__in=dead).update(queue=dead_queue(worker.queue))
+    if tags := [(delivery.tag,) for delivery in deliveries if delivery.tag not in dead]:
+        ending = _WITHOUT_FLUSH if _is_postgresql() else ""
+        execute_frequent("messaging", _DELETE + ending, tags)
+
+
+def _delivery(
+    id: int, message_id: str, routing_key: str, body: bytes | memoryview, traceparent: str | None
+) -> Delivery:
+    return Delivery(id, message_id, routing_key, bytes(body), traceparent)
+
+
+def _is_postgresql() -> bool:
+    return connections[alias("messaging")].vendor == "postgresql"
