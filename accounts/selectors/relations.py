@@ -11,6 +11,7 @@ from django.utils import timezone
 from common.db import execute_with_values
 from common.ids import first_id_at
 from common.queries import fetch
+from common.single_rows import execute_frequent
 from grpc_services.clients.accounts import Pair, Relation
 
 # By fact: its table, the column with the viewer, and the one with the user. The mutes come first,
@@ -95,7 +96,9 @@ def find_relations(pairs: Collection[Pair], *, facts: Collection[str] = ()) -> d
     named = "WITH pair (viewer_id, person_id) AS ({rows}) "
     statement = named + " UNION ALL ".join(selects)
     found: dict[Pair, dict[str, Any]] = {}
-    for fact, viewer_id, user_id, *mute in execute_with_values("accounts", statement, pairs):
+    # The statement for `long_followed_by` contains the time.
+    run = execute_with_values if "long_followed_by" in facts else execute_frequent
+    for fact, viewer_id, user_id, *mute in run("accounts", statement, pairs):
         if fields := _fields(fact, *mute):
             found.setdefault((viewer_id, user_id), {}).update(fields)
     return {pair: _relation_of(**fields) for pair, fields in found.items()}
