@@ -4,7 +4,7 @@ from typing import Any
 
 from live.consumers import LiveConsumer
 from live.dialects import DialectConsumer
-from twitter_project.threaded_wsgi import Receive, Scope, Send, ThreadedWSGI
+from twitter_project.threaded_wsgi import Receive, Scope, Send, ThreadedWSGI, encode_headers
 
 
 class Handler:
@@ -28,6 +28,6 @@ class Handler:
             connect = self._connect_in_dialect if subscriber.client else self._connect
             await connect({**scope, "subscriber": subscriber}, receive, send)
             return
-        answer = {"status": status, "headers": headers}
+        answer = {"status": status, "headers": encode_headers(headers)}
         await send({"type": "websocket.http.response.start", **answer})
         await send({"type": "websocket.http.response.body", "body": b"".join(content)})

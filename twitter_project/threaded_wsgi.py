@@ -14,8 +14,8 @@ import re
 import sys
 import time
 from collections.abc import Awaitable, Callable, Iterable, Iterator
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import aclosing, suppress
+from functools import lru_cache
 from io import BytesIO, RawIOBase
 from typing import Any, NamedTuple
 
@@ -26,11 +26,16 @@ from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
 from common.http.streaming import HAS_EVENT_LOOP
 from common.observability.metrics import STORAGE_FAILURES
 from twitter_project import request_bodies
+from twitter_project.thread_pool import ThreadPool
 
 Scope = dict[str, Any]
 Receive = Callable[[], Awaitable[dict[str, Any]]]
 Send = Callable[[dict[str, Any]], Awaitable[None]]
 Application = Callable[[dict[str, Any], Callable[..., Any]], Iterable[bytes]]
+Headers = list[tuple[str, str]]
+
+# The key in a scope of our own server's shortcut for a response (`http_protocol.py`).
+SEND_WHOLE = "microblog.send_whole"
 
 # A client that reads or sends nothing for so long is disconnected. A small body has so long in all.
 STALLED_SECONDS = 30.0
@@ -62,37 +67,43 @@ _CONSTANT = {
 
 class Answer(NamedTuple):
     status: int
-    headers: list[tuple[bytes, bytes]]
+    headers: Headers
     content: Any  # a list of bytes, or Django's streaming response
 
 
 class ThreadedWSGI:
     def __init__(self, application: Application, threads: int) -> None:
         self._application = application
-        self._pool = ThreadPoolExecutor(threads, thread_name_prefix="request")
-        self._upload_pool = ThreadPoolExecutor(_UPLOAD_THREADS, thread_name_prefix="upload")
-        self._file_pool = ThreadPoolExecutor(_FILE_THREADS, thread_name_prefix="file")
+        self._pool = ThreadPool(threads, "request")
+        self._upload_pool = ThreadPool(_UPLOAD_THREADS, "upload")
+        self._file_pool = ThreadPool(_FILE_THREADS, "file")
         self._file_paths = re.compile(settings.FILE_PATHS)
         self._waiting_files = 0
         self._dropping = asyncio.Lock()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        loop = asyncio.get_running_loop()
+        send_whole = scope.pop(SEND_WHOLE, None)  # it refers to the scope, which makes a cycle
         length = _content_length(scope)
         is_upload = length != 0 and _is_upload(scope)
         # It is not asked for yet, so a client that expects `100 Continue` sends no refused file.
         is_large = is_upload and (length is None or length > settings.MAX_BODY_BYTES)
-        body = _Upload(receive, loop) if is_large else await _read_body(length, receive)
+        body = _Upload(receive) if is_large else await _read_body(length, receive)
         if scope["method"] == "GET" and self._file_paths.search(scope["path"]):
             pool = self._file_pool
             status, headers, content = await self._open_file(scope, body)
         else:
             pool = self._upload_pool if is_upload else self._pool
-            status, headers, content = await loop.run_in_executor(pool, self._run, scope, body)
+            status, headers, content = await pool.run(self._run, scope, body)
         if is_large and body.has_more:
             await self._refuse_upload(Answer(status, headers, content), receive, send)
             return
-        await send({"type": "http.response.start", "status": status, "headers": headers})
+        if (
+            send_whole
+            and isinstance(content, list)
+            and send_whole(status, headers, b"".join(content))
+        ):
+            return
+        await _send_head(status, headers, send)
         if isinstance(content, list):
             await send({"type": "http.response.body", "body": b"".join(content)})
         elif content.is_async:
@@ -102,8 +113,7 @@ class ThreadedWSGI:
 
     async def ask(self, scope: Scope) -> Answer:
         """The application's answer to a request without a body, as soon as a thread is free."""
-        loop = asyncio.get_running_loop()
-        return await loop.run_in_executor(self._pool, self._run, scope, BytesIO())
+        return await self._pool.run(self._run, scope, BytesIO())
 
     async def _open_file(self, scope: Scope, body: Any) -> Answer:
         if self._waiting_files >= MAX_WAITING_FILES:
@@ -111,8 +121,7 @@ class ThreadedWSGI:
             return _refuse_file()
         self._waiting_files += 1
         try:
-            loop = asyncio.get_running_loop()
-            return await loop.run_in_executor(self._file_pool, self._run, scope, body)
+            return await self._file_pool.run(self._run, scope, body)
         finally:
             self._waiting_files -= 1
 
@@ -122,19 +131,14 @@ class ThreadedWSGI:
             make_environ(scope, body), lambda status, headers: started.extend((status, headers))
         )
         status, headers = started
-        # Django's cookies begin with a space.
-        encoded = [
-            (name.encode("latin-1"), value.strip().encode("latin-1")) for name, value in headers
-        ]
-        return Answer(int(status[:3]), encoded, content)
+        return Answer(int(status[:3]), headers, content)
 
     async def _refuse_upload(self, answer: Answer, receive: Receive, send: Send) -> None:
         """Answers at once, and drops the rest of the body for some seconds.
 
         Closing a connection with unread bytes resets it, and the client may lose the answer.
         """
-        headers = [*answer.headers, (b"connection", b"close")]
-        await send({"type": "http.response.start", "status": answer.status, "headers": headers})
+        await _send_head(answer.status, [*answer.headers, ("Connection", "close")], send)
         await _send_part(b"".join(answer.content), send)
         with suppress(TimeoutError):
             async with asyncio.timeout(_LINGER_SECONDS):
@@ -144,29 +148,33 @@ class ThreadedWSGI:
         await send({"type": "http.response.body"})
 
 
-async def _send_parts(
-    response: Any, pool: ThreadPoolExecutor, receive: Receive, send: Send
-) -> None:
-    loop = asyncio.get_running_loop()
+def encode_headers(headers: Headers) -> list[tuple[bytes, bytes]]:
+    # Django's cookies begin with a space.
+    return [(name.encode("latin-1"), value.strip().encode("latin-1")) for name, value in headers]
+
+
+async def _send_head(status: int, headers: Headers, send: Send) -> None:
+    encoded = encode_headers(headers)
+    await send({"type": "http.response.start", "status": status, "headers": encoded})
+
+
+async def _send_parts(response: Any, pool: ThreadPool, receive: Receive, send: Send) -> None:
     parts: Iterator[bytes] = iter(response)
     disconnect = asyncio.create_task(_wait_for_disconnect(receive))
     try:
-        while part := await loop.run_in_executor(pool, _join_next, parts):
+        while part := await pool.run(_join_next, parts):
             if disconnect.done():
                 return
             await _send_part(part, send)
         await send({"type": "http.response.body"})
     finally:
         disconnect.cancel()
-        await loop.run_in_executor(pool, response.close)
+        await pool.run(response.close)
 
 
 def _refuse_file() -> Answer:
     body = json.dumps(error_body("unavailable", "too many files are being read: try again"))
-    headers = [
-        (b"content-type", b"application/json"),
-        (b"retry-after", b"%d" % RETRY_AFTER_SECONDS),
-    ]
+    headers = [("Content-Type", "application/json"), ("Retry-After", str(RETRY_AFTER_SECONDS))]
     return Answer(503, headers, [body.encode()])
 
 
@@ -232,18 +240,16 @@ def make_environ(scope: Scope, body: Any) -> dict[str, Any]:
         "wsgi.url_scheme": scope["scheme"].replace("ws", "http", 1),
         "wsgi.input": body,
     }
-    cookies = []
-    for raw_name, raw_value in scope["headers"]:
-        name, value = raw_name.decode("latin-1"), raw_value.decode("latin-1")
-        if name == "cookie":
-            cookies.append(value)
-        elif name in ("content-type", "content-length"):
-            environ[name.upper().replace("-", "_")] = value
-        else:
-            environ[f"HTTP_{name.upper().replace('-', '_')}"] = value
-    if cookies:
-        environ["HTTP_COOKIE"] = ";".join(cookies)
+    for name, raw_value in scope["headers"]:
+        key, value = _make_key(name), raw_value.decode("latin-1")
+        environ[key] = f"{environ[key]};{value}" if name == b"cookie" and key in environ else value
     return environ
+
+
+@lru_cache(maxsize=128)
+def _make_key(header: bytes) -> str:
+    key = header.decode("latin-1").upper().replace("-", "_")
+    return key if header in (b"content-type", b"content-length") else f"HTTP_{key}"
 
 
 async def _read_body(length: int | None, receive: Receive) -> Any:
@@ -294,10 +300,10 @@ async def _receive(receive: Receive) -> dict[str, Any]:
 class _Upload(RawIOBase):
     """A large body that is still arriving. It ends early if the client disconnects."""
 
-    def __init__(self, receive: Receive, loop: asyncio.AbstractEventLoop) -> None:
+    def __init__(self, receive: Receive) -> None:
         self._left = b""
         self._receive = receive
-        self._loop = loop
+        self._loop = asyncio.get_running_loop()
         self.has_more = True
 
     def readable(self) -> bool:

@@ -125,19 +125,22 @@ def test_static_files_are_served(served: Server) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "request_bytes",
+    ("request_bytes", "status"),
     [
-        b"GET /health HTTP/1.1\r\nHost: localhost\r\nX: %b" % (b"a" * 1_000_000),
-        b"GET /health HTTP/1.1\r\nHost: local\rhost\r\n\r\n",
-        b"\x16\x03\x01\r\n\r\n",
+        (b"GET /health HTTP/1.1\r\nHost: localhost\r\nX: %b" % (b"a" * 1_000_000), b"431"),
+        (b"GET /health HTTP/1.1\r\nHost: local\rhost\r\n\r\n", b"400"),
+        (b"\x16\x03\x01\r\n\r\n", b"400"),
     ],
+    ids=["oversized", "malformed", "TLS"],
 )
-def test_a_malformed_or_oversized_request_is_refused(served: Server, request_bytes: bytes) -> None:
+def test_a_malformed_or_oversized_request_is_refused(
+    served: Server, request_bytes: bytes, status: bytes
+) -> None:
     port = int(served.address.rpartition(":")[2])
     with socket.create_connection(("127.0.0.1", port), timeout=10) as client:
         with suppress(ConnectionError):  # refused before all of it was sent
             client.sendall(request_bytes)
-        assert client.recv(100).split()[1] == b"400"
+        assert client.recv(100).split()[1] == status
 
 
 @pytest.mark.slow

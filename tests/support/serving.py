@@ -72,7 +72,7 @@ def start(
     `copy_of` is a data folder to begin with, such as the fixture `demo_data`.
     """
     port = port or ports.find_free()
-    words = [command, "--port", str(port)] if command == "serve" else [command, str(port)]
+    words = [command, str(port)] if command == "runserver" else [command, "--port", str(port)]
     data = folder / "var"
     if copy_of is not None:
         shutil.copytree(copy_of, data)

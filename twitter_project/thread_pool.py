@@ -1,0 +1,80 @@
+"""Threads that run blocking calls for an event loop, at less cost than `run_in_executor`."""
+
+import asyncio
+from collections import deque
+from collections.abc import Callable
+from contextlib import suppress
+from queue import SimpleQueue
+from threading import Lock, Thread
+from typing import Any, TypeVar
+
+T = TypeVar("T")
+
+_Call = tuple[asyncio.Future[Any], Callable[..., Any], tuple[Any, ...]]
+
+
+class ThreadPool:
+    """Starts threads as calls need them, and prefers the thread that worked last.
+
+    A site with one request at a time thus uses one thread and one connection to the database.
+    """
+
+    def __init__(self, size: int, name: str) -> None:
+        self._size = size
+        self._name = name
+        self._started = 0
+        self._lock = Lock()
+        self._idle: list[SimpleQueue[_Call]] = []  # the inboxes of threads without a call
+        self._backlog: deque[_Call] = deque()
+
+    def run(self, function: Callable[..., T], *arguments: Any) -> asyncio.Future[T]:
+        """Calls begin in their order. One that is cancelled while it waits does not begin."""
+        future: asyncio.Future[T] = asyncio.get_running_loop().create_future()
+        call = (future, function, arguments)
+        with self._lock:
+            if self._idle:
+                inbox = self._idle.pop()
+            elif self._started < self._size:
+                inbox = self._start_thread()
+            else:
+                self._backlog.append(call)
+                return future
+        inbox.put(call)
+        return future
+
+    def _start_thread(self) -> SimpleQueue[_Call]:
+        inbox: SimpleQueue[_Call] = SimpleQueue()
+        name = f"{self._name}_{self._started}"
+        Thread(target=self._work, args=[inbox], name=name, daemon=True).start()
+        self._started += 1
+        return inbox
+
+    def _work(self, inbox: SimpleQueue[_Call]) -> None:
+        while True:
+            self._run_next(inbox)
+
+    def _run_next(self, inbox: SimpleQueue[_Call]) -> None:
+        future, function, arguments = inbox.get()
+        result, error = None, None
+        try:
+            if not future.cancelled():
+                result = function(*arguments)
+        except BaseException as raised:
+            error = raised
+        with self._lock:
+            if self._backlog:
+                inbox.put(self._backlog.popleft())
+            else:
+                self._idle.append(inbox)
+        # This comes last, so that the event loop seldom wakes up only to wait for the GIL.
+        with suppress(RuntimeError):  # the loop has closed
+            future.get_loop().call_soon_threadsafe(_finish, future, result, error)
+
+
+def _finish(future: asyncio.Future[Any], result: Any, error: BaseException | None) -> None:
+    if future.cancelled():
+        return
+    if error is None:
+        future.set_result(result)
+    else:
+        future.set_exception(error)
