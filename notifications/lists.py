@@ -21,9 +21,10 @@ from notifications.models import (
 from notifications.selectors import find_groups
 
 # The newest rows of one kind. A list merges those of its kinds, so it reads no row of another kind.
+# The subquery keeps PostgreSQL off `notifications_of_posts`, which mixes kinds.
 _OF_KIND = """SELECT * FROM (
     SELECT * FROM {table}
-    WHERE user_id = %(user_id)s AND kind = '{kind}' AND {id} < %(key)s{condition}
+    WHERE user_id = %(user_id)s AND kind = (SELECT '{kind}') AND {id} < %(key)s{condition}
     ORDER BY {id} DESC LIMIT %(limit)s
 ) of_kind"""
 # The rest of the condition of the index `notifications_outside_chats`.

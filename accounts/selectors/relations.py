@@ -52,9 +52,12 @@ LONG_FOLLOW = timedelta(days=3)
 
 
 def _look_up(fact: str, column: str) -> str:
-    """A subquery for each person uses the index of the pairs, however many rows the viewer has."""
+    """Looks each person up in the index of the pairs, if the viewer has any row in the table."""
     table, viewer, user = _TABLES[fact]
-    return f"(SELECT {column} FROM {table} WHERE {viewer} = %(viewer_id)s AND {user} = person.id)"  # noqa: S608 our names
+    return f"""(
+        SELECT {column} FROM {table} WHERE {viewer} = %(viewer_id)s AND {user} = person.id
+        AND (SELECT min({viewer}) FROM {table} WHERE {viewer} >= %(viewer_id)s) = %(viewer_id)s
+    )"""  # noqa: S608 our names
 
 
 _MUTES, _FLAGS = tuple(_TABLES)[:2], tuple(_TABLES)[2:]

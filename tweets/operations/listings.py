@@ -300,7 +300,7 @@ def list_public(
 
     Without replies and reposts.
     """
-    find = listings.public_with_threads if threads == "true" else listings.public
+    find = partial(listings.public, with_threads=threads == "true", only_media=bool(only))
     return _show_timeline(find, caller, limit, only, Q(), cursor=cursor, **lower)
 
 

@@ -1,8 +1,8 @@
-"""The ids of the conversation around a tweet. Each function takes one query at most."""
+"""The ids of the conversation around a tweet. Each function takes two queries at most."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, partial
 from typing import NamedTuple
 
 from django.db import connections
@@ -100,12 +100,22 @@ def find_ancestors_with_gaps(tweet: Place) -> Ancestors:
 
 def find_parts(tweet: Place, gaps: Gaps) -> list[int]:
     """The author's replies to the tweet, to those replies, and so on, oldest first."""
-    thread = {"root_id": tweet.root_id or tweet.id, "id": tweet.id, "user_id": tweet.user_id}
     parts: list[int] = []
-    for id, parent_id in fetch("tweets", _select_continuations(), **thread):
-        if len(parts) < MAX_PARTS and parent_id and gaps.skip(parent_id) in (tweet.id, *parts):
+    for id, parent_id in _iter_continuations(tweet):
+        if parent_id and gaps.skip(parent_id) in (tweet.id, *parts):
             parts.append(id)
+        if len(parts) == MAX_PARTS:
+            break
     return parts
+
+
+def _iter_continuations(tweet: Place) -> Iterator[tuple[int, ...]]:
+    """Takes a second query only if the caller needs more rows than a thread can have parts."""
+    thread = {"root_id": tweet.root_id or tweet.id, "user_id": tweet.user_id}
+    read = partial(fetch, "tweets", _select_continuations(), **thread)
+    yield from (first := read(id=tweet.id, limit=MAX_PARTS))
+    if len(first) == MAX_PARTS:
+        yield from read(id=first[-1][0], limit=_MAX_CONTINUATIONS - MAX_PARTS)
 
 
 @cache
@@ -114,7 +124,7 @@ def _select_continuations() -> str:
         root_id=Param("root_id"), id__gt=Param("id"), parent_user_id=F("user_id")
     )
     continuations = by_index(own, "user_id", Param("user_id"), ("user_id", "id"))
-    return to_sql(continuations.values_list("id", "parent_id")[:_MAX_CONTINUATIONS])
+    return to_sql(continuations.values_list("id", "parent_id")) + " LIMIT %(limit)s"
 
 
 def list_replies(

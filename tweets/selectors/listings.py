@@ -19,7 +19,7 @@ from common.queries import Param, fetch, to_sql
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import PUBLIC, FollowedTag
 from tweets.models import Bookmark, Like, Tweet, TweetMedia, TweetTag
-from tweets.selectors.conditions import IN_OWN_THREAD
+from tweets.selectors.conditions import IN_OWN_THREAD, WITH_MEDIA
 from tweets.selectors.unions import select_newest
 
 MAX_FOLDERS = 100
@@ -54,21 +54,25 @@ def pinned_by(author_id: int) -> list[int]:
     return [id for (id,) in fetch("tweets", _PINNED, author_id=author_id)]
 
 
-def public(key: int | None, limit: int) -> list[Listed]:
-    """Everyone's tweets for everyone, without replies, reposts and imported ones."""
-    return fetch_below(_select_public(with_threads=False), key, limit)
+def public(
+    key: int | None, limit: int, *, with_threads: bool = False, only_media: bool = False
+) -> list[Listed]:
+    """Everyone's tweets for everyone, without replies, reposts and imported ones.
 
-
-def public_with_threads(key: int | None, limit: int) -> list[Listed]:
-    """As `public`, with the replies of authors to their own tweets."""
-    return fetch_below(_select_public(with_threads=True), key, limit)
+    `with_threads` adds the replies of authors to their own tweets. With `only_media`, a tweet
+    without media keeps its place, so that the query stays bounded, but names no entry.
+    """
+    rows = fetch("tweets", _select_public(with_threads), key=key or MAX_ID, limit=limit)
+    return [Listed(id, id if has_media or not only_media else 0) for id, has_media in rows]
 
 
 @cache
-def _select_public(*, with_threads: bool) -> str:
+def _select_public(with_threads: bool) -> str:
     posted = Tweet.objects.tweets().filter(visibility=PUBLIC, imported=False, id__lt=KEY)
     shown = Q(parent_id=None) | IN_OWN_THREAD if with_threads else Q(parent_id=None)
-    return select_page(posted.filter(shown).order_by("-id"), "id")
+    return select_page(
+        posted.filter(shown).annotate(has_media=WITH_MEDIA).order_by("-id"), "id", "has_media"
+    )
 
 
 def tagged(tag: str, key: int | None, limit: int) -> list[Listed]:
@@ -138,8 +142,8 @@ def top_replies_to(tweet_ids: Collection[int], key: int | None, limit: int) -> l
     return [Listed(position, id) for position, id in enumerate(ids, start=first + 1)]
 
 
-def select_page(rows: QuerySet[Any], column: str) -> str:
-    return f"{to_sql(rows.values(column))} LIMIT %(limit)s"
+def select_page(rows: QuerySet[Any], *columns: Any) -> str:
+    return f"{to_sql(rows.values_list(*columns))} LIMIT %(limit)s"
 
 
 def fetch_below(statement: str, key: int | None, limit: int, **values: int | str) -> list[Listed]:
