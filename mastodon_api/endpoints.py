@@ -20,6 +20,7 @@ from django.http import HttpRequest, HttpResponse
 from common import errors
 from common.http import multipart
 from common.http.exceptions import CHALLENGE, RETRY_AFTER_SECONDS, STATUS
+from common.http.headers import add_own_headers
 from common.http.json import JSON
 from common.http.throttling import client_address
 from grpc_services.people import acting, noting_verdicts
@@ -135,8 +136,7 @@ def make_view(endpoints: Mapping[str, Endpoint]) -> Callable[..., HttpResponse]:
             except (errors.ServiceError, *errors.OUTAGES) as error:
                 response = show_error(error)
         if verdicts:
-            for name, value in min(verdicts, key=lambda verdict: verdict.left).headers().items():
-                response[name] = value
+            add_own_headers(response, min(verdicts, key=lambda verdict: verdict.left).headers())
         return response
 
     has_files = any(found.takes_files for found in endpoints.values())

@@ -1,6 +1,7 @@
 """Turns Mastodon's bounds into those of operations, and their cursors into the header `Link`."""
 
 from collections.abc import Callable
+from functools import lru_cache
 from typing import Any, NamedTuple, Protocol
 from urllib.parse import quote, unquote
 
@@ -76,7 +77,7 @@ def read_downwards(
     page = read(cursor=cursor, limit=read_limit(call, limits), **arguments)
     links = {("next", "max_id"): page["next"], ("prev", "min_id"): page.get("previous")}
     if any(links.values()):
-        url = _begin_url(call)
+        url = call.site + _begin_url(call.request.path, call.request.META.get("QUERY_STRING", ""))
         call.headers["Link"] = ", ".join(
             f'<{url}{name}={bounds.show(bound)}>; rel="{relation}"'
             for (relation, name), bound in links.items()
@@ -92,12 +93,13 @@ def _read_bound(call: Call, name: str, bounds: Bounds) -> int | None:
     return number if number is None or number == MAX_ID else bounds.read(number)
 
 
-def _begin_url(call: Call) -> str:
+@lru_cache(64)  # apps repeat a few URLs
+def _begin_url(path: str, query: str) -> str:
     """The request's URL without its bounds, ready for one more parameter."""
-    pairs = call.request.META.get("QUERY_STRING", "").split("&")
+    pairs = query.split("&")
     kept = "".join(f"{pair}&" for pair in pairs if pair and _name_of(pair) not in _NOT_IN_LINKS)
     query = quote(kept, safe="%&=+", encoding="latin-1")  # as WSGI has decoded its bytes
-    return f"{call.site}{escape_uri_path(call.request.path)}?{query}"
+    return f"{escape_uri_path(path)}?{query}"
 
 
 def _name_of(pair: str) -> str:

@@ -45,7 +45,7 @@ class Params:
 
     def clearable(self, name: str) -> str | None:
         """A text that an empty value clears. Of several values, the last one counts."""
-        items = self._items(name)
+        items = self._items(name) if name in self._values else ()
         return self._as_text(name, items[-1]) if items else None
 
     def text(self, name: str) -> str | None:

@@ -7,6 +7,8 @@ from mastodon_api import views  # noqa: F401 declares the endpoints
 from mastodon_api.endpoints import DECLARED, make_view
 from mastodon_api.ids import tweet_id_of
 
+_FREQUENT = ("/statuses", "/context", "/favourite")
+
 
 class Id(StringConverter):
     regex = r"[0-9]{1,19}"
@@ -27,8 +29,8 @@ register_converter(StatusId, "status")
 
 
 def _routes(prefix: str, paths: list[str]) -> list[URLPattern]:
-    """Timelines come first, and fixed paths before others. A slash at the end needs no redirect."""
-    ordered = sorted(paths, key=lambda name: ("/timelines/" not in name, "<" in name))
+    """Fixed paths come first, and then frequent ones. A slash at the end needs no redirect."""
+    ordered = sorted(paths, key=lambda name: ("<" in name, not name.endswith(_FREQUENT)))
     made = {name: make_view(DECLARED[name]) for name in ordered}
     return [
         path(name.removeprefix(prefix) + slash, view)

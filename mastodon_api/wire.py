@@ -3,13 +3,15 @@
 The middleware applies them, so that its own refusals, such as a 413, have them too.
 """
 
-from datetime import timedelta
+import math
+import time
+from functools import lru_cache
 
 import orjson
 from django.http import HttpResponse, HttpResponseBase
-from django.utils import timezone
 
-from common.times import format_time
+from common.http.headers import add_own_headers
+from common.times import format_time, from_ms
 
 # The page of consent, /oauth/authorize, is not among them: other sites must never read it.
 PATHS = (
@@ -33,13 +35,21 @@ def finish(response: HttpResponseBase) -> None:
     headers = response.headers
     headers["Access-Control-Allow-Origin"] = "*"
     headers["Access-Control-Expose-Headers"] = _EXPOSED
-    if "RateLimit-Limit" in headers:
-        full_at = timezone.now() + timedelta(seconds=int(headers["RateLimit-Reset"]))
-        headers["X-RateLimit-Limit"] = headers["RateLimit-Limit"]
-        headers["X-RateLimit-Remaining"] = headers["RateLimit-Remaining"]
-        headers["X-RateLimit-Reset"] = format_time(full_at)
+    if limit := headers.get("RateLimit-Limit"):
+        full_at = math.ceil(time.time()) + int(headers["RateLimit-Reset"])
+        rate = {
+            "X-RateLimit-Limit": limit,
+            "X-RateLimit-Remaining": headers["RateLimit-Remaining"],
+            "X-RateLimit-Reset": _show_second(full_at),
+        }
+        add_own_headers(response, rate)
     if isinstance(response, HttpResponse) and response.content.startswith(_OUR_ERROR):
         response.content = orjson.dumps(
             {"error": orjson.loads(response.content)["error"]["message"]}
         )
         headers["Content-Length"] = str(len(response.content))
+
+
+@lru_cache(64)
+def _show_second(second: int) -> str:
+    return format_time(from_ms(1000 * second))

@@ -1,6 +1,7 @@
 """Pages of notifications as their recipient sees them."""
 
 from collections.abc import Collection, Iterator, Sequence
+from functools import lru_cache
 
 import orjson
 
@@ -35,9 +36,11 @@ def read_page(
     marks = selectors.get_marks(user_id)
 
     def show(items: Sequence[Item]) -> Iterator[bytes | None]:
-        numbered = _with_app_ids([(user_id, item) for item in items])
-        visible = _show([item for _, item in numbered], user_id, marks.read_up_to, is_brief)
-        yield from (visible.get(item.id) for item in items)
+        numbered = items
+        if not all(item.app_id for item in items):
+            numbered = [item for _, item in _with_app_ids([(user_id, item) for item in items])]
+        visible = _show(numbered, user_id, marks.read_up_to, is_brief)
+        yield from [visible.get(item.id) for item in items]
 
     uncleared = Bounds(lowest=marks.cleared_up_to).apply(find)
     return fill_page(uncleared, show, bounds=bounds, limit=limit, most=_MOST)
@@ -121,9 +124,15 @@ def _show_item(
             **(_ABOUT_A_REPORT if item.kind == "report" else {"kind": item.kind}),
             "actors": actors,
             "count": item.num_actors,
-            "created_at": format_time(created_at(item.id)),
+            "created_at": _show_time(item.id),
             "read": item.marked_read or item.id <= read_up_to,
             **({} if item.held_state is None else {"held": True}),
         }
     )
     return b'%b,"tweet":%b}' % (facts[:-1], tweet.json if tweet else b"null")
+
+
+@lru_cache(4096)
+def _show_time(id: int) -> str:
+    """Memoized, because it takes as long as the rest of an item."""
+    return format_time(created_at(id))

@@ -17,7 +17,7 @@ from tweets.pages import read_entries, read_page
 from tweets.selectors import conversations, listings, reveal_kept
 from tweets.selectors.conversations import Gaps, Reply
 from tweets.selectors.listings import Listed
-from tweets.selectors.threads import Ancestors, Place
+from tweets.selectors.threads import Place
 
 Sort = Literal["oldest", "newest", "top"]
 
@@ -32,7 +32,8 @@ def read_conversation(
     tweet: Place, *, viewer_id: int | None, depth: int, sort: Sort, cursor: str | None, limit: int
 ) -> Json:
     """Raises `NotFound` if the viewer may not see the tweet."""
-    ancestors, shown = _read_with_ancestors(tweet, viewer_id)
+    ancestors = conversations.find_ancestors_with_gaps(tweet)
+    shown = _show_top(tweet, read_entries([tweet.entry_id, *ancestors.ids], viewer_id), viewer_id)
 
     gaps = conversations.find_gaps(tweet)
     part_ids = conversations.find_parts(tweet, gaps)
@@ -62,10 +63,15 @@ def read_context(tweet: Place, *, viewer_id: int | None) -> Json:
 
     As in `read_conversation`, a reply that the viewer may not see hides its branch.
     """
-    ancestors, shown = _read_with_ancestors(tweet, viewer_id)
+    ancestors = conversations.find_ancestors_with_gaps(tweet)
     gaps = conversations.find_gaps(tweet)
     replies = conversations.list_descendants(tweet.id, gaps, limit=MAX_DESCENDANTS)
-    visible = _read([reply.id for reply in replies], viewer_id, may_hide=True)
+    top_ids = [tweet.entry_id, *ancestors.ids]
+    found = read_entries([*top_ids, *(reply.id for reply in replies)], viewer_id)
+    top = [entry for entry in found if entry.entry_id in top_ids]
+    shown = _show_top(tweet, top, viewer_id)
+    visible = _keep_visible(found[len(top) :], viewer_id, may_hide=True)
+
     below: defaultdict[int, list[int]] = defaultdict(list)
     for reply in replies:
         if reply.id in visible:
@@ -81,14 +87,12 @@ def read_context(tweet: Place, *, viewer_id: int | None) -> Json:
     }
 
 
-def _read_with_ancestors(tweet: Place, viewer_id: int | None) -> tuple[Ancestors, dict[int, Json]]:
-    """The second result has the visible ones. Raises `NotFound` unless the tweet is visible."""
-    ancestors = conversations.find_ancestors_with_gaps(tweet)
-    found = read_entries([tweet.entry_id, *ancestors.ids], viewer_id)
+def _show_top(tweet: Place, found: list[HydratedTweet], viewer_id: int | None) -> dict[int, Json]:
+    """Keeps the tweet and its visible ancestors. Raises `NotFound` unless the tweet is visible."""
     shown = _keep_visible(reveal_kept(found, viewer_id), viewer_id, may_hide=False)
     if tweet.id not in shown:
         raise no_such("tweet")
-    return ancestors, shown
+    return shown
 
 
 def find_replies(

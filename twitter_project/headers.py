@@ -6,6 +6,7 @@ from typing import Any
 
 from django.http import HttpRequest, HttpResponseBase
 
+from common.http.headers import add_own_headers
 from twitter_project.routes import Decorator, View
 
 API_HEADERS = {
@@ -59,9 +60,6 @@ def add_headers(request: HttpRequest, response: HttpResponseBase) -> None:
     match = request.resolver_match
     of_route = getattr(match.func, "route_headers", None) if match else None
     headers = {**API_HEADERS, **of_route} if of_route else API_HEADERS
-    own = response.headers
-    for name, value in headers.items():
-        if name not in own:
-            own[name] = value
+    add_own_headers(response, headers)
     if request.is_secure():  # over plain HTTP browsers ignore it and log an error
-        own.setdefault("Cross-Origin-Opener-Policy", "same-origin")
+        response.setdefault("Cross-Origin-Opener-Policy", "same-origin")

@@ -74,4 +74,6 @@ def _log(request: HttpRequest, response: HttpResponseBase, seconds: float) -> No
     """Logs neither path nor query: they hold names, cursors and search terms."""
     method, pattern, status = _method(request), route(request), response.status_code
     fields = {"method": method, "route": pattern, "status": status, "ms": round(seconds * 1000, 2)}
-    log.info("%s %s %d", method, pattern, status, extra=fields)
+    if log.isEnabledFor(logging.INFO):  # `log.info` would search the stack for its caller
+        message = f"{method} {pattern} {status}"
+        log.handle(log.makeRecord(log.name, logging.INFO, "", 0, message, (), None, extra=fields))

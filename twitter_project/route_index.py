@@ -5,14 +5,24 @@ Django tries several hundred routes one after the other, which can take longer t
 
 import re
 from collections.abc import Iterator
-from functools import cache
+from functools import cache, lru_cache
 
 from django.urls import ResolverMatch, URLPattern, URLResolver
 from django.urls.resolvers import RoutePattern
 
+_MAX_MEMOIZED_LENGTH = 200
+
 
 def resolve(root: URLResolver, path: str) -> ResolverMatch:
-    """Gives the same result as `root.resolve`."""
+    """Gives the same result as `root.resolve`.
+
+    Requests share the result, so a converter's value must depend on the path alone.
+    """
+    return (_find if len(path) <= _MAX_MEMOIZED_LENGTH else _find.__wrapped__)(root, path)
+
+
+@lru_cache(512)
+def _find(root: URLResolver, path: str) -> ResolverMatch:
     beginning = _compile_beginnings(root).match(path, 1)
     return _narrow(root, beginning[0] if beginning else "").resolve(path)
 

@@ -1,6 +1,7 @@
 """The HTTP application, and the background threads of embedded parts."""
 
 import gc
+import logging
 import os
 
 import django
@@ -33,6 +34,9 @@ request_started.disconnect(close_old_connections)
 request_started.disconnect(reset_queries)
 request_finished.disconnect(close_caches)
 request_finished.disconnect(reset_urlconf)
+
+# No log format has these.
+logging.logThreads = logging.logProcesses = logging.logMultiprocessing = False
 
 _ = get_resolver().url_patterns  # imports the views, which the first request would wait for
 if "search" in settings.SERVICES:

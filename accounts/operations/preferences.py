@@ -2,41 +2,34 @@
 
 from accounts import app_serializers as shapes
 from accounts import selectors, services
-from accounts.models import User
-from accounts.presentation import show_account
 from common.errors import Invalid, NotFound
 from common.text.folding import fold
 from common.text.tags import require_hashtag
 from common.times import format_time
+from grpc_services.clients.accounts import User
 from grpc_services.words import FOLLOWERS, PUBLIC, narrowest
-from hydration.shapes import Json
+from hydration.shapes import Json, show_user
 from operations.declaring import OptionalAuth, SignedIn, operation
 
 
 @operation("GET", internal=True, scope="read")
 def get_preferences(caller: SignedIn) -> Json:
-    return _show_preferences(selectors.get_account(caller.viewer_id))
+    return _show_preferences(*selectors.get_own_settings(caller.viewer_id))
 
 
 @operation("GET", internal=True, scope="read")
 def get_account_with_preferences(caller: SignedIn) -> Json:
-    user = selectors.get_account(caller.viewer_id)
+    user, own = selectors.get_own_settings(caller.viewer_id)
     return {
-        "user": show_account(user),
-        "preferences": _show_preferences(user),
+        "user": show_user(user),
+        "preferences": _show_preferences(user, own),
         "num_requests": selectors.count_requests(user.id) if user.locked else 0,
     }
 
 
-def _show_preferences(user: User) -> Json:
+def _show_preferences(user: User, own: Json) -> Json:
     """A locked account's default is never wider than its followers."""
-    own = selectors.get_preferences(user.id)
-    return {
-        "visibility": narrowest(own.visibility, FOLLOWERS if user.locked else PUBLIC),
-        "sensitive": own.sensitive,
-        "language": own.language,
-        "discoverable": own.discoverable,
-    }
+    return own | {"visibility": narrowest(own["visibility"], FOLLOWERS if user.locked else PUBLIC)}
 
 
 @operation("POST", internal=True, scope="write", body=shapes.PreferencesBody)

@@ -60,6 +60,7 @@ from accounts.selectors.users import (
     get_account,
     get_accounts,
     get_accounts_named,
+    get_own_settings,
     get_user,
     get_users,
     get_users_named,

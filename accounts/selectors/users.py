@@ -21,6 +21,17 @@ _PUBLIC = tuple(field.name for field in fields(User))
 _ACTIVE = f"SELECT {', '.join(_PUBLIC)} FROM accounts_user WHERE suspended_at IS NULL"  # noqa: S608 our names
 _BY_IDS = f"{_ACTIVE} AND id = ANY(%(ids)s)"
 _BY_NAME = f"{_ACTIVE} AND lower(username) = %(name)s"
+# With the defaults of a user who has no row.
+_PREFERENCES = {
+    field.name: field.get_default()
+    for field in models.Preferences._meta.concrete_fields
+    if field.name in ("visibility", "sensitive", "language", "discoverable")
+}
+_WITH_PREFERENCES = f"""
+SELECT {", ".join([*_PUBLIC, *_PREFERENCES])}
+FROM accounts_user LEFT JOIN accounts_preferences ON user_id = id
+WHERE suspended_at IS NULL AND id = %(id)s
+"""  # noqa: S608 our names
 
 # Every mention and every batch of new tweets runs one of these. The ORM takes longer to build them
 # than PostgreSQL to run them.
@@ -52,6 +63,16 @@ def get_account(user_id: int) -> models.User:
     permissions.use_account.check(row)
     assert row is not None  # refused by the rule
     return row
+
+
+def get_own_settings(user_id: int) -> tuple[User, dict[str, Any]]:
+    """Reads the viewer's profile and preferences by one query. Raises as `get_account` does."""
+    rows = fetch("accounts", _WITH_PREFERENCES, id=user_id)
+    if not rows:
+        permissions.use_account.check(None)
+    profile, stored = rows[0][: len(_PUBLIC)], rows[0][len(_PUBLIC) :]
+    preferences = _PREFERENCES if None in stored else dict(zip(_PREFERENCES, stored, strict=True))
+    return _shown(profile), preferences
 
 
 def get_user(name: str) -> User:

@@ -1,0 +1,16 @@
+"""Sets the headers that every response has, at a fraction of Django's cost.
+
+Django checks the encoding of each name and value, which for some twenty headers takes a twentieth
+of a request. These headers hold only our own constants, numbers and times, never a user's text.
+"""
+
+from collections.abc import Mapping
+
+from django.http import HttpResponseBase
+
+
+def add_own_headers(response: HttpResponseBase, headers: Mapping[str, str]) -> None:
+    """Keeps a header that the response has already."""
+    stored: dict[str, tuple[str, str]] = vars(response.headers)["_store"]
+    for header in headers.items():
+        stored.setdefault(header[0].lower(), header)
