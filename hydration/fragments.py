@@ -11,7 +11,6 @@ from typing import Any
 
 from django.conf import settings
 
-from common.batches import batched
 from common.redis.commands import run_all, value
 from common.redis.lanes import Command
 from common.redis.scripts import Script, read_script
@@ -32,6 +31,8 @@ LIBRARY = (
     f"{read_script('hydration/cached')}"
 )
 _LOAD = Script(f"{LIBRARY}return cached({{unpack(ARGV, 2)}}, ARGV[1])")
+_PEOPLE = Script(read_script("hydration/people"))  # one command costs less than a pipeline
+_MAX_IN_SCRIPT = 5000  # Lua unpacks up to 8,000 values
 _TWEET = re.compile(rb"T(\d+)\|(\d*)\|([^|]*)\|")
 _REPOST = re.compile(rb"R(\d+)\|(\d+)")
 
@@ -55,14 +56,16 @@ def fetch_people(
 ) -> tuple[list[bytes | None], list[bytes | None]]:
     """The cached values of users, and of the viewer's relations to others."""
     names = list(map(user_key, user_ids))
-    # In a cluster, the keys of one command must be in one slot.
-    groups = list(batched(names, 1 if settings.REDIS_IS_CLUSTER else len(names) or 1))
-    commands: list[Command] = [("MGET", *group) for group in groups]
-    if viewer_id is not None and related_ids:
-        commands.append(("HMGET", relations_key(viewer_id), *related_ids))
-    replies = map(value, run_all(commands, is_partial=True))
-    users = [user for group in groups for user in next(replies) or [None] * len(group)]
-    return users, next(replies, None) or [None] * len(related_ids)
+    is_small = 0 < len(names) <= _MAX_IN_SCRIPT and 0 < len(related_ids) <= _MAX_IN_SCRIPT
+    if viewer_id is not None and is_small and not settings.REDIS_IS_CLUSTER:
+        found, codes = _PEOPLE([relations_key(viewer_id), *names], related_ids)
+    else:
+        commands: list[Command] = [("GET", name) for name in names]
+        if viewer_id is not None and related_ids:
+            commands.append(("HMGET", relations_key(viewer_id), *related_ids))
+        found = list(map(value, run_all(commands, is_partial=True)))
+        codes = found.pop() if len(found) > len(names) else None
+    return found, codes or [None] * len(related_ids)
 
 
 class _Levels:

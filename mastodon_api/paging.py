@@ -1,7 +1,7 @@
 """Turns Mastodon's bounds into those of operations, and their cursors into the header `Link`."""
 
 from collections.abc import Callable
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any, NamedTuple, Protocol
 from urllib.parse import quote, unquote
 
@@ -21,7 +21,7 @@ _NOT_IN_LINKS = ("max_id", "since_id", "min_id", "access_token")
 
 
 class ListsTweets(Protocol):
-    def with_raw_tweets(self, *args: Any, **kwargs: Any) -> Json: ...
+    def with_raw_items(self, key: str, /, **arguments: Any) -> Json: ...
 
 
 class Limits(NamedTuple):
@@ -37,9 +37,8 @@ def read_limit(call: Call, limits: Limits) -> int:
 
 
 def read_statuses(call: Call, read: ListsTweets, **arguments: Any) -> list[Status]:
-    tweets: list[Any] = read_page(
-        call, read.with_raw_tweets, "tweets", STATUSES, STATUS_BOUNDS, **arguments
-    )
+    read_raw = partial(read.with_raw_items, "tweets")
+    tweets: list[Any] = read_page(call, read_raw, "tweets", STATUSES, STATUS_BOUNDS, **arguments)
     return show_raw_tweets(call, tweets)
 
 

@@ -1,6 +1,6 @@
-"""Memoizes the JSON of statuses, which readers and lists share.
+"""Memoizes the JSON of statuses and notifications, which apps ask for again and again.
 
-A status is kept without its accounts, so that it outlives a change of their counts.
+Each is kept without its accounts, so that it outlives a change of their counts.
 """
 
 from collections.abc import Mapping, Sequence
@@ -9,7 +9,9 @@ from typing import NamedTuple, cast
 
 import orjson
 
+from hydration.shapes import Json
 from mastodon_api.entities.accounts import Account
+from mastodon_api.entities.notifications import show_notification
 from mastodon_api.entities.statuses import Setting, authors_of, show_status
 
 # Statuses that a process remembers, some 3 kB each with their tweets.
@@ -21,7 +23,7 @@ _OTHER_USER = "0"
 
 
 class Template(NamedTuple):
-    """The JSON of a status, with a gap for each account."""
+    """The JSON of a status or a notification, with a gap for each account."""
 
     start: bytes
     gaps: Sequence[tuple[bytes, bytes]]  # the JSON of an author, and the JSON after its account
@@ -48,9 +50,30 @@ def _make_template(json: bytes, site: str, viewer_id: str | None) -> Template | 
     authors = list(authors_of(tweet))
     if None in authors or "filtered" in tweet:
         return None
-    gaps = {
+    gaps = _make_gaps(authors)
+    return _cut(show_status(tweet, Setting(site, viewer_id, gaps)), gaps)
+
+
+@lru_cache(_MEMOIZED // 2)
+def find_notification_template(json: bytes, site: str, viewer_id: str | None) -> Template | None:
+    """Returns None where `find_template` would for the notification's tweet."""
+    item = orjson.loads(json)
+    tweet, actor = item["tweet"] or {}, item["actors"][0]
+    authors = list(authors_of(tweet)) if tweet else []
+    if None in authors or "filtered" in tweet:
+        return None
+    gaps = _make_gaps([actor, *authors])
+    statuses = {tweet["id"]: show_status(tweet, Setting(site, viewer_id, gaps))} if tweet else {}
+    return _cut(show_notification(item, statuses, gaps[actor["id"]]), gaps)
+
+
+def _make_gaps(authors: Sequence[Json | None]) -> dict[str, Account]:
+    return {
         author["id"]: cast(Account, orjson.Fragment(_GAP + orjson.dumps(author) + _GAP))
         for author in filter(None, authors)
     }
-    start, *rest = orjson.dumps(show_status(tweet, Setting(site, viewer_id, gaps))).split(_GAP)
+
+
+def _cut(shown: object, gaps: Mapping[str, Account]) -> Template:
+    start, *rest = orjson.dumps(shown).split(_GAP)
     return Template(start, tuple(zip(rest[::2], rest[1::2], strict=True)), tuple(gaps))

@@ -5,7 +5,7 @@ A page takes one call for each at most.
 
 import time
 from collections.abc import Iterable, Sequence
-from typing import NamedTuple, Protocol, cast
+from typing import Any, NamedTuple, Protocol, cast
 
 import orjson
 
@@ -51,11 +51,16 @@ def show_raw_tweets(viewer: Viewer, shown: Sequence[bytes]) -> list[Status]:
     """Returns serialized statuses, which callers can only pass on."""
     site, viewer_id = viewer.site, viewer.viewer_id
     templates = [find_template(tweet, site, viewer_id) for tweet in shown]
+    return fill_all(templates, site) or _translate(viewer, list(map(orjson.loads, shown)))
+
+
+def fill_all(templates: list[Template | None], site: str) -> list[Any] | None:
+    """Returns None if a template is missing."""
     if None in templates:
-        return _translate(viewer, list(map(orjson.loads, shown)))
+        return None
     found = cast(list[Template], templates)
     known = _read_accounts({author for template in found for author, _ in template.gaps}, site)
-    return cast(list[Status], [orjson.Fragment(template.fill(known)) for template in found])
+    return [orjson.Fragment(template.fill(known)) for template in found]
 
 
 def show_one(viewer: Viewer, tweet: Json | None) -> Status:

@@ -19,6 +19,7 @@ from notifications import lists, selectors
 from notifications.lists import Item
 from notifications.models import ADDRESSED
 from notifications.services import app_ids
+from operations.joined_lists import JoinedList
 
 _MOST = 300  # items in one query
 # Web processes of format 3 fail on a kind that they do not know.
@@ -47,10 +48,7 @@ def read_page(
 
 
 def show_page(page: Page[bytes]) -> bytes:
-    return b'{"notifications":[%b],%b' % (
-        b",".join(page.items),
-        orjson.dumps(show_cursors(page))[1:],
-    )
+    return JoinedList("notifications", page.items, orjson.dumps(show_cursors(page)))
 
 
 def show_to_recipients(ids: Collection[int], *, is_brief: bool = False) -> dict[int, bytes]:

@@ -15,7 +15,7 @@ from hydration.mentions import keep_current
 from hydration.read import load_people, show
 from hydration.shapes import Json
 from hydration.visibility import People
-from operations.tweet_lists import TweetList
+from operations.joined_lists import JoinedList
 from tweets import selectors
 from tweets.pages import TweetPage, read_entries
 from tweets.selectors.threads import Place
@@ -44,7 +44,7 @@ def show_posted(ids: Sequence[int], *, viewer_id: int) -> bytes:
 def show_page(page: Page[bytes], **others: bytes) -> bytes:
     """`others` are further fields, as JSON."""
     fields = {name: orjson.Fragment(json) for name, json in others.items()}
-    return TweetList(page.items, orjson.dumps(show_cursors(page) | fields))
+    return JoinedList("tweets", page.items, orjson.dumps(show_cursors(page) | fields))
 
 
 def show_own_page(page: TweetPage, **others: bytes) -> bytes:

@@ -1,7 +1,10 @@
 """Notifications: single ones in version 1 of the API, and groups in version 2."""
 
 from collections.abc import Sequence
-from typing import Literal, TypedDict
+from functools import partial
+from typing import Any, Literal, TypedDict
+
+import orjson
 
 from common.errors import no_such
 from common.ids import parse_id
@@ -18,8 +21,9 @@ from mastodon_api.entities.notifications import (
 )
 from mastodon_api.entities.statuses import Status
 from mastodon_api.ids import tweet_id_of
-from mastodon_api.paging import OTHERS, Limits, read_downwards, read_limit, read_page
-from mastodon_api.showing import Viewer, get_accounts, show_statuses
+from mastodon_api.paging import OTHERS, Limits, Read, read_downwards, read_limit, read_page
+from mastodon_api.rendering import find_notification_template
+from mastodon_api.showing import Viewer, fill_all, get_accounts, show_statuses
 from notifications import operations as notifications
 
 _Flag = Literal["true", "false"]
@@ -32,7 +36,10 @@ class Count(TypedDict):
 
 @endpoint("GET /api/v1/notifications", scope="read:notifications")
 def list_single(call: Call) -> list[Notification]:
-    return show_notifications(call, _read_items(call, "false"))
+    read = partial(notifications.list_for_app.with_raw_items, "notifications")
+    items, site, viewer_id = _read_items(call, "false", read), call.site, call.viewer_id
+    templates = [find_notification_template(item, site, viewer_id) for item in items]
+    return fill_all(templates, site) or show_notifications(call, list(map(orjson.loads, items)))
 
 
 @endpoint("GET /api/v1/notifications/<id:id>", scope="read:notifications")
@@ -64,7 +71,8 @@ def count_groups(call: Call) -> Count:
 @endpoint("GET /api/v2/notifications", scope="read:notifications")
 def list_groups(call: Call) -> GroupedNotifications:
     grouped = _read_grouped(call)
-    return _show_groups(call, _read_items(call, grouped), is_grouped=grouped == "true")
+    items = _read_items(call, grouped, notifications.list_for_app)
+    return _show_groups(call, items, is_grouped=grouped == "true")
 
 
 @endpoint("GET /api/v2/notifications/<str:key>", scope="read:notifications")
@@ -120,11 +128,10 @@ def _read_grouped(call: Call) -> _Flag:
     return "true" if is_grouped and not call.params.text("account_id") else "false"
 
 
-def _read_items(call: Call, grouped: _Flag) -> list[Json]:
+def _read_items(call: Call, grouped: _Flag, read: Read) -> list[Any]:
     kinds, actor_id = _read_kinds(call), call.params.id("account_id")
     if not kinds or actor_id == "0":
         return []
-    read = notifications.list_for_app
     with_held = "true" if call.params.flag("include_filtered") else None
     selection: Json = {"kinds": kinds, "grouped": grouped, "actor_id": actor_id}
     return read_page(call, read, "notifications", OTHERS, with_held=with_held, **selection)

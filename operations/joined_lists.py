@@ -1,0 +1,27 @@
+"""A response with a list, whose items a gateway in the same process need not parse."""
+
+from collections.abc import Sequence
+from typing import Any, Self
+
+import orjson
+
+
+class JoinedList(bytes):
+    """The JSON of an object with a list. It keeps the parts that it is joined from."""
+
+    items: Sequence[bytes]
+    others: bytes  # the JSON of an object with the other fields, of which there is at least one
+
+    def __new__(cls, key: str, items: Sequence[bytes], others: bytes) -> Self:
+        json = b'{"%b":[%b],%b' % (key.encode(), b",".join(items), others[1:])
+        joined = super().__new__(cls, json)
+        joined.items, joined.others = items, others
+        return joined
+
+
+def split(body: bytes, key: str) -> dict[str, Any]:
+    """Parses such a response, but leaves each item of the list as JSON."""
+    if isinstance(body, JoinedList):
+        return {**orjson.loads(body.others), key: body.items}
+    parsed = orjson.loads(body)  # from another process
+    return {**parsed, key: list(map(orjson.dumps, parsed[key]))}
