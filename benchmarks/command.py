@@ -2,7 +2,8 @@
 
 import argparse
 import sys
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from itertools import groupby
 
 from httpx import HTTPError
 from pika.exceptions import AMQPError
@@ -30,7 +31,7 @@ _console = Console(stderr=True)
 def main(arguments: Sequence[str]) -> int:
     """The exit status: 0 if every row has a figure and meets its gate."""
     options = _parse(arguments)
-    rows = [_BY_NAME[name] for name in options.rows]
+    rows = choose_rows(options.rows)
     down = find_server_problem()
     starts_servers = down is not None and services.ROW in rows and not options.profile
     if down and not starts_servers:
@@ -57,58 +58,75 @@ def main(arguments: Sequence[str]) -> int:
             services.run("stop")
 
 
+def choose_rows(names: Sequence[str]) -> list[Row]:
+    """Returns the named rows and groups, or all, in the order in which they must run."""
+    return [row for row in ROWS if not names or row.name in names or row.group in names]
+
+
 def _parse(arguments: Sequence[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="python -m benchmarks",
         description="Measures each part of the system against the limit of the machine.",
         epilog="Rows: " + "; ".join(f"{row.name} ({row.quantity})" for row in ROWS),
     )
-    parser.add_argument("rows", nargs="*", metavar="ROW", help="rows to measure (all)")
+    parser.add_argument(
+        "rows", nargs="*", metavar="ROW", help="rows to measure, or `everyday` for that group (all)"
+    )
     parser.add_argument(
         "--profile",
         choices=sorted(profile.TARGETS),
         help="draw a flame graph of this row's work instead",
     )
     options = parser.parse_args(arguments)
-    if unknown := set(options.rows) - set(_BY_NAME):
+    if unknown := set(options.rows) - {*_BY_NAME, *(row.group for row in ROWS)}:
         parser.error(f"no such row: {', '.join(sorted(unknown))} (rows: {', '.join(_BY_NAME)})")
-    options.rows = options.rows or list(_BY_NAME)
     return options
 
 
 def _measure(rows: Sequence[Row]) -> int:
-    """Measures the rows and prints their table."""
+    """Measures the rows. Prints each result at once, and their table at the end."""
     table = report.table()
     all_held = True
     # services starts the servers, so it goes first
     in_turn = sorted(rows, key=lambda row: row is not services.ROW)
     with Testbed() as testbed, _progress() as progress:
-        for row in in_turn:
-            try:
-                result = _measure_row(row, testbed, progress)
-            except FAILURES as error:
-                progress.console.print(f"[red]{row.name}: no figure: {error}[/]")
-                all_held = False
-                continue
-            all_held &= result.held is not False
-            report.add(table, result)
+        for _, group in groupby(in_turn, key=lambda row: row.group):
+            for result in _measure_group(list(group), testbed, progress):
+                all_held &= result is not None and result.held is not False
+                if result:
+                    progress.console.print(report.describe(result), soft_wrap=True)
+                    report.add(table, result)
     # a pipe has no width
-    Console(width=None if sys.stdout.isatty() else 150).print(table)
+    Console(width=None if sys.stdout.isatty() else 170).print(table)
     return 0 if all_held else 1
+
+
+def _measure_group(
+    rows: Sequence[Row], testbed: Testbed, progress: Progress
+) -> Iterator[Result | None]:
+    """A row that fails gives None, and ends its group."""
+    row = rows[0]
+    try:
+        if row is not services.ROW:
+            testbed.set_up()
+        with testbed.scope():
+            for row in rows:
+                yield _measure_row(row, testbed, progress)
+    except FAILURES as error:
+        progress.console.print(f"[red]{row.name}: no figure: {error}[/]")
+        yield None
 
 
 def _measure_row(row: Row, testbed: Testbed, progress: Progress) -> Result:
     task = progress.add_task(row.name, total=row.rounds)
     rounds = []
-    if row is not services.ROW:
-        testbed.set_up()
-    with testbed.scope():
-        comparison = row.prepare(testbed)
-        for one in measure(comparison, row):
-            rounds.append(one)
-            progress.update(task, advance=1, total=max(row.rounds, len(rounds)))
-        if text := comparison.describe():
-            progress.console.print(f"{row.name}: {text}")
+    comparison = row.prepare(testbed)
+    for one in measure(comparison, row):
+        rounds.append(one)
+        progress.update(task, advance=1, total=max(row.rounds, len(rounds)))
+    if text := comparison.describe():
+        progress.console.print(f"{row.name}: {text}")
+    progress.remove_task(task)
     return Result(row=row, rounds=rounds)
 
 
@@ -124,7 +142,7 @@ def _profile(target: str) -> int:
 
 def _progress() -> Progress:
     return Progress(
-        TextColumn("{task.description:<10}"),
+        TextColumn("{task.description:<28}"),
         BarColumn(),
         MofNCompleteColumn(),
         TimeElapsedColumn(),

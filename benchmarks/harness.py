@@ -60,6 +60,11 @@ class Row:
     rounds: int = 7
     warm_up: bool = True  # a first round that is not counted
 
+    @property
+    def group(self) -> str:
+        """Rows whose names are the same up to a dot run in one scope of the testbed."""
+        return self.name.partition(".")[0]
+
 
 @dataclass(frozen=True, kw_only=True)
 class Round:

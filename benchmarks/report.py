@@ -1,4 +1,4 @@
-"""The table on the screen."""
+"""The results on the screen."""
 
 from rich.table import Table
 
@@ -35,6 +35,19 @@ def add(to: Table, result: Result) -> None:
         _mark(row, row.goal),
         {True: "[green]yes[/]", False: "[red]no[/]", None: ""}[result.held],
     )
+
+
+def describe(result: Result) -> str:
+    """Returns one line, so that a run that is stopped leaves its results so far."""
+    row = result.row
+    line = f"{row.name}: {show(result.ours)} {row.unit}"
+    if result.is_by_cpu:
+        line += f", {_mark(row, result.cpu_ratio)} of the baseline by CPU time"
+    elif row.sense is not Sense.WITHIN:
+        line += f", {_mark(row, result.figure)} against a baseline of {show(result.limit)}"
+    if result.held is None:
+        return line
+    return f"{line}; {'holds' if result.held else 'MISSES'} its gate of {_mark(row, row.gate)}"
 
 
 def _mark(row: Row, value: float | None) -> str:

@@ -8,7 +8,7 @@ from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
 from types import MappingProxyType
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 from urllib.parse import urlsplit
 
 import redis
@@ -52,6 +52,7 @@ class Testbed:
         self._is_set_up = False
         self._made = ExitStack()
         self._scope = ExitStack()
+        self._shared: dict[object, Any] = {}
         folder = self._made.enter_context(tempfile.TemporaryDirectory(prefix="bench-"))
         self._processes = Processes(Path(folder))
         self._made.callback(self._processes.stop_all)
@@ -88,6 +89,13 @@ class Testbed:
     def enter(self, context: AbstractContextManager[T]) -> T:
         """Enters the context until the scope ends."""
         return self._scope.enter_context(context)
+
+    def share(self, make: Callable[["Testbed"], T]) -> T:
+        """Calls the function once in a scope, for all rows of a group."""
+        if make not in self._shared:
+            self._shared[make] = make(self)
+            self.defer(self._shared.pop, make)
+        return cast(T, self._shared[make])
 
     def defer(self, clean_up: Callable[..., object], *arguments: object) -> None:
         """Calls the function when the scope ends, the last one first."""

@@ -126,3 +126,13 @@ def test_a_row_takes_more_rounds_while_its_gate_is_in_doubt(figures, taken):
     comparison = Comparison(ours=lambda: next(samples), limit=lambda: Sample(1.0))
 
     assert len(list(measure(comparison, row(Sense.SHARE, rounds=5)))) == taken
+
+
+@pytest.mark.parametrize(
+    ("ours", "verdict"),
+    [(60, "0.60 against a baseline of 100; holds"), (40, "0.40 against a baseline of 100; MISSES")],
+)
+def test_a_row_is_reported_in_one_line(ours: int, verdict: str):
+    line = report.describe(result(Sense.SHARE, (ours, 100)))
+
+    assert line == f"fanout: {ours} deliveries/s, {verdict} its gate of 0.50"

@@ -1,0 +1,224 @@
+"""The calls. Each gives one member's request, and what its response must contain."""
+
+import json
+import re
+import time
+from collections.abc import Callable, Iterable, Sequence
+from typing import Any, NamedTuple
+
+from benchmarks.everyday.community import HASHTAG, Community, Member, Posted, write_text
+from benchmarks.http_load import Connection, request
+from benchmarks.samples import CheckFailed
+from common.ids import STATUS_ID_OFFSET
+
+PAGE = 20
+# After a write, so that its events are handled alone. It is longer than a batch waits to fill.
+WRITE_PAUSE_SECONDS = 0.12
+
+
+class Exchange(NamedTuple):
+    request: bytes
+    read: Callable[[bytes], object]  # extracts the content that is checked
+    expected: object
+
+    @property
+    def is_write(self) -> bool:
+        return self.request.startswith(b"POST")
+
+
+Call = Callable[[Community, Member], Exchange]
+
+
+def send(connection: Connection, exchanges: Sequence[Exchange]) -> None:
+    """Sends one request at a time. Afterwards, it raises `CheckFailed` for a wrong response."""
+    responses = []
+    for exchange in exchanges:
+        responses.append(connection.ask(exchange.request))
+        if exchange.is_write:
+            time.sleep(WRITE_PAUSE_SECONDS)
+    for exchange, response in zip(exchanges, responses, strict=True):
+        if response.status != 200 or exchange.read(response.body) != exchange.expected:
+            line = exchange.request.partition(b" HTTP/")[0].decode()
+            raise CheckFailed(f"{line}: wrong content, with status {response.status}")
+
+
+# Mastodon's API
+
+
+def home(site: Community, member: Member) -> Exchange:
+    return _list_statuses("timelines/home", member, _home_ids(site, member))
+
+
+def public(site: Community, member: Member) -> Exchange:
+    return _list_statuses("timelines/public", member, _newest(site.tweets))
+
+
+def hashtag(site: Community, member: Member) -> Exchange:
+    return _list_statuses(f"timelines/tag/{HASHTAG}", member, _hashtag_ids(site))
+
+
+def profile(site: Community, member: Member) -> Exchange:
+    author = _choose_author(site, member)
+    return _list_statuses(f"accounts/{author.id}/statuses", member, _profile_ids(site, author))
+
+
+def thread(site: Community, member: Member) -> Exchange:
+    author = _choose_author(site, member)
+    return Exchange(
+        _get(f"/api/v1/statuses/{author.thread_id}/context", member.app),
+        lambda body: _read_ids(json.loads(body)["descendants"]),
+        _reply_ids(site, author),
+    )
+
+
+def notifications(site: Community, member: Member) -> Exchange:
+    return Exchange(
+        _get(f"/api/v1/notifications?limit={PAGE}", member.app),
+        lambda body: sorted(_read_ids(item["status"] for item in json.loads(body))),
+        member.notified_of,
+    )
+
+
+def account(site: Community, member: Member) -> Exchange:
+    asked = _get("/api/v1/accounts/verify_credentials", member.app)
+    return Exchange(asked, lambda body: json.loads(body)["username"], member.name)
+
+
+def like(site: Community, member: Member) -> Exchange:
+    id, fan = _choose_like(site)
+    asked = request("POST", f"/api/v1/statuses/{id}/favourite", headers=fan.app, body=b"{}")
+    return Exchange(asked, lambda body: json.loads(body)["favourites_count"], 1)
+
+
+def post(site: Community, member: Member) -> Exchange:
+    text = write_text(member.number)
+    body = json.dumps({"status": text}).encode()
+    asked = request("POST", "/api/v1/statuses", headers=member.app, body=body)
+    return Exchange(asked, lambda body: re.sub("<.*?>", "", json.loads(body)["content"]), text)
+
+
+# Our own API
+
+
+def api_home(site: Community, member: Member) -> Exchange:
+    return _list_tweets("/feed", member, _home_ids(site, member))
+
+
+def api_public(site: Community, member: Member) -> Exchange:
+    return _list_tweets("/public", member, _newest(site.tweets))
+
+
+def api_hashtag(site: Community, member: Member) -> Exchange:
+    return _list_tweets(f"/tags/{HASHTAG}/tweets", member, _hashtag_ids(site))
+
+
+def api_profile(site: Community, member: Member) -> Exchange:
+    author = _choose_author(site, member)
+    return _list_tweets(f"/users/{author.id}/tweets", member, _profile_ids(site, author))
+
+
+def api_thread(site: Community, member: Member) -> Exchange:
+    author = _choose_author(site, member)
+    return _list_tweets(f"/tweet/{author.thread_id}", member, _reply_ids(site, author), "replies")
+
+
+def api_notifications(site: Community, member: Member) -> Exchange:
+    return Exchange(
+        _get(f"/users/me/notifications?limit={PAGE}", member.api),
+        lambda body: sorted(_read_ids(item["tweet"] for item in json.loads(body)["notifications"])),
+        member.notified_of,
+    )
+
+
+def api_account(site: Community, member: Member) -> Exchange:
+    asked = _get("/users/me", member.api)
+    return Exchange(asked, lambda body: json.loads(body)["user"]["username"], member.name)
+
+
+def api_like(site: Community, member: Member) -> Exchange:
+    id, fan = _choose_like(site)
+    asked = request("POST", f"/tweet/{id}/like", headers=fan.api | {"Content-Length": "0"})
+    return Exchange(asked, lambda body: json.loads(body)["tweet"]["num_likes"], 1)
+
+
+def api_post(site: Community, member: Member) -> Exchange:
+    text = write_text(member.number)
+    body = json.dumps({"content": text}).encode()
+    asked = request("POST", "/tweet", headers=member.api, body=body)
+    return Exchange(asked, lambda body: json.loads(body)["tweet"]["content"], text)
+
+
+WRITES = (like, post, api_like, api_post)
+
+
+# The pages
+
+
+def page_profile(site: Community, member: Member) -> Exchange:
+    author = _choose_author(site, member)
+    return _open_page(f"/@{author.name}", member, _profile_ids(site, author))
+
+
+def page_thread(site: Community, member: Member) -> Exchange:
+    author = _choose_author(site, member)
+    return _open_page(f"/@{author.name}/{author.thread_id}", member, _reply_ids(site, author))
+
+
+def page_notifications(site: Community, member: Member) -> Exchange:
+    return _open_page("/notifications", member, member.notified_of)
+
+
+def _get(path: str, headers: dict[str, str]) -> bytes:
+    return request("GET", path, headers=headers)
+
+
+def _list_statuses(path: str, member: Member, ids: list[int]) -> Exchange:
+    asked = _get(f"/api/v1/{path}?limit={PAGE}", member.app)
+    return Exchange(asked, lambda body: _read_ids(json.loads(body)), ids)
+
+
+def _list_tweets(path: str, member: Member, ids: list[int], key: str = "tweets") -> Exchange:
+    asked = _get(f"{path}?limit={PAGE}", member.api)
+    return Exchange(asked, lambda body: _read_ids(json.loads(body)[key]), ids)
+
+
+def _open_page(path: str, member: Member, ids: list[int]) -> Exchange:
+    """The page must link to each of the tweets."""
+    asked = _get(path, member.browser)
+    return Exchange(asked, lambda body: [id for id in ids if b'/%d"' % id in body], ids)
+
+
+def _read_ids(tweets: Iterable[Any]) -> list[int]:
+    return [int(tweet["id"]) % STATUS_ID_OFFSET for tweet in tweets]
+
+
+def _choose_author(site: Community, reader: Member) -> Member:
+    """Every other reader follows the author."""
+    return site.after(reader, 2 if reader.number % 2 else -2)
+
+
+def _choose_like(site: Community) -> tuple[int, Member]:
+    """Returns a tweet without likes, and a follower of its author."""
+    tweet = site.unliked.pop()
+    return tweet.id, site.after(site.members[tweet.author], -1)
+
+
+def _newest(tweets: Sequence[Posted]) -> list[int]:
+    return [tweet.id for tweet in reversed(tweets[-PAGE:])]
+
+
+def _home_ids(site: Community, reader: Member) -> list[int]:
+    authors = {reader.number, *filter(reader.follows, range(len(site.members)))}
+    return _newest([tweet for tweet in site.tweets if tweet.author in authors])
+
+
+def _hashtag_ids(site: Community) -> list[int]:
+    return _newest([tweet for tweet in site.tweets if tweet.text.endswith(HASHTAG)])
+
+
+def _profile_ids(site: Community, author: Member) -> list[int]:
+    return _newest([tweet for tweet in site.tweets if tweet.author == author.number])
+
+
+def _reply_ids(site: Community, author: Member) -> list[int]:
+    return [tweet.id for tweet in site.tweets if tweet.parent_id == author.thread_id]

@@ -1,0 +1,117 @@
+"""Fills a site with members and tweets, and remembers what each list must show."""
+
+from dataclasses import dataclass, field
+from itertools import product
+from typing import Any, NamedTuple
+
+import httpx
+
+from benchmarks.http_load import bearer
+
+MEMBERS, FOLLOWED, TWEETS, REPLIES = 24, 12, 1200, 10
+HASHTAG = "harbour"
+_PASSWORD = "ferry-to-the-islands"
+_TEXT = "The ferry left on time today, and the whole deck watched the lights go out along the coast"
+
+
+class Posted(NamedTuple):
+    id: int
+    author: int  # the member's number
+    text: str
+    parent_id: int | None
+
+
+@dataclass
+class Member:
+    number: int
+    id: str
+    name: str
+    refresh: str
+    # The headers that authenticate each kind of client.
+    api: dict[str, str]
+    app: dict[str, str]
+    browser: dict[str, str]
+    thread_id: int = 0  # the member's tweet with `REPLIES` replies
+    notified_of: list[int] = field(default_factory=list)  # tweets that were liked, and replies
+
+    def follows(self, number: int) -> bool:
+        return 0 < (number - self.number) % MEMBERS <= FOLLOWED
+
+
+class Community:
+    """Each member follows the next twelve, and has a thread, ten replies to it and ten likes."""
+
+    def __init__(self, client: httpx.Client) -> None:
+        self._client = client
+        self.tweets: list[Posted] = []  # the oldest first
+        app = self._post(
+            "/api/v1/apps", client_name="Bench", redirect_uris="app://", scopes="read write"
+        )
+        self.members = [self._register(number, app) for number in range(MEMBERS)]
+        for member, other in product(self.members, repeat=2):
+            if member.follows(other.number):
+                self._post(f"/api/v1/accounts/{other.id}/follow", member.app)
+        for member in self.members:
+            self._write_thread(member)
+        while len(self.tweets) < TWEETS:
+            self._write(self.members[len(self.tweets) % MEMBERS])
+        for position, tweet in enumerate(self.tweets[-MEMBERS * REPLIES :]):
+            author = self.members[tweet.author]
+            self._post(f"/tweet/{tweet.id}/like", self.after(author, 1 + position // MEMBERS).api)
+            author.notified_of.append(tweet.id)
+        self.unliked = [tweet for tweet in self.tweets[: -MEMBERS * REPLIES] if not tweet.parent_id]
+
+    def after(self, member: Member, steps: int = 1) -> Member:
+        return self.members[(member.number + steps) % MEMBERS]
+
+    def renew_tokens(self) -> None:
+        """An access token lasts for 15 minutes."""
+        for member in self.members:
+            session = self._post("/users/refresh", refresh=member.refresh)
+            member.api, member.refresh = bearer(session["token"]), session["refresh"]
+
+    def _register(self, number: int, app: dict[str, str]) -> Member:
+        name = f"member{number:02}"
+        login = {"email": f"{name}@example.com", "password": _PASSWORD}
+        self._post("/users/register", None, username=name, **login)
+        session = self._post("/users/login", None, **login)
+        grant = self._post(
+            "/oauth/token",
+            grant_type="password",
+            username=login["email"],
+            password=_PASSWORD,
+            client_id=app["client_id"],
+            client_secret=app["client_secret"],
+            scope="read write",
+        )
+        cookie = self._client.post("/login", data=login).cookies["session"]
+        self._client.cookies.clear()
+        return Member(
+            number,
+            str(session["user"]["id"]),
+            name,
+            session["refresh"],
+            api=bearer(session["token"]),
+            app=bearer(grant["access_token"]),
+            browser={"Cookie": f"session={cookie}"},
+        )
+
+    def _write_thread(self, author: Member) -> None:
+        author.thread_id = self._write(author)
+        for steps in range(1, REPLIES + 1):
+            author.notified_of.append(self._write(self.after(author, steps), author.thread_id))
+
+    def _write(self, author: Member, parent_id: int | None = None) -> int:
+        text = write_text(len(self.tweets))
+        path = f"/tweet/{parent_id}/reply" if parent_id else "/tweet"
+        id = int(self._post(path, author.api, content=text)["tweet"]["id"])
+        self.tweets.append(Posted(id, author.number, text, parent_id))
+        return id
+
+    def _post(self, path: str, headers: dict[str, str] | None = None, **body: str) -> Any:
+        return self._client.post(path, headers=headers, json=body or None).raise_for_status().json()
+
+
+def write_text(number: int) -> str:
+    """Every fifth tweet has the hashtag."""
+    return f"{_TEXT} (trip {number})" + (f" #{HASHTAG}" if number % 5 == 0 else "")

@@ -1,0 +1,87 @@
+"""Runs the site as the guide for one server installs it, without the proxy."""
+
+from collections.abc import Iterator
+from contextlib import ExitStack, closing, contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import psycopg2
+from django.conf import settings
+
+from benchmarks.samples import NotReady, wait_until
+from deploy.local import claims, conditions, ports
+from deploy.local.errors import DeployError
+from deploy.local.processes import Process, Processes, ProcessFailed
+from deploy.local.readiness import web_address
+from twitter_project.installing.variables import PRODUCTION
+
+_COMMAND_SECONDS = 300
+_HAS_WORK = """
+SELECT EXISTS (SELECT FROM messaging_outboxevent WHERE published_at IS NULL)
+    OR EXISTS (SELECT FROM messaging_queuedmessage)
+"""
+
+
+@dataclass(frozen=True)
+class Installation:
+    address: str
+    process: Process
+    database: psycopg2.extensions.cursor
+
+    def wait_for_workers(self) -> None:
+        wait_until(self._is_idle, problem="the workers did not finish", poll_seconds=0.05)
+
+    def _is_idle(self) -> bool:
+        self.database.execute(_HAS_WORK)
+        return self.database.fetchone() == (False,)
+
+
+@contextmanager
+def install(database_url: str, redis_url: str) -> Iterator[Installation]:
+    """Starts an empty site, and drops its database at the end. The caller empties Redis."""
+    with ExitStack() as stack:
+        try:
+            stack.enter_context(claims.claim([claims.Database(database_url, is_temporary=True)]))
+        except DeployError as error:
+            raise NotReady(str(error)) from None
+        folder = Path(stack.enter_context(TemporaryDirectory(prefix="everyday-")))
+        processes = Processes(folder, **list_variables(database_url, redis_url, folder / "data"))
+        stack.callback(processes.stop_all)
+
+        _run(processes, "collectstatic", "--no-input")
+        _run(processes, "migrate_databases")
+        server = processes.start("serve", "--migrate", "--threads=8", f"--port={ports.find_free()}")
+        address = web_address(server)
+        connection = stack.enter_context(closing(psycopg2.connect(database_url)))
+        connection.autocommit = True
+        yield Installation(address, server, connection.cursor())
+
+
+def _run(processes: Processes, *arguments: str) -> None:
+    process = processes.start(*arguments)
+    conditions.wait_until(lambda: not process.is_running, _COMMAND_SECONDS)
+    if process.wait():
+        raise ProcessFailed(process.describe_end())
+
+
+def list_variables(database_url: str, redis_url: str, data_folder: Path) -> dict[str, str]:
+    """Requests are logged and counted as in production, but the rate limits refuse none."""
+    return {
+        "DJANGO_SETTINGS_MODULE": PRODUCTION,
+        "SINGLE_PROCESS": "on",
+        "DATABASE_URL": database_url,
+        "REDIS_URL": redis_url,
+        "RABBITMQ_URL": "",
+        "ELASTICSEARCH_URL": "",
+        "DATA_DIR": str(data_folder),
+        "SECRET_KEY": settings.SECRET_KEY,
+        "JWT_SIGNING_KEY": settings.SIMPLE_JWT["SIGNING_KEY"],
+        "JWT_VERIFYING_KEY": settings.SIMPLE_JWT["VERIFYING_KEY"],
+        "ALLOWED_HOSTS": "127.0.0.1",
+        "SECURE_SSL_REDIRECT": "off",
+        "LINK_PREVIEWS": "on",  # no tweet has a link, so nothing is fetched
+        "OAUTH_PASSWORD_GRANT": "on",
+        "LOG_LEVEL": "INFO",
+        **{f"{scope}_RATE": "1000000/min" for scope in ("ADDRESS", "READ", "WRITE", "TWEET")},
+    }

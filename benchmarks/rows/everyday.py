@@ -1,0 +1,145 @@
+"""The CPU time of everyday calls on a site with one server: see `benchmarks.everyday`.
+
+One request runs at a time. A small site is mostly idle, so no batch fills, and each wake-up counts.
+"""
+
+from collections.abc import Callable
+from contextlib import closing
+from functools import partial
+from typing import NamedTuple
+from urllib.parse import urlsplit
+
+import httpx
+from django.conf import settings
+
+from benchmarks import limit_urls
+from benchmarks.everyday import calls
+from benchmarks.everyday.community import Community
+from benchmarks.everyday.installation import Installation, install
+from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.http_load import Connection, request
+from benchmarks.samples import NotReady, Sample
+from benchmarks.server_pids import POSTGRES, REDIS
+from benchmarks.testbed import LIMIT_SETTINGS, Testbed
+
+_READS, _WRITES = 96, 12  # in a round
+
+
+class _Site(NamedTuple):
+    installation: Installation
+    community: Community
+    bare_address: str
+    bare_exchange: calls.Exchange
+
+
+def prepare(call: calls.Call, testbed: Testbed) -> Comparison:
+    site = testbed.share(_start)
+    site.community.renew_tokens()
+    installation, members = site.installation, site.community.members
+
+    def measure() -> Sample:
+        is_write = call in calls.WRITES
+        turns = range(_WRITES if is_write else _READS)
+        exchanges = [call(site.community, members[turn % len(members)]) for turn in turns]
+        finish = installation.wait_for_workers if is_write else None
+        return _measure(testbed, installation.address, exchanges, finish)
+
+    return Comparison(
+        ours=measure,
+        limit=lambda: _measure(testbed, site.bare_address, [site.bare_exchange] * _READS),
+        pid=installation.process.pid,
+    )
+
+
+def prepare_memory(testbed: Testbed) -> Comparison:
+    process = testbed.share(_start).installation.process
+    return Comparison(ours=lambda: Sample(process.read_memory() / 1e6))
+
+
+def _start(testbed: Testbed) -> _Site:
+    """The site has its own database, and the benchmarks' Redis, which is empty between rows."""
+    url = urlsplit(settings.DATABASE_URL)
+    database_url = url._replace(path=f"{url.path}_everyday").geturl()
+    installation = testbed.enter(install(database_url, settings.REDIS_NODES[0]))
+    client = httpx.Client(base_url=installation.address, timeout=60, trust_env=False)
+    community = Community(testbed.enter(client))
+    installation.wait_for_workers()
+    installation.database.execute("VACUUM ANALYZE")  # or autovacuum would, during a measurement
+    for member in community.members:  # only timelines that were read get new tweets
+        page = client.get(f"/feed?limit={calls.PAGE}", headers=member.api).raise_for_status()
+
+    limit_urls.store_page(int(member.id), page.content)
+    bare_address, _ = testbed.web(module=LIMIT_SETTINGS, threads=8)
+    exchange = calls.Exchange(request("GET", "/feed", headers=member.api), bytes, page.content)
+    return _Site(installation, community, bare_address, exchange)
+
+
+def _measure(
+    testbed: Testbed,
+    address: str,
+    exchanges: list[calls.Exchange],
+    finish: Callable[[], None] | None = None,
+) -> Sample:
+    with closing(Connection(address)) as connection:
+        watch = testbed.start_watch(POSTGRES, REDIS)
+        calls.send(connection, exchanges)
+        if finish:
+            finish()
+        cost = watch.stop(len(exchanges)).cost
+    if cost is None:
+        raise NotReady("a server's processes are not visible: run the servers outside containers")
+    return Sample(cost.micros / 1000, cost)
+
+
+# Multiples of the bare view, with some 40 % of room for noise.
+# The writes come last, because they change what the reads must show.
+_GATES: dict[calls.Call, float] = {
+    calls.home: 7,
+    calls.public: 9,
+    calls.hashtag: 9,
+    calls.profile: 12,
+    calls.thread: 9,
+    calls.notifications: 14,
+    calls.account: 5,
+    calls.api_home: 5,
+    calls.api_public: 8,
+    calls.api_hashtag: 8,
+    calls.api_profile: 14,
+    calls.api_thread: 9,
+    calls.api_notifications: 20,
+    calls.api_account: 4,
+    calls.page_profile: 31,
+    calls.page_thread: 26,
+    calls.page_notifications: 48,
+    calls.like: 60,
+    calls.post: 65,
+    calls.api_like: 60,
+    calls.api_post: 65,
+}
+
+ROWS = [
+    *(
+        Row(
+            name=f"everyday.{call.__name__}",
+            quantity="CPU on one server",
+            limit="a bare view that joins a page of the feed from fragments in Redis",
+            unit="ms",
+            sense=Sense.SIZE,
+            gate=gate,
+            goal=None,
+            prepare=partial(prepare, call),
+        )
+        for call, gate in _GATES.items()
+    ),
+    Row(
+        name="everyday.memory",
+        quantity="memory of the site's processes after these calls",
+        unit="MB",
+        sense=Sense.WITHIN,
+        gate=320,
+        goal=None,
+        prepare=prepare_memory,
+        rounds=1,
+        warm_up=False,
+    ),
+]
