@@ -209,7 +209,7 @@ def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
         if parts.people.is_limited(entry.user_id):
             return None  # the viewer may be the author, which the row does not say
         if entry is not tweet and not parts.people.may_list_reposts(entry.user_id):
-            return None  # likewise, or the reposter
+            return None  # the viewer may be the author or the reposter
         if parts.lacking_marks(tweet) or tweet.shown_recipient_ids:
             return None
         if parts.has_quoted(tweet) and known.issuperset(parts.people_of(entry, tweet)):

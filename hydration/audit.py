@@ -1,6 +1,6 @@
 """Finds cached values that differ from what the services would give, and drops them."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -31,9 +31,7 @@ from hydration.codec import (
     user_key,
 )
 from hydration.filter_codec import decode_words, filters_key, words_of
-from hydration.mentions import keep_current
 from hydration.polls import find_ballot
-from hydration.visibility import People
 
 _SCANNED = 500
 _KINDS = ("tweet", "user", "marks", "relations", "filters")
@@ -84,27 +82,14 @@ def _find_stale_entries(entry_ids: Sequence[int]) -> list[int]:
         decode_entry(cached, id, blob)
     originals = {entry.tweet_id for entry in cached.values() if entry}
     shown = {tweet.entry_id: tweet for tweet in tweets.get_tweets({*cached, *originals})}
-    stale = {}
+    stale = []
     for id, entry in cached.items():
         tweet = shown.get(id)
         if entry and tweet is None and entry.tweet_id != id and entry.tweet_id not in shown:
             continue  # a repost of a deleted tweet shows nothing, so its key does no harm
         if entry != (entry_of(tweet) if tweet else None):
-            stale[id] = tweet
-    # Processes of format 4 cache a tweet without its mentions of accounts that are gone.
-    differing = [tweet for tweet in stale.values() if tweet]
-    people = _find_gone({one.user_id for tweet in differing for one in tweet.entities.mentions})
-    return [
-        id
-        for id, tweet in stale.items()
-        if tweet is None
-        or cached[id] != entry_of(replace(tweet, entities=keep_current(tweet.entities, people)))
-    ]
-
-
-def _find_gone(user_ids: Collection[int]) -> People:
-    found = accounts.get_users(user_ids)
-    return People(users={id: None for id in user_ids if id not in found})
+            stale.append(id)
+    return stale
 
 
 def _find_stale_users(user_ids: Sequence[int]) -> list[int]:

@@ -3,10 +3,11 @@
 - `tweet.2:{entry_id}`: `T<author's id>|<quoted tweet's id>|<audience>|<checksum>\\n<JSON>` for a
   tweet, without the JSON's closing brace; `R<tweet's id>|<reposter's id>` for a repost; `-` for an
   entry that does not exist. The audience is empty if the tweet is for everyone. Else it is `f` if
-  it includes the followers, or `r`, and the ids of the recipients, each after a comma. Processes
-  of format 3 write `m` for `r`, but know no stored recipients, so that counts as not cached. A poll
+  it includes the followers, or `r`, and the ids of the recipients, each after a comma. A poll
   follows on a third line. Its totals are secret, so the checksum then begins with `p`, which
-  processes that know no polls take for junk;
+  processes that know no polls take for junk. A line break ends the value. Processes of formats 3
+  and 4 write none, and their values count as not cached, because their recipients, mentions and
+  link previews may differ;
 - `user.2:{user_id}`: `U<user's id>|<checksum>\\n<JSON of an author>`, or `-` for a user who is
   suspended or has no account;
 - `marks.2:{feed:{viewer_id}}`: a hash from tweet ids to a digit for each of `MARKS`. For a poll,
@@ -163,10 +164,10 @@ def encode_entry(entry_id: int, entry: Entry | None) -> bytes:
         return b"R%d|%d" % (entry.tweet_id, entry.user_id)
     quoted = b"" if entry.quote_of is None else b"%d" % entry.quote_of
     head = b"%d|%b|%b" % (entry.user_id, quoted, _encode_audience(entry.audience))
+    body, kind = entry.json + b"\n", b""
     if entry.poll:
-        body = b"%b\n%b" % (entry.json, polls.dump(entry.poll).encode())
-        return b"T%b|p%d\n%b" % (head, crc32(body, crc32(head)), body)
-    return b"T%b|%d\n%b" % (head, crc32(entry.json, crc32(head)), entry.json)
+        body, kind = b"%b%b\n" % (body, polls.dump(entry.poll).encode()), b"p"
+    return b"T%b|%b%d\n%b" % (head, kind, crc32(body, crc32(head)), body)
 
 
 def encode_user(user_id: int, json: bytes | None) -> bytes:
@@ -221,15 +222,13 @@ def decode_user(users: dict[int, bytes | None], user_id: int, value: bytes | Non
 
 
 def _parse_entry(entry_id: int, value: bytes) -> Entry | None:
-    if value[:1] == b"T":
+    if value[:1] == b"T" and value.endswith(b"\n"):
         line, _, json = value[1:].partition(b"\n")
         head, _, checksum = line.rpartition(b"|")
         if checksum.removeprefix(b"p") != b"%d" % crc32(json, crc32(head)):
             return None
         json, _, poll = json.partition(b"\n")
         author, quoted, audience = head.split(b"|")
-        if audience.startswith(b"m"):
-            return None
         return Entry(
             int(author),
             entry_id,
