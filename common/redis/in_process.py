@@ -23,6 +23,8 @@ class Connection(FakeRedisConnection):
 
     def receive(self, count: int) -> list[Any]:
         """As `common.redis.connection.Connection.receive`."""
+        with _SERVER.lock:
+            len(_SERVER.dbs[0])  # fakeredis frees expired keys only when it counts or reads them
         return [self._receive_one() for _ in range(count)]
 
     def _receive_one(self) -> Any:

@@ -1,6 +1,7 @@
 import argparse
 from typing import Any
 
+from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 from django.db import ProgrammingError
 from rich.progress import Progress, TaskID
@@ -105,6 +106,8 @@ class Command(BaseCommand):
         self.stdout.write(f"{check.name}: {checked} {check.unit} checked")
 
     def _conclude(self, *, repair: bool) -> None:
+        if repair and self.damage and not settings.REDIS_URL:
+            self.stderr.write("if the site is running, restart it: its cache is in its own memory")
         if self.uncertain:
             self.stderr.write(
                 f"{self.uncertain} more differences may be events in progress: "
