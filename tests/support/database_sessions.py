@@ -42,6 +42,7 @@ def _reset(connection: BaseDatabaseWrapper) -> bool:
             if cursor.fetchall():  # the relay would believe that it still listens
                 return False
             cursor.execute("DISCARD ALL")
+        connection.connection.prepared.clear()
         connection.init_connection_state()
     except Error:  # the test has broken the connection, or has left a transaction open
         return False

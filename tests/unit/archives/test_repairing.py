@@ -38,6 +38,7 @@ def kinds():
     return [[one.kind for one in media.load(copies)] for copies in stored("media")]
 
 
+@pytest.mark.django_db(transaction=True)  # a commit invalidates the cache
 def test_the_zip_replaces_a_link_by_its_photo_and_no_later_file_takes_it_away(alice, api):
     import_file(alice, WITH_PHOTO)
     assert api.get(f"/tweet/{stored('id')[0]}").json()["tweet"]["content"] == f"look {LINK}"

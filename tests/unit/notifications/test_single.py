@@ -31,7 +31,7 @@ def assert_counted(count: int) -> None:
     rows = list(Notification.objects.order_by("id"))
     inbox, group = Inbox.objects.get(), Group.objects.get()
     assert len(rows) == inbox.num_unread == group.num_shown == count
-    assert rows[-1].id == inbox.newest_id == group.newest_id
+    assert rows[-1].id == group.newest_id <= inbox.newest_id  # a repeated like uses up an id
     assert [row.app_id for row in rows] == sorted({row.app_id or 0 for row in rows})
 
 

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from accounts.models import User
@@ -17,6 +18,7 @@ from tweets.models import Tweet, TweetVersion
 CAKE = {"content": "Cake?", "poll_1": "Yes", "poll_2": "No"}
 
 
+@pytest.mark.django_db(transaction=True)  # a commit invalidates the cache
 def test_a_new_question_resets_the_votes_after_a_warning(
     alice: User, bob: User, visit: Visit
 ) -> None:
@@ -38,6 +40,7 @@ def test_a_new_question_resets_the_votes_after_a_warning(
     assert read_poll(Person(bob), id)["num_voters"] == 0
 
 
+@pytest.mark.django_db(transaction=True)  # a commit invalidates the cache
 def test_a_description_is_saved_with_the_text_or_not_at_all(alice: User, visit: Visit) -> None:
     client, file = visit(alice), SimpleUploadedFile("photo.png", stripes("red"))
     page = client.post("/compose", {"content": "Lok", "file_1": file})["Location"]

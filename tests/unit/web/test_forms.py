@@ -76,6 +76,7 @@ def test_what_was_typed_outlives_the_session(alice: User, bob: User) -> None:
 
 
 @pytest.mark.parametrize("was_away", [False, True])
+@pytest.mark.django_db(transaction=True)  # a commit invalidates the cache
 def test_what_was_typed_outlives_an_outage(
     alice: User, visit: Visit, settings: Settings, was_away: bool
 ) -> None:

@@ -60,6 +60,7 @@ def test_a_reply_names_whom_it_answers(alice: User, bob: User, visit: Visit) -> 
     assert "Reply to @alice" in read(client.get("/@bob/replies"))
 
 
+@pytest.mark.django_db(transaction=True)  # a commit invalidates the cache
 def test_a_tweet_is_answered_edited_and_deleted(alice: User, bob: User, visit: Visit) -> None:
     tweet = TweetFactory.create(user_id=alice.id, content="Hello")
     author, reader = visit(alice), visit(bob)

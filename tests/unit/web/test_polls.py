@@ -1,5 +1,6 @@
 """Polls on pages without scripts."""
 
+import pytest
 from django.test import Client
 
 from accounts.models import User
@@ -9,6 +10,7 @@ from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
 
 
+@pytest.mark.django_db(transaction=True)  # a commit invalidates the cache
 def test_a_poll_is_posted_voted_in_and_edited(alice: User, bob: User, visit: Visit) -> None:
     author, voter = visit(alice), visit(bob)
     form = {"content": "Which?", "poll_1": "<b>Tea", "poll_expires_in": "300"}

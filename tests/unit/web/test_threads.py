@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from django.test import Client
 
 from accounts.models import User
@@ -77,6 +78,7 @@ def test_each_tab_has_its_tweets_once(alice: User, bob: User, visit: Visit) -> N
     assert 'href="/likes"' not in client.get("/@bob").text
 
 
+@pytest.mark.django_db(transaction=True)  # a commit invalidates the cache
 def test_a_quote_says_that_its_original_was_edited_since(alice: User, bob: User) -> None:
     original = write(alice).id
     services.post_tweet(user_id=bob.id, content="so true", quote_of=original)
