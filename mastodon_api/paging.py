@@ -76,7 +76,7 @@ def read_downwards(
     page = read(cursor=cursor, limit=read_limit(call, limits), **arguments)
     links = {("next", "max_id"): page["next"], ("prev", "min_id"): page.get("previous")}
     if any(links.values()):
-        url = call.site + _begin_url(call.request.path, call.request.META.get("QUERY_STRING", ""))
+        url = _begin_url(call)
         call.headers["Link"] = ", ".join(
             f'<{url}{name}={bounds.show(bound)}>; rel="{relation}"'
             for (relation, name), bound in links.items()
@@ -92,12 +92,16 @@ def _read_bound(call: Call, name: str, bounds: Bounds) -> int | None:
     return number if number is None or number == MAX_ID else bounds.read(number)
 
 
-@lru_cache(64)  # apps repeat a few URLs
-def _begin_url(path: str, query: str) -> str:
+def _begin_url(call: Call) -> str:
     """The request's URL without its bounds, ready for one more parameter."""
-    pairs = query.split("&")
+    pairs = call.request.META.get("QUERY_STRING", "").split("&")
     kept = "".join(f"{pair}&" for pair in pairs if pair and _name_of(pair) not in _NOT_IN_LINKS)
-    query = quote(kept, safe="%&=+", encoding="latin-1")  # as WSGI has decoded its bytes
+    return call.site + _escape(call.request.path, kept)
+
+
+@lru_cache(64)  # apps repeat a few URLs
+def _escape(path: str, query: str) -> str:
+    query = quote(query, safe="%&=+", encoding="latin-1")  # as WSGI has decoded its bytes
     return f"{escape_uri_path(path)}?{query}"
 
 

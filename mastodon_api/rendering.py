@@ -18,7 +18,7 @@ from mastodon_api.entities.statuses import Setting, authors_of, show_status
 _MEMOIZED = 4096
 # Surrounds an author. JSON never has this byte, because it escapes control characters.
 _GAP = b"\0"
-# A tweet's JSON has its viewer's marks, so only its authors need a status of their own.
+# Stands for any viewer who is not an author of the tweet. Their marks are in the tweet's JSON.
 _OTHER_USER = "0"
 
 

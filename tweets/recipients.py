@@ -45,7 +45,7 @@ def addresses_viewer() -> Q:
 
 
 def spell(user_id: int) -> dict[str, str]:
-    """Returns the user as the stored JSON has a recipient and a mention."""
+    """Returns the substrings that identify the user in the stored JSON."""
     return {"recipient": f'"{user_id}"', "mention": f'"user_id":"{user_id}"'}
 
 

@@ -27,7 +27,7 @@ def mark_read(*, user_id: int, up_to: int) -> int:
     A lower id than before changes nothing. Ids that do not exist yet stay unread.
     """
     if (inbox := find_row(Inbox, user_id)) and up_to <= inbox.read_up_to:
-        return inbox.num_unread  # as for most views of the page, so they take no lock
+        return inbox.num_unread  # most page views end here, without a lock
     with atomic("notifications"):
         inbox = Inbox.objects.lock([user_id]).get(user_id)
         if inbox is None:
