@@ -149,7 +149,7 @@ class StaticFiles(WhiteNoiseMiddleware):  # type: ignore[misc]
         source = url.endswith(".css") and finders.find(url.removeprefix(self.static_prefix))
         if not source or not _IMPORT.search(Path(source).read_bytes()):
             return None
-        response = HttpResponse(_read_joined(Path(source)), "text/css; charset=utf-8")
+        response = HttpResponse(_read_joined(Path(source)), 'text/css; charset="utf-8"')
         self.add_cache_headers(response.headers, source, url)
         set_response_etag(response)
         return get_conditional_response(request, etag=response["ETag"], response=response)
