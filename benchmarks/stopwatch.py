@@ -3,7 +3,7 @@
 import time
 
 from benchmarks.cpu import Meter
-from benchmarks.samples import Cost, Sample
+from benchmarks.samples import Cost, NotReady, Sample
 
 
 class Stopwatch:
@@ -35,3 +35,12 @@ class Stopwatch:
                 other_cores=max(0.0, strangers) / seconds,
             ),
         )
+
+    def stop_for_cpu(self, count: float) -> Sample:
+        """Returns the milliseconds of CPU for a unit of work."""
+        cost = self.stop(count).cost
+        if cost is None:
+            raise NotReady(
+                "a server's processes are not visible: run the servers outside containers"
+            )
+        return Sample(cost.micros / 1000, cost)

@@ -18,7 +18,7 @@ from benchmarks.everyday.community import Community
 from benchmarks.everyday.installation import Installation, install
 from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.http_load import Connection, request
-from benchmarks.samples import NotReady, Sample
+from benchmarks.samples import Sample
 from benchmarks.server_pids import POSTGRES, REDIS
 from benchmarks.testbed import LIMIT_SETTINGS, Testbed
 
@@ -85,10 +85,7 @@ def _measure(
         calls.send(connection, exchanges)
         if finish:
             finish()
-        cost = watch.stop(len(exchanges)).cost
-    if cost is None:
-        raise NotReady("a server's processes are not visible: run the servers outside containers")
-    return Sample(cost.micros / 1000, cost)
+        return watch.stop_for_cpu(len(exchanges))
 
 
 # Multiples of the bare view, with some 40 % of room for noise.

@@ -15,7 +15,7 @@ from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.http_load import expect_ok, request
 from benchmarks.rows.feed import READERS
 from benchmarks.rows.home import cookies_of
-from benchmarks.samples import NotReady, Sample
+from benchmarks.samples import Sample
 from benchmarks.server_pids import POSTGRES, REDIS
 from benchmarks.testbed import Testbed
 
@@ -63,10 +63,7 @@ def _measure(testbed: Testbed, work: Callable[[str], None], cookies: Sequence[st
     watch = testbed.start_watch(POSTGRES, REDIS)
     for cookie in cookies:
         work(cookie)
-    cost = watch.stop(len(cookies)).cost
-    if cost is None:
-        raise NotReady("a server's processes are not visible: run the servers outside containers")
-    return Sample(cost.micros / 1000, cost)
+    return watch.stop_for_cpu(len(cookies))
 
 
 ROW = Row(
