@@ -60,7 +60,7 @@ def fetch(service: str, statement: str, **values: int | str | list[int]) -> list
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":
             cursor.execute(_mark(statement), values)
-            rows: list[tuple[Any, ...]] = cursor.fetchall()
+            rows: list[tuple[Any, ...]] = cursor.fetchall() if cursor.description else []
             return rows
         lists = {name: str(value) for name, value in values.items() if isinstance(value, list)}
         cursor.execute(_for_sqlite(statement), {**values, **lists})

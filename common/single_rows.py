@@ -7,7 +7,7 @@ from typing import Any
 from django.db import connections
 
 from common.db import alias, execute_with_values
-from common.queries import Frequent
+from common.queries import fetch
 
 
 def execute_frequent(
@@ -22,12 +22,10 @@ def execute_frequent(
         return execute_with_values(service, statement, rows)
     [row] = rows
     values = {str(number): value for number, value in enumerate(row)}
-    with connection.cursor() as cursor:
-        cursor.execute(_for_one_row(statement, len(row)), values)
-        return cursor.fetchall() if cursor.description else []
+    return fetch(service, _for_one_row(statement, len(row)), **values)
 
 
 @cache
-def _for_one_row(statement: str, num_columns: int) -> Frequent:
+def _for_one_row(statement: str, num_columns: int) -> str:
     parameters = ", ".join(f"%({number})s" for number in range(num_columns))
-    return Frequent(statement.format(rows=f"VALUES ({parameters})"))
+    return statement.format(rows=f"VALUES ({parameters})")

@@ -11,8 +11,9 @@ from django.db.models import F
 from common.db import alias
 from common.ids import MAX_ID
 from common.index_order import by_index
-from common.queries import Param, fetch, to_sql
+from common.queries import Param, fetch
 from tweets.models import Gap, Tweet
+from tweets.selectors.listings import select_page
 from tweets.selectors.threads import MAX_ANCESTORS, Ancestors, Place
 
 # Each part nests a response by two levels, and some parsers of JSON stop at 128.
@@ -124,7 +125,7 @@ def _select_continuations() -> str:
         root_id=Param("root_id"), id__gt=Param("id"), parent_user_id=F("user_id")
     )
     continuations = by_index(own, "user_id", Param("user_id"), ("user_id", "id"))
-    return to_sql(continuations.values_list("id", "parent_id")) + " LIMIT %(limit)s"
+    return select_page(continuations, "id", "parent_id")
 
 
 def list_replies(

@@ -142,7 +142,7 @@ def top_replies_to(tweet_ids: Collection[int], key: int | None, limit: int) -> l
     return [Listed(position, id) for position, id in enumerate(ids, start=first + 1)]
 
 
-def select_page(rows: QuerySet[Any], *columns: Any) -> str:
+def select_page(rows: QuerySet[Any], *columns: str) -> str:
     return f"{to_sql(rows.values_list(*columns))} LIMIT %(limit)s"
 
 
