@@ -30,13 +30,16 @@ SELECT user_id,
     (SELECT 1 FROM notifications_subscription WHERE user_id = asked.user_id LIMIT 1)
 FROM asked
 """
-_FIND_GROUPS = """
-WITH asked (user_id, kind, subject_id) AS ({rows})
-SELECT own.user_id, own.kind, own.subject_id, own.id
-FROM asked
-JOIN notifications_group own ON own.subject_id = asked.subject_id
-    AND own.user_id = asked.user_id AND own.kind = asked.kind
+# The id of one group, or null. Only the unique index has this order. With three equalities, the
+# plan of a prepared statement may instead read all of the recipient's groups of that kind.
+SELECT_GROUP_ID = """
+SELECT CASE WHEN (subject_id, user_id, kind) = ({key}) THEN id END FROM notifications_group
+WHERE (subject_id, user_id, kind) >= ({key}) ORDER BY subject_id, user_id, kind LIMIT 1
 """
+_FIND_GROUPS = f"""
+WITH asked (user_id, kind, subject_id) AS ({{rows}})
+SELECT *, ({SELECT_GROUP_ID.format(key="asked.subject_id, asked.user_id, asked.kind")}) FROM asked
+"""  # noqa: S608 our own text
 _FIND_ROWS = """
 WITH asked (group_id, actor_id) AS ({rows})
 SELECT stored.id, stored.group_id, stored.user_id, stored.actor_id, stored.state,
@@ -111,7 +114,7 @@ def find_groups(keys: Iterable[Key]) -> dict[GroupKey, int]:
     """The ids of those groups of the keys that exist."""
     asked = {key.group for key in keys}
     rows = execute_frequent("notifications", _FIND_GROUPS, asked)
-    return {(user_id, kind, subject_id): id for user_id, kind, subject_id, id in rows}
+    return {(user_id, kind, subject_id): id for user_id, kind, subject_id, id in rows if id}
 
 
 def find_rows(keys: Collection[Key], groups: Mapping[GroupKey, int]) -> dict[Key, Row]:
