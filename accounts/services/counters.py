@@ -15,7 +15,6 @@ from accounts import selectors
 from accounts.models import TweetCount, User
 from common.db import alias, atomic, execute, prune
 from common.drift import Drift
-from common.queries import fetch
 from grpc_services.clients.accounts import TweetIncrement
 
 # Longer than any event takes to arrive.
@@ -37,22 +36,6 @@ WITH known AS (
         last_tweeted_on = greatest(last_tweeted_on, (%s::jsonb ->> id::text)::date)
     FROM (SELECT user_id, sum(delta) AS change FROM counted GROUP BY user_id) AS changes
     WHERE id = user_id
-)
-SELECT id FROM known
-"""
-# The same for one increment. PostgreSQL plans it only once. An empty day stands for none.
-_COUNT_SINGLE = """
-WITH known AS (
-    SELECT id FROM accounts_user WHERE id = %(user_id)s FOR NO KEY UPDATE
-), counted AS (
-    INSERT INTO accounts_tweetcount (key, user_id, delta, at)
-    SELECT %(key)s, id, %(delta)s, %(at)s::timestamptz FROM known
-    ON CONFLICT (key) DO NOTHING
-    RETURNING delta
-), summed AS (
-    UPDATE accounts_user SET num_tweets = num_tweets + delta,
-        last_tweeted_on = greatest(last_tweeted_on, NULLIF(%(day)s, '')::date)
-    FROM counted WHERE id = %(user_id)s
 )
 SELECT id FROM known
 """
@@ -79,26 +62,11 @@ def _count_as_one(by_key: Mapping[str, TweetIncrement]) -> set[int]:
     It locks the users in order of id, as `UserQuerySet.lock` does, then the keys in their order, so
     statements with the same users or keys cannot deadlock.
     """
-    if len(by_key) == 1:
-        return _count_single(*by_key.values())
     keys = list(by_key)
     user_ids = [one.user_id for one in by_key.values()]
     deltas = [one.delta for one in by_key.values()]
     days = orjson.dumps(_find_days(by_key.values()), option=orjson.OPT_NON_STR_KEYS).decode()
     rows = execute("accounts", _COUNT, [user_ids, timezone.now(), keys, user_ids, deltas, days])
-    return {id for (id,) in rows}
-
-
-def _count_single(increment: TweetIncrement) -> set[int]:
-    rows = fetch(
-        "accounts",
-        _COUNT_SINGLE,
-        key=increment.idempotency_key,
-        user_id=increment.user_id,
-        delta=increment.delta,
-        at=timezone.now().isoformat(),
-        day=str(increment.tweeted_on or ""),
-    )
     return {id for (id,) in rows}
 
 
