@@ -4,18 +4,16 @@ import logging
 import re
 from contextvars import ContextVar
 from dataclasses import dataclass
-from datetime import UTC, datetime
+from typing import Any
 
-import orjson
 from django.http import HttpRequest
 from django.utils.functional import SimpleLazyObject
+from pythonjsonlogger.core import RESERVED_ATTRS
+from pythonjsonlogger.orjson import OrjsonFormatter
 
 from common.observability import tracing
 
 REQUEST_ID_HEADER = "x-request-id"
-
-# The attributes of every record, and Django's own two. Its `request` contains the query string.
-_NOT_LOGGED = {*vars(logging.makeLogRecord({})), "message", "asctime", "request", "status_code"}
 
 # Patterns of secrets. A plain text is searched before each pattern, which is much faster.
 _SECRETS = [
@@ -99,20 +97,24 @@ class LineFormatter(logging.Formatter):
         return redact(super().format(record))
 
 
-class JSONFormatter(logging.Formatter):
-    """One JSON object per line, without empty fields. In production, every request has a line."""
+class JSONFormatter(OrjsonFormatter):
+    """One JSON object per line, without empty fields."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "{levelname}{name}{message}{request_id}{user_id}{trace_id}",
+            style="{",
+            rename_fields={"levelname": "level", "name": "logger"},
+            timestamp="time",
+            # without Django's own two, the first of which contains the query string
+            reserved_attrs=[*RESERVED_ATTRS, "request", "status_code"],
+        )
+
+    def process_log_record(self, log_record: dict[str, Any]) -> dict[str, Any]:
+        return {key: value for key, value in log_record.items() if value is not None}
 
     def format(self, record: logging.LogRecord) -> str:
-        line = {"level": record.levelname, "logger": record.name, "message": record.getMessage()}
-        for name, value in vars(record).items():
-            if name not in _NOT_LOGGED and value is not None and not name.startswith("_"):
-                line[name] = value
-        if record.exc_info:
-            line["exc_info"] = self.formatException(record.exc_info)
-        if record.stack_info:
-            line["stack_info"] = record.stack_info
-        timed = {**line, "time": datetime.fromtimestamp(record.created, UTC)}
-        return redact(orjson.dumps(timed, str, orjson.OPT_NON_STR_KEYS).decode())
+        return redact(super().format(record))
 
 
 def _user_id(current: LoggedRequest) -> str | None:
