@@ -7,6 +7,7 @@ import pytest
 from common.ids import RANDOM_BITS, new_id
 from notifications.expected import Expected, Key
 from notifications.models import Group, Inbox, Notification, Policy, State
+from notifications.selectors import find_groups
 from notifications.services import refresh
 from notifications.services.single import add_if_plain
 from tests.support.factories import UserFactory
@@ -63,3 +64,12 @@ def test_concurrent_and_repeated_likes_are_counted_once(liked, tweet):
     at_once([partial(refresh, keys[:2]), *(partial(refresh, [key]) for key in keys * 3)])
 
     assert_counted(len(fans))
+
+
+def test_the_next_group_in_the_index_does_not_stand_in_for_a_missing_one(liked):
+    reposted = liked._replace(kind="repost")
+    assert add(reposted)
+
+    assert find_groups([liked]) == {}
+    assert find_groups([liked, reposted]) == {reposted.group: Group.objects.get().id}
+    assert add(liked)
