@@ -30,16 +30,16 @@ SELECT user_id,
     (SELECT 1 FROM notifications_subscription WHERE user_id = asked.user_id LIMIT 1)
 FROM asked
 """
-# The id of one group, or null. Only the unique index has this order. With three equalities, the
-# plan of a prepared statement may instead read all of the recipient's groups of that kind.
-SELECT_GROUP_ID = """
-SELECT CASE WHEN (subject_id, user_id, kind) = ({key}) THEN id END FROM notifications_group
-WHERE (subject_id, user_id, kind) >= ({key}) ORDER BY subject_id, user_id, kind LIMIT 1
+# The range keeps a prepared statement on the unique index. With three equalities, its plan may
+# read all of the recipient's groups of that kind. An open range would read deleted groups.
+_FIND_GROUPS = """
+WITH asked (user_id, kind, subject_id) AS ({rows})
+SELECT *, (
+    SELECT id FROM notifications_group WHERE subject_id = asked.subject_id
+        AND user_id BETWEEN asked.user_id AND asked.user_id AND kind = asked.kind
+)
+FROM asked
 """
-_FIND_GROUPS = f"""
-WITH asked (user_id, kind, subject_id) AS ({{rows}})
-SELECT *, ({SELECT_GROUP_ID.format(key="asked.subject_id, asked.user_id, asked.kind")}) FROM asked
-"""  # noqa: S608 our own text
 _FIND_ROWS = """
 WITH asked (group_id, actor_id) AS ({rows})
 SELECT stored.id, stored.group_id, stored.user_id, stored.actor_id, stored.state,

@@ -56,7 +56,9 @@ def _look_up(fact: str, column: str) -> str:
     table, viewer, user = _TABLES[fact]
     return f"""(
         SELECT {column} FROM {table} WHERE {viewer} = %(viewer_id)s AND {user} = person.id
-        AND (SELECT min({viewer}) FROM {table} WHERE {viewer} >= %(viewer_id)s) = %(viewer_id)s
+        AND (
+            SELECT min({viewer}) FROM {table} WHERE {viewer} BETWEEN %(viewer_id)s AND %(viewer_id)s
+        ) IS NOT NULL
     )"""  # noqa: S608 our names
 
 

@@ -10,12 +10,12 @@ from common.ids import RANDOM_BITS, new_id
 from common.queries import fetch
 from notifications.expected import Expected, Key
 from notifications.models import State
-from notifications.selectors import SELECT_GROUP_ID
 from notifications.services.app_ids import next_app_id
 
 # Each part reads the one before it, so the inbox is locked first. The subqueries may miss a
 # notification that was committed during the wait for that lock; its constraint then undoes all.
-_ADD = f"""
+# `selectors._FIND_GROUPS` explains the range.
+_ADD = """
 WITH inbox AS (
     UPDATE notifications_inbox
     SET newest_id = %(id)s, num_unread = num_unread + (%(id)s > read_up_to)::int
@@ -23,7 +23,8 @@ WITH inbox AS (
         (SELECT 1 FROM notifications_policy WHERE user_id = %(user_id)s),
         (SELECT 1 FROM notifications_subscription WHERE user_id = %(user_id)s LIMIT 1),
         (SELECT 1 FROM notifications_notification WHERE actor_id = %(actor_id)s AND group_id = (
-            {SELECT_GROUP_ID.format(key="%(subject_id)s, %(user_id)s, %(kind)s")}
+            SELECT id FROM notifications_group WHERE subject_id = %(subject_id)s
+                AND user_id BETWEEN %(user_id)s AND %(user_id)s AND kind = %(kind)s
         ))
     ) IS NULL
     RETURNING user_id
@@ -38,7 +39,7 @@ INSERT INTO notifications_notification
     (id, app_id, group_id, actor_id, state, chat_id, user_id, kind)
 SELECT %(id)s, %(app_id)s, id, %(actor_id)s, 0, NULLIF(%(chat_id)s, -1), user_id, kind FROM own
 RETURNING id
-"""  # noqa: S608 our own text
+"""
 
 
 def add_if_plain(key: Key, expected: Expected) -> bool:

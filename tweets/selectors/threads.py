@@ -45,9 +45,10 @@ _UNDONE: dict[ReactionKind, str] = {
 # The order keeps PostgreSQL on the index of the gaps, even if most of them are in one thread.
 _PLACE = """
 SELECT id, user_id, parent_id, root_id, (
-    SELECT root_id FROM tweets_gap WHERE root_id >= COALESCE(tweet.root_id, tweet.id)
+    SELECT root_id FROM tweets_gap
+    WHERE root_id BETWEEN COALESCE(tweet.root_id, tweet.id) AND COALESCE(tweet.root_id, tweet.id)
     ORDER BY root_id LIMIT 1
-) = COALESCE(root_id, id)
+) IS NOT NULL
 FROM tweets_tweet tweet
 WHERE id = (SELECT COALESCE(repost_of_id, id) FROM tweets_tweet WHERE id = %(id)s)
 """
