@@ -115,7 +115,7 @@ def test_a_draft_opens_at_the_part_that_was_left_unsaved(
         press(page, "Edit part 2")
         page.wait_for_url("**?part=1")
     text.fill("Second")
-    page.locator(".warning summary").click()
+    page.get_by_title("Content warning").click()
     page.locator("[name=content_warning]").fill("Spoiler")
     choose(page.locator("main .composer"), noise(64))
     page.get_by_placeholder("Describe it").fill("Noise")
