@@ -24,13 +24,13 @@ _NO_CONDITION = "()"
 
 def expand_aliases(text: str) -> str:
     for match in reversed(list(_ALIAS.finditer(text.translate(QUOTES)))):
-        if (meaning := _find_meaning(match)) is not None:
-            text = text[: match.start()] + match["minus"] + meaning + text[match.end() :]
+        if (expansion := _find_meaning(match)) is not None:
+            text = text[: match.start()] + match["minus"] + expansion + text[match.end() :]
     return text
 
 
 def _find_meaning(match: re.Match[str]) -> str | None:
-    """None leaves the term as it is."""
+    """Returns the alias's replacement, or None to leave the term as it is."""
     if match["place"]:
         return _LIBRARY if match["place"].lower() == "library" else _NO_CONDITION
     if match["host"] and is_own_host(match["host"]):

@@ -1,6 +1,6 @@
 """Splits text into tokens. All spellings of a word give the same token.
 
-Both back ends index these tokens, so they find the same tweets. Only the order of hits differs,
+Both backends index these tokens, so they find the same tweets. Only the order of hits differs,
 because FTS5 computes BM25 a little differently. Foreign documents, which other programs write to
 Elasticsearch, have no such tokens; Elasticsearch analyses them itself.
 """
@@ -47,14 +47,14 @@ def tokens(text: str) -> list[str]:
 
 
 def indexed_tokens(content: str, other_texts: Sequence[str]) -> str:
-    """The tokens of a tweet's texts and of their second spellings, separated by spaces."""
+    """Returns the tokens of a tweet's texts and of their second spellings, separated by spaces."""
     texts = [content, *map(normalise, other_texts)]
     texts += [spelling for text in texts for spelling in spellings.find_in(text)]
     return _GAP.join(" ".join(tokens(text)) for text in texts)
 
 
 def find_words(text: str) -> list[Word]:
-    """The words and runs that have tokens."""
+    """Returns the words and runs that have tokens."""
     words = (Word(_read(piece), piece.start, piece.end) for piece in segmentation.split(text))
     return [word for word in words if word.tokens]
 
@@ -71,18 +71,20 @@ def _read_word(text: str) -> tuple[str, ...]:
 
 
 def _split_run(text: str) -> tuple[str, ...]:
-    """Characters and bigrams in turns: 東京都 gives 東 東京 京 京都 都.
+    """Returns alternating characters and bigrams: 東京都 gives 東 東京 京 京都 都.
 
     The tokens of a part of the run are next to each other in the tokens of the run, so a phrase
     finds every part. Bigrams are rare and make phrases fast.
     """
     units = _split_units(folding.fold(text))
     pairs = (first + second for first, second in pairwise(units))
-    return tuple(token for both in zip(units, [*pairs, ""], strict=True) for token in both if token)
+    return tuple(
+        token for group in zip(units, [*pairs, ""], strict=True) for token in group if token
+    )
 
 
 def _split_units(run: str) -> list[str]:
-    """Characters, each with the marks that follow it."""
+    """Splits the run into characters, each with the marks that follow it."""
     units: list[str] = []
     for character in run:
         if units and unicodedata.category(character) in {"Mn", "Mc", "Me", "Cf"}:
@@ -101,7 +103,7 @@ def _stem(word: str) -> str:
 
 @cache
 def _load_stemmer() -> Any:
-    """It knows exceptions: "news" and "new" have different stems, for example."""
+    """This stemmer handles exceptions: "news" and "new" have different stems, for example."""
     import snowballstemmer  # type: ignore[import-untyped]  # slow: it imports 30 languages
 
     return snowballstemmer.stemmer("english")

@@ -1,4 +1,4 @@
-"""Both indexes, compared with the existing tweets and with the visibility of their authors."""
+"""Compares both indexes with the existing tweets and with the visibility of their authors."""
 
 from collections.abc import Collection, Iterator, Sequence
 
@@ -18,7 +18,7 @@ __all__ = ["TOMBSTONED", "find", "recheck", "rewrite"]
 def find() -> Iterator[tuple[int, dict[int, str]]]:
     """Compares all tweets with the index, then all documents with the tweets.
 
-    Yields for each page its length and its differences: a problem of `search.index` by id.
+    Yields each page's length and its differences, which map ids to the problems in `search.index`.
     """
     after_id = None
     while page := tweets.list_tweets(after_id=after_id, limit=MAX_IDS):
@@ -30,13 +30,13 @@ def find() -> Iterator[tuple[int, dict[int, str]]]:
 
 
 def recheck(ids: Sequence[int]) -> dict[int, str]:
-    """The differences of these tweets or documents."""
-    found: dict[int, str] = {}
+    """Returns the differences of these tweets or documents."""
+    differences: dict[int, str] = {}
     for batch in batched(ids, MAX_IDS):
-        found |= routing.find_differences(documents_of(tweets.get_tweets(batch)))
+        differences |= routing.find_differences(documents_of(tweets.get_tweets(batch)))
         for target, is_restricted in routing.list_indexes():
-            found |= _surplus(target.find_indexed(batch), is_restricted=is_restricted)
-    return found
+            differences |= _surplus(target.find_indexed(batch), is_restricted=is_restricted)
+    return differences
 
 
 def rewrite(ids: Sequence[int]) -> None:
@@ -46,16 +46,18 @@ def rewrite(ids: Sequence[int]) -> None:
     """
     for batch in batched(ids, MAX_IDS):
         documents = read_documents(batch)
-        gone = set(batch).difference(document.id for document in documents)
+        deleted_ids = set(batch).difference(document.id for document in documents)
         routing.write(documents)
         for target, is_restricted in routing.list_indexes():
-            others = [one.id for one in documents if one.is_restricted != is_restricted]
-            surplus = gone | target.find_indexed(others)
+            misplaced_ids = [
+                document.id for document in documents if document.is_restricted != is_restricted
+            ]
+            surplus = deleted_ids | target.find_indexed(misplaced_ids)
             target.write(Tombstone(id=id, deleted_at=timezone.now()) for id in surplus)
 
 
 def _surplus(ids: Collection[int], *, is_restricted: bool) -> dict[int, str]:
-    """The ids without a tweet that belongs in this index. A repost belongs in none."""
+    """Returns the ids without a tweet that belongs in this index. A repost belongs in none."""
     visibilities = routing.RESTRICTED if is_restricted else (PUBLIC,)
     existing = {
         tweet.id

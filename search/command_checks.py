@@ -1,4 +1,4 @@
-"""Checks that several commands of search make."""
+"""Checks that search's commands share."""
 
 from django.conf import settings
 from django.core.management.base import CommandError

@@ -26,14 +26,15 @@ from search.index import (
 
 connections.configure(**settings.ELASTICSEARCH_DSL)
 
-# For foreign documents, which other programs write: ours are found by the tokens in `words`.
+# Analyses foreign documents, which other programs write. Our own are found by the tokens in
+# `words`.
 folded = analyzer(
     "folded", tokenizer="standard", filter=["lowercase", "asciifolding", "porter_stem"]
 )
 
-# The delay until a tweet can be found. Against the default of a second, 200 ms cost a fifth of the
-# writes per second and 100 ms a half. An explicit interval also keeps Elasticsearch
-# from suspending the refresh of an index that is not searched for a while.
+# The delay until a tweet can be found. Compared with the default of a second, 200 ms cost a fifth
+# of the writes per second and 100 ms a half. An explicit interval also keeps Elasticsearch from
+# suspending the refresh of an index that is not searched for a while.
 REFRESH_INTERVAL = "200ms"
 
 # Elasticsearch does not index longer keywords. No id is longer than this, and no hashtag: 280
@@ -55,7 +56,7 @@ class TweetDocument(DslDocument):  # type: ignore[misc]  # the package has no ty
     hashtags = fields.KeywordField(ignore_above=_MAX_HASHTAG)
     # made by search/traits.py; nothing sorts by them
     traits = fields.KeywordField(ignore_above=_MAX_KEYWORD, doc_values=False)
-    # searches leave it out: a tombstone, or the author is suspended
+    # true for tombstones and for tweets of suspended authors; searches skip both
     hidden = fields.BooleanField()
     # in tombstones only
     deleted_at = fields.DateField()
@@ -79,7 +80,7 @@ class TweetDocument(DslDocument):  # type: ignore[misc]  # the package has no ty
 
     @staticmethod
     def prepare(instance: Entry) -> dict[str, Any]:
-        """The JSON of a document or tombstone."""
+        """Returns the JSON of a document or tombstone."""
         if isinstance(instance, Tombstone):
             deleted_at = format_time(instance.deleted_at)
             return {"id": str(instance.id), "hidden": True, "deleted_at": deleted_at}
@@ -106,7 +107,9 @@ _DEFINITION: dict[str, Any] = TweetDocument._index.to_dict()
 
 
 def template() -> dict[str, Any]:
-    """The index template. It applies to every index of these names, whoever creates it."""
+    """Returns the index template. It applies to every index of these names, even if another program
+    creates it.
+    """
     index = TweetDocument._index
     return {
         "index_patterns": [index._name, f"{index._name}-*"],
@@ -116,7 +119,7 @@ def template() -> dict[str, Any]:
 
 
 def read(source: dict[str, Any]) -> Entry | None:
-    """The entry whose JSON this is. None for a foreign document."""
+    """Parses a source into an entry. Returns None for a foreign document."""
     id, user_id = parse_id(str(source.get("id"))), parse_id(str(source.get("user_id")))
     try:
         if id and "deleted_at" in source:
@@ -140,12 +143,12 @@ def read(source: dict[str, Any]) -> Entry | None:
 
 
 def is_indexed(source: dict[str, Any]) -> bool:
-    """Whether it is a document of ours and no tombstone."""
+    """Returns whether the source is one of our documents and not a tombstone."""
     return "hidden" in source and "deleted_at" not in source
 
 
 def compare(document: Document, source: dict[str, Any] | None) -> str | None:
-    """The problem of the indexed source, compared with the document that should be there."""
+    """Returns how the indexed source differs from the expected document, or None."""
     if source is None:
         return MISSING
     if "deleted_at" in source:

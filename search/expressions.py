@@ -24,7 +24,7 @@ _TIGHT_OR = re.compile(r"\)OR(?=-?\()")
 
 @dataclass(frozen=True, slots=True)
 class Choice:
-    """A tweet must match all nodes of one alternative; if the choice is negated, of none."""
+    """A tweet must match all nodes of one alternative. A negated choice excludes such tweets."""
 
     alternatives: tuple[tuple["Node", ...], ...]
     is_negated: bool = False
@@ -37,7 +37,7 @@ _OR: _Item = (Term("OR", is_negated=False),)
 
 
 def parse_expression(text: str) -> tuple[Node, ...]:
-    """The nodes that a tweet must all match. Raises `Invalid` beyond the limits."""
+    """Returns the nodes that a tweet must all match. Raises `Invalid` beyond the limits."""
     levels: list[list[_Item]] = [[]]
     openings: list[str] = []
     num_terms = depth = 0
@@ -68,16 +68,16 @@ def iter_terms(nodes: Sequence[Node]) -> Iterator[Term]:
 
 
 def _split(text: str) -> Iterator[str]:
-    """Terms, and the brackets around them. The brackets of `f(x)` stay in their term."""
-    for term in (part for whole in split_terms(text) for part in _separate(whole)):
+    """Yields terms, and the brackets around them. The brackets of `f(x)` stay in their term."""
+    for term in (part for raw_term in split_terms(text) for part in _separate(raw_term)):
         while opening := _OPENING.match(term):
             yield opening[0]
             term = term[opening.end() :]
         core = term.rstrip(")")
-        own = 0 if core.endswith('"') else max(core.count("(") - core.count(")"), 0)
+        unclosed_count = 0 if core.endswith('"') else max(core.count("(") - core.count(")"), 0)
         if core:
-            yield term[: len(core) + own]
-        yield from term[len(core) + own :]
+            yield term[: len(core) + unclosed_count]
+        yield from term[len(core) + unclosed_count :]
 
 
 def _separate(term: str) -> list[str]:
@@ -89,9 +89,9 @@ def _separate(term: str) -> list[str]:
 
 def _join(items: Sequence[_Item]) -> _Item:
     runs: list[list[_Item]] = []
-    following = iter(_drop_empty(items))
-    for item in following:
-        if item == _OR and runs and (other := next(following, None)) is not None:
+    remaining_items = iter(_drop_empty(items))
+    for item in remaining_items:
+        if item == _OR and runs and (other := next(remaining_items, None)) is not None:
             runs[-1].append(other)
         else:
             runs.append([item])
@@ -102,11 +102,11 @@ def _drop_empty(items: Sequence[_Item]) -> Sequence[_Item]:
     """Drops empty brackets, and each `OR` that has no neighbour without them."""
     if all(items):
         return items
-    kept: list[_Item] = []
+    kept_items: list[_Item] = []
     for item in filter(None, items):
-        if item != _OR or (kept and kept[-1] != _OR):
-            kept.append(item)
-    return kept[:-1] if kept[-1:] == [_OR] else kept
+        if item != _OR or (kept_items and kept_items[-1] != _OR):
+            kept_items.append(item)
+    return kept_items[:-1] if kept_items[-1:] == [_OR] else kept_items
 
 
 def _check_limits(nodes: Sequence[Node], num_terms: int, depth: int) -> None:

@@ -35,9 +35,9 @@ from search import routing, traits
 from search.index import Document, Tombstone, index
 from search.rebuild import read_documents
 
-# Messages, and therefore documents in one bulk request.
+# The number of messages, and therefore of documents, in one bulk request.
 BATCH = 500
-# An author's tweets that one message hides or shows. An `AuthorSliced` event continues.
+# One message hides or shows this many tweets. An `AuthorSliced` event continues the work.
 SLICE = 5_000
 # The first slice is smaller, because new tweets wait behind it.
 FIRST_SLICE = 500
@@ -46,7 +46,7 @@ log = logging.getLogger(__name__)
 
 
 def add(events: Sequence[TweetCreated]) -> None:
-    """Direct messages are not indexed."""
+    """Indexes new tweets, except direct messages."""
     documents = [
         Document(
             id=event.id,
@@ -91,7 +91,7 @@ def _write_current(tweet_ids: Collection[int]) -> None:
 
 
 def add_imported(events: Sequence[TweetImported]) -> None:
-    """An event has hundreds of tweets, so each is a request of its own."""
+    """Indexes imported tweets in one request per event, because an event has hundreds."""
     for event in events:
         documents = read_documents(event.ids)
         routing.write(documents)
@@ -112,14 +112,14 @@ def show_or_hide(
 ) -> None:
     """Shows or hides the authors' tweets, by the authors' present state in accounts.
 
-    The version is the time of accounts' answer by the clock of its database. The newest answer
+    The version is the time of accounts' response by the clock of its database. The newest response
     therefore wins, whatever the workers' clocks say.
     """
     _update(dict.fromkeys(event.id for event in events))
 
 
 def show_or_hide_slice(events: Sequence[AuthorSliced]) -> None:
-    """As `show_or_hide`, for the author's next slice of tweets."""
+    """Continues `show_or_hide` with the author's next slice of tweets."""
     for event in events:
         _update({event.user_id: event.after_id})
 
@@ -144,9 +144,9 @@ def _update(after_ids: Mapping[int, int | None]) -> None:
 def _hide_unseen(documents: Sequence[Document]) -> None:
     """Hides new public tweets of authors who are suspended already.
 
-    Asks accounts after the tweets are in the index. Either this answer includes the suspension, or
-    `show_or_hide` finds the tweets. If accounts is down, the check waits in the queue of `SLICES`,
-    so that this queue goes on indexing.
+    Asks accounts after the tweets are in the index. Either this response includes the suspension,
+    or `show_or_hide` finds the tweets. If accounts is down, the check waits in the queue of
+    `SLICES`, so that this queue goes on indexing.
     """
     documents = [document for document in documents if not document.is_restricted]
     user_ids = tuple({document.user_id for document in documents})
@@ -190,7 +190,8 @@ WORKER = Worker(
     batch=BATCH,
     periodic=("search.outdated.rewrite_outdated",),
 )
-# A queue of its own, because its handler waits for tweets and accounts, and new tweets must not.
+# Previews have their own queue, because their handler waits for tweets and accounts, and new tweets
+# must not.
 PREVIEWS = Worker(
     queue="search_previews", handlers={"tweet.preview_changed": write_previewed}, batch=BATCH
 )

@@ -1,4 +1,4 @@
-"""The interface of a search index. `settings.SEARCH_INDEX` names the back end in use."""
+"""The interface of a search index. `settings.SEARCH_INDEX` names the backend in use."""
 
 import time
 from collections.abc import Collection, Iterable, Iterator
@@ -14,14 +14,14 @@ from common.errors import Malformed
 from common.http.pagination import Page
 from search.query import Query
 
-# Only so many hits of a query are counted and can be paged through.
+# Only this many hits of a query are counted and can be paged through.
 WINDOW = 10_000
 
 # Versions (docs/decisions/search-versions.md): the index keeps the entry with the highest.
 # Hiding or showing a tweet has a time in microseconds as its version, which lies in between.
 CREATED = 1
 DELETED = 2**62
-# A rebuild keeps younger tombstones. Longer than a `tweet.created` is in progress.
+# A rebuild keeps younger tombstones. No `tweet.created` event takes this long to arrive.
 TOMBSTONES_KEPT = timedelta(days=1)
 
 # The differences between an index and the tweets.
@@ -93,14 +93,14 @@ class Position:
     hour: int  # since 1970; freshness is measured at its end
     offset: int = 0
     seen: tuple[str, ...] = ()  # keys of the hits on the first page
-    snapshot: str = ""  # the back end's name for it
-    after: tuple[Any, ...] = ()  # the back end's position in the snapshot
+    snapshot: str = ""  # the backend's name for it
+    after: tuple[Any, ...] = ()  # the backend's position in the snapshot
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Found:
     hits: list[Hit] = field(default_factory=list)
-    total: int = 0  # WINDOW at most
+    total: int = 0  # at most `WINDOW`
     next: Position | None = None
 
 
@@ -121,7 +121,7 @@ class Index(Protocol):
         """Writes each entry unless the index has the same version or a higher one."""
 
     def search(self, query: Query, *, position: Position, limit: int) -> Found:
-        """The hits by score, equal scores by time of creation and id, newest first.
+        """Returns the hits by score. Ties are ordered by time of creation and id, newest first.
 
         With `query.newest` all scores are 0. With `query.restricted` it also reads `restricted`.
         Raises `Malformed` if the position's snapshot has expired.
@@ -130,13 +130,13 @@ class Index(Protocol):
     def find_by_author(
         self, user_id: int, *, after_id: int | None = None, limit: int
     ) -> Page[Document]:
-        """A page of the author's tweets, hidden ones included, in an order of the back end's.
+        """Returns a page of the author's tweets, even if hidden. The backend chooses the order.
 
         Finds all that was written before `refresh`. During a rebuild a tweet may occur twice.
         """
 
     def refresh(self) -> None:
-        """One serves many calls of `find_by_author`."""
+        """Makes earlier writes visible. One refresh serves many calls of `find_by_author`."""
 
     def differences(self, expected: Iterable[Document]) -> dict[int, str]:
         """Compares the documents with the index: `MISSING`, `STALE` and so on, by id.
@@ -145,13 +145,13 @@ class Index(Protocol):
         """
 
     def find_indexed(self, ids: Collection[int]) -> set[int]:
-        """Which of the ids have a document of ours that is no tombstone."""
+        """Returns the ids that have one of our documents, not counting tombstones."""
 
     def iter_ids(self) -> Iterator[int]:
-        """The ids of all documents of ours, without tombstones."""
+        """Yields the ids of all our documents, except tombstones."""
 
     def iter_outdated_ids(self) -> Iterator[int]:
-        """Of those, the ones that an earlier version wrote, so that some searches miss them."""
+        """Yields the ids of documents that an earlier release wrote. Some searches miss them."""
 
     def rebuild(self) -> "Rebuild":
         """Creates a new index beside this one. From now on `write` writes to both.
@@ -160,10 +160,10 @@ class Index(Protocol):
         """
 
     def read_site_id(self) -> str | None:
-        """See `search.pairing`. A rebuild keeps the id."""
+        """Returns the site id (see `search.pairing`). A rebuild keeps it."""
 
     def write_site_id(self, site_id: str) -> None:
-        """Creates no index in Elasticsearch, where another program may be about to."""
+        """Stores the site id. Creates no Elasticsearch index, since another program may do so."""
 
     def clear(self) -> None:
         """Deletes everything, the site id and `restricted` included."""
@@ -194,7 +194,7 @@ class Superseded(Exception):
 
 
 def expired() -> Malformed:
-    """The error for a position whose snapshot has expired."""
+    """Returns the error for a position whose snapshot has expired."""
     return Malformed.of_field("cursor", "has expired: search again")
 
 
@@ -203,12 +203,14 @@ def this_hour() -> int:
 
 
 def end_of_hour_ms(hour: int) -> int:
-    """The time at which ages are measured. The hour's start would give new tweets negative ages."""
+    """Returns the time at which ages are measured. The hour's start would give new tweets negative
+    ages.
+    """
     return (hour + 1) * _MS_PER_HOUR
 
 
 def freshness(age_ms: float) -> float:
-    """The factor of a score, on the same curve as Elasticsearch's `gauss`."""
+    """Returns the factor of a score, on the same curve as Elasticsearch's `gauss`."""
     scale_ms = FRESHNESS_SCALE / timedelta(milliseconds=1)
     return float(OLD + (1 - OLD) * FRESHNESS_DECAY ** ((age_ms / scale_ms) ** 2))
 

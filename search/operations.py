@@ -1,4 +1,4 @@
-"""What people can search for: see `operations.declaring`."""
+"""The operations of search: see `operations.declaring`."""
 
 from datetime import UTC
 from zoneinfo import ZoneInfo
@@ -64,7 +64,7 @@ def search(
         partial=partial == "true",
         zone=ZoneInfo(time_zone) if time_zone else UTC,
     )
-    rest: Json = {
+    metadata: Json = {
         "count": len(page.results),
         "total": page.total,
         "limit": limit,
@@ -72,11 +72,11 @@ def search(
         "next": page.next,
     }
     if partial == "true":
-        rest["partial"] = page.is_partial
-    if unknown := find_unknown_operators(q):
-        rest["unknown_operators"] = unknown
+        metadata["partial"] = page.is_partial
+    if unknown_operators := find_unknown_operators(q):
+        metadata["unknown_operators"] = unknown_operators
     return b'{"query":%b,"results":[%b],%b' % (
         orjson.dumps(q),
         b",".join(page.results),
-        orjson.dumps(rest)[1:],
+        orjson.dumps(metadata)[1:],
     )

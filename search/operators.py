@@ -47,7 +47,7 @@ class Term(NamedTuple):
 
 
 def split_terms(text: str) -> Iterator[str]:
-    return (text[found.start() : found.end()] for found in _TERM.finditer(text.translate(QUOTES)))
+    return (text[match.start() : match.end()] for match in _TERM.finditer(text.translate(QUOTES)))
 
 
 def read_term(text: str) -> Term:

@@ -1,8 +1,8 @@
-"""Writes the documents of earlier versions again.
+"""Rewrites the documents that earlier releases indexed.
 
-Those lack tokens or traits, so some searches miss them. The events of earlier versions lack some
-texts and traits, and nothing in them tells so. Therefore new tweets are compared with the index for
-a day after an upgrade.
+Such documents lack tokens or traits, so some searches miss them. The events of earlier versions
+lack some texts and traits, and nothing marks them as incomplete. Therefore new tweets are compared
+with the index for a day after an upgrade.
 
 Workers of earlier versions ignore the events of restricted tweets. So the restricted index is
 filled from all tweets once, and is compared with them again at the end of that day.
@@ -28,23 +28,23 @@ from search.rebuild import documents_of
 
 log = logging.getLogger(__name__)
 
-# Both keys name the version, so that workers of an earlier one neither hold nor follow them.
+# Both keys name the version, so that workers of an earlier version don't share them.
 _KEY = f"search:outdated:{analysis.VERSION}"
-# One process looks so often. Workers of an earlier version may still write beside it.
+# One process checks at this interval. Workers of an earlier version may still write beside it.
 _SECONDS = 600
 
-# During an upgrade: its end, and the time up to which tweets are compared.
+# During an upgrade, this key holds its end, and the time up to which tweets are compared.
 _UPGRADE_KEY = f"search:upgrade:{analysis.VERSION}"
 _UPGRADE = timedelta(days=1)
-_KEPT = 7 * _UPGRADE  # its key, so that the last comparison survives an outage
-# The id of the last tweet that an unfinished filling of the restricted index has read.
+_KEPT = 7 * _UPGRADE  # so that the last comparison survives an outage
+# The id of the last tweet that an unfinished backfill of the restricted index has read.
 _FILLED_KEY = "search:filled"
 # Tweets are committed and indexed out of order by less than this.
 _OVERLAP = timedelta(minutes=5)
 
 
 def rewrite_outdated() -> None:
-    """The search worker calls it. If the process is killed, another one continues after a while."""
+    """Runs periodically in the search worker. If the process is killed, another continues later."""
     if not cache.add(_KEY, 1, _SECONDS):
         return
     try:
@@ -64,7 +64,7 @@ def rewrite_outdated() -> None:
 
 
 def _fill_restricted() -> None:
-    """The restricted index gets the site id when it is complete."""
+    """Fills the restricted index, and gives it the site id when it is complete."""
     site_id, _ = tweets.get_site_id()
     if index().restricted.read_site_id() == site_id:
         return
@@ -93,7 +93,7 @@ def _rewrite_documents() -> None:
 
 
 def _begin_upgrade(*, compared_until: datetime) -> None:
-    """Changes nothing during an upgrade."""
+    """Records the start of an upgrade, unless an upgrade is already in progress."""
     cache.add(_UPGRADE_KEY, (timezone.now() + _UPGRADE, compared_until), _KEPT.total_seconds())
 
 

@@ -1,4 +1,4 @@
-"""The site id in the search index. It is that of tweets' database (`messaging.pairing`).
+"""The site id in the search index. It equals the id of tweets' database (`messaging.pairing`).
 
 An index without an id is adopted, unless its documents are evidently another site's. Documents
 that other programs wrote don't count. A missing index stays missing.
@@ -16,11 +16,13 @@ from search.index import index
 
 
 def check() -> bool:
-    """Whether the index has its id yet. Raises `Mismatch`, and writes nothing to the index."""
-    found, site = index().read_site_id(), Site(*tweets.get_site_id())
-    if found == site.id:
+    """Returns whether the index has its id yet. Raises `Mismatch`, and writes nothing to the
+    index.
+    """
+    index_site_id, site = index().read_site_id(), Site(*tweets.get_site_id())
+    if index_site_id == site.id:
         return True
-    if found is not None:
+    if index_site_id is not None:
         problem = f"{describe()} belongs to another site than the database of tweets"
     elif is_evident(site, sample := take_sample()):
         return False
@@ -41,8 +43,8 @@ def adopt() -> None:
 
 def take_sample() -> Sample:
     ids = list(islice(index().iter_ids(), SAMPLE))
-    known = sum(len(tweets.get_tweets(batch)) for batch in batched(ids, MAX_IDS))
-    return Sample(known, len(ids) - known)
+    known_count = sum(len(tweets.get_tweets(batch)) for batch in batched(ids, MAX_IDS))
+    return Sample(known_count, len(ids) - known_count)
 
 
 def describe() -> str:

@@ -10,7 +10,7 @@ from common.text.folding import fold
 from search.expressions import MAX_TERMS
 from search.query import Phrase, Query
 
-# These English words say nothing about a topic, so a tweet that has only them is no match.
+# These English words say nothing about a topic, so a tweet that has only them does not match.
 _STOP_WORDS = """
     a about am an and any anybody anyone are as at be been but by can can't cant could did do does
     doesn't don't dont for from get got had has have he her him his how i i'm i've if im in into is
@@ -22,15 +22,18 @@ _IGNORED = frozenset(_STOP_WORDS.split())
 
 
 def loosen(query: Query) -> Query | None:
-    """None if the query has fewer than two words outside quotes, or only stop words."""
-    optional = [phrase for phrase in query.phrases if not phrase.is_quoted]
-    telling = [phrase for phrase in optional if not _is_stop_word(phrase)][:MAX_TERMS]
-    if len(optional) < 2 or not telling:
+    """Returns a query for which any one of the words is enough.
+
+    Returns None if the query has fewer than two words outside quotes, or only stop words.
+    """
+    unquoted_phrases = [phrase for phrase in query.phrases if not phrase.is_quoted]
+    keywords = [phrase for phrase in unquoted_phrases if not _is_stop_word(phrase)][:MAX_TERMS]
+    if len(unquoted_phrases) < 2 or not keywords:
         return None
     return replace(
         query,
         phrases=tuple(phrase for phrase in query.phrases if phrase.is_quoted),
-        either=(*query.either, tuple(Query((phrase,), ()) for phrase in telling)),
+        either=(*query.either, tuple(Query((phrase,), ()) for phrase in keywords)),
     )
 
 

@@ -1,4 +1,4 @@
-"""Queries for both back ends, and the parser of their words.
+"""Queries for both backends, and the parser of their words.
 
 A tweet must contain every word, "words in quotes" next to each other, and #a_tag as
 a hashtag. AND is a word, and stars and open quotes are ignored. `search.resolving` adds the
@@ -62,12 +62,12 @@ class Query:
     hashtags: tuple[str, ...]  # folded, without #
     # The queries in `either` and `without` have no operators.
     either: tuple[tuple["Query", ...], ...] = ()  # a tweet must match one query of each group
-    without: tuple["Query", ...] = ()  # a tweet that has the words of one of them is no hit
+    without: tuple["Query", ...] = ()  # excludes tweets that match any of these queries
     filters: tuple[Filter, ...] = ()
     conditions: tuple[Condition, ...] = ()
     since_ms: int | None = None  # included
     until_ms: int | None = None  # excluded
-    newest: bool = False  # ordered by time alone; a query without words must be
+    newest: bool = False  # ordered by time alone; required for a query without words
     # Unlisted and followers-only tweets can match only if they pass it, and none can without it.
     restricted: Filter | None = None
 
@@ -76,9 +76,11 @@ class Query:
         """The tokens of all phrases in their order, in each spelling. Empty for a single phrase."""
         if len(self.phrases) < 2:
             return []
-        typed = " ".join(token for phrase in self.phrases for token in phrase.tokens)
-        other = " ".join(token for one in self.phrases for token in one.respelled or one.tokens)
-        return [typed] if other == typed else [typed, other]
+        typed_text = " ".join(token for phrase in self.phrases for token in phrase.tokens)
+        respelled_text = " ".join(
+            token for phrase in self.phrases for token in phrase.respelled or phrase.tokens
+        )
+        return [typed_text] if respelled_text == typed_text else [typed_text, respelled_text]
 
     @property
     def has_words(self) -> bool:
@@ -96,45 +98,55 @@ class Query:
 def parse(text: str) -> Query:
     """Accepts any text. A text without words gives an empty query."""
     text = analysis.normalise(text)
-    quoted = [match.span(1) for match in QUOTED.finditer(text.translate(QUOTES))]
-    hashtags = [tag for tag in find_hashtags(text) if not _is_within(tag.start, tag.end, quoted)]
-    phrases = {phrase.tokens: phrase for phrase in _find_phrases(text, quoted, hashtags)}
+    quoted_spans = [match.span(1) for match in QUOTED.finditer(text.translate(QUOTES))]
+    hashtags = [
+        tag for tag in find_hashtags(text) if not _is_within(tag.start, tag.end, quoted_spans)
+    ]
+    phrases = {phrase.tokens: phrase for phrase in _find_phrases(text, quoted_spans, hashtags)}
     return Query(tuple(phrases.values()), tuple(dict.fromkeys(tag.name for tag in hashtags)))
 
 
 def _find_phrases(
-    text: str, quoted: list[tuple[int, int]], hashtags: list[Hashtag]
+    text: str, quoted_spans: list[tuple[int, int]], hashtags: list[Hashtag]
 ) -> Iterator[Phrase]:
     tags = [(tag.start, tag.end) for tag in hashtags]
     spaces = [match.start() for match in _SPACES.finditer(text)]
 
     def group_of(word: analysis.Word) -> tuple[int, int] | int | None:
-        """The quotes around the word, or the number of spaces before it. None in a hashtag."""
+        """Returns the span of the quotes around the word, or the number of spaces before it.
+
+        Returns None for a word in a hashtag.
+        """
         if _is_within(word.start, word.end, tags):
             return None
-        return _find_span(word.start, word.end, quoted) or bisect(spaces, word.start)
+        return _find_span(word.start, word.end, quoted_spans) or bisect(spaces, word.start)
 
     for key, group in groupby(analysis.find_words(text), key=group_of):
         if key is not None:
             words = _without_scheme(list(group), text)
             tokens = tuple(token for word in _without_www(words, text) for token in word.tokens)
-            typed = text[words[0].start : words[-1].end]
+            typed_text = text[words[0].start : words[-1].end]
             if isinstance(key, int):
-                forms = word_forms.other_tokens(typed) if len(tokens) == 1 else ()
-                yield Phrase(tokens, typed, forms, tuple(analysis.tokens(spellings.find_of(typed))))
+                forms = word_forms.other_tokens(typed_text) if len(tokens) == 1 else ()
+                yield Phrase(
+                    tokens, typed_text, forms, tuple(analysis.tokens(spellings.find_of(typed_text)))
+                )
             else:
-                yield Phrase(tokens, typed, is_quoted=True)
+                yield Phrase(tokens, typed_text, is_quoted=True)
 
 
 def _without_scheme(words: list[analysis.Word], text: str) -> list[analysis.Word]:
-    """A pasted URL also finds the URL written without its scheme."""
+    """Drops a URL's scheme, so that a pasted URL also finds links written without it."""
     if len(words) > 1 and _SCHEME.fullmatch(text[words[0].start : words[1].start]):
         return words[1:]
     return words
 
 
 def _without_www(words: list[analysis.Word], text: str) -> list[analysis.Word]:
-    """A host also finds its links without `www.`, but `www.com` does not find every `.com`."""
+    """Drops `www.`, so that a host also finds links without it.
+
+    `www.com` stays whole, because it would otherwise find every `.com`.
+    """
     if len(words) > 2 and _WWW.fullmatch(text, words[0].start, words[1].start):
         return words[1:]
     return words
@@ -145,6 +157,6 @@ def _is_within(start: int, end: int, spans: list[tuple[int, int]]) -> bool:
 
 
 def _find_span(start: int, end: int, spans: list[tuple[int, int]]) -> tuple[int, int] | None:
-    """The spans are in order, and do not overlap."""
+    """Returns the span that contains the range. The spans must be sorted and must not overlap."""
     index = bisect(spans, start, key=lambda span: span[0])
     return spans[index - 1] if index and end <= spans[index - 1][1] else None

@@ -33,66 +33,68 @@ def rebuild(report: Report = lambda page: None) -> int:
     read therefore reaches the new index as an event, whose version is above the page's.
     Raises `search.index.Superseded` if another rebuild has started.
     """
-    building: _Rebuilds = {}
+    rebuilds: _Rebuilds = {}
     try:
         for target, is_restricted in routing.list_indexes():
-            building[is_restricted] = target.rebuild()
-        loaded = 0
-        page = _load_page(building, after_id=None)  # fails at once if a server is down already
+            rebuilds[is_restricted] = target.rebuild()
+        loaded_count = 0
+        page = _load_page(rebuilds, after_id=None)  # fails at once if a server is down already
         while page:
-            loaded += len(page)
+            loaded_count += len(page)
             report(page)
             # A page that is not full is the last one. The worker indexes tweets posted later.
-            page = _retry_page(building, after_id=page[-1].id) if len(page) == PAGE else []
-        for started in building.values():
-            started.finish()
+            page = _retry_page(rebuilds, after_id=page[-1].id) if len(page) == PAGE else []
+        for index_rebuild in rebuilds.values():
+            index_rebuild.finish()
     except BaseException:
-        for started in building.values():
-            _abandon(started)
+        for index_rebuild in rebuilds.values():
+            _abandon(index_rebuild)
         raise
-    return loaded
+    return loaded_count
 
 
-def _load_page(building: _Rebuilds, *, after_id: int | None) -> Sequence[Tweet]:
+def _load_page(rebuilds: _Rebuilds, *, after_id: int | None) -> Sequence[Tweet]:
     page = tweets.list_tweets(after_id=after_id, limit=PAGE)
     if page:
         documents = documents_of(page, version=CREATED)
-        for is_restricted, started in building.items():
-            started.load(one for one in documents if one.is_restricted == is_restricted)
+        for is_restricted, index_rebuild in rebuilds.items():
+            index_rebuild.load(
+                document for document in documents if document.is_restricted == is_restricted
+            )
     return page
 
 
-def _retry_page(building: _Rebuilds, *, after_id: int) -> Sequence[Tweet]:
-    gives_up_at, pauses = time.monotonic() + RETRY_SECONDS, waits()
+def _retry_page(rebuilds: _Rebuilds, *, after_id: int) -> Sequence[Tweet]:
+    deadline, pauses = time.monotonic() + RETRY_SECONDS, waits()
     while True:
         try:
-            return _load_page(building, after_id=after_id)
+            return _load_page(rebuilds, after_id=after_id)
         except Unavailable as error:
-            if time.monotonic() > gives_up_at:
+            if time.monotonic() > deadline:
                 raise
             pause = next(pauses)
             log.warning("a page of the rebuild failed, retrying in %.1f s: %s", pause, error)
             time.sleep(pause)
 
 
-def _abandon(building: Rebuild) -> None:
-    """Raises nothing that would hide the error of the rebuild."""
+def _abandon(index_rebuild: Rebuild) -> None:
+    """Abandons the rebuild without raising an error that would hide the original failure."""
     try:
-        building.abandon()
+        index_rebuild.abandon()
     except Unavailable as error:
         log.warning("the unfinished index stays until the next rebuild: %s", error)
 
 
 def documents_of(page: Sequence[Tweet], *, version: int | None = None) -> list[Document]:
-    """The documents of the tweets. A public one is hidden if accounts says that the author is."""
+    """Returns the tweets' documents. A public tweet is hidden if its author is hidden."""
     hidden = accounts.find_hidden({tweet.user_id for tweet in page}, with_limited=True)
     return _documents(page, hidden, hidden.as_of_us if version is None else version)
 
 
 def read_documents(tweet_ids: Collection[int]) -> list[Document]:
-    """The documents of these tweets as they are now, with versions that replace older documents.
+    """Returns the tweets' current documents, with versions that replace older documents.
 
-    The version is the time of accounts' answer, and the tweets are read after it. So an edit that
+    The version is the time of accounts' response, and the tweets are read after it. So an edit that
     this misses is newer, and its own event gets a higher version.
     """
     authors = {tweet.user_id for tweet in tweets.get_tweets(tweet_ids)}

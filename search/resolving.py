@@ -25,7 +25,7 @@ _ALTERNATIVES = ("from", "to", "lang")
 
 
 def resolve(text: str, *, viewer_id: int, newest: bool = False, zone: tzinfo = UTC) -> Query:
-    """Days begin at midnight in `zone`.
+    """Returns the query for a viewer's text. Days begin at midnight in `zone`.
 
     Raises `Invalid` beyond the limits, and `Unavailable` if an operator needs a service that is
     down.
@@ -45,26 +45,31 @@ def resolve(text: str, *, viewer_id: int, newest: bool = False, zone: tzinfo = U
 
 
 def find_unknown_operators(text: str) -> list[str]:
-    """The terms that look like operators, and are searched for as words."""
+    """Returns the terms that look like operators, and are searched for as words."""
     terms = iter_terms(parse_expression(expand_aliases(text))) if ":" in text else ()
     return list(dict.fromkeys(term.text for term in terms if term.is_unknown_operator))
 
 
 def _find_user_ids(terms: Iterable[Term], viewer_id: int) -> dict[str, int]:
-    """By name, without users whom the viewer may not see: a total would count their tweets."""
-    own = {"me": viewer_id}
-    naming = [term for term in terms if term.operator in _OF_PEOPLE and term.value not in own]
-    if not naming:
-        return own
+    """Returns the ids of the users that the terms name, by username.
+
+    Omits users whom the viewer may not see, because the total would count their tweets.
+    """
+    viewer_alias = {"me": viewer_id}
+    user_terms = [
+        term for term in terms if term.operator in _OF_PEOPLE and term.value not in viewer_alias
+    ]
+    if not user_terms:
+        return viewer_alias
     try:
-        named = accounts.get_users_named({term.value for term in naming})
+        users = accounts.get_users_named({term.value for term in user_terms})
     except Unavailable:
-        if all(term.operator == "mentions" for term in naming):
-            return own
+        if all(term.operator == "mentions" for term in user_terms):
+            return viewer_alias
         raise
-    people = load_people({user.id for user in named.values()}, viewer_id=viewer_id)
-    return own | {
-        name: user.id for name, user in named.items() if people.may_see(None, author_id=user.id)
+    people = load_people({user.id for user in users.values()}, viewer_id=viewer_id)
+    return viewer_alias | {
+        name: user.id for name, user in users.items() if people.may_see(None, author_id=user.id)
     }
 
 
@@ -75,44 +80,53 @@ class _Resolver:
         self._viewer_id, self._user_ids, self._zone = viewer_id, user_ids, zone
 
     def resolve(self, nodes: Sequence[Node]) -> Query:
-        unique = list(dict.fromkeys(nodes))
-        terms = [node for node in unique if isinstance(node, Term)]
+        unique_nodes = list(dict.fromkeys(nodes))
+        terms = [node for node in unique_nodes if isinstance(node, Term)]
         words = [term for term in terms if self._is_words(term)]
         operators = [term for term in terms if not self._is_words(term)]
-        unwanted = (parse(term.text) for term in words if term.is_negated)
+        exclusions = (parse(term.text) for term in words if term.is_negated)
         query = replace(
             parse(" ".join(term.text for term in words if not term.is_negated)),
-            without=tuple(filter(None, unwanted)),
+            without=tuple(filter(None, exclusions)),
             filters=tuple(self._filters(operators)),
             conditions=tuple(_is_or_links(term) for term in operators if term.operator == "url"),
             since_ms=max(self._bounds(operators, "since"), default=None),
             until_ms=min(self._bounds(operators, "until"), default=None),
         )
-        for node in unique:
+        for node in unique_nodes:
             if isinstance(node, Choice):
                 alternatives = tuple(filter(None, map(self.resolve, node.alternatives)))
                 query = _add_choice(query, alternatives, is_negated=node.is_negated)
         return query
 
     def find_restricted(self, nodes: Sequence[Node]) -> Filter | None:
-        """`from:me` adds the viewer's own tweets that are not public, `in:bookmarks` others'."""
-        wanted = [term for term in iter_terms(nodes) if not term.is_negated]
-        authors = {self._user_ids.get(term.value) for term in wanted if term.operator == "from"}
-        own = (self._viewer_id,) if self._viewer_id in authors else ()
-        if any((term.operator, term.value) == ("in", "bookmarks") for term in wanted):
-            readable = find_readable_ids(self._bookmarks.tweet_ids, viewer_id=self._viewer_id)
+        """Returns the filter for the non-public tweets that the query may match.
+
+        `from:me` allows the viewer's own tweets, and `in:bookmarks` allows bookmarked tweets.
+        """
+        positive_terms = [term for term in iter_terms(nodes) if not term.is_negated]
+        authors = {
+            self._user_ids.get(term.value) for term in positive_terms if term.operator == "from"
+        }
+        author_ids = (self._viewer_id,) if self._viewer_id in authors else ()
+        if any((term.operator, term.value) == ("in", "bookmarks") for term in positive_terms):
+            readable_ids = find_readable_ids(self._bookmarks.tweet_ids, viewer_id=self._viewer_id)
         else:
-            readable = ()
-        return Filter(author_ids=own, tweet_ids=readable) if own or readable else None
+            readable_ids = ()
+        return (
+            Filter(author_ids=author_ids, tweet_ids=readable_ids)
+            if author_ids or readable_ids
+            else None
+        )
 
     def _is_words(self, term: Term) -> bool:
-        """`@name` of no account is a word, as it is in a tweet."""
+        """Returns whether the term is plain text. As in a tweet, an unknown `@name` is a word."""
         if term.operator == "mentions":
             return term.value not in self._user_ids
         return not term.operator
 
     def _bounds(self, terms: Sequence[Term], operator: str) -> Iterator[int]:
-        """`-since:` means `until:`, and the other way round."""
+        """Yields the operator's bounds in ms. `-since:` means `until:`, and vice versa."""
         for term in terms:
             if term.operator in _OF_DAYS and (term.operator == operator) != term.is_negated:
                 yield to_ms(datetime.fromisoformat(term.value).replace(tzinfo=self._zone))
@@ -121,8 +135,8 @@ class _Resolver:
         groups = defaultdict(list)
         for term in terms:
             if term.operator not in (*_OF_DAYS, "url"):
-                apart = "" if term.operator in _ALTERNATIVES else term.value
-                groups[term.operator, term.is_negated, apart].append(term.value)
+                group_value = "" if term.operator in _ALTERNATIVES else term.value
+                groups[term.operator, term.is_negated, group_value].append(term.value)
         for (operator, is_negated, _), values in groups.items():
             yield replace(self._filter(operator, values), is_negated=is_negated)
 
@@ -155,16 +169,16 @@ class _Resolver:
 
 
 def _is_or_links(url: Term) -> Condition:
-    """A tweet's URL finds that tweet, and the tweets that contain the URL."""
-    itself = Query((), (), filters=(Filter(tweet_ids=possible_tweet_ids(int(url.value))),))
-    return Condition((itself, parse(url.text)), is_negated=url.is_negated)
+    """Matches the tweet at this URL, and the tweets that contain the URL."""
+    by_id = Query((), (), filters=(Filter(tweet_ids=possible_tweet_ids(int(url.value))),))
+    return Condition((by_id, parse(url.text)), is_negated=url.is_negated)
 
 
 def _add_choice(query: Query, alternatives: tuple[Query, ...], *, is_negated: bool) -> Query:
-    """Adds it in the form that the back ends answer fastest."""
+    """Adds the alternatives to the query in the form that the backends evaluate fastest."""
     if not alternatives:
         return query
-    if not any(one.has_operators for one in alternatives):
+    if not any(alternative.has_operators for alternative in alternatives):
         if is_negated:
             return replace(query, without=(*query.without, *alternatives))
         return replace(query, either=(*query.either, alternatives))
@@ -174,9 +188,13 @@ def _add_choice(query: Query, alternatives: tuple[Query, ...], *, is_negated: bo
 
 
 def _merge_filters(alternatives: Sequence[Query]) -> Filter | None:
-    """One filter for a choice between authors, or between traits."""
-    authors = [id for one in alternatives for part in one.filters for id in part.author_ids]
-    traits = [name for one in alternatives for part in one.filters for name in part.traits]
+    """Returns one filter for a choice between authors, or between traits."""
+    authors = [
+        id for alternative in alternatives for part in alternative.filters for id in part.author_ids
+    ]
+    traits = [
+        name for alternative in alternatives for part in alternative.filters for name in part.traits
+    ]
     for merged, parts in (
         (Filter(author_ids=tuple(authors)), [Filter(author_ids=(id,)) for id in authors]),
         (Filter(traits=tuple(traits)), [Filter(traits=(name,)) for name in traits]),

@@ -16,14 +16,14 @@ MAX_BOOKMARKS = 1000
 
 
 def find_readable_ids(bookmarked_ids: Sequence[int], *, viewer_id: int) -> tuple[int, ...]:
-    """The restricted ones that the viewer may read. Empty while tweets is down."""
+    """Returns the restricted bookmarks that the viewer may read, or none while tweets is down."""
     if not bookmarked_ids:
         return ()
     query = Query((), (), filters=(Filter(tweet_ids=tuple(bookmarked_ids)),), newest=True)
     position = Position(hour=this_hour())
-    found = index().restricted.search(query, position=position, limit=MAX_BOOKMARKS)
+    page = index().restricted.search(query, position=position, limit=MAX_BOOKMARKS)
     try:
-        loaded = load([int(hit.key) for hit in found.hits], viewer_id=viewer_id)
+        tweets = load([int(hit.key) for hit in page.hits], viewer_id=viewer_id)
     except Unavailable:
         return ()
-    return tuple(tweet.entry_id for tweet in loaded if tweet.is_visible and tweet.is_listed)
+    return tuple(tweet.entry_id for tweet in tweets if tweet.is_visible and tweet.is_listed)

@@ -14,23 +14,26 @@ RESTRICTED = (UNLISTED, FOLLOWERS)
 
 
 def list_indexes() -> list[tuple[Index, bool]]:
-    """Each index, and whether it is the restricted one."""
+    """Returns each index, and whether it is the restricted one."""
     return [(index(), False), (index().restricted, True)]
 
 
 def write(documents: Collection[Document]) -> None:
-    for target, own in _split(documents):
-        target.write(own)
+    for target, target_documents in _split(documents):
+        target.write(target_documents)
 
 
 def find_differences(expected: Collection[Document]) -> dict[int, str]:
-    """As `Index.differences`."""
-    found: dict[int, str] = {}
-    for target, own in _split(expected):
-        found |= target.differences(own)
-    return found
+    """Returns the combined `Index.differences` of both indexes."""
+    differences: dict[int, str] = {}
+    for target, target_documents in _split(expected):
+        differences |= target.differences(target_documents)
+    return differences
 
 
 def _split(documents: Collection[Document]) -> Iterator[tuple[Index, list[Document]]]:
     for target, is_restricted in list_indexes():
-        yield target, [one for one in documents if one.is_restricted == is_restricted]
+        yield (
+            target,
+            [document for document in documents if document.is_restricted == is_restricted],
+        )

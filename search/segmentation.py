@@ -96,11 +96,13 @@ class Piece(NamedTuple):
     text: str
     start: int
     end: int
-    is_run: bool  # of a script that does not separate all words
+    is_run: bool  # whether its script does not separate all words
 
 
 def split_short_ascii(text: str) -> list[str]:
-    """The texts of `split(text)` in half the time, for at most `MAX_LENGTH` ASCII characters."""
+    """Returns the texts of `split(text)` in half the time, for at most `MAX_LENGTH` ASCII
+    characters.
+    """
     return _ASCII_WORD.findall(text)
 
 
@@ -121,8 +123,8 @@ def _find_by_class(text: str) -> Iterator[re.Match[str]]:
 
 @lru_cache(maxsize=10_000)
 def _class(character: str) -> str:
-    for name, singles in _SINGLES.items():
-        if character in singles:
+    for name, characters in _SINGLES.items():
+        if character in characters:
             return name
     code = ord(character)
     for name, ranges in _RANGES.items():

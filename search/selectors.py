@@ -1,4 +1,5 @@
-"""A page of results in four steps: skeleton, hydrate, rules, present. The last two do no I/O.
+"""Builds a page of results in four steps: skeleton, hydrate, rules, present. The last two do no
+I/O.
 
 If all tweets are cached, the first two take one request to the index and one to Redis.
 """
@@ -59,7 +60,10 @@ def search(
     partial: bool = False,
     zone: tzinfo = UTC,
 ) -> ResultPage:
-    """With `partial`, a query without hits is loosened. Its later pages stay loosened."""
+    """Returns a page of results.
+
+    With `partial`, a query without hits is loosened. Its later pages stay loosened.
+    """
     query = resolve(text, viewer_id=viewer_id, newest=newest, zone=zone)
     if cursor:
         position = cursors.decode(cursor, text, newest=query.newest, viewer_id=viewer_id)
@@ -68,24 +72,24 @@ def search(
 
     def read(asked: Query) -> ResultPage:
         rounds = 1 if offset and not cursor else _ROUNDS
-        results, found = _fill_page(asked, position, limit, rounds, viewer_id)
-        is_partial = asked is not query and found.total > 0
+        results, hit_page = _fill_page(asked, position, limit, rounds, viewer_id)
+        is_partial = asked is not query and hit_page.total > 0
         next = None
-        if found.next:
+        if hit_page.next:
             next = cursors.encode(
-                found.next,
+                hit_page.next,
                 text,
                 newest=query.newest,
                 is_partial=is_partial,
                 owner_id=viewer_id if query.restricted else None,
             )
-        return ResultPage(results=results, total=found.total, next=next, is_partial=is_partial)
+        return ResultPage(results=results, total=hit_page.total, next=next, is_partial=is_partial)
 
     if cursor:
         return read((cursors.continues_partial(cursor) and loosen(query)) or query)
     page = read(query)
-    shows_nothing = not page.total or not (offset or page.results or page.next)
-    if partial and shows_nothing and (loosened := loosen(query)):
+    is_empty = not page.total or not (offset or page.results or page.next)
+    if partial and is_empty and (loosened := loosen(query)):
         return read(loosened)
     return page
 
@@ -93,22 +97,35 @@ def search(
 def _fill_page(
     query: Query, position: Position, limit: int, rounds: int, viewer_id: int
 ) -> tuple[list[bytes], Found]:
-    """Each further round replaces hits that the viewer may not see. Also returns the last round."""
+    """Returns a page of results, and the hits of the last round.
+
+    Each further round replaces hits that the viewer may not see.
+    """
     results: list[bytes] = []
-    asked = limit
+    fetch_count = limit
     for _ in range(rounds):
-        found = skeleton(query, position, asked)
-        kept, missing = rules(hydrate(found.hits, viewer_id)), limit - len(results)
-        if len(kept) > missing:  # only the index knows the position after the page's last hit
-            found = skeleton(query, position, found.hits.index(kept[missing].hit))
-        results += present(kept[:missing])
-        if found.next is None or len(results) == limit:
+        hit_page = skeleton(query, position, fetch_count)
+        visible_results, missing_count = (
+            rules(hydrate(hit_page.hits, viewer_id)),
+            limit - len(results),
+        )
+        # only the index knows the position after the page's last hit
+        if len(visible_results) > missing_count:
+            hit_page = skeleton(
+                query, position, hit_page.hits.index(visible_results[missing_count].hit)
+            )
+        results += present(visible_results[:missing_count])
+        if hit_page.next is None or len(results) == limit:
             break
-        position = found.next
-        # enough if the rules remove as many as in this round
-        asked = (limit - len(results)) * asked // len(kept) if kept else _MOST_HITS
-        asked = min(asked, _MOST_HITS)
-    return results, found
+        position = hit_page.next
+        # This is enough if the rules remove the same share as in this round.
+        fetch_count = (
+            (limit - len(results)) * fetch_count // len(visible_results)
+            if visible_results
+            else _MOST_HITS
+        )
+        fetch_count = min(fetch_count, _MOST_HITS)
+    return results, hit_page
 
 
 def skeleton(query: Query, position: Position, limit: int) -> Found:
@@ -116,25 +133,25 @@ def skeleton(query: Query, position: Position, limit: int) -> Found:
 
 
 def hydrate(hits: Sequence[Hit], viewer_id: int) -> list[Result]:
-    """Loads the tweets, or takes the public ones from the index if tweets is down."""
+    """Loads the tweets, or takes the public tweets from the index if tweets is down."""
     ids = [find_tweet_id(hit) for hit in hits]
-    ours = [id for id in ids if id is not None]
+    tweet_ids = [id for id in ids if id is not None]
     try:
-        loaded = load(ours, viewer_id=viewer_id)
+        tweets = load(tweet_ids, viewer_id=viewer_id)
     except Unavailable:
-        indexed = [hit for hit, id in zip(hits, ids, strict=True) if id is not None]
-        loaded = _show_indexed([hit for hit in indexed if not hit.is_restricted], viewer_id)
-    allowed = [tweet for tweet in loaded if tweet.is_visible and tweet.is_listed]
-    kept = apply_filters(allowed, "public", viewer_id=viewer_id)
-    shown = {tweet.entry_id: tweet.json for tweet in kept}
+        tweet_hits = [hit for hit, id in zip(hits, ids, strict=True) if id is not None]
+        tweets = _show_indexed([hit for hit in tweet_hits if not hit.is_restricted], viewer_id)
+    visible_tweets = [tweet for tweet in tweets if tweet.is_visible and tweet.is_listed]
+    filtered_tweets = apply_filters(visible_tweets, "public", viewer_id=viewer_id)
+    json_by_id = {tweet.entry_id: tweet.json for tweet in filtered_tweets}
     return [
-        Result(hit, show_foreign(hit) if id is None else shown.get(id, b""))
+        Result(hit, show_foreign(hit) if id is None else json_by_id.get(id, b""))
         for hit, id in zip(hits, ids, strict=True)
     ]
 
 
 def find_tweet_id(hit: Hit) -> int | None:
-    """None for a foreign document."""
+    """Returns the hit's tweet id, or None for a foreign document."""
     source = hit.source
     id, user_id = _read_id(source.get("id")), _read_id(source.get("user_id"))
     if id is None or user_id is None or not isinstance(source.get("content"), str):
@@ -158,15 +175,15 @@ def present(results: Sequence[Result]) -> list[bytes]:
 
 
 def show_foreign(hit: Hit) -> bytes:
-    """The document in the shape of a tweet, with null for values that we can't render."""
+    """Returns the document in the shape of a tweet, with null for values that we can't render."""
     source = {"id": hit.key, **hit.source}
-    shown = {name: _showable(source.get(name)) for name in ("id", "user_id", "content")}
+    fields = {name: _showable(source.get(name)) for name in ("id", "user_id", "content")}
     created_at = _showable(source.get("created_at"))
-    return orjson.dumps({**shown, **UNKNOWN, "author": None, "created_at": created_at})
+    return orjson.dumps({**fields, **UNKNOWN, "author": None, "created_at": created_at})
 
 
 def _show_indexed(hits: Sequence[Hit], viewer_id: int) -> list[HydratedTweet]:
-    """Documents of ours as tweets. All of them are for everyone."""
+    """Builds tweets from our own documents, which must all be public."""
     people = load_people({int(hit.source["user_id"]) for hit in hits}, viewer_id=viewer_id)
     return [_as_tweet(hit, people) for hit in hits]
 
@@ -192,7 +209,9 @@ def _read_id(value: Any) -> int | None:
 
 
 def _showable(value: Any) -> Any:
-    """None for valid JSON that orjson refuses: large integers, lone surrogates."""
+    """Returns the value, or None for valid JSON that orjson refuses: large integers, lone
+    surrogates.
+    """
     try:
         orjson.dumps(value)
     except TypeError:

@@ -10,7 +10,8 @@ from collections.abc import Iterator
 from common.text.contractions import CONTRACTIONS
 from common.text.folding import fold
 
-# Folded text. Other scripts write no compounds with hyphens, or have marks inside their words.
+# These patterns match folded text. Other scripts have no compounds with hyphens, or have marks
+# inside their words.
 _LETTERS = "[0-9a-z\u0370-\u04ff]+"
 _HYPHEN = re.compile("[-\u2010\u2011]")
 _WORD = re.compile(f"{_LETTERS}(?:[-\u2010\u2011']{_LETTERS})*")
@@ -23,7 +24,7 @@ _MAX_LENGTH = 60
 _INNER_APOSTROPHE = re.compile(
     r"(?<!\b[cdjlmnst])(?<!qu)'(?!(?:s|t|m|d|re|ve|ll)\b)",
 )
-# "iPhone4" is also an iPhone. The numbers in usernames and URLs are no models.
+# "iPhone4" is also an iPhone. The numbers in usernames and URLs are not model numbers.
 _MODEL = re.compile(r"(?<![\w@/])([a-z]{4,40})[0-9]{1,2}[a-z]?\b")
 _LETTER_AND_DIGIT = re.compile("[a-z][0-9]")  # rare, and quicker to look for
 # Its stem is that of "your". So a query for "you're" can't ask for it, and the index respells it.
@@ -32,20 +33,20 @@ _OTHER_WAY = CONTRACTIONS | {full: bare for bare, full in CONTRACTIONS.items() i
 
 
 def find_in(text: str) -> list[str]:
-    """The second spellings that the index needs for a text. Most texts have none."""
+    """Returns the second spellings that the index needs for a text. Most texts have none."""
     text = fold(text)
-    found = _MODEL.findall(text) if _LETTER_AND_DIGIT.search(text) else []
+    spellings = _MODEL.findall(text) if _LETTER_AND_DIGIT.search(text) else []
     if "-" in text or "'" in text or _YOURE in text or not text.isascii():
         for word in _WORD.findall(text):
             if word == _YOURE:
-                found.append(CONTRACTIONS[word])
+                spellings.append(CONTRACTIONS[word])
             elif not word.isalnum():
-                found += _join(word)
-    return found
+                spellings += _join(word)
+    return spellings
 
 
 def find_of(word: str) -> str:
-    """The second spelling of the whole word, or an empty text."""
+    """Returns the second spelling of the whole word, or an empty text."""
     word = fold(word)
     if word in _OTHER_WAY:
         return _OTHER_WAY[word]

@@ -1,6 +1,6 @@
 """Traits: the facts of a tweet that operators look for, as keywords such as `has:link`.
 
-Every tweet has a trait for its language. A document without traits is therefore of an earlier
+Every tweet has a trait for its language. A document without traits is therefore from an earlier
 version, and `search.outdated` writes it again.
 """
 
@@ -39,15 +39,15 @@ def _traits(
     *,
     is_sensitive: bool,
 ) -> tuple[str, ...]:
-    found = [trait("lang", tweet.language or _NO_LANGUAGE)]
+    traits = [trait("lang", tweet.language or _NO_LANGUAGE)]
     if has:
-        found += (trait("has", part) for part in has)
+        traits += (trait("has", part) for part in has)
     if tweet.quote_of:
-        found.append(trait("has", "quote"))
+        traits.append(trait("has", "quote"))
     if tweet.parent_user_id:
-        found += (trait("to", tweet.parent_user_id), trait("is", "reply"))
+        traits += (trait("to", tweet.parent_user_id), trait("is", "reply"))
     if is_sensitive:
-        found.append(trait("is", "sensitive"))
+        traits.append(trait("is", "sensitive"))
     if mentioned_ids:
-        found += (trait("mentions", id) for id in mentioned_ids)
-    return tuple(sorted(found))
+        traits += (trait("mentions", id) for id in mentioned_ids)
+    return tuple(sorted(traits))

@@ -10,19 +10,19 @@ View = Callable[..., HttpResponseBase]
 
 
 def _redirect_browsers(view: View) -> View:
-    """A browser that opens the address gets the search page. A request with a token gets JSON."""
+    """Redirects browsers to the search page. A request with a token still gets JSON."""
 
     @wraps(view)
-    def answer(request: HttpRequest) -> HttpResponseBase:
-        is_opened = request.method == "GET" and "HTTP_AUTHORIZATION" not in request.META
+    def wrapper(request: HttpRequest) -> HttpResponseBase:
+        is_anonymous_get = request.method == "GET" and "HTTP_AUTHORIZATION" not in request.META
         if (
-            is_opened
+            is_anonymous_get
             and request.get_preferred_type(["application/json", "text/html"]) == "text/html"
         ):
             return HttpResponseRedirect(f"/explore?{urlencode({'q': request.GET.get('q', '')})}")
         return view(request)
 
-    return answer
+    return wrapper
 
 
 urlpatterns = routes("search")

@@ -11,7 +11,7 @@ from functools import lru_cache
 
 from search import analysis
 
-# Of Russian nouns and adjectives.
+# The endings of Russian nouns and adjectives.
 _ENDINGS = (
     "|а|я|ы|и|у|ю|е|о|ь|й|ой|ей|ом|ем|ью|ов|ев|ам|ям|ами|ями|ах|ях"
     "|ый|ий|ая|яя|ое|ее|ые|ие|ого|его|ому|ему|ым|им|ую|юю|ых|их|ыми|ими|ия|ии|ию|ией|ием"
@@ -40,10 +40,10 @@ _UMLAUTS = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue"})
 
 @lru_cache(maxsize=2_000)
 def other_tokens(word: str) -> tuple[str, ...]:
-    """The tokens of the other forms. Most English words have none."""
+    """Returns the tokens of the other forms. Most English words have none."""
     forms = (analysis.tokens(form) for form in set(_forms(word.lower())))
-    found = {tokens[0] for tokens in forms if len(tokens) == 1}
-    return tuple(sorted(found.difference(analysis.tokens(word))))
+    form_tokens = {tokens[0] for tokens in forms if len(tokens) == 1}
+    return tuple(sorted(form_tokens.difference(analysis.tokens(word))))
 
 
 def _forms(word: str) -> Iterator[str]:

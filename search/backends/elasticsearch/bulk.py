@@ -12,7 +12,7 @@ from search.backends.elasticsearch.client import BUILDING_SUFFIX, GONE
 from search.documents import TweetDocument
 from search.index import Entry
 
-# Entries in one request, some 500 kB.
+# Entries in one request, about 500 kB.
 BULK = 500
 
 _OLDER = "version_conflict_engine_exception"
@@ -34,19 +34,19 @@ def write(client: Elasticsearch, targets: Sequence[str], entries: Iterable[Entry
             operations += [orjson.dumps({"index": _address(target, entry)}), line]
     if not operations:
         return True
-    answer = client.bulk(
+    response = client.bulk(
         operations=operations,
-        filter_path="errors,items.*.error.type,items.*.error.reason",  # nothing for the others
+        filter_path="errors,items.*.error.type,items.*.error.reason",  # omits successful writes
     )
-    errors = [item["index"]["error"] for item in answer.get("items", ())]
-    failed = [error for error in errors if error["type"] != _OLDER]
-    types = {error["type"] for error in failed}
-    if not failed or types == {GONE}:
-        return not failed
-    reason = f"{failed[0]['type']}: {failed[0].get('reason')}"
+    errors = [item["index"]["error"] for item in response.get("items", ())]
+    failures = [error for error in errors if error["type"] != _OLDER]
+    types = {error["type"] for error in failures}
+    if not failures or types == {GONE}:
+        return not failures
+    reason = f"{failures[0]['type']}: {failures[0].get('reason')}"
     if types <= _POISON:
         raise ValueError(f"refused by the search index: {reason}")
-    log.warning("%d writes refused by Elasticsearch, the first: %s", len(failed), reason)
+    log.warning("%d writes refused by Elasticsearch, the first: %s", len(failures), reason)
     raise Unavailable("the search index takes no writes")
 
 

@@ -1,4 +1,4 @@
-"""The names of the indexes, and the meaning of errors."""
+"""The names of the indexes, and the translation of Elasticsearch's errors."""
 
 import logging
 from collections.abc import Iterator
@@ -16,13 +16,13 @@ from common.errors import Unavailable
 NAME: str = settings.ELASTICSEARCH_INDEX
 # The same for `Index.restricted`. The template of `NAME` applies to it.
 RESTRICTED = f"{NAME}-restricted"
-# Ends the alias of a new index during a rebuild.
+# The suffix of the new index's alias during a rebuild.
 BUILDING_SUFFIX = "-building"
 
 # How long Elasticsearch keeps a snapshot for the next page.
 KEEP_ALIVE = "2m"
 
-# For searches only: workers have a backoff of their own.
+# Only searches use the breaker, because workers have their own backoff.
 BREAKER = Breaker("the search index", lambda kind, _: issubclass(kind, ConnectionTimeout))
 
 GONE = "index_not_found_exception"
@@ -31,15 +31,16 @@ log = logging.getLogger(__name__)
 
 
 def read_meta(client: Elasticsearch, name: str) -> dict[str, Any]:
-    """The `_meta` of the mappings of the index in use. It holds the site id."""
-    found = client.indices.get_mapping(index=name, ignore_unavailable=True)
-    return next((found[index]["mappings"].get("_meta", {}) for index in found), {})
+    """Returns the `_meta` of the mappings of the index in use. It holds the site id."""
+    indexes = client.indices.get_mapping(index=name, ignore_unavailable=True)
+    return next((indexes[index]["mappings"].get("_meta", {}) for index in indexes), {})
 
 
 def whole(answer: Any) -> Any:
-    """Returns the answer, or raises `Unavailable` if shards failed or documents can't be read.
+    """Returns the response, or raises `Unavailable` if shards failed or documents can't be read.
 
-    Elasticsearch answers 200 then. Searches ask it not to, by `allow_partial_search_results`.
+    Elasticsearch responds with 200 in these cases. Searches ask it not to, by
+    `allow_partial_search_results`.
     """
     errors = [
         document["error"]["type"] for document in answer.get("docs", ()) if "error" in document

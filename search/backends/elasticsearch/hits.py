@@ -33,7 +33,7 @@ def find_hits(
     else:
         source = {"index": names, "ignore_unavailable": True, "preference": _preference(query)}
     try:
-        answer = client.search(
+        response = client.search(
             **source,
             query=render(query, position, name),
             sort=_BY_TIME if query.newest else _BY_SCORE,
@@ -45,11 +45,11 @@ def find_hits(
             allow_partial_search_results=False,
         )
     except ApiError as error:
-        # Elasticsearch answers 503 if a rebuild has replaced the snapshot's index.
+        # Elasticsearch responds with 503 if a rebuild has replaced the snapshot's index.
         if not position.snapshot or error.status_code == TOO_MANY_REQUESTS:
             raise
         raise expired() from None
-    return _read_page(answer.body, query, position, limit)
+    return _read_page(response.body, query, position, limit)
 
 
 def _open_snapshot(client: Elasticsearch, query: Query, names: list[str]) -> str:
@@ -64,9 +64,9 @@ def _preference(query: Query) -> str:
     return f"{crc32(repr(query).encode()):08x}"
 
 
-def _read_page(answer: dict[str, Any], query: Query, position: Position, limit: int) -> Found:
-    rows = answer["hits"]["hits"]
-    total = min(answer["hits"]["total"]["value"] + len(position.seen), WINDOW)
+def _read_page(response: dict[str, Any], query: Query, position: Position, limit: int) -> Found:
+    rows = response["hits"]["hits"]
+    total = min(response["hits"]["total"]["value"] + len(position.seen), WINDOW)
     hits = [
         Hit(
             key=row["_id"],
@@ -84,7 +84,7 @@ def _read_page(answer: dict[str, Any], query: Query, position: Position, limit: 
         next = replace(position, offset=0, after=tuple(rows[limit - 1]["sort"]))
     elif position.seen:
         after = tuple(rows[limit - 1]["sort"])
-        next = replace(position, snapshot=answer["pit_id"], after=after)
+        next = replace(position, snapshot=response["pit_id"], after=after)
     else:
         next = replace(position, seen=tuple(hit.key for hit in hits))
     return Found(hits=hits, total=total, next=next)

@@ -1,4 +1,4 @@
-"""The index in use, and writes to it. During a rebuild, every write goes to both indexes."""
+"""Reads and writes the active index. During a rebuild, every write goes to both indexes."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
@@ -30,13 +30,13 @@ from search.index import Document, Entry, Found, Position
 from search.query import Query
 
 _BACKGROUND_TIMEOUT_SECONDS = 30
-# Attempts of a write that the end of a rebuild interrupts.
+# A write is retried if the end of a rebuild interrupts it.
 _ATTEMPTS = 5
 
 
 class ElasticsearchIndex:
     def __init__(self, name: str = NAME, **options: Any) -> None:
-        """Options make a client of its own, in place of django-elasticsearch-dsl's."""
+        """If options are given, the index uses its own client, not django-elasticsearch-dsl's."""
         self._options = options
         self._name, self._building = name, name + BUILDING_SUFFIX
         self._is_prepared = False
@@ -47,14 +47,14 @@ class ElasticsearchIndex:
 
     @cached_property
     def client(self) -> Elasticsearch:
-        """Created on first use, which is after any fork, and kept with its connections."""
+        """The client. It is created on first use, which is after any fork, and then reused."""
         if self._options:
             return Elasticsearch(**settings.ELASTICSEARCH_DSL["default"] | self._options)
         return connections.get_connection()
 
     @cached_property
     def background_client(self) -> Elasticsearch:
-        """With a longer timeout, for work that no request waits for."""
+        """A client with a longer timeout, for work that no request waits for."""
         return self.client.options(request_timeout=_BACKGROUND_TIMEOUT_SECONDS)
 
     def prepare(self) -> None:
@@ -79,9 +79,9 @@ class ElasticsearchIndex:
     def find_by_author(
         self, user_id: int, *, after_id: int | None = None, limit: int
     ) -> Page[Document]:
-        """In the order of the ids as strings."""
+        """Returns a page of the author's tweets, ordered by their ids as strings."""
         with translated():
-            answer = self.background_client.search(
+            response = self.background_client.search(
                 index=[self._name, self._building],
                 ignore_unavailable=True,
                 allow_partial_search_results=False,
@@ -91,28 +91,28 @@ class ElasticsearchIndex:
                 search_after=None if after_id is None else [str(after_id)],
                 track_total_hits=False,
             )
-        hits = answer["hits"]["hits"]
-        found = [documents.read(hit["_source"]) for hit in hits]
-        items = [entry for entry in found if isinstance(entry, Document)]
+        hits = response["hits"]["hits"]
+        entries = [documents.read(hit["_source"]) for hit in hits]
+        items = [entry for entry in entries if isinstance(entry, Document)]
         return Page(items, items[-1].id if items and len(hits) == limit else None)
 
     def refresh(self) -> None:
         sources.refresh(self.background_client, self._name, self._building)
 
     def differences(self, expected: Iterable[Document]) -> dict[int, str]:
-        found: dict[int, str] = {}
+        problems: dict[int, str] = {}
         for batch in batched(expected, bulk.BULK):
             indexed = sources.fetch(
                 self.background_client, self._name, [entry.id for entry in batch]
             )
             for document in batch:
                 if problem := documents.compare(document, indexed.get(document.id)):
-                    found[document.id] = problem
-        return found
+                    problems[document.id] = problem
+        return problems
 
     def find_indexed(self, ids: Collection[int]) -> set[int]:
-        found = sources.fetch(self.background_client, self._name, ids)
-        return {id for id, source in found.items() if documents.is_indexed(source)}
+        sources_by_id = sources.fetch(self.background_client, self._name, ids)
+        return {id for id, source in sources_by_id.items() if documents.is_indexed(source)}
 
     def iter_ids(self) -> Iterator[int]:
         return self._iter_ids()
@@ -123,8 +123,8 @@ class ElasticsearchIndex:
             if not indices.exists(index=self._name):
                 return iter(())
             fields = documents.template()["template"]["mappings"]["properties"]
-            added = {name: fields[name] for name in ("words", "traits", "analysis")}
-            indices.put_mapping(index=self._name, properties=added)
+            new_fields = {name: fields[name] for name in ("words", "traits", "analysis")}
+            indices.put_mapping(index=self._name, properties=new_fields)
         current = [
             {"exists": {"field": "traits"}},
             {"range": {"analysis": {"gte": analysis.VERSION}}},
@@ -132,9 +132,9 @@ class ElasticsearchIndex:
         return self._iter_ids({"bool": {"filter": current}})
 
     def _iter_ids(self, *excluded: dict[str, Any]) -> Iterator[int]:
-        """The ids of our documents that match none of these queries, without tombstones."""
-        others = [{"exists": {"field": "deleted_at"}}, *excluded]
-        matching = {"bool": {"filter": {"exists": {"field": "hidden"}}, "must_not": others}}
+        """Yields the ids of our documents that match none of these queries, without tombstones."""
+        exclusions = [{"exists": {"field": "deleted_at"}}, *excluded]
+        matching = {"bool": {"filter": {"exists": {"field": "hidden"}}, "must_not": exclusions}}
         for source in sources.scan(self.background_client, self._name, matching):
             id = parse_id(str(source.get("id")))
             if id is not None:
@@ -167,11 +167,11 @@ class ElasticsearchIndex:
                 indices.delete(index=names, ignore_unavailable=True)
 
     def targets(self) -> list[str]:
-        """The names that writes go to. Creates the index if it doesn't exist."""
-        found = self.client.indices.get_alias(
+        """Returns the names that writes go to. Creates the index if it doesn't exist."""
+        indexes = self.client.indices.get_alias(
             index=[self._name, self._building], ignore_unavailable=True
         )
-        names = {name for index in found for name in (index, *found[index]["aliases"])}
+        names = {name for index in indexes for name in (index, *indexes[index]["aliases"])}
         if self._name not in names:
             self._create()
         return [self._name, self._building] if self._building in names else [self._name]

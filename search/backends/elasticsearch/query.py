@@ -1,4 +1,4 @@
-"""A query in Elasticsearch's query language."""
+"""Translates a query into Elasticsearch's query language."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -8,7 +8,7 @@ from search.query import Condition, Filter, Phrase, Query
 
 
 def render(query: Query, position: Position, name: str) -> dict[str, Any]:
-    """Scores by relevance times freshness, unless the order is by time."""
+    """Returns the query's JSON. It scores by relevance times freshness, unless sorted by time."""
     matching = _matches(query, position, name)
     if query.newest:
         return matching
@@ -39,9 +39,9 @@ def _matches(query: Query, position: Position, name: str) -> dict[str, Any]:
         clauses.setdefault("filter", []).append({"bool": {"should": allowed}})
     if position.seen:
         clauses["must_not"].append({"ids": {"values": list(position.seen)}})
-    if rows := query.in_a_row:
+    if sequences := query.in_a_row:
         clauses["should"] = [
-            {"match_phrase": {"words": {"query": words, "boost": IN_A_ROW}}} for words in rows
+            {"match_phrase": {"words": {"query": words, "boost": IN_A_ROW}}} for words in sequences
         ]
     return {"bool": clauses}
 
@@ -50,29 +50,29 @@ def _clauses(query: Query) -> dict[str, list[dict[str, Any]]]:
     words = [*map(_has_phrase, query.phrases), *map(_has_hashtag, query.hashtags)]
     clauses = {"must": [*words, *map(_matches_any, query.either)], "must_not": []}
     if query.has_operators:
-        clauses["must_not"] += ({"bool": _clauses(one)} for one in query.without)
+        clauses["must_not"] += ({"bool": _clauses(exclusion)} for exclusion in query.without)
         clauses["filter"] = _is_in_time(query)
         tests: list[Filter | Condition] = [*query.filters, *query.conditions]
-        for one in tests:
-            passes = _has_any(one) if isinstance(one, Filter) else _matches_any(one.alternatives)
-            clauses["must_not" if one.is_negated else "filter"].append(passes)
+        for test in tests:
+            clause = _has_any(test) if isinstance(test, Filter) else _matches_any(test.alternatives)
+            clauses["must_not" if test.is_negated else "filter"].append(clause)
     return clauses
 
 
 def _matches_any(alternatives: Sequence[Query]) -> dict[str, Any]:
-    return {"bool": {"should": [{"bool": _clauses(one)} for one in alternatives]}}
+    return {"bool": {"should": [{"bool": _clauses(alternative)} for alternative in alternatives]}}
 
 
-def _has_any(one: Filter) -> dict[str, Any]:
-    """`terms` without values matches nothing."""
+def _has_any(tweet_filter: Filter) -> dict[str, Any]:
+    """Matches any of the filter's values. A `terms` clause without values matches nothing."""
     alternatives: list[dict[str, Any]] = [
-        {"terms": {"user_id": list(map(str, one.author_ids))}},
-        {"terms": {"id": list(map(str, one.tweet_ids))}},
-        {"terms": {"traits": one.traits}},
-        {"terms": {"hashtags": one.hashtags}},
+        {"terms": {"user_id": list(map(str, tweet_filter.author_ids))}},
+        {"terms": {"id": list(map(str, tweet_filter.tweet_ids))}},
+        {"terms": {"traits": tweet_filter.traits}},
+        {"terms": {"hashtags": tweet_filter.hashtags}},
     ]
-    if one.foreign_text:
-        alternatives.append(_is_foreign_with(one.foreign_text))
+    if tweet_filter.foreign_text:
+        alternatives.append(_is_foreign_with(tweet_filter.foreign_text))
     return {"bool": {"should": alternatives}}
 
 
@@ -85,9 +85,9 @@ def _is_in_time(query: Query) -> list[dict[str, Any]]:
 
 
 def _has_phrase(phrase: Phrase) -> dict[str, Any]:
-    """Foreign documents, and ours in an index of an earlier version, have no `words`."""
-    ours = {"match_phrase": {"words": " ".join(phrase.tokens)}}
-    others = {
+    """Searches `content` if `words` is missing: in foreign documents, and in an older index."""
+    in_words = {"match_phrase": {"words": " ".join(phrase.tokens)}}
+    in_content = {
         "bool": {
             "must": {"match_phrase": {"content": phrase.text}},
             "must_not": {"exists": {"field": "words"}},
@@ -96,17 +96,19 @@ def _has_phrase(phrase: Phrase) -> dict[str, Any]:
     forms: list[dict[str, Any]] = [{"terms": {"words": phrase.forms}}] if phrase.forms else []
     if phrase.respelled:
         forms.append({"match_phrase": {"words": " ".join(phrase.respelled)}})
-    return {"bool": {"should": [ours, others, *forms]}}
+    return {"bool": {"should": [in_words, in_content, *forms]}}
 
 
 def _has_hashtag(name: str) -> dict[str, Any]:
-    """Foreign documents need no `hashtags`; the content is searched."""
-    ours = {"term": {"hashtags": name}}
-    return {"constant_score": {"filter": {"bool": {"should": [ours, _is_foreign_with(name)]}}}}
+    """Matches the hashtag. Foreign documents may lack `hashtags`, so their content is searched."""
+    in_hashtags = {"term": {"hashtags": name}}
+    return {
+        "constant_score": {"filter": {"bool": {"should": [in_hashtags, _is_foreign_with(name)]}}}
+    }
 
 
 def _is_foreign_with(text: str) -> dict[str, Any]:
-    """All documents of ours have `hidden`."""
+    """Matches foreign documents that contain the text. Our own documents all have `hidden`."""
     return {
         "bool": {
             "filter": {"match_phrase": {"content": text}},

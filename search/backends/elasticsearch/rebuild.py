@@ -48,7 +48,7 @@ class ElasticsearchRebuild:
                 raise Superseded from None
 
     def find_old(self) -> list[str]:
-        """The index in use, which the new one replaces."""
+        """Returns the name of the index in use, which the new one replaces."""
         return list(self._client.indices.get_alias(index=self._in_use, ignore_unavailable=True))
 
     def abandon(self) -> None:
@@ -64,7 +64,7 @@ class ElasticsearchRebuild:
     def _delete_unfinished(self, name: str) -> None:
         """Deletes the new index of a rebuild, unless it is in use.
 
-        A swap whose answer was lost may still happen. Without the alias it fails.
+        A swap whose response was lost may still happen. Without the alias it fails.
         """
         try:
             self._client.indices.update_aliases(actions=[self._take_alias(name)])
@@ -73,7 +73,7 @@ class ElasticsearchRebuild:
         self._client.indices.delete(index=name, ignore_unavailable=True)
 
     def _swap(self) -> None:
-        """Fails if another rebuild has taken the alias of the new index."""
+        """Activates the new index. Fails if another rebuild has removed its alias."""
         old = self.find_old()
         actions = [
             self._take_alias(self._name),
@@ -90,11 +90,11 @@ class ElasticsearchRebuild:
     def _copy_tombstones(self) -> None:
         oldest = format_time(timezone.now() - TOMBSTONES_KEPT)
         recent = {"range": {"deleted_at": {"gte": oldest}}}
-        found = map(documents.read, sources.scan(self._client, self._in_use, recent))
-        for batch in batched((entry for entry in found if entry), bulk.BULK):
+        entries = map(documents.read, sources.scan(self._client, self._in_use, recent))
+        for batch in batched((entry for entry in entries if entry), bulk.BULK):
             loaded = sources.fetch(self._client, self._building, [entry.id for entry in batch])
             self._write(e for e in batch if not documents.is_indexed(loaded.get(e.id, {})))
 
     def _take_alias(self, name: str) -> dict[str, Any]:
-        """Fails if the index lacks the alias of a rebuild."""
+        """Returns the action that removes the rebuild's alias. It fails if the alias is missing."""
         return {"remove": {"index": name, "alias": self._building, "must_exist": True}}

@@ -18,21 +18,21 @@ def refresh(client: Elasticsearch, *names: str) -> None:
 
 
 def fetch(client: Elasticsearch, name: str, ids: Collection[int]) -> dict[int, dict[str, Any]]:
-    """The sources of the documents that exist, by id. Needs no refresh."""
+    """Returns the sources of the documents that exist, by id. Needs no refresh."""
     if not ids:
         return {}
     with translated():
-        answer = whole(client.mget(index=name, ids=list(map(str, ids))))
-        return {int(doc["_id"]): doc["_source"] for doc in answer["docs"] if doc.get("found")}
+        response = whole(client.mget(index=name, ids=list(map(str, ids))))
+        return {int(doc["_id"]): doc["_source"] for doc in response["docs"] if doc.get("found")}
 
 
-def scan(client: Elasticsearch, name: str, matching: dict[str, Any]) -> Iterator[dict[str, Any]]:
-    """The sources of all documents that match."""
+def scan(client: Elasticsearch, name: str, condition: dict[str, Any]) -> Iterator[dict[str, Any]]:
+    """Yields the sources of all documents that match."""
 
     def begin() -> Iterator[dict[str, Any]]:
         hits = scan_hits(
             client,
-            query={"query": {"bool": {"filter": matching}}},
+            query={"query": {"bool": {"filter": condition}}},
             index=name,
             ignore_unavailable=True,
             allow_partial_search_results=False,

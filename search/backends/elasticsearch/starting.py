@@ -9,7 +9,7 @@ from elasticsearch import ApiError
 
 Result = TypeVar("Result")
 
-# A new index has no shard for some 100 ms.
+# A new index has no shard for about 100 ms.
 _PAUSES_SECONDS = (0.05, 0.1, 0.2, 0.4)
 _NO_SHARD = "search_phase_execution_exception"
 

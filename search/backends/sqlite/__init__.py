@@ -1,4 +1,4 @@
-"""The search index in a SQLite file, by FTS5: the embedded part."""
+"""The embedded backend: a search index in a SQLite file, built on FTS5."""
 
 from search.backends.sqlite.index import SqliteIndex
 

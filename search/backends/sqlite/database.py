@@ -22,11 +22,11 @@ class Database:
         self._thread = threading.local()
 
     def write(self) -> AbstractContextManager[sqlite3.Connection]:
-        """A transaction that waits for other writers at its start."""
+        """Opens a transaction that waits for other writers at its start."""
         return self._transaction("IMMEDIATE", end="COMMIT")
 
     def read(self) -> AbstractContextManager[sqlite3.Connection]:
-        """Its end empties `scratch.words` again."""
+        """Opens a read transaction. Its final rollback empties `scratch.words`."""
         return self._transaction("DEFERRED", end="ROLLBACK")
 
     @contextmanager
@@ -45,7 +45,7 @@ class Database:
             raise Unavailable("the search index can't be used now") from error
 
     def _connect(self) -> sqlite3.Connection:
-        """Each thread has a connection."""
+        """Returns this thread's connection, and opens it on first use."""
         connection: sqlite3.Connection | None = getattr(self._thread, "connection", None)
         if connection is None:
             self._path.parent.mkdir(parents=True, exist_ok=True)

@@ -28,11 +28,13 @@ class Source(NamedTuple):
 
 
 def rank(sources: Sequence[Source], position: Position) -> Ranked:
-    """The hits, best first, without those that the position has seen.
+    """Returns the hits, best first, except those in `position.seen`.
 
     Ranks only the newest `WINDOW` hits of each source.
     """
-    ranked = [hit for one in sources for hit in _score(one.connection, one.query, position)]
+    ranked = [
+        hit for source in sources for hit in _score(source.connection, source.query, position)
+    ]
     return sorted(ranked, reverse=True)[:WINDOW]
 
 
@@ -40,11 +42,12 @@ def _score(connection: sqlite3.Connection, query: Query, position: Position) -> 
     now_ms = end_of_hour_ms(position.hour)
     seen = {parse_id(key) for key in position.seen}
     relevance = _BM25
-    if row := [f" {words} " for words in query.in_a_row]:
-        relevance += f" * (1 + {IN_A_ROW} * ({' OR '.join([_HAS_ROW] * len(row))} > 0))"
-    hits, values = select_hits(connection, query)
+    if sequences := [f" {words} " for words in query.in_a_row]:
+        relevance += f" * (1 + {IN_A_ROW} * ({' OR '.join([_HAS_ROW] * len(sequences))} > 0))"
+    from_sql, values = select_hits(connection, query)
     rows = connection.execute(
-        f"SELECT {relevance}, words.created_ms, words.rowid {hits} LIMIT ?", (*row, *values, WINDOW)
+        f"SELECT {relevance}, words.created_ms, words.rowid {from_sql} LIMIT ?",
+        (*sequences, *values, WINDOW),
     )
     return [
         ((relevance + len(query.hashtags)) * freshness(now_ms - created_ms), created_ms, id)
@@ -58,10 +61,10 @@ def find_newest(sources: Sequence[Source], position: Position, limit: int) -> Fo
     end = position.offset + limit + 1
     if position.after:
         older = Sql("(entries.created_ms, entries.id) < (?, ?)", position.after)
-        newest = [hit for one in sources for hit in _read_newest(one, end + WINDOW, older)]
-        total = min(sum(_count(one.connection, one.query) for one in sources), WINDOW)
+        newest = [hit for source in sources for hit in _read_newest(source, end + WINDOW, older)]
+        total = min(sum(_count(source.connection, source.query) for source in sources), WINDOW)
     else:
-        newest = [hit for one in sources for hit in _read_newest(one, max(WINDOW, end))]
+        newest = [hit for source in sources for hit in _read_newest(source, max(WINDOW, end))]
         total = min(len(newest), WINDOW)
     ranked = sorted(newest, reverse=True)[position.offset : end]
     hits = read_hits(sources, ranked[:limit])
@@ -72,24 +75,26 @@ def find_newest(sources: Sequence[Source], position: Position, limit: int) -> Fo
 
 
 def _count(connection: sqlite3.Connection, query: Query) -> int:
-    hits, values = select_hits(connection, query)
-    counting = f"SELECT count(*) FROM (SELECT 1 {hits} LIMIT ?)"  # noqa: S608
-    return int(connection.execute(counting, (*values, WINDOW)).fetchone()[0])
+    from_sql, values = select_hits(connection, query)
+    count_sql = f"SELECT count(*) FROM (SELECT 1 {from_sql} LIMIT ?)"  # noqa: S608
+    return int(connection.execute(count_sql, (*values, WINDOW)).fetchone()[0])
 
 
 def _read_newest(source: Source, limit: int, *conditions: Sql) -> Ranked:
     connection, query, _ = source
-    hits, values = select_hits(connection, query, *conditions)
+    from_sql, values = select_hits(connection, query, *conditions)
     columns = (
         "words.created_ms, words.rowid" if query.has_words else "entries.created_ms, entries.id"
     )
-    return connection.execute(f"SELECT 0.0, {columns} {hits} LIMIT ?", (*values, limit)).fetchall()
+    return connection.execute(
+        f"SELECT 0.0, {columns} {from_sql} LIMIT ?", (*values, limit)
+    ).fetchall()
 
 
 def read_hits(sources: Sequence[Source], ranked: Ranked) -> list[Hit]:
-    """The hits that still exist and are not hidden."""
-    found = {hit.key: hit for source in sources for hit in _read_hits(source, ranked)}
-    return [found[str(id)] for _, _, id in ranked if str(id) in found]
+    """Returns the hits that still exist and are not hidden."""
+    hits_by_key = {hit.key: hit for source in sources for hit in _read_hits(source, ranked)}
+    return [hits_by_key[str(id)] for _, _, id in ranked if str(id) in hits_by_key]
 
 
 def _read_hits(source: Source, ranked: Ranked) -> list[Hit]:

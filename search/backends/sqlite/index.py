@@ -1,4 +1,4 @@
-"""The index in use, and writes to it."""
+"""Reads and writes the active index."""
 
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import contextmanager
@@ -39,7 +39,7 @@ deleted_ms IS NULL AND NOT EXISTS (
 
 
 def restricted_path(path: str) -> str:
-    """The file of the restricted index lies beside that of the public one."""
+    """Returns the path of the restricted index, which is next to the public index."""
     return str(Path(path).with_stem(f"{Path(path).stem}-restricted"))
 
 
@@ -65,7 +65,7 @@ class SqliteIndex:
             with self._database.write() as connection:
                 put(connection, CURRENT, rows)
                 if exists(connection, NEW):
-                    execute(connection, NEW.create)  # an earlier version's rebuild has fewer
+                    execute(connection, NEW.create)  # an older release creates fewer tables
                     put(connection, NEW, rows)
 
     def search(self, query: Query, *, position: Position, limit: int) -> Found:
@@ -94,7 +94,7 @@ class SqliteIndex:
                 " WHERE user_id = ? AND id > ? ORDER BY id LIMIT ?",
                 (user_id, after_id or 0, limit + 1),
             ).fetchall()
-            found = [
+            documents = [
                 Document(
                     id=id,
                     user_id=user_id,
@@ -105,19 +105,19 @@ class SqliteIndex:
                 )
                 for id, content, created_ms in rows
             ]
-        return cut(found, limit, lambda document: document.id)
+        return cut(documents, limit, lambda document: document.id)
 
     def refresh(self) -> None:
         pass  # a transaction sees all that was committed before it
 
     def differences(self, expected: Iterable[Document]) -> dict[int, str]:
-        found: dict[int, str] = {}
+        problems: dict[int, str] = {}
         for rows in batched(map(make_row, expected), BULK):
             with self._database.read() as connection:
-                for one in rows:
-                    if problem := compare(connection, one):
-                        found[one[0].id] = problem
-        return found
+                for entry_rows in rows:
+                    if problem := compare(connection, entry_rows):
+                        problems[entry_rows[0].id] = problem
+        return problems
 
     def find_indexed(self, ids: Collection[int]) -> set[int]:
         with self._database.read() as connection:
@@ -127,7 +127,7 @@ class SqliteIndex:
         return self._iter_ids("deleted_ms IS NULL")
 
     def iter_outdated_ids(self) -> Iterator[int]:
-        """Those without traits, or without the tokens of the present analysis.
+        """Yields the ids of documents that lack traits, or the tokens of the current analysis.
 
         A pass that finds none is the last, because only one process at a time serves the file.
         """
@@ -176,13 +176,13 @@ class SqliteIndex:
     @contextmanager
     def _open_sources(self, query: Query) -> Iterator[list[Source]]:
         with self._database.read() as connection:
-            own = Source(connection, query, is_restricted=self.restricted is self)
+            source = Source(connection, query, is_restricted=self.restricted is self)
             if query.restricted is None:
-                yield [own]
+                yield [source]
                 return
-            allowed = replace(query, filters=(*query.filters, query.restricted))
-            with self.restricted._database.read() as second:
-                yield [own, Source(second, allowed, is_restricted=True)]
+            restricted_query = replace(query, filters=(*query.filters, query.restricted))
+            with self.restricted._database.read() as restricted_connection:
+                yield [source, Source(restricted_connection, restricted_query, is_restricted=True)]
 
     def _search_snapshot(self, query: Query, position: Position, limit: int) -> Found:
         start = position.after[0] if position.after else position.offset

@@ -1,4 +1,4 @@
-"""A query in FTS5's language and in SQL. Its tokens are analysed already."""
+"""Translates a query into FTS5's language and SQL. Its tokens are already analysed."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
@@ -18,19 +18,22 @@ class Sql(NamedTuple):
 
 
 def render_words(query: Query) -> str:
-    """The words and hashtags, for MATCH. Empty if the query has none."""
+    """Returns the MATCH expression for the words and hashtags, or "" if the query has none."""
     tags = (_column("hashtags", name) for name in query.hashtags)
     choices = (f"({render_any(group)})" for group in query.either)
     return " AND ".join([*map(_any_form, query.phrases), *tags, *choices])
 
 
 def render_any(alternatives: Sequence[Query]) -> str:
-    """The words of any of the queries, for MATCH. AND binds more tightly than OR."""
+    """Returns a MATCH expression for any of the queries. AND binds more tightly than OR."""
     return " OR ".join(map(render_words, alternatives))
 
 
 def render_operators(query: Query) -> Sql:
-    """A condition on one row of `entries`. It has no words if the query wants some."""
+    """Returns a condition on one row of `entries`.
+
+    It covers the excluded words only if the query has no required words.
+    """
     unwanted = [] if query.has_words else _lacks_unwanted(query)
     return join(" AND ", [Sql("NOT entries.hidden"), *unwanted, *_conditions(query)])
 
@@ -45,7 +48,7 @@ def _lacks_unwanted(query: Query) -> list[Sql]:
 
 
 def _matches(query: Query, outer_words: str) -> Sql:
-    """The whole query as a condition on one row of `entries` that has `outer_words`."""
+    """Returns the whole query as a condition on one row of `entries` that has `outer_words`."""
     words = [_has_words(render_words(query), outer_words)] if query.has_words else []
     return join(" AND ", [*words, *_lacks_unwanted(query), *_conditions(query, outer_words)])
 
@@ -61,10 +64,10 @@ def _any(alternatives: Iterable[Sql], *, is_negated: bool) -> Sql:
 
 
 def _conditions(query: Query, outer_words: str = "") -> Iterator[Sql]:
-    """The conditions are right only for rows that have the query's words and `outer_words`."""
+    """Yields conditions that are valid only for rows with the query's words and `outer_words`."""
     words = render_words(query) or outer_words
-    for one in query.filters:
-        yield _any(_alternatives(one, words), is_negated=one.is_negated)
+    for tweet_filter in query.filters:
+        yield _any(_alternatives(tweet_filter, words), is_negated=tweet_filter.is_negated)
     for condition in query.conditions:
         alternatives = (_matches(alternative, words) for alternative in condition.alternatives)
         yield _any(alternatives, is_negated=condition.is_negated)
@@ -74,18 +77,22 @@ def _conditions(query: Query, outer_words: str = "") -> Iterator[Sql]:
         yield Sql("entries.created_ms < ?", [query.until_ms])
 
 
-def _alternatives(one: Filter, words: str) -> Iterator[Sql]:
+def _alternatives(tweet_filter: Filter, words: str) -> Iterator[Sql]:
     """Each plus keeps SQLite from using an index for the condition: `streams` chooses the index."""
-    if one.author_ids:
-        yield among("+entries.user_id", one.author_ids)
-    if one.tweet_ids:
-        yield among("+entries.id", one.tweet_ids)
-    if one.traits:
-        marks = ", ".join("?" * len(one.traits))
-        own = f"SELECT 1 FROM traits WHERE traits.id = entries.id AND trait IN ({marks})"  # noqa: S608
-        yield Sql(f"EXISTS ({own})", one.traits)
-    if one.hashtags:
-        yield _has_words(" OR ".join(_column("hashtags", tag) for tag in one.hashtags), words)
+    if tweet_filter.author_ids:
+        yield among("+entries.user_id", tweet_filter.author_ids)
+    if tweet_filter.tweet_ids:
+        yield among("+entries.id", tweet_filter.tweet_ids)
+    if tweet_filter.traits:
+        placeholders = ", ".join("?" * len(tweet_filter.traits))
+        subquery = (
+            f"SELECT 1 FROM traits WHERE traits.id = entries.id AND trait IN ({placeholders})"  # noqa: S608
+        )
+        yield Sql(f"EXISTS ({subquery})", tweet_filter.traits)
+    if tweet_filter.hashtags:
+        yield _has_words(
+            " OR ".join(_column("hashtags", tag) for tag in tweet_filter.hashtags), words
+        )
 
 
 def among(column: str, values: Sequence[str | int]) -> Sql:
@@ -94,7 +101,7 @@ def among(column: str, values: Sequence[str | int]) -> Sql:
 
 
 def join(word: str, parts: Sequence[Sql]) -> Sql:
-    return Sql(word.join(one.sql for one in parts), [v for one in parts for v in one.values])
+    return Sql(word.join(part.sql for part in parts), [v for part in parts for v in part.values])
 
 
 def _column(name: str, phrase: str) -> str:

@@ -13,7 +13,7 @@ from search.backends.sqlite.database import Database
 from search.backends.sqlite.tables import BULK, NEW, execute, is_indexed, make_row, put
 from search.index import TOMBSTONES_KEPT, Document, Superseded, Tombstone
 
-# Its row names the rebuild that owns the new tables.
+# This table's row names the rebuild that owns the new tables.
 _CREATE_REBUILDS = "CREATE TABLE IF NOT EXISTS rebuilds (token TEXT NOT NULL)"
 _END_REBUILDS = "DELETE FROM rebuilds"
 

@@ -19,9 +19,7 @@ class _Snapshot(NamedTuple):
 
 
 class Snapshots:
-    """Each use of a snapshot extends its expiry. Above `MAX_SNAPSHOTS` the least recently used
-    ones are dropped.
-    """
+    """An LRU cache of at most `MAX_SNAPSHOTS` snapshots. Each use extends a snapshot's expiry."""
 
     def __init__(self) -> None:
         self._snapshots: OrderedDict[str, _Snapshot] = OrderedDict()
@@ -39,11 +37,11 @@ class Snapshots:
     def get(self, name: str) -> Ranked:
         """Raises `Malformed` if the snapshot has expired."""
         with self._lock:
-            found = self._snapshots.pop(name, None)
-            if found is None or found.expires_at < time.monotonic():
+            snapshot = self._snapshots.pop(name, None)
+            if snapshot is None or snapshot.expires_at < time.monotonic():
                 raise expired()
-            self._put(name, found.ranked)
-        return found.ranked
+            self._put(name, snapshot.ranked)
+        return snapshot.ranked
 
     def clear(self) -> None:
         with self._lock:

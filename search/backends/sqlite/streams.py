@@ -21,7 +21,7 @@ from search.index import WINDOW
 from search.query import Filter, Query
 
 # The time in an id differs from its tweet's by less than this. Tweets from before the epoch of the
-# ids have those of its first day.
+# ids get ids from the epoch's first day.
 _DAY_MS = 86_400_000
 
 # If a filter leaves fewer tweets, their words are copied to an empty table and searched there.
@@ -46,30 +46,30 @@ class _Range(NamedTuple):
 
 
 def select_hits(connection: sqlite3.Connection, query: Query, *conditions: Sql) -> Sql:
-    """The statement from `FROM` on. It has `entries` unless the query has words alone."""
+    """Returns the SQL from `FROM` on. It includes `entries` unless the query has only words."""
     operators = join(" AND ", [render_operators(query), *conditions])
     size, narrowest = min(_measure_filters(connection, query), default=(WINDOW, None))
-    few = narrowest.select_ids() if narrowest and size < WINDOW else None
+    candidates = narrowest.select_ids() if narrowest and size < WINDOW else None
     if words := render_words(query):
         # Each plus keeps SQLite from running the MATCH once for each id.
         id, source, where = "words.rowid", "main.words", []
-        if few and size < MAX_COPIED:
-            connection.execute(_COPY.format(ids=few.sql), few.values)
+        if candidates and size < MAX_COPIED:
+            connection.execute(_COPY.format(ids=candidates.sql), candidates.values)
             source = "scratch.words"
-        elif few:
-            where.append(Sql(f"+words.rowid IN ({few.sql})", few.values))
+        elif candidates:
+            where.append(Sql(f"+words.rowid IN ({candidates.sql})", candidates.values))
         where += _match(query, words, source)
         if query.has_operators or conditions:
             source += " CROSS JOIN entries ON entries.id = +words.rowid"
             where.append(operators)
-    elif narrowest and not few and len(narrowest.values) == 1:
+    elif narrowest and not candidates and len(narrowest.values) == 1:
         id = "found.id"
         source = f"{narrowest.table} AS found CROSS JOIN entries ON entries.id = found.id"
         where = [Sql(f"found.{narrowest.column} = ?", narrowest.values), operators]
     else:
         id, source, where = "entries.id", "entries NOT INDEXED", [operators]
-        if few := few or _select_candidates(query):
-            where.append(Sql(f"entries.id IN ({few.sql})", few.values))
+        if candidates := candidates or _select_candidates(query):
+            where.append(Sql(f"entries.id IN ({candidates.sql})", candidates.values))
     sql, values = join(" AND ", [*where, *_bounds(id, query)])
     return Sql(f"FROM {source} WHERE {sql} ORDER BY {id} DESC", values)
 
@@ -81,34 +81,41 @@ def _match(query: Query, words: str, table: str) -> Iterator[Sql]:
     elif query.newest:
         yield Sql("words MATCH ?", [f"({words}) NOT ({unwanted})"])
     else:  # the ranking reads all tweets of each word in its MATCH, also of an unwanted one
-        both = f"SELECT rowid FROM {table} WHERE words MATCH ?"  # noqa: S608
+        subquery = f"SELECT rowid FROM {table} WHERE words MATCH ?"  # noqa: S608
         yield Sql(
-            f"words MATCH ? AND +words.rowid NOT IN ({both})",
+            f"words MATCH ? AND +words.rowid NOT IN ({subquery})",
             [words, f"({words}) AND ({unwanted})"],
         )
 
 
 def _measure_filters(connection: sqlite3.Connection, query: Query) -> Iterator[tuple[int, _Range]]:
-    """The filters that one index serves, each with its number of tweets, up to `WINDOW`."""
-    for found in filter(None, map(_find_range, query.filters)):
-        sql, values = found.select_ids()
-        counting = f"SELECT count(*) FROM ({sql} LIMIT ?)"  # noqa: S608
-        yield connection.execute(counting, (*values, WINDOW)).fetchone()[0], found
+    """Yields the filters that one index serves, each with its number of tweets, up to `WINDOW`."""
+    for index_range in filter(None, map(_find_range, query.filters)):
+        sql, values = index_range.select_ids()
+        count_sql = f"SELECT count(*) FROM ({sql} LIMIT ?)"  # noqa: S608
+        yield connection.execute(count_sql, (*values, WINDOW)).fetchone()[0], index_range
 
 
-def _find_range(one: Filter) -> _Range | None:
-    """None unless one index serves the filter."""
+def _find_range(tweet_filter: Filter) -> _Range | None:
+    """Returns the filter's index range, or None unless a single index serves the filter."""
     ranges = [
-        _Range("entries", "user_id", one.author_ids),
-        _Range("entries", "id", one.tweet_ids),
-        _Range("traits", "trait", one.traits),
+        _Range("entries", "user_id", tweet_filter.author_ids),
+        _Range("entries", "id", tweet_filter.tweet_ids),
+        _Range("traits", "trait", tweet_filter.traits),
     ]
-    used = [found for found in ranges if found.values] or ranges[:1]
-    return used[0] if len(used) == 1 and not (one.is_negated or one.hashtags) else None
+    used_ranges = [index_range for index_range in ranges if index_range.values] or ranges[:1]
+    return (
+        used_ranges[0]
+        if len(used_ranges) == 1 and not (tweet_filter.is_negated or tweet_filter.hashtags)
+        else None
+    )
 
 
 def _select_candidates(query: Query) -> Sql | None:
-    """Ids that include all hits of a query such as `tea OR from:bob`. None if no index has them."""
+    """Returns SQL for a superset of the hits of a query such as `tea OR from:bob`.
+
+    Returns None if no index provides such a superset.
+    """
     for condition in query.conditions:
         parts = list(filter(None, map(_select_superset, condition.alternatives)))
         if len(parts) == len(condition.alternatives) and not condition.is_negated:
@@ -119,8 +126,8 @@ def _select_candidates(query: Query) -> Sql | None:
 def _select_superset(query: Query) -> Sql | None:
     if query.has_words:
         return Sql("SELECT rowid FROM main.words WHERE words MATCH ?", [render_words(query)])
-    found = next(filter(None, map(_find_range, query.filters)), None)
-    return found.select_ids() if found else _select_candidates(query)
+    index_range = next(filter(None, map(_find_range, query.filters)), None)
+    return index_range.select_ids() if index_range else _select_candidates(query)
 
 
 def _bounds(id: str, query: Query) -> Iterator[Sql]:

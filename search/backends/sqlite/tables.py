@@ -39,7 +39,7 @@ CREATE_SCRATCH = (
     f"CREATE VIRTUAL TABLE scratch.words USING {_WORDS}",
 )
 
-# Only the entries in use have it, because an index can't be renamed.
+# Only the active `entries` table has this index, because an index can't be renamed.
 _CREATE_BY_TIME = "CREATE INDEX IF NOT EXISTS entries_by_time ON entries (created_ms)"
 
 
@@ -47,8 +47,8 @@ class Tables:
     """The statements for the index in use, or for the new one of a rebuild.
 
     `entries` has a row for each entry, `words` a row for each tweet that is not hidden. `traits`
-    repeats the entry's version, which reveals that an earlier version has written the entry since.
-    So does `texts`, which has the other texts of each tweet as JSON, and `analysis.VERSION`.
+    repeats the entry's version, which reveals whether an earlier release has rewritten the entry
+    since. So does `texts`, which has the other texts of each tweet as JSON, and `analysis.VERSION`.
     """
 
     def __init__(self, prefix: str) -> None:
@@ -141,12 +141,12 @@ def exists(connection: sqlite3.Connection, tables: Tables) -> bool:
 
 
 def is_indexed(connection: sqlite3.Connection, tables: Tables, id: int) -> bool:
-    """Whether the id has a document that is no tombstone."""
+    """Returns whether the id has a document that is not a tombstone."""
     return connection.execute(tables.is_indexed, (id,)).fetchone() is not None
 
 
 def read_traits(connection: sqlite3.Connection, id: int) -> Traits:
-    """Empty if an earlier version wrote the entry."""
+    """Returns the entry's traits, which are empty if an earlier release wrote it."""
     rows = connection.execute(
         "SELECT trait FROM traits JOIN entries USING (id, version) WHERE id = ? ORDER BY trait",
         (id,),
@@ -155,26 +155,26 @@ def read_traits(connection: sqlite3.Connection, id: int) -> Traits:
 
 
 def read_other_texts(connection: sqlite3.Connection, id: int) -> OtherTexts:
-    """None if an earlier version wrote the entry."""
-    found = connection.execute(
+    """Returns the entry's other texts, or None if an earlier release wrote it."""
+    row = connection.execute(
         "SELECT other_texts FROM texts JOIN entries USING (id, version)"
         " WHERE id = ? AND analysis = ?",
         (id, analysis.VERSION),
     ).fetchone()
-    return tuple(orjson.loads(found[0])) if found else None
+    return tuple(orjson.loads(row[0])) if row else None
 
 
 def compare(connection: sqlite3.Connection, rows: Rows) -> str | None:
-    """The problem of the index, compared with the rows that should be there."""
+    """Returns how the index differs from the expected rows, or None if it matches."""
     row, words, traits, other_texts = rows
-    found = connection.execute("SELECT * FROM entries WHERE id = ?", (row.id,)).fetchone()
-    if found is None:
+    values = connection.execute("SELECT * FROM entries WHERE id = ?", (row.id,)).fetchone()
+    if values is None:
         return MISSING
-    known = Row(*found)
-    if known.deleted_ms is not None:
+    stored_row = Row(*values)
+    if stored_row.deleted_ms is not None:
         return TOMBSTONED
-    if bool(known.hidden) != row.hidden:
-        return HIDDEN if known.hidden else UNHIDDEN
+    if bool(stored_row.hidden) != row.hidden:
+        return HIDDEN if stored_row.hidden else UNHIDDEN
     if (
         read_traits(connection, row.id) != traits
         or read_other_texts(connection, row.id) != other_texts
@@ -183,19 +183,21 @@ def compare(connection: sqlite3.Connection, rows: Rows) -> str | None:
     indexed_words = connection.execute(
         "SELECT content, hashtags FROM words WHERE rowid = ?", (row.id,)
     ).fetchone()
-    is_same = known._replace(version=row.version, hidden=row.hidden) == row
+    is_same = stored_row._replace(version=row.version, hidden=row.hidden) == row
     return None if is_same and indexed_words == words else STALE
 
 
 def put(connection: sqlite3.Connection, tables: Tables, rows: Iterable[Rows]) -> None:
     """Writes each row unless the table has the same version or a higher one."""
     for row, words, traits, other_texts in rows:
-        known = connection.execute(tables.version, (row.id,)).fetchone()
-        if known is not None and known[0] >= row.version:
+        stored_row = connection.execute(tables.version, (row.id,)).fetchone()
+        if stored_row is not None and stored_row[0] >= row.version:
             continue
         connection.execute(tables.write_entry, row)
         connection.execute(tables.delete_traits, (row.id,))
-        connection.executemany(tables.insert_trait, ((row.id, one, row.version) for one in traits))
+        connection.executemany(
+            tables.insert_trait, ((row.id, trait, row.version) for trait in traits)
+        )
         if other_texts is None:
             connection.execute(tables.delete_texts, (row.id,))
         else:
@@ -241,6 +243,6 @@ def _analysis_of(connection: sqlite3.Connection) -> int:
 
 
 def execute(connection: sqlite3.Connection, statements: Iterable[str]) -> None:
-    """Runs them in the open transaction, which `executescript` would commit."""
+    """Runs the statements in the open transaction, which `executescript` would commit."""
     for statement in statements:
         connection.execute(statement)

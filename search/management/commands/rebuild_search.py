@@ -32,7 +32,7 @@ class Command(BaseCommand):
             console=Console(stderr=True),
             disable=not self.stderr.isatty(),
         )
-        started = datetime.now(UTC)
+        started_at = datetime.now(UTC)
         task = bar.add_task("", total=None, day="…", loaded=0)
         loaded = 0
 
@@ -40,12 +40,12 @@ class Command(BaseCommand):
             """Measures progress in time: from the first tweet to the start of the rebuild."""
             nonlocal loaded
             if not loaded:
-                bar.update(task, total=(started - page[0].created_at).total_seconds())
+                bar.update(task, total=(started_at - page[0].created_at).total_seconds())
             loaded += len(page)
             last = page[-1].created_at
-            left = (started - last).total_seconds()
-            done = (bar.tasks[0].total or 0) - left
-            bar.update(task, completed=done, day=f"{last:%Y-%m-%d}", loaded=loaded)
+            remaining_seconds = (started_at - last).total_seconds()
+            done_seconds = (bar.tasks[0].total or 0) - remaining_seconds
+            bar.update(task, completed=done_seconds, day=f"{last:%Y-%m-%d}", loaded=loaded)
 
         try:
             pairing.require()

@@ -4,7 +4,7 @@ from search.management.commands import rebuild_search
 
 
 class Command(rebuild_search.Command):
-    """Replaces django-elasticsearch-dsl's, which deletes the index before it fills a new one."""
+    """Overrides django-elasticsearch-dsl's command, which deletes the index before refilling it."""
 
     help = f"The same as rebuild_search. {rebuild_search.Command.help}"
 
