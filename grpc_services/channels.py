@@ -1,4 +1,4 @@
-"""Channels: over the network, or to a servicer in this process.
+"""gRPC channels, which lead over the network or to a servicer in this process.
 
 A channel is below the generated stub, so the same client and servicer work with both kinds. Both
 serialize messages, so code that works in one process works between two.
@@ -52,7 +52,7 @@ MethodHandler: TypeAlias = "grpc.RpcMethodHandler[Any, Any]"
 
 
 class Context(NamedTuple):
-    """The part of gRPC's context that our servicers use. They raise their errors."""
+    """The subset of gRPC's context that our servicers use. They raise errors and never abort."""
 
     metadata: credentials.Metadata
 
@@ -69,7 +69,7 @@ def network_channel(service: str, *, target: str) -> grpc.Channel:
 
 
 def _list_keepalive_options() -> list[tuple[str, int]]:
-    """Only a ping finds a server that is frozen or cut off. Its calls then go to the others."""
+    """Configures pings, which detect a frozen or unreachable server so that calls avoid it."""
     if settings.GRPC_KEEPALIVE_SECONDS is None:
         return [("grpc.keepalive_time_ms", 30_000), ("grpc.keepalive_timeout_ms", 5_000)]
     milliseconds = round(settings.GRPC_KEEPALIVE_SECONDS * 1000)
@@ -82,7 +82,9 @@ def _list_keepalive_options() -> list[tuple[str, int]]:
 
 
 class InProcessChannel:
-    """The server of the generated `add_…_to_server` and the channel of the generated stub."""
+    """Acts as the server of the generated `add_…_to_server` and the channel of the generated
+    stub.
+    """
 
     def __init__(self, service: str) -> None:
         self.handlers: dict[str, MethodHandler] = {}  # by path
@@ -143,14 +145,16 @@ class InProcessError(grpc.RpcError):
 
 @cache
 def channel(service: str) -> grpc.Channel:
-    """The process's channel to the service, built by the first call, which is after any fork."""
+    """Returns the process's channel to the service. It is built on first use, after any fork."""
     options = {name.lower(): value for name, value in settings.GRPC_CHANNELS[service].items()}
-    built: grpc.Channel = import_string(options.pop("backend"))(service, **options)
-    return cast(grpc.Channel, _Instrumented(built)) if settings.INSTRUMENT_CALLS else built
+    new_channel: grpc.Channel = import_string(options.pop("backend"))(service, **options)
+    return (
+        cast(grpc.Channel, _Instrumented(new_channel)) if settings.INSTRUMENT_CALLS else new_channel
+    )
 
 
 def _metadata() -> list[tuple[str, str]]:
-    """The ids of the request and the trace that a call belongs to."""
+    """Returns the ids of the request and the trace that a call belongs to."""
     pairs = ((REQUEST_ID_HEADER, request_id()), (tracing.HEADER, tracing.traceparent()))
     return [(key, value) for key, value in pairs if value]
 
@@ -169,13 +173,13 @@ class _Instrumented:
         service, method = split_path(path)
 
         def call(
-            request: Any, timeout: float | None = None, metadata: Any = None, by: Any = send
+            request: Any, timeout: float | None = None, metadata: Any = None, invoke: Any = send
         ) -> Any:
             with measured(service, method):
-                return by(request, timeout=timeout, metadata=[*(metadata or ()), *_metadata()])
+                return invoke(request, timeout=timeout, metadata=[*(metadata or ()), *_metadata()])
 
         if hasattr(send, "with_call"):  # only a channel over the network has trailers
-            vars(call)["with_call"] = partial(call, by=send.with_call)
+            vars(call)["with_call"] = partial(call, invoke=send.with_call)
         return call
 
 

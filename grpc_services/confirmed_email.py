@@ -1,4 +1,4 @@
-"""With `REQUIRE_CONFIRMED_EMAIL`, an account posts only after it has confirmed its address."""
+"""With `REQUIRE_CONFIRMED_EMAIL`, an account posts only after it has confirmed its e-mail."""
 
 from django.conf import settings
 from django.core.cache import caches
@@ -10,7 +10,7 @@ _REMEMBERED_SECONDS = 24 * 3600
 
 
 def check_may_post(user_id: int) -> None:
-    """Asks accounts. A process remembers a confirmed account, because it never loses that state."""
+    """Raises unless the account is confirmed. Success is cached, because confirmation is final."""
     key = f"confirmed:{user_id}"
     if not settings.REQUIRE_CONFIRMED_EMAIL or caches["process"].get(key):
         return

@@ -24,7 +24,7 @@ LEEWAY_SECONDS = 15
 _RENEW_SECONDS = 30
 _ALGORITHM = "HS256"
 
-# Needs no token: load balancers and Kubernetes check health, and have no key.
+# These methods need no token: load balancers and Kubernetes check health, and have no key.
 OPEN = "/grpc.health.v1.Health/"
 
 Metadata = tuple[tuple[str, str | bytes], ...]
@@ -75,7 +75,7 @@ def _certificates() -> tuple[bytes, bytes, bytes]:
 
 
 def metadata(service: str) -> Metadata:
-    """The metadata that authenticates a call to the service; empty without keys."""
+    """Returns the metadata that authenticates a call to the service; empty without keys."""
     keys = settings.GRPC_TOKEN_KEYS
     if not keys:
         return ()
@@ -89,7 +89,7 @@ def _metadata(service: str, key: str, _: int) -> Metadata:
 
 
 def is_authenticated(service: str, authorization: str) -> bool:
-    """Whether the header `authorization` has a valid token, signed with one of our keys."""
+    """Returns whether the header `authorization` has a valid token, signed with one of our keys."""
     scheme, _, token = authorization.partition(" ")
     if scheme.lower() != "bearer":
         return False
@@ -99,7 +99,7 @@ def is_authenticated(service: str, authorization: str) -> bool:
 
 @lru_cache(1024)
 def _expiry(service: str, key: str, token: str) -> float:
-    """When the token expires; 0 if it is invalid for another reason."""
+    """Returns when the token expires, or 0 if it is invalid for another reason."""
     try:
         claims = jwt.decode(
             token,

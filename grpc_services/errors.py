@@ -1,7 +1,8 @@
 """Translates `common.errors` to gRPC status codes and back.
 
 The status and its details have an error's meaning and message. Its code, fields and `retry_after`
-are JSON in the trailing metadata `error-bin`, which also tells it from errors of gRPC itself.
+are JSON in the trailing metadata `error-bin`, which also distinguishes it from errors of gRPC
+itself.
 """
 
 import logging
@@ -31,7 +32,7 @@ _BY_CODE = {error.code: error for error in _STATUS}
 
 _TRAILER = "error-bin"
 
-# The server is up but can't answer in time.
+# The server is up but can't respond in time.
 _OVERLOADED = {grpc.StatusCode.DEADLINE_EXCEEDED, grpc.StatusCode.RESOURCE_EXHAUSTED}
 
 # We never cancel calls, so CANCELLED means that the server is shutting down.
@@ -45,7 +46,7 @@ class Status(NamedTuple):
 
 
 def to_status(error: Exception, method: str) -> Status:
-    """The status of an answer. Details of an unexpected error go to the log only."""
+    """Converts an error to a gRPC status. Details of an unexpected error go to the log only."""
     error = to_service_error(error)
     if isinstance(error, errors.ServiceError):
         return Status(_STATUS[type(error)], error.message, ((_TRAILER, _encode(error)),))
@@ -67,8 +68,8 @@ def raise_translated(error: grpc.RpcError, service: str) -> NoReturn:
     status, details = error.code(), error.details()
     if status in DOWN:
         raise errors.Unavailable(f"{service} is down") from error
-    if raised := _decode(error.trailing_metadata() or (), details or status.name):
-        raise raised from error
+    if service_error := _decode(error.trailing_metadata() or (), details or status.name):
+        raise service_error from error
     if status in _OVERLOADED:
         raise errors.Unavailable(f"{service} does not answer in time") from error
     if status is grpc.StatusCode.UNAUTHENTICATED:
@@ -79,23 +80,23 @@ def raise_translated(error: grpc.RpcError, service: str) -> NoReturn:
         # during an upgrade; a retry may reach a server of the new version
         log.error("%s lacks an RPC, because it runs an older version", service)
         raise errors.Unavailable(f"{service} runs an older version") from error
-    if translated := _ERRORS.get(status):
-        raise translated(details or status.name) from error
+    if error_class := _ERRORS.get(status):
+        raise error_class(details or status.name) from error
     raise RuntimeError(f"{service} failed: {status.name} {details}") from error
 
 
 def _encode(error: errors.ServiceError) -> bytes:
-    rest: dict[str, object] = {"code": error.code, "fields": error.fields}
+    payload: dict[str, object] = {"code": error.code, "fields": error.fields}
     if isinstance(error, errors.TooMany):
-        rest["retry_after"] = error.retry_after
-    return orjson.dumps(rest)
+        payload["retry_after"] = error.retry_after
+    return orjson.dumps(payload)
 
 
 def _decode(trailers: Iterable[Any], message: str) -> errors.ServiceError | None:
-    """None for an error of gRPC, or of a server of an older version."""
+    """Returns the error in the trailers, or None if gRPC itself or an older server sent them."""
     for key, value in trailers:
         if key == _TRAILER:
-            rest = orjson.loads(value)
-            if kind := _BY_CODE.get(rest.pop("code")):
-                return kind(message, **rest)
+            payload = orjson.loads(value)
+            if error_class := _BY_CODE.get(payload.pop("code")):
+                return error_class(message, **payload)
     return None

@@ -16,13 +16,13 @@ from django.conf import settings
 from common.ids import parse_id
 from common.text.links import find_urls
 
-MAX_LINKS = 3  # of one text that are tried
+MAX_LINKS = 3  # how many links of a text are tried
 _MAX_URL_LENGTH = 2000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LinkPreview:
-    """Stored copies lack later fields: those need a default."""
+    """A linked page's summary. New fields need a default, because stored copies lack them."""
 
     url: str  # as it was posted, with a scheme
     host: str  # after redirects, in ASCII
@@ -45,7 +45,7 @@ class LinkPreview:
         return {key_of(url) for url in (self.url, self.last_url) if url}
 
     def describe(self) -> str:
-        """For moderators, and for the author of something that they removed."""
+        """Returns the preview as text, for moderators and for the author of removed content."""
         return f"Link preview ({self.host}): {self.title}\n{self.description}".strip()
 
 
@@ -53,7 +53,7 @@ _FIELDS = frozenset(field.name for field in fields(LinkPreview))
 
 
 def as_card(preview: LinkPreview) -> LinkPreview:
-    """Gives `url` the address that readers open, and `host` the host of that same address.
+    """Returns a copy with the URL that readers open, and the host of that same URL.
 
     A site can redirect the fetcher to a trusted page, and readers elsewhere. So a card skips the
     hosts before the page's. A stored copy that does not know them names the posted host.
@@ -67,12 +67,12 @@ def as_card(preview: LinkPreview) -> LinkPreview:
 
 
 def dump(preview: LinkPreview | None) -> str:
-    """For a text column or a protobuf string; empty for None."""
+    """Serializes the preview for a text column or a protobuf string, which is empty for None."""
     return orjson.dumps(preview).decode() if preview else ""
 
 
 def load(stored: str | None) -> LinkPreview | None:
-    """Ignores the fields of newer versions."""
+    """Reads the result of `dump`, and ignores the fields of newer versions."""
     if not stored:
         return None
     values = orjson.loads(stored)
@@ -80,12 +80,14 @@ def load(stored: str | None) -> LinkPreview | None:
 
 
 def key_of(url: str) -> str:
-    """Links that differ only in their fragment share a preview, and have the same key."""
+    """Returns the key of a link's preview. Links that differ only in their fragment share it."""
     return sha256(url.partition("#")[0].encode()).hexdigest()
 
 
 def list_links(text: str) -> tuple[str, ...]:
-    """The first links to other sites, with a scheme, in the order in which they are tried."""
+    """Returns the first links to other sites, with a scheme, in the order in which they are
+    tried.
+    """
     urls = dict.fromkeys(_with_scheme(text[start:end]) for start, end in find_urls(text))
     return tuple(url for url in urls if len(url) <= _MAX_URL_LENGTH and _is_foreign(url))[
         :MAX_LINKS
@@ -93,7 +95,7 @@ def list_links(text: str) -> tuple[str, ...]:
 
 
 def _with_scheme(url: str) -> str:
-    """As the pages link it."""
+    """Adds `http://` if the URL has no scheme, as the pages do."""
     return url if url.lower().startswith(("http://", "https://")) else f"http://{url}"
 
 
@@ -105,6 +107,6 @@ def _is_foreign(url: str) -> bool:
 
 
 def _find_place(url: str) -> tuple[str, int | None]:
-    """The host and the port. The usual ports count as one, because one redirects to the other."""
+    """Treats ports 80 and 443 as the same port, because one redirects to the other."""
     parts = urlsplit(url)
     return (parts.hostname or "").removesuffix("."), None if parts.port in (80, 443) else parts.port

@@ -29,7 +29,7 @@ class Converter(NamedTuple):
 
 
 class Mapper(Generic[T, M]):
-    """`custom` has the converters of the fields that follow none of the module's rules."""
+    """Maps one record type. `custom` has converters for fields that the module's rules miss."""
 
     def __init__(self, record: type[T], message: type[M], /, **custom: Converter) -> None:
         self._record, self._message = record, message
@@ -59,7 +59,7 @@ class Mapper(Generic[T, M]):
             self._readers[field] = (name, read)
 
     def to_proto(self, record: T, **extra: Any) -> M:
-        """`extra` sets further fields of the message, or replaces values of the record."""
+        """Builds the message. `extra` sets further fields, or replaces values of the record."""
         values = {}
         for name, wire_name, write, has_presence in self._writers:
             # Most fields are empty, and skipping one is faster than letting protobuf drop it.
@@ -70,7 +70,7 @@ class Mapper(Generic[T, M]):
         return self._message(**values)
 
     def from_proto(self, message: M) -> T:
-        """Validates nothing: a malformed id raises `ValueError`."""
+        """Builds the record without validation, so a malformed id raises `ValueError`."""
         values, readers = self._unset.copy(), self._readers
         for field, value in message.ListFields():
             if field in readers:

@@ -13,5 +13,9 @@ def list_other_texts(
     poll: Poll | None,
     preview: LinkPreview | None = None,
 ) -> tuple[str, ...]:
-    texts = (content_warning, *(one.alt for one in media), *(poll.options if poll else ()))
+    texts = (
+        content_warning,
+        *(attachment.alt for attachment in media),
+        *(poll.options if poll else ()),
+    )
     return tuple(filter(None, (*texts, preview.title if preview else "")))

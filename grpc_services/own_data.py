@@ -1,4 +1,4 @@
-"""The servers' side of `GetOwnData`. Each service lists its parts of an export."""
+"""The servers' side of `GetOwnData`. Each service lists its sections of an export."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -19,15 +19,15 @@ _MAX_COUNTED = 100_000
 
 @dataclass(frozen=True)
 class Source:
-    # The rows of a user, by the user's id. If they have an order, it is that of their keys.
+    # Returns the rows for a user id. If the queryset is ordered, it must be by primary key.
     select: Callable[[int], QuerySet[Any]]
-    show: Callable[[Sequence[Any]], Iterable[Row]]  # a page of them
+    show: Callable[[Sequence[Any]], Iterable[Row]]  # serializes a page of rows
     page_size: int = 500
 
 
-def each(show: Callable[[Any], Row]) -> Callable[[Sequence[Any]], Iterable[Row]]:
-    """For rows that need no further query."""
-    return lambda rows: map(show, rows)
+def each(serialize_row: Callable[[Any], Row]) -> Callable[[Sequence[Any]], Iterable[Row]]:
+    """Turns a row's serializer into a page's serializer, for rows that need no further query."""
+    return lambda rows: map(serialize_row, rows)
 
 
 def answer_own_data(request: OwnDataReq, sources: Mapping[str, Source]) -> OwnDataRes:
@@ -38,5 +38,5 @@ def answer_own_data(request: OwnDataReq, sources: Mapping[str, Source]) -> OwnDa
     rows = rows.filter(pk__gt=read_cursor("after_id", request.after_id) or 0)
     rows = rows if rows.ordered else rows.order_by("pk")
     page = cut(list(rows[: source.page_size + 1]), source.page_size, lambda row: row.pk)
-    shown = orjson.dumps(list(source.show(page.items)), option=orjson.OPT_UTC_Z)
-    return OwnDataRes(rows=shown, next=format_cursor(page.next) or "")
+    rows_json = orjson.dumps(list(source.show(page.items)), option=orjson.OPT_UTC_Z)
+    return OwnDataRes(rows=rows_json, next=format_cursor(page.next) or "")

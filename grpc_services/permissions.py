@@ -6,6 +6,8 @@ from common.permissions import Decision, Rule
 
 @Rule
 def post(*, is_confirmed: bool) -> Decision:
-    """Post, repost or import on a site with `REQUIRE_CONFIRMED_EMAIL`."""
+    """Decides whether a user may post, repost or import on a site with
+    `REQUIRE_CONFIRMED_EMAIL`.
+    """
     problem = "confirm your e-mail address before you post; the settings send a new link"
     return is_confirmed or Forbidden(problem)

@@ -1,4 +1,4 @@
-"""The recipients of a tweet: the users whom it addresses, and who may read it whoever else may.
+"""The recipients of a tweet: the users whom it addresses. They may read it at any visibility.
 
 A direct message stores them, so its text never changes who reads it. For other tweets, and for
 messages that were posted without `recipient_ids`, they follow from the stored mentions and the
@@ -19,18 +19,21 @@ def find_recipients(
     mentioned_ids: Iterable[int],
     parent_user_id: int | None,
 ) -> tuple[int, ...]:
-    """In ascending order, without the author. `addressed_ids` are the stored recipients, if any."""
+    """Returns the recipients in ascending order, without the author.
+
+    `addressed_ids` are the stored recipients, if any.
+    """
     ids = {*mentioned_ids, parent_user_id or author_id} if addressed_ids is None else addressed_ids
     return tuple(sorted(id for id in ids if id != author_id))
 
 
 def find_chat_id(author_id: int, recipient_ids: tuple[int, ...]) -> int | None:
-    """The chat of a message. A message for its author alone has none."""
+    """Returns the chat of a direct message, or None if the message has no recipients."""
     return chat_id_of([author_id, *recipient_ids]) if recipient_ids else None
 
 
 def dump(ids: Iterable[int]) -> str:
-    """The form in which rows and protobuf messages have the stored recipients."""
+    """Serializes the stored recipients for a row or a protobuf message."""
     return orjson.dumps(list(map(str, ids))).decode()
 
 

@@ -17,7 +17,7 @@ from grpc_services.clients import enforcement
 
 
 class ContentAdmin(LargeTableAdmin):
-    """Deletes nothing if a chosen row's `user_id` is of an account that the user may not moderate.
+    """Deletes nothing if a selected row belongs to an account that the user may not moderate.
 
     It asks accounts before Django's views begin their transaction.
     """
@@ -25,8 +25,8 @@ class ContentAdmin(LargeTableAdmin):
     def delete_view(
         self, request: HttpRequest, object_id: str, *args: Any, **kwargs: Any
     ) -> HttpResponse:
-        chosen = self.get_queryset(request).filter(id=parse_id(object_id) or 0)
-        if self.has_delete_permission(request) and self._refuse(request, chosen):
+        selection = self.get_queryset(request).filter(id=parse_id(object_id) or 0)
+        if self.has_delete_permission(request) and self._refuse(request, selection):
             name = f"admin:{self.opts.app_label}_{self.opts.model_name}_changelist"
             return HttpResponseRedirect(reverse(name))
         return super().delete_view(request, object_id, *args, **kwargs)
@@ -35,20 +35,20 @@ class ContentAdmin(LargeTableAdmin):
         self, request: HttpRequest, queryset: QuerySet[Any], *args: Any, **kwargs: Any
     ) -> HttpResponse | None:
         if BooleanField().to_python(request.POST.get("select_across")):
-            chosen = queryset[: MAX_SELECTED + 1]  # the base class refuses more
+            selection = queryset[: MAX_SELECTED + 1]  # the base class refuses more
         else:
-            chosen = queryset.filter(id__in=request.POST.getlist(ACTION_CHECKBOX_NAME))
-        if self._refuse(request, chosen):
+            selection = queryset.filter(id__in=request.POST.getlist(ACTION_CHECKBOX_NAME))
+        if self._refuse(request, selection):
             return HttpResponseRedirect(request.get_full_path())
         return super().response_action(request, queryset, *args, **kwargs)
 
-    def _refuse(self, request: HttpRequest, chosen: QuerySet[Any]) -> bool:
-        """Returns whether it has shown a refusal."""
+    def _refuse(self, request: HttpRequest, selection: QuerySet[Any]) -> bool:
+        """Shows an error and returns True if the user may not delete the selected rows."""
         by_superuser = getattr(request.user, "is_superuser", False)
         if may_moderate(by_superuser=by_superuser, of_staff=True):
             return False
         try:
-            owners = enforcement.get_standings(set(chosen.values_list("user_id", flat=True)))
+            owners = enforcement.get_standings(set(selection.values_list("user_id", flat=True)))
         except Unavailable:
             messages.error(request, "Nothing was deleted, because accounts is down. Try again.")
             return True

@@ -6,7 +6,7 @@ from grpc_services.clients.media import Attachment
 
 
 def list_parts(*, has_link: bool, media: Iterable[Attachment], has_poll: bool) -> tuple[str, ...]:
-    """A GIF counts as a video."""
+    """Returns the `has:` values that match a tweet. A GIF counts as a video."""
     is_image = {attachment.kind == "image" for attachment in media}
     parts = {
         "link": has_link,
@@ -15,4 +15,4 @@ def list_parts(*, has_link: bool, media: Iterable[Attachment], has_poll: bool) -
         "video": False in is_image,
         "poll": has_poll,
     }
-    return tuple(name for name, part in parts.items() if part)
+    return tuple(name for name, is_present in parts.items() if is_present)

@@ -1,7 +1,7 @@
-"""Words and limits of the contracts, which models and gateways use, too.
+"""The enumerations and limits of the services' contracts, which models and gateways also use.
 
 This module imports no client: a client's import declares metrics, and models are imported before
-`manage.py serve` decides where its processes count.
+`manage.py serve` decides where its processes store their metrics.
 """
 
 from collections.abc import Mapping
@@ -9,20 +9,23 @@ from typing import Any, Literal, get_args
 
 # Every username matches it. Accounts has the exact rule.
 USERNAME = r"[A-Za-z0-9_.-]{1,30}"
-MAX_LISTS = 50  # of a user
+MAX_LISTS = 50  # per user
 MAX_FEATURED_TAGS = 10
 MIN_POLL_OPTIONS = 2
 MAX_POLL_OPTIONS = 4
 MAX_POLL_OPTION_LENGTH = 50
 MAX_POLL_SECONDS = 30 * 24 * 3600
 MAX_RECIPIENTS = 50
-MAX_MESSAGE_LENGTH = 2000  # in code points, of a message with stored recipients
+MAX_MESSAGE_LENGTH = 2000  # in code points, for a direct message with stored recipients
 
 # The users who may start a chat with somebody: all, or those whom that user follows.
 MessagesFrom = Literal["everyone", "following"]
 
-# The audiences of a tweet: everyone; everyone, but no list of strangers' tweets shows it; the
-# author's followers and the mentioned; the mentioned. `hydration.visibility` has the rule.
+# The audiences of a tweet, widest first. `hydration.visibility` has the exact rule.
+# - public: everyone.
+# - unlisted: everyone, but no list of strangers' tweets shows it.
+# - followers: the author's followers and the mentioned users.
+# - mentioned: only the mentioned users (a direct message).
 Visibility = Literal["public", "unlisted", "followers", "mentioned"]
 PUBLIC: Visibility = "public"
 UNLISTED: Visibility = "unlisted"
@@ -32,13 +35,13 @@ WIDEST_FIRST: tuple[Visibility, ...] = get_args(Visibility)
 
 
 def narrowest(*visibilities: str) -> Visibility:
-    """Skips empty ones. Without any, it is public."""
-    return next((one for one in reversed(WIDEST_FIRST) if one in visibilities), PUBLIC)
+    """Returns the narrowest of the visibilities. Skips empty strings, and defaults to public."""
+    return next((level for level in reversed(WIDEST_FIRST) if level in visibilities), PUBLIC)
 
 
-# Somebody mentions, answers or quotes the recipient; likes or reposts a tweet of the recipient;
-# follows, asks to follow, or accepts to be followed; edits a tweet that the recipient reposted,
-# quoted or answered. A poll that the recipient wrote or voted in has ended.
+# Somebody mentions, replies to or quotes the recipient; likes or reposts a tweet of the recipient;
+# follows, asks to follow, or accepts a follow request; edits a tweet that the recipient reposted,
+# quoted or replied to. A poll that the recipient wrote or voted in has ended.
 NotificationKind = Literal[
     "mention",
     "reply",
@@ -49,7 +52,7 @@ NotificationKind = Literal[
     "follow_request",
     "follow_accepted",
     "edited",
-    "moderation",  # moderators decided on the recipient, who is the actor, too
+    "moderation",  # moderators acted on the recipient, who is also the actor
     "poll",
     "draft_failed",  # a scheduled tweet was not posted; the actor is the recipient
     "report",  # moderators closed a report of the recipient; the API calls it `moderation`
@@ -58,8 +61,8 @@ NotificationKind = Literal[
 # A device can choose these for its pushes. `message` stands for the mention, reply or quote of a
 # direct message.
 PUSH_KINDS: tuple[str, ...] = (*get_args(NotificationKind), "message")
-# Whose actions are pushed: everybody's; of those whom the recipient follows; of the recipient's
-# followers; nobody's.
+# The users whose actions cause a push: everybody, the users whom the recipient follows, the
+# recipient's followers, or nobody.
 PushPolicy = Literal["all", "followed", "follower", "none"]
 # Mastodon's type for each kind that its apps know.
 MASTODON_TYPES = {
@@ -76,6 +79,9 @@ MASTODON_TYPES = {
 
 
 def mastodon_type_of(notification: Mapping[str, Any]) -> str:
-    """For a notification as the API shows it. A direct message is a mention, even if it quotes."""
+    """Returns Mastodon's type for a notification in the API's JSON.
+
+    A direct message is a mention, even if it quotes a tweet.
+    """
     is_message = notification["kind"] == "quote" and notification["tweet"].get("conversation_id")
     return "mention" if is_message else MASTODON_TYPES[notification["kind"]]

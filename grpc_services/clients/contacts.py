@@ -1,4 +1,4 @@
-"""The facts that decide about messages between two users. They are never cached."""
+"""The facts that decide whether two users can exchange direct messages. They are never cached."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -12,11 +12,11 @@ from grpc_services.mapping import Mapper
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Contact:
-    """A user, as a viewer who writes or reads messages stands to them."""
+    """A user's relation to a viewer who writes or reads direct messages."""
 
     is_gone: bool  # suspended or deleted
-    blocked_at: datetime | None  # since when either blocks the other
-    refuses_new_chats: bool  # takes them only from followed users, and the viewer is none
+    blocked_at: datetime | None  # when a block in either direction began
+    refuses_new_chats: bool  # accepts chats only from followed users, which the viewer is not
     following: bool  # the viewer follows the user
 
 
@@ -24,18 +24,22 @@ CONTACT = Mapper(Contact, pb.ContactStruct)
 
 
 def get_contacts(user_ids: Collection[int], *, viewer_id: int) -> dict[int, Contact]:
-    """For each of the users, unknown ones included."""
-    answers = call_batches(
+    """Returns a contact for each of the users, unknown users included."""
+    responses = call_batches(
         accounts.stub().GetContacts,
         lambda ids: pb.GetRelationsReq(viewer_id=str(viewer_id), user_ids=map(str, ids)),
         user_ids,
         accounts.SERVICE,
     )
     return {
-        int(one.user_id): CONTACT.from_proto(one) for answer in answers for one in answer.contacts
+        int(contact.user_id): CONTACT.from_proto(contact)
+        for response in responses
+        for contact in response.contacts
     }
 
 
 def has_block(user_id: int, other_ids: Collection[int]) -> bool:
-    """Whether the user blocks one of the others, or is blocked by one."""
-    return any(one.blocked_at for one in get_contacts(other_ids, viewer_id=user_id).values())
+    """Returns whether the user blocks one of the others, or is blocked by one."""
+    return any(
+        contact.blocked_at for contact in get_contacts(other_ids, viewer_id=user_id).values()
+    )

@@ -8,16 +8,16 @@ from grpc_services.generated import tweet_service_pb2 as pb
 
 
 def find_failed(draft_ids: Collection[int]) -> set[int]:
-    """The drafts that were not posted at their time, and have not been changed since."""
-    answers = call_batches(
+    """Returns the drafts that were not posted at their time, and have not been changed since."""
+    responses = call_batches(
         stub().FindFailedDrafts, lambda ids: pb.AmongIds(ids=map(str, ids)), draft_ids, SERVICE
     )
-    return {int(id) for answer in answers for id in answer.ids}
+    return {int(id) for response in responses for id in response.ids}
 
 
 def find_drafted_media(media_ids: Collection[int]) -> set[int]:
-    """The uploads that a draft has."""
-    answers = call_batches(
+    """Returns the uploads that are attached to a draft."""
+    responses = call_batches(
         stub().FindDraftedMedia, lambda ids: pb.AmongIds(ids=map(str, ids)), media_ids, SERVICE
     )
-    return {int(id) for answer in answers for id in answer.ids}
+    return {int(id) for response in responses for id in response.ids}

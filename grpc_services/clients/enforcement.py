@@ -29,27 +29,29 @@ STANDING = Mapper(Standing, user_service_pb2.StandingStruct)
 
 
 def get_standings(user_ids: Collection[int]) -> dict[int, Standing]:
-    """By id, without deleted accounts."""
-    answers = call_batches(
+    """Returns the standings by user id, without deleted accounts."""
+    responses = call_batches(
         accounts.stub().GetStandings,
         lambda ids: user_service_pb2.GetStandingsReq(user_ids=map(str, ids)),
         user_ids,
         accounts.SERVICE,
     )
     return {
-        int(one.user_id): STANDING.from_proto(one) for answer in answers for one in answer.standings
+        int(standing.user_id): STANDING.from_proto(standing)
+        for response in responses
+        for standing in response.standings
     }
 
 
 def find_user_id(username: str) -> int | None:
-    """Also finds a suspended account."""
+    """Returns the id of the user with this name, even if the account is suspended."""
     request = user_service_pb2.GetStandingsReq(usernames=[username])
     response = call(accounts.stub().GetStandings, request, accounts.SERVICE)
     return next((int(standing.user_id) for standing in response.standings), None)
 
 
 def restrict(*, action_id: int, user_id: int, kind: str, is_lifted: bool) -> None:
-    """`kind` is limit or suspend. Ignores a deleted account."""
+    """Applies or lifts a restriction, whose `kind` is limit or suspend. Ignores a deleted user."""
     request = user_service_pb2.RestrictReq(
         action_id=str(action_id), user_id=str(user_id), kind=kind, is_lifted=is_lifted
     )
@@ -57,7 +59,7 @@ def restrict(*, action_id: int, user_id: int, kind: str, is_lifted: bool) -> Non
 
 
 def mark_sensitive(tweet_ids: Collection[int], *, action_id: int, is_lifted: bool) -> None:
-    """Takes `MAX_IDS` tweets at most, and ignores deleted ones."""
+    """Marks up to `MAX_IDS` tweets as sensitive, or lifts the mark. Ignores deleted tweets."""
     request = tweet_service_pb2.MarkSensitiveReq(
         action_id=str(action_id), tweet_ids=map(str, tweet_ids), is_lifted=is_lifted
     )
@@ -65,7 +67,10 @@ def mark_sensitive(tweet_ids: Collection[int], *, action_id: int, is_lifted: boo
 
 
 def remove_tweets(tweet_ids: Collection[int], *, user_id: int | None = None) -> None:
-    """Takes `MAX_IDS` tweets at most. Those that `user_id` has deleted cannot be imported again."""
+    """Removes up to `MAX_IDS` tweets.
+
+    Any of them that `user_id` has already deleted cannot be imported again either.
+    """
     request = tweet_service_pb2.RemoveTweetsReq(
         tweet_ids=map(str, tweet_ids), user_id=str(user_id or "")
     )
@@ -91,13 +96,13 @@ def remove_media(media_ids: Collection[int], *, is_lifted: bool) -> None:
 
 
 def remove_previews(tweet_ids: Collection[int]) -> None:
-    """Takes `MAX_IDS` tweets at most. They never get a link preview again."""
+    """Permanently removes the link previews of up to `MAX_IDS` tweets."""
     request = tweet_service_pb2.RemovePreviewsReq(tweet_ids=map(str, tweet_ids))
     call(tweets.stub().RemovePreviews, request, tweets.SERVICE)
 
 
 def ban_links(keys: Collection[str], *, action_id: int, is_lifted: bool) -> None:
-    """Further tweets get no preview of the links with these keys."""
+    """Bans previews of the links with these keys in future tweets, or lifts the ban."""
     for batch in batched(keys, MAX_IDS):
         request = media_service_pb2.BanLinksReq(
             action_id=str(action_id), keys=batch, is_lifted=is_lifted
@@ -106,7 +111,7 @@ def ban_links(keys: Collection[str], *, action_id: int, is_lifted: bool) -> None
 
 
 def alert_moderators(user_ids: Collection[int]) -> None:
-    """Lets accounts mail the moderators that reports or appeals about these users wait."""
+    """Makes accounts e-mail the moderators about pending reports or appeals on these users."""
     for ids in batched(user_ids, MAX_IDS):
         request = user_service_pb2.AlertModeratorsReq(user_ids=map(str, ids))
         call(accounts.stub().AlertModerators, request, accounts.SERVICE)

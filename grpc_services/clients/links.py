@@ -14,7 +14,7 @@ class Links(NamedTuple):
 
 
 def get_links(tweet_ids: Collection[int]) -> dict[int, Links]:
-    """By tweet, without the tweets that are deleted or should have no preview."""
+    """Returns the links by tweet, without the tweets that are deleted or should have no preview."""
     responses = call_batches(
         tweets.stub().GetLinks,
         lambda ids: pb.GetLinksReq(tweet_ids=map(str, ids)),

@@ -1,18 +1,18 @@
-"""The client of media, for the holders of pictures: tweets and accounts.
+"""The client of media, for the holders of uploads: tweets and accounts.
 
 A holder stores a copy of each `Attachment`, so reading never asks media. The holder's rows alone
-decide whether a picture is in use, so a crash at any step needs no repair.
+decide whether an upload is in use, so a crash at any step needs no repair.
 
 1. The holder calls `claim`, outside its transaction. A claim is not exclusive and can be repeated.
 2. The holder writes the copies. Tweets also writes a row (media id, tweet id) with a unique media
-   id, and deletes it with the tweet. That constraint refuses a picture that is in use.
-3. Media asks the holders about claimed pictures, and again after `tweet.deleted` and
+   id, and deletes it with the tweet. That constraint refuses an upload that is in use.
+3. Media asks the holders about claimed uploads, and again after `tweet.deleted` and
    `user.updated`: `tweets.get_tweets_by_media(media_ids)` returns the tweets with their
    `Tweet.media`, and `accounts.get_users` returns `User.avatar` and `User.header`. A holder
-   releases a picture by dropping its copy; there is no call for it.
+   releases an upload by dropping its copy; there is no call for it.
 4. After `media.changed` the holder calls `get_attachments`, locks its row, stores `refreshed`, and
    invalidates its cache.
-5. The earlier versions of a tweet hold the pictures that edits have removed. They store only ids,
+5. The earlier versions of a tweet hold the uploads that edits have removed. They store only ids,
    and media asks about them with `versions.get_earlier_media`. Tweets calls `keep_for_history`
    after such an edit, so that processes of format 4 leave them alone.
 """
@@ -36,7 +36,7 @@ Purpose: TypeAlias = Literal["tweet", "avatar", "header"]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Attachment:
-    """A picture or video that is ready. Stored copies lack later fields: those need a default."""
+    """An image or video that is ready. New fields need a default: stored copies lack them."""
 
     id: int
     version: int = 0  # grows with each change
@@ -52,7 +52,7 @@ class Attachment:
     duration: float | None = None  # seconds; None for an image
 
     def show(self) -> dict[str, Any]:
-        """The API's JSON."""
+        """Returns the API's JSON."""
         return {
             "id": str(self.id),
             "kind": self.kind,
@@ -71,40 +71,49 @@ _FIELDS = frozenset(field.name for field in fields(Attachment))
 
 
 def claim(ids: Sequence[int], *, owner_id: int, purpose: Purpose) -> tuple[Attachment, ...]:
-    """The owner's uploads in the order of the ids. Media keeps them while the caller writes.
+    """Returns the owner's uploads in the order of the ids. Media keeps them while the caller
+    writes.
 
-    Raises `Invalid` for the field `media_ids`, `avatar_id` or `header_id` if one is unknown,
-    another's, named twice, not ready or made for another purpose, or if they are too many.
+    Raises `Invalid` for the field `media_ids`, `avatar_id` or `header_id` if there are too many
+    uploads, or if an upload is unknown, another user's, named twice, not ready or made for another
+    purpose.
     """
     request = pb.ClaimReq(ids=map(str, ids), owner_id=str(owner_id), purpose=purpose)
     return load(call(stub().Claim, request, SERVICE).attachments)
 
 
 def keep_for_history(ids: Collection[int], *, tweet_id: int, visibility: str) -> None:
-    """Takes the uploads that an edit has added or removed."""
+    """Makes media keep the uploads that an edit has added or removed, for the edit history."""
     request = pb.KeepForHistoryReq(ids=map(str, ids), tweet_id=str(tweet_id), visibility=visibility)
     call(stub().KeepForHistory, request, SERVICE)
 
 
 def get_attachments(ids: Collection[int]) -> dict[int, Attachment | None]:
-    """The current state for each id; None for a picture that is gone for good."""
-    answers = call_batches(
+    """Returns the current state of each upload, or None if it is permanently gone."""
+    responses = call_batches(
         stub().GetAttachments, lambda batch: pb.GetAttachmentsReq(ids=map(str, batch)), ids, SERVICE
     )
-    found = {one.id: one for answer in answers for one in load(answer.attachments)}
-    return {id: found.get(id) for id in ids}
+    attachments = {
+        attachment.id: attachment
+        for response in responses
+        for attachment in load(response.attachments)
+    }
+    return {id: attachments.get(id) for id in ids}
 
 
 def refreshed(
     copies: Iterable[Attachment], current: Mapping[int, Attachment | None]
 ) -> tuple[Attachment, ...]:
-    """The copies after `get_attachments` returned `current`. An older version never wins."""
+    """Returns the copies updated from `current`, the result of `get_attachments`.
+
+    An older version never replaces a newer one.
+    """
     pairs = ((copy, current.get(copy.id, copy)) for copy in copies)
     return tuple(new if new.version >= copy.version else copy for copy, new in pairs if new)
 
 
 def dump(attachments: Sequence[Attachment]) -> str:
-    """For a text column or a protobuf string; empty without attachments."""
+    """Serializes attachments for a text column or a protobuf string, which is empty for none."""
     return orjson.dumps(attachments).decode() if attachments else ""
 
 
@@ -113,8 +122,8 @@ def load(stored: str | None) -> tuple[Attachment, ...]:
     if not stored:
         return ()
     return tuple(
-        Attachment(**{name: one[name] for name in _FIELDS & one.keys()})
-        for one in orjson.loads(stored)
+        Attachment(**{name: values[name] for name in _FIELDS & values.keys()})
+        for values in orjson.loads(stored)
     )
 
 

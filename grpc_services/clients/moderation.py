@@ -12,18 +12,18 @@ SERVICE = "moderation"
 
 
 def find_reported_media(media_ids: Collection[int]) -> set[int]:
-    """The pictures that a report shows. Their files must stay, for moderators."""
-    answers = call_batches(
+    """Returns the uploads that appear in a report. Their files must stay for moderators."""
+    responses = call_batches(
         stub().FindReportedMedia,
         lambda ids: pb.FindReportedMediaReq(media_ids=map(str, ids)),
         media_ids,
         SERVICE,
     )
-    return {int(id) for answer in answers for id in answer.media_ids}
+    return {int(id) for response in responses for id in response.media_ids}
 
 
 def count_waiting(*, except_id: int | None) -> tuple[int, int]:
-    """The numbers of reported accounts and of appeals in the queue, without this user's."""
+    """Counts the reported accounts and the appeals in the queue, leaving out `except_id`."""
     request = pb.CountWaitingReq(except_id=str(except_id or ""))
     response = call(stub().CountWaiting, request, SERVICE)
     return response.num_reported, response.num_appeals

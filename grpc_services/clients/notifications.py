@@ -19,34 +19,38 @@ class Unread(NamedTuple):
     """The numbers of a user's unread notifications."""
 
     total: int = 0
-    messages: int = 0  # those among them that are of direct messages
+    messages: int = 0  # how many of them are about direct messages
 
 
 def get_unread(user_ids: Collection[int]) -> dict[int, Unread]:
-    answers = call_batches(
+    responses = call_batches(
         stub().GetUnread, lambda ids: pb.GetUnreadReq(user_ids=map(str, ids)), user_ids, SERVICE
     )
     unread = {
-        int(one.user_id): Unread(one.num_unread, one.num_messages)
-        for answer in answers
-        for one in answer.unread
+        int(counts.user_id): Unread(counts.num_unread, counts.num_messages)
+        for response in responses
+        for counts in response.unread
     }
     return dict.fromkeys(user_ids, Unread()) | unread
 
 
 def show_notifications(ids: Collection[int]) -> dict[int, bytes]:
-    """The API's JSON for their recipients, without hidden ones."""
-    answers = call_batches(
+    """Returns each notification as the API's JSON for its recipient. Omits hidden ones."""
+    responses = call_batches(
         stub().ShowNotifications,
         lambda batch: pb.ShowNotificationsReq(ids=map(str, batch)),
         ids,
         SERVICE,
     )
-    return {int(shown.id): shown.json for answer in answers for shown in answer.notifications}
+    return {
+        int(notification.id): notification.json
+        for response in responses
+        for notification in response.notifications
+    }
 
 
 def was_addressed(user_id: int) -> bool:
-    """Whether the user has a notification of a mention, a reply or a quote."""
+    """Returns whether the user has a notification of a mention, a reply or a quote."""
     request = pb.FindAddressedReq(user_ids=[str(user_id)])
     return bool(call(stub().FindAddressed, request, SERVICE).user_ids)
 

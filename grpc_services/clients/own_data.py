@@ -26,49 +26,52 @@ _CLIENTS = {
 
 
 def check_password(*, user_id: int, password: str, address: str) -> None:
-    """Raises `Forbidden` for a wrong one, and `TooMany` after several."""
+    """Raises `Forbidden` for a wrong password, and `TooMany` after several failures."""
     request = CheckPasswordReq(user_id=str(user_id), password=password, address=address)
     call(accounts.stub().CheckPassword, request, accounts.SERVICE)
 
 
 def count(service: str, part: str, *, user_id: int) -> int:
-    """Stops counting at 100,000."""
+    """Counts the user's rows in a section, up to 100,000."""
     return _ask(service, OwnDataReq(user_id=str(user_id), part=part, count_only=True)).count
 
 
 def get_page(service: str, part: str, *, user_id: int, after_id: int | None = None) -> Page[Row]:
-    """Oldest first. Any page may be empty, also one that has a next one."""
+    """Returns a page of rows, oldest first. A page may be empty even if more pages follow."""
     request = OwnDataReq(user_id=str(user_id), part=part, after_id=str(after_id or ""))
-    answer = _ask(service, request)
-    return Page(orjson.loads(answer.rows), parse_id(answer.next))
+    response = _ask(service, request)
+    return Page(orjson.loads(response.rows), parse_id(response.next))
 
 
-def find_file_keys(pictures: Iterable[Row]) -> dict[str, str]:
-    """The storage keys of results of `show_picture`, by id, without the removed and the hidden."""
+def find_file_keys(attachments: Iterable[Row]) -> dict[str, str]:
+    """Returns the storage keys by id for results of `show_picture`.
+
+    Removed and hidden uploads are left out.
+    """
     responses = call_batches(
         media.stub().GetFileKeys,
         lambda ids: GetAttachmentsReq(ids=ids),
-        [picture["id"] for picture in pictures],
+        [attachment["id"] for attachment in attachments],
         media.SERVICE,
     )
     return {id: key for response in responses for id, key in response.keys.items()}
 
 
-def path_of(picture: media.Attachment) -> str:
-    """The place of a picture or video in the archive."""
-    return f"media/{picture.id}.{picture.url.rpartition('.')[2]}"
+def path_of(attachment: media.Attachment) -> str:
+    """Returns the path of an image or video in the archive."""
+    return f"media/{attachment.id}.{attachment.url.rpartition('.')[2]}"
 
 
-def show_picture(picture: media.Attachment) -> Row:
+def show_picture(attachment: media.Attachment) -> Row:
     return {
-        "id": str(picture.id),
-        "path": path_of(picture),
-        "kind": picture.kind,
-        "alt": picture.alt,
-        "focus": {"x": picture.focus_x, "y": picture.focus_y},
+        "id": str(attachment.id),
+        "path": path_of(attachment),
+        "kind": attachment.kind,
+        "alt": attachment.alt,
+        "focus": {"x": attachment.focus_x, "y": attachment.focus_y},
     }
 
 
 def _ask(service: str, request: OwnDataReq) -> OwnDataRes:
-    answer: OwnDataRes = call(_CLIENTS[service].stub().GetOwnData, request, service)
-    return answer
+    response: OwnDataRes = call(_CLIENTS[service].stub().GetOwnData, request, service)
+    return response

@@ -14,15 +14,15 @@ MAX_SECONDS = words.MAX_POLL_SECONDS
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Poll:
-    """Stored polls lack later fields: those need a default."""
+    """A poll with its counts. New fields need a default, because stored polls lack them."""
 
     options: tuple[str, ...]
-    # for each option; secret from most viewers, so only `hydration.polls` shows them
+    # The count for each option. Most viewers may not see it, so only `hydration.polls` exposes it.
     votes: tuple[int, ...]
     expires_at: datetime
     num_voters: int = 0
     multiple: bool = False  # a voter may choose several options
-    hide_totals: bool = False  # until the end
+    hide_totals: bool = False  # until the poll ends
     ended: bool = False
     round: int = 0  # grows with each reset; votes of earlier rounds do not count
 
@@ -31,7 +31,7 @@ _FIELDS = frozenset(field.name for field in fields(Poll))
 
 
 def dump(poll: Poll | None) -> str:
-    """One line of JSON for a text column or a protobuf string; empty without a poll."""
+    """Returns one line of JSON for a text column or a protobuf string; empty without a poll."""
     return orjson.dumps(poll).decode() if poll else ""
 
 

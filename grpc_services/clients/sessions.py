@@ -1,4 +1,4 @@
-"""Asks accounts whether sessions still last, without their tokens."""
+"""Asks accounts whether sessions are still active, without needing their tokens."""
 
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
@@ -18,7 +18,10 @@ class Session(NamedTuple):
 
 
 def find_ended(sessions: Collection[Session]) -> set[Session]:
-    """Accounts remembers a log-out only for the lifetime of a refresh token."""
+    """Returns the sessions that have ended.
+
+    Accounts remembers a log-out only for the lifetime of a refresh token.
+    """
     responses = call_batches(
         accounts.stub().FindEndedSessions, to_proto, sessions, accounts.SERVICE
     )
@@ -35,4 +38,7 @@ def to_proto(sessions: Iterable[Session]) -> pb.SessionsStruct:
 
 
 def from_proto(message: pb.SessionsStruct) -> list[Session]:
-    return [Session(parse_id(one.user_id) or 0, one.epoch, one.family) for one in message.sessions]
+    return [
+        Session(parse_id(session.user_id) or 0, session.epoch, session.family)
+        for session in message.sessions
+    ]

@@ -9,7 +9,7 @@ from grpc_services.generated import user_service_pb2 as pb
 
 
 def list_stored(*, after_id: int, limit: int) -> dict[int, int]:
-    """The counters of the next users in order of id, suspended users included."""
+    """Returns the counters of the next users in order of id, suspended users included."""
     request = pb.ListTweetCountsReq(after_id=str(after_id or ""), limit=limit)
     response = call(accounts.stub().ListTweetCounts, request, accounts.SERVICE)
     return {int(count.user_id): count.stored for count in response.counts}
@@ -21,8 +21,10 @@ def correct(drift: Collection[Drift]) -> set[int]:
         accounts.stub().CorrectTweetCounts,
         lambda batch: pb.TweetCounts(counts=batch),
         [
-            pb.TweetCountStruct(user_id=str(wrong.id), stored=wrong.stored, counted=wrong.counted)
-            for wrong in drift
+            pb.TweetCountStruct(
+                user_id=str(counter.id), stored=counter.stored, counted=counter.counted
+            )
+            for counter in drift
         ],
         accounts.SERVICE,
     )

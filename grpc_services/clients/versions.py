@@ -24,21 +24,23 @@ EARLIER_VERSION = Mapper(EarlierVersion, pb.EarlierVersionStruct)
 def get_earlier_versions(
     tweet_ids: Collection[int], *, viewer_id: int | None
 ) -> dict[int, list[EarlierVersion]]:
-    """By tweet: the first ten and last ten that the viewer may read, newest first.
+    """Returns each tweet's first and last ten versions that the viewer may read, newest first.
 
     Without a viewer, every version counts.
     """
-    answers = call_batches(
+    responses = call_batches(
         tweets.stub().GetEarlierVersions,
         lambda ids: _request(ids, viewer_id),
         tweet_ids,
         tweets.SERVICE,
     )
-    found: dict[int, list[EarlierVersion]] = {}
-    for answer in answers:
-        for one in answer.versions:
-            found.setdefault(int(one.tweet_id), []).append(EARLIER_VERSION.from_proto(one))
-    return found
+    versions: dict[int, list[EarlierVersion]] = {}
+    for response in responses:
+        for version in response.versions:
+            versions.setdefault(int(version.tweet_id), []).append(
+                EARLIER_VERSION.from_proto(version)
+            )
+    return versions
 
 
 def get_earlier_media(tweet_ids: Collection[int], *, viewer_id: int | None) -> dict[int, int]:
@@ -46,13 +48,15 @@ def get_earlier_media(tweet_ids: Collection[int], *, viewer_id: int | None) -> d
 
     Without a viewer, every version counts. The tweets may still show some of the uploads.
     """
-    answers = call_batches(
+    responses = call_batches(
         tweets.stub().GetEarlierMedia,
         lambda ids: _request(ids, viewer_id),
         tweet_ids,
         tweets.SERVICE,
     )
-    return {int(id): int(tweet) for answer in answers for id, tweet in answer.tweet_ids.items()}
+    return {
+        int(id): int(tweet) for response in responses for id, tweet in response.tweet_ids.items()
+    }
 
 
 def _request(tweet_ids: Collection[int], viewer_id: int | None) -> pb.GetEarlierVersionsReq:
