@@ -12,15 +12,15 @@ class JoinedList(bytes):
     items: Sequence[bytes]
     others: bytes  # the JSON of an object with the other fields, of which there is at least one
 
-    def __new__(cls, key: str, items: Sequence[bytes], others: bytes) -> Self:
-        json = b'{"%b":[%b],%b' % (key.encode(), b",".join(items), others[1:])
+    def __new__(cls, key: str, items: Sequence[bytes], other_fields: bytes) -> Self:
+        json = b'{"%b":[%b],%b' % (key.encode(), b",".join(items), other_fields[1:])
         joined = super().__new__(cls, json)
-        joined.items, joined.others = items, others
+        joined.items, joined.others = items, other_fields
         return joined
 
 
 def split(body: bytes, key: str) -> dict[str, Any]:
-    """Parses such a response, but leaves each item of the list as JSON."""
+    """Parses a response with a list under `key`, but leaves each item as JSON."""
     if isinstance(body, JoinedList):
         return {**orjson.loads(body.others), key: body.items}
     parsed = orjson.loads(body)  # from another process

@@ -1,4 +1,4 @@
-"""Serves the released `people_api.proto` by operations. New ones are not added to it."""
+"""Implements the released `people_api.proto` with operations. It gets no new methods."""
 
 from collections.abc import Callable, Mapping
 from functools import cache
@@ -10,12 +10,12 @@ from grpc_services.requests import read_fields, read_option
 from operations.declaring import Operation, operations_of
 from operations.serving import respond
 
-# The name of the operation that answers a request.
+# Returns the name of the operation that handles a request.
 _Find: TypeAlias = Callable[[Any], str]
 
 
 def _by(field: str, names: Mapping[str, str]) -> _Find:
-    """The request's field chooses the operation."""
+    """Returns a function that chooses the operation by a field of the request."""
     return lambda request: names[read_option(field, getattr(request, field), names)]
 
 
@@ -23,7 +23,7 @@ def _by_name(field: str, *names: str) -> _Find:
     return _by(field, {name: name for name in names})
 
 
-# For each service its methods, each with the operation that answers it.
+# Maps each service's RPC methods to the operations that handle them.
 _METHODS: Mapping[str, Mapping[str, str | _Find]] = {
     "accounts": {
         "Register": "register",
@@ -102,29 +102,29 @@ _METHODS: Mapping[str, Mapping[str, str | _Find]] = {
         "Delete": "delete",
     },
 }
-# Fields whose argument has another name.
+# The field that holds the path parameter, for requests in which their names differ.
 _IN_PATH = {"PostReq": "parent_id", "ListReq": "of", "ListUsersReq": "of"}
 
 
 def _make_servicer(service: str, base: type) -> type:
-    methods = {name: _answer(service, find) for name, find in _METHODS[service].items()}
+    methods = {name: _answer(service, choose) for name, choose in _METHODS[service].items()}
     return type(base.__name__, (base,), methods)
 
 
-def _answer(service: str, find: str | _Find) -> Callable[[Any, Any, Any], pb.Answer]:
-    def answer(self: Any, request: Any, context: Any) -> pb.Answer:
-        one = _operations(service)[find if isinstance(find, str) else find(request)]
+def _answer(service: str, choose: str | _Find) -> Callable[[Any, Any, Any], pb.Answer]:
+    def method(self: Any, request: Any, context: Any) -> pb.Answer:
+        operation = _operations(service)[choose if isinstance(choose, str) else choose(request)]
         field = _IN_PATH.get(type(request).__name__)
-        arguments = {name: getattr(request, field or name) for name in one.in_path}
-        arguments |= read_fields(one.accepted, request)
-        return pb.Answer(json=respond(one, arguments, context))
+        arguments = {name: getattr(request, field or name) for name in operation.in_path}
+        arguments |= read_fields(operation.accepted, request)
+        return pb.Answer(json=respond(operation, arguments, context))
 
-    return answer
+    return method
 
 
 @cache
 def _operations(service: str) -> Mapping[str, Operation[Any]]:
-    return {one.name: one for one in operations_of(service)}
+    return {operation.name: operation for operation in operations_of(service)}
 
 
 AccountsServicer = _make_servicer("accounts", people_api.AccountsServicer)

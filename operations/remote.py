@@ -17,7 +17,7 @@ from grpc_services.channels import channel
 from grpc_services.clients import calls
 from grpc_services.people import find_verdicts, person_metadata
 
-# In a call's metadata, it asks for the verdict of the rate limit. A trailer of this name has it.
+# A call with this metadata key gets the rate limit's verdict in a trailer of the same name.
 VERDICT = "rate-verdict-bin"
 
 
@@ -42,17 +42,17 @@ def dump_verdict(verdict: Verdict) -> bytes:
 
 def _call_for_verdict(method: Any, verdicts: list[Verdict], request: Any, **options: Any) -> Any:
     try:
-        response, finished = method.with_call(request, **options)
-    except grpc.RpcError as refused:
-        verdicts += _read_verdicts(refused)
+        response, rpc = method.with_call(request, **options)
+    except grpc.RpcError as error:
+        verdicts += _read_verdicts(error)
         raise
-    verdicts += _read_verdicts(finished)
+    verdicts += _read_verdicts(rpc)
     return response
 
 
-def _read_verdicts(finished: Any) -> list[Verdict]:
-    """A server of an earlier version sends none."""
-    if not (dumped := dict(finished.trailing_metadata() or ()).get(VERDICT)):
+def _read_verdicts(rpc: Any) -> list[Verdict]:
+    """Returns the verdict from the trailer, or an empty list for an older server."""
+    if not (trailer := dict(rpc.trailing_metadata() or ()).get(VERDICT)):
         return []
-    tokens, seconds, *rest = orjson.loads(dumped)
+    tokens, seconds, *rest = orjson.loads(trailer)
     return [Verdict(Rate(tokens, seconds), *rest)]

@@ -27,7 +27,7 @@ def add_operations(service: str, server: Any) -> None:
 
 
 def respond(operation: Operation[Any], arguments: Json, context: Any) -> bytes:
-    """The JSON of the response to a gRPC call. It is empty for a 204."""
+    """Returns the JSON of the response to a gRPC call. It is empty for a 204."""
     metadata = dict(context.invocation_metadata())
     with noting_verdicts() as verdicts:
         try:
