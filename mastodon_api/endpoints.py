@@ -3,8 +3,8 @@
     @endpoint("POST /api/v1/lists", scope="write:lists")
     def create(call: Call) -> PeopleList:
 
-The gateway checks the scope of a token. The operations decide everything else, also what a guest
-may do.
+The gateway checks the scope of a token. The operations decide everything else, including what an
+anonymous visitor may do.
 """
 
 import logging
@@ -31,14 +31,14 @@ log = logging.getLogger(__name__)
 
 Function = TypeVar("Function", bound=Callable[..., object])
 
-# For an endpoint that every valid token may call.
+# The scope of an endpoint that every valid token may call.
 ANY_SCOPE = ""
 
 _STATUS = STATUS | {errors.Malformed: 422, errors.Conflict: 422}
 _SAME_METHODS = {"HEAD": "GET", "PATCH": "PUT"}
 PREFLIGHT = {
     "Access-Control-Allow-Methods": "GET, POST, PUT, PATCH, DELETE",
-    "Access-Control-Allow-Headers": "Authorization, *",  # the star does not include it
+    "Access-Control-Allow-Headers": "Authorization, *",  # `*` does not cover `Authorization`
     "Access-Control-Max-Age": "7200",
 }
 # The fields in operations' errors that have another name here.
@@ -66,7 +66,7 @@ class Refusal(errors.Invalid):
 class Call:
     request: HttpRequest
     params: Params
-    token: str | None  # the app's
+    token: str | None  # the app's OAuth token
     session: AppSession | None
     status: int = 200
     headers: dict[str, str] = field(default_factory=dict)
@@ -85,7 +85,7 @@ class Call:
         return self.request.META.get("HTTP_IDEMPOTENCY_KEY") or None
 
     def require_user(self) -> str:
-        """For an endpoint whose operations would serve a guest. Returns the viewer's id."""
+        """Returns the viewer's id. Refuses an anonymous caller, whom an operation may accept."""
         if self.viewer_id is None:
             raise errors.Unauthenticated("this needs an access token: log in first")
         return self.viewer_id
@@ -97,14 +97,14 @@ class Endpoint(NamedTuple):
     takes_files: bool
 
 
-# By path and method, in the order of their declaration.
+# The endpoints by path and method, in the order of their declaration.
 DECLARED: dict[str, dict[str, Endpoint]] = {}
 
 
 def endpoint(
     route: str, *, scope: str | None, takes_files: bool = False
 ) -> Callable[[Function], Function]:
-    """`route` is a method and a path of Django's. With `scope=None`, tokens are ignored."""
+    """Declares an endpoint. `route` is a method and a Django path. `scope=None` ignores tokens."""
     method, path = route.split()
 
     def declare(function: Function) -> Function:
@@ -119,17 +119,17 @@ def find_endpoint(endpoints: Mapping[str, Endpoint], method: str) -> Endpoint | 
 
 
 def make_view(endpoints: Mapping[str, Endpoint]) -> Callable[..., HttpResponse]:
-    """As Mastodon does, it responds with 404 to an unknown method."""
+    """Returns the view of one path. An unknown method gets a 404, as on Mastodon."""
 
-    def view(request: HttpRequest, **in_path: str) -> HttpResponse:
+    def view(request: HttpRequest, **path_arguments: str) -> HttpResponse:
         if request.method == "OPTIONS":
             return _respond({}, headers=PREFLIGHT)
-        found = find_endpoint(endpoints, request.method or "")
+        endpoint = find_endpoint(endpoints, request.method or "")
         with noting_verdicts() as verdicts:
             try:
-                if found is None:
+                if endpoint is None:
                     raise errors.NotFound("this server has no such endpoint")
-                response = _call(found, request, in_path)
+                response = _call(endpoint, request, path_arguments)
             except (errors.Malformed, errors.Invalid) as error:
                 is_oauth = request.path.startswith("/oauth/")
                 response = _show_oauth_error(error) if is_oauth else show_error(error)
@@ -139,12 +139,12 @@ def make_view(endpoints: Mapping[str, Endpoint]) -> Callable[..., HttpResponse]:
             add_own_headers(response, min(verdicts, key=lambda verdict: verdict.left).headers())
         return response
 
-    has_files = any(found.takes_files for found in endpoints.values())
+    has_files = any(endpoint.takes_files for endpoint in endpoints.values())
     return multipart.takes_files(view) if has_files else view
 
 
 def site_of(request: HttpRequest) -> str:
-    """The beginning of absolute URLs."""
+    """Returns the scheme and host with which absolute URLs begin."""
     return settings.SITE_URL or f"{request.scheme}://{request.get_host()}"
 
 
@@ -154,7 +154,7 @@ def find_token(request: HttpRequest, params: Params) -> str | None:
 
 
 def describe_error(error: Exception) -> tuple[int, str]:
-    """The status and the message of a service's error or an outage."""
+    """Returns the status and the message of a service's error or an outage."""
     if not isinstance(error, errors.ServiceError):
         log.warning("a dependency is down: %s", error)
         return 503, "a part of the system is down: try again later"
@@ -176,36 +176,36 @@ def show_error(error: Exception) -> HttpResponse:
 
 
 def _show_oauth_error(error: errors.ServiceError) -> HttpResponse:
-    """In the form of RFC 6749, 5.2."""
+    """Returns the error in the format of RFC 6749, section 5.2."""
     return _respond({"error": "invalid_request", "error_description": error.message}, 400)
 
 
-def _call(found: Endpoint, request: HttpRequest, in_path: dict[str, str]) -> HttpResponse:
+def _call(endpoint: Endpoint, request: HttpRequest, path_arguments: dict[str, str]) -> HttpResponse:
     if request.content_type != multipart.MULTIPART:
-        return _run(found, _sign_in(found, request, read_params(request)), in_path)
+        return _run(endpoint, _sign_in(endpoint, request, read_params(request)), path_arguments)
     # The sender must be known before a large body is read. Its access token may expire meanwhile.
-    session = _sign_in(found, request, read_query(request)).session
+    session = _sign_in(endpoint, request, read_query(request)).session
     with multipart.receiving(request, session.user_id if session else None):
-        return _run(found, _sign_in(found, request, read_params(request)), in_path)
+        return _run(endpoint, _sign_in(endpoint, request, read_params(request)), path_arguments)
 
 
-def _sign_in(found: Endpoint, request: HttpRequest, params: Params) -> Call:
-    if found.scope is None or (token := find_token(request, params)) is None:
+def _sign_in(endpoint: Endpoint, request: HttpRequest, params: Params) -> Call:
+    if endpoint.scope is None or (token := find_token(request, params)) is None:
         return Call(request, params, None, None)
     session = open_session(token, address=client_address(request))
-    if found.scope != ANY_SCOPE:
-        session.check_scope(found.scope)
+    if endpoint.scope != ANY_SCOPE:
+        session.check_scope(endpoint.scope)
     return Call(request, params, token, session)
 
 
-def _run(found: Endpoint, call: Call, in_path: dict[str, str]) -> HttpResponse:
+def _run(endpoint: Endpoint, call: Call, path_arguments: dict[str, str]) -> HttpResponse:
     access_token = call.session.access_token if call.session else None
     with acting(token=access_token, address=client_address(call.request)):
-        shown = found.function(call, **in_path)
-    return _respond({} if shown is None else shown, call.status, call.headers)
+        body = endpoint.function(call, **path_arguments)
+    return _respond({} if body is None else body, call.status, call.headers)
 
 
 def _respond(
-    shown: Any, status: int = 200, headers: Mapping[str, str] | None = None
+    body: Any, status: int = 200, headers: Mapping[str, str] | None = None
 ) -> HttpResponse:
-    return HttpResponse(orjson.dumps(shown), JSON, status, headers=headers)
+    return HttpResponse(orjson.dumps(body), JSON, status, headers=headers)

@@ -27,5 +27,5 @@ class Bounds(NamedTuple):
 
 
 PLAIN_BOUNDS = Bounds(int, str)
-# Apps take the id of a status for a bound, and a bound for the id of a status.
+# Apps use the ids of statuses and the bounds of pages interchangeably.
 STATUS_BOUNDS = Bounds(tweet_id_of, status_id)

@@ -9,7 +9,7 @@ from grpc_services.words import USERNAME
 
 
 def find_username(handle: str, site: str) -> str | None:
-    """None for a user on another host, and for a text that is no username."""
+    """Returns None for a user on another host, and for an invalid username."""
     name, _, host = handle.strip().removeprefix("@").partition("@")
     is_ours = not host or is_own_host(host, site)
     return (
@@ -22,7 +22,7 @@ def is_own_url(url: str, site: str) -> bool:
 
 
 def require_account_id(id: str) -> str:
-    """Operations would take a short number for a username."""
+    """Raises `NotFound` for a short number, which operations would read as a username."""
     if find_named_id(id) is None:
         raise no_such("user")
     return id

@@ -32,8 +32,8 @@ class Limits(NamedTuple):
 STATUSES, OTHERS = Limits(20, 40), Limits(40, 80)
 
 
-def read_limit(call: Call, limits: Limits) -> int:
-    return min(call.params.number("limit") or limits.usual, limits.most)
+def read_limit(call: Call, sizes: Limits) -> int:
+    return min(call.params.number("limit") or sizes.usual, sizes.most)
 
 
 def read_statuses(call: Call, read: ListsTweets, **arguments: Any) -> list[Status]:
@@ -51,29 +51,35 @@ def read_page(
     call: Call,
     read: Read,
     key: str,
-    limits: Limits,
+    sizes: Limits,
     bounds: Bounds = PLAIN_BOUNDS,
     **arguments: Any,
 ) -> list[Json]:
-    """For an operation with a `common.http.pagination.BoundedQuery`. `key` names its items."""
+    """Returns a page of an operation that takes a `common.http.pagination.BoundedQuery`.
+
+    `key` is the field of the response that holds the items.
+    """
     # With any lower bound, the response has the cursor of the newer page.
     since, after = _read_bound(call, "since_id", bounds), _read_bound(call, "min_id", bounds)
-    lower = {"since": str(since or 0), "after": None if after is None else str(after)}
-    return read_downwards(call, read, key, limits, bounds, **lower, **arguments)
+    lower_bounds = {"since": str(since or 0), "after": None if after is None else str(after)}
+    return read_downwards(call, read, key, sizes, bounds, **lower_bounds, **arguments)
 
 
 def read_downwards(
     call: Call,
     read: Read,
     key: str,
-    limits: Limits,
+    sizes: Limits,
     bounds: Bounds = PLAIN_BOUNDS,
     **arguments: Any,
 ) -> list[Json]:
-    """For an operation with a `common.http.pagination.PageQuery`."""
+    """Returns the items below `max_id`, and sets the `Link` header.
+
+    The operation takes a `common.http.pagination.PageQuery`.
+    """
     max_id = _read_bound(call, "max_id", bounds)
     cursor = None if max_id in (None, MAX_ID) else str(max_id or 1)
-    page = read(cursor=cursor, limit=read_limit(call, limits), **arguments)
+    page = read(cursor=cursor, limit=read_limit(call, sizes), **arguments)
     links = {("next", "max_id"): page["next"], ("prev", "min_id"): page.get("previous")}
     if any(links.values()):
         url = _begin_url(call)
@@ -93,10 +99,10 @@ def _read_bound(call: Call, name: str, bounds: Bounds) -> int | None:
 
 
 def _begin_url(call: Call) -> str:
-    """The request's URL without its bounds, ready for one more parameter."""
+    """Returns the request's URL without its bounds, ready for one more parameter."""
     pairs = call.request.META.get("QUERY_STRING", "").split("&")
-    kept = "".join(f"{pair}&" for pair in pairs if pair and _name_of(pair) not in _NOT_IN_LINKS)
-    return call.site + _escape(call.request.path, kept)
+    query = "".join(f"{pair}&" for pair in pairs if pair and _name_of(pair) not in _NOT_IN_LINKS)
+    return call.site + _escape(call.request.path, query)
 
 
 @lru_cache(64)  # apps repeat a few URLs

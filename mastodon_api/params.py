@@ -40,11 +40,11 @@ class Params:
         self._prefix = prefix
 
     def has_list(self, name: str) -> bool:
-        """Whether `parts` has objects, or JSON has an empty list."""
+        """Returns whether the parameter is a list of objects, or an empty list in JSON."""
         return bool(self.parts(name)) or self._values.get(name) in ([], {})
 
     def clearable(self, name: str) -> str | None:
-        """A text that an empty value clears. Of several values, the last one counts."""
+        """Returns the text even if it is empty. If the name is repeated, the last value counts."""
         items = self._items(name) if name in self._values else ()
         return self._as_text(name, items[-1]) if items else None
 
@@ -57,7 +57,7 @@ class Params:
         return text
 
     def texts(self, name: str) -> list[str]:
-        """Without empty ones."""
+        """Returns the values that are not empty."""
         return [text for item in self._items(name) if (text := self._as_text(name, item))]
 
     def flag(self, name: str) -> bool | None:
@@ -79,7 +79,7 @@ class Params:
         return None if number is None else str(number)
 
     def ids(self, name: str) -> list[str]:
-        """Each once."""
+        """Returns each id once."""
         return list(dict.fromkeys(map(str, self.numbers(name))))
 
     def status_id(self, name: str) -> str | None:
@@ -96,18 +96,18 @@ class Params:
         text = self.clearable(name)
         return text and re.split("[-_]", text)[0].lower()
 
-    def option(self, name: str, meanings: dict[str, T]) -> T | None:
+    def option(self, name: str, choices: dict[str, T]) -> T | None:
         if (text := self.text(name)) is None:
             return None
-        if text not in meanings:
-            raise self.refuse(name, f"must be one of {', '.join(meanings)}")
-        return meanings[text]
+        if text not in choices:
+            raise self.refuse(name, f"must be one of {', '.join(choices)}")
+        return choices[text]
 
     def part(self, name: str) -> "Params":
         return Params(self._values.get(name), self._name(name))
 
     def parts(self, name: str) -> list["Params"]:
-        """A list of objects. One web app sends the text `undefined` for none."""
+        """Returns a list of objects. Ignores other values: one web app sends `undefined`."""
         items = [item for item in self._items(name) if isinstance(item, dict)]
         if any(item and all(isinstance(value, dict) for value in item.values()) for item in items):
             raise self.refuse(name, "must be a list, or have whole numbers as its indexes")
@@ -154,7 +154,7 @@ def read_query(request: HttpRequest) -> Params:
 
 
 def read_params(request: HttpRequest) -> Params:
-    """The query, and the body over it. A multipart body must have been received."""
+    """Merges the query and the body, which wins. A multipart body must already be received."""
     values = _read_query(request)
     if request.content_type == MULTIPART:
         values |= _nest(_in_turns(request.POST.lists()))
@@ -166,7 +166,7 @@ def read_params(request: HttpRequest) -> Params:
 
 
 def given(**values: Any) -> dict[str, Any]:
-    """For an object within an operation's arguments."""
+    """Returns the keyword arguments that are not None."""
     return {name: value for name, value in values.items() if value is not None}
 
 
@@ -194,8 +194,10 @@ def _read_form(encoded: bytes) -> list[tuple[str, str]]:
 
 
 def _in_turns(fields: Iterable[tuple[str, list[Any]]]) -> list[tuple[str, str]]:
-    """Django groups a form's values by name. The n-th value of each name is of the n-th object."""
-    numbered = [(turn, name, value) for name, values in fields for turn, value in enumerate(values)]
+    """Undoes Django's grouping by name: the n-th value of each name belongs to the n-th object."""
+    numbered = [
+        (index, name, value) for name, values in fields for index, value in enumerate(values)
+    ]
     return [(name, value) for _, name, value in sorted(numbered, key=lambda field: field[0])]
 
 

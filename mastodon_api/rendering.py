@@ -14,7 +14,7 @@ from mastodon_api.entities.accounts import Account
 from mastodon_api.entities.notifications import show_notification
 from mastodon_api.entities.statuses import Setting, authors_of, show_status
 
-# Statuses that a process remembers, some 3 kB each with their tweets.
+# The number of statuses that a process memoizes. Each takes about 3 kB with its tweet.
 _MEMOIZED = 4096
 # Surrounds an author. JSON never has this byte, because it escapes control characters.
 _GAP = b"\0"
@@ -74,6 +74,6 @@ def _make_gaps(authors: Sequence[Json | None]) -> dict[str, Account]:
     }
 
 
-def _cut(shown: object, gaps: Mapping[str, Account]) -> Template:
-    start, *rest = orjson.dumps(shown).split(_GAP)
+def _cut(entity: object, gaps: Mapping[str, Account]) -> Template:
+    start, *rest = orjson.dumps(entity).split(_GAP)
     return Template(start, tuple(zip(rest[::2], rest[1::2], strict=True)), tuple(gaps))

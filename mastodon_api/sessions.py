@@ -1,6 +1,6 @@
 """Exchanges an app's token for an access token, with which the gateway calls operations.
 
-A process remembers the result. That extends nothing, because every use checks the revocations.
+A process caches the result. A revoked token still fails, because each use checks the revocations.
 """
 
 import re
@@ -37,15 +37,15 @@ class AppSession:
             raise Forbidden(f"this action is outside the authorized scopes: it needs {scope}")
 
 
-# By the token's digest, each with its end. Django's local cache would unpickle it at each request.
+# The key is the token's digest. Django's local cache would unpickle a session at each request.
 _sessions: dict[bytes, tuple[AppSession, float]] = {}
 
 
 def open_session(token: str, *, address: str) -> AppSession:
     """Raises `Unauthenticated` unless the app's token is valid.
 
-    An invalid token counts as a guest's read. The operation counts by token, which limits nobody
-    who tries many.
+    An invalid token counts against the rate limit of the IP address. The operation's own limit is
+    per token, so it would not stop a client that guesses tokens.
     """
     try:
         return _find_session(token, address)
@@ -71,12 +71,12 @@ def _find_session(token: str, address: str) -> AppSession:
             return session
 
     with acting(token=None, address=address):
-        found = accounts.open_app_session(token)
+        response = accounts.open_app_session(token)
     try:
-        user_id = found["token"] and read_token(found["token"].encode()).viewer.id
+        user_id = response["token"] and read_token(response["token"].encode()).viewer.id
     except InvalidToken:  # revoked just now
         raise _invalid() from None
-    session = AppSession(found["token"], user_id, frozenset(found["scopes"]), found["app"])
+    session = AppSession(response["token"], user_id, frozenset(response["scopes"]), response["app"])
     seconds = _REMEMBERED_SECONDS if user_id else _REMEMBERED_SECONDS_WITHOUT_USER
     if len(_sessions) >= _MOST_REMEMBERED:
         _sessions.clear()

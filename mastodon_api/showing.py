@@ -1,6 +1,6 @@
-"""Completes tweets to statuses: each needs its author's whole profile, and the viewer's filters.
+"""Turns tweets into statuses, which need the authors' whole profiles and the viewer's filters.
 
-A page takes one call for each at most.
+A page takes at most one call for the profiles and one for the filters.
 """
 
 import time
@@ -20,7 +20,7 @@ from mastodon_api.rendering import Template, find_template
 from tweets import operations as tweets
 
 # Counts and bios in statuses and notifications may be this old. A changed name, avatar or lock
-# counts at once, because each tweet comes with these.
+# appears at once, because each tweet comes with these.
 _FRESH_SECONDS = 60
 _MOST_KNOWN = 10_000
 _BATCH = 1000
@@ -43,48 +43,50 @@ class _Known(NamedTuple):
 _known: dict[bytes, _Known] = {}  # by the JSON of the author
 
 
-def show_statuses(viewer: Viewer, shown: Sequence[Json]) -> list[Status]:
-    return show_raw_tweets(viewer, list(map(orjson.dumps, shown)))
+def show_statuses(viewer: Viewer, page: Sequence[Json]) -> list[Status]:
+    return show_raw_tweets(viewer, list(map(orjson.dumps, page)))
 
 
-def show_raw_tweets(viewer: Viewer, shown: Sequence[bytes]) -> list[Status]:
+def show_raw_tweets(viewer: Viewer, page: Sequence[bytes]) -> list[Status]:
     """Returns serialized statuses, which callers can only pass on."""
     site, viewer_id = viewer.site, viewer.viewer_id
-    templates = [find_template(tweet, site, viewer_id) for tweet in shown]
-    return fill_all(templates, site) or _translate(viewer, list(map(orjson.loads, shown)))
+    templates = [find_template(tweet, site, viewer_id) for tweet in page]
+    return fill_all(templates, site) or _translate(viewer, list(map(orjson.loads, page)))
 
 
 def fill_all(templates: list[Template | None], site: str) -> list[Any] | None:
     """Returns None if a template is missing."""
     if None in templates:
         return None
-    found = cast(list[Template], templates)
-    known = _read_accounts({author for template in found for author, _ in template.gaps}, site)
-    return [orjson.Fragment(template.fill(known)) for template in found]
+    complete_templates = cast(list[Template], templates)
+    account_json = _read_accounts(
+        {author for template in complete_templates for author, _ in template.gaps}, site
+    )
+    return [orjson.Fragment(template.fill(account_json)) for template in complete_templates]
 
 
 def show_one(viewer: Viewer, tweet: Json | None) -> Status:
-    """An operation gives None for a tweet that the viewer may not see."""
+    """Raises `NotFound` for None, which operations return for a tweet that is hidden."""
     if tweet is None:
         raise no_such("status")
     return _translate(viewer, [tweet])[0]
 
 
-def _translate(viewer: Viewer, shown: Sequence[Json]) -> list[Status]:
-    authors = get_accounts((author for tweet in shown for author in authors_of(tweet)), viewer.site)
-    filters = list_filters() if any("filtered" in tweet for tweet in shown) else ()
+def _translate(viewer: Viewer, page: Sequence[Json]) -> list[Status]:
+    authors = get_accounts((author for tweet in page for author in authors_of(tweet)), viewer.site)
+    filters = list_filters() if any("filtered" in tweet for tweet in page) else ()
     setting = Setting(viewer.site, viewer.viewer_id, authors, filters)
-    return [show_status(tweet, setting) for tweet in shown]
+    return [show_status(tweet, setting) for tweet in page]
 
 
 def get_tweet(id: str) -> Json:
-    """Raises `NotFound` unless the viewer may see it. The id of a repost gives that entry."""
-    found: list[Json] = tweets.look_up_tweets(id)["tweets"] if int(id) else []
-    if not found:
+    """Raises `NotFound` unless the viewer may see the tweet. Also accepts a repost's id."""
+    matches: list[Json] = tweets.look_up_tweets(id)["tweets"] if int(id) else []
+    if not matches:
         raise no_such("status")
-    if found[0]["author"] is None:
+    if matches[0]["author"] is None:
         raise _unknown_author()
-    return found[0]
+    return matches[0]
 
 
 def list_filters() -> list[Filter]:
@@ -98,23 +100,23 @@ def get_accounts(authors: Iterable[Json | None], site: str) -> dict[str, Account
         if author is None:
             raise _unknown_author()
         by_json[orjson.dumps(author)] = author["id"]
-    known = _read_accounts(by_json, site)
-    return {id: cast(Account, orjson.Fragment(known[json])) for json, id in by_json.items()}
+    account_json = _read_accounts(by_json, site)
+    return {id: cast(Account, orjson.Fragment(account_json[json])) for json, id in by_json.items()}
 
 
 def _read_accounts(authors: Iterable[bytes], site: str) -> dict[bytes, bytes]:
-    """Raises `Unavailable` for an unknown author, because an app would remember a gap."""
-    found: dict[bytes, bytes] = {}
+    """Raises `Unavailable` for an unknown author, because an app would cache an incomplete page."""
+    account_json: dict[bytes, bytes] = {}
     missing: dict[bytes, str] = {}
     now = time.monotonic()
     for author in authors:
-        known = _known.get(author)
-        if known and known.until > now and known.site == site:
-            found[author] = known.account
+        cached = _known.get(author)
+        if cached and cached.until > now and cached.site == site:
+            account_json[author] = cached.account
         else:
             missing[author] = orjson.loads(author)["id"]
     if not missing:
-        return found
+        return account_json
 
     if len(_known) > _MOST_KNOWN:
         _known.clear()
@@ -126,9 +128,9 @@ def _read_accounts(authors: Iterable[bytes], site: str) -> dict[bytes, bytes]:
     for author, id in missing.items():
         if id not in users:  # suspended or deleted just now
             raise _unknown_author()
-        found[author] = orjson.dumps(show_account(users[id], site))
-        _known[author] = _Known(found[author], site, now + _FRESH_SECONDS)
-    return found
+        account_json[author] = orjson.dumps(show_account(users[id], site))
+        _known[author] = _Known(account_json[author], site, now + _FRESH_SECONDS)
+    return account_json
 
 
 def forget_accounts() -> None:

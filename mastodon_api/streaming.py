@@ -37,7 +37,7 @@ from mastodon_api.sessions import open_session
 from mastodon_api.showing import get_accounts, list_filters
 from mastodon_api.streams import Stream, read_stream, with_members
 
-# Of one connection. Each member of a list is a topic.
+# These limits apply to each connection. Each member of a list is a topic.
 MAX_STREAMS = 100
 MAX_TOPICS = 2000
 
@@ -46,11 +46,14 @@ _STATUS_EVENTS = {TWEET: "update", EDITED: "status.update"}
 
 
 class AppClient:
-    """Threads read `streams` while another one obeys a message, so it is replaced, not changed."""
+    """The connection of one app.
+
+    `streams` is replaced and never changed in place, because other threads read it.
+    """
 
     def __init__(self, request: HttpRequest, params: Params) -> None:
-        offered = request.META.get("HTTP_SEC_WEBSOCKET_PROTOCOL", "").partition(",")[0].strip()
-        if (token := find_token(request, params) or offered) == "":
+        subprotocol = request.META.get("HTTP_SEC_WEBSOCKET_PROTOCOL", "").partition(",")[0].strip()
+        if (token := find_token(request, params) or subprotocol) == "":
             raise Unauthenticated("this needs an access token: log in first")
         self._token, self._address = token, client_address(request)
         self._app = open_session(token, address=self._address)
@@ -60,12 +63,12 @@ class AppClient:
             raise Unauthenticated("this needs the token of a user: log in first") from None
         self.site, self.viewer_id = site_of(request), str(self.session.viewer.id)
         self.is_websocket: bool = request.META.get("HTTP_UPGRADE", "").lower() == "websocket"
-        self.subprotocol: str | None = offered or None
+        self.subprotocol: str | None = subprotocol or None
         self.streams: tuple[Stream, ...] = ()
         self._members_read_at = time.monotonic()
 
     def acting(self) -> AbstractContextManager[None]:
-        """With a current access token, because a connection outlasts many."""
+        """Acts as the user with a current access token, since a connection outlasts a token."""
         return acting(
             token=open_session(self._token, address=self._address).access_token,
             address=self._address,
@@ -78,7 +81,7 @@ class AppClient:
             with self.acting():
                 stream = with_members(stream)
         streams = (*(other for other in self.streams if other != stream), stream)
-        if len(streams) > MAX_STREAMS or sum(len(one.topics) for one in streams) > MAX_TOPICS:
+        if len(streams) > MAX_STREAMS or sum(len(other.topics) for other in streams) > MAX_TOPICS:
             raise Invalid("this connection has too many streams: unsubscribe from one first")
         self.streams = streams
 
@@ -133,7 +136,7 @@ class _Batch:
 
     def __init__(self, deliveries: Sequence[Delivery]) -> None:
         self._parsed: dict[bytes, Json] = {
-            data: orjson.loads(data) for data in {one.data for one in deliveries}
+            data: orjson.loads(data) for data in {delivery.data for delivery in deliveries}
         }
         self._payloads: dict[object, str] = {}
         people: dict[str, list[Json | None]] = {}
@@ -151,12 +154,12 @@ class _Batch:
             if not stream.topics.isdisjoint(delivery.topics) and (
                 event := self._name(delivery, stream)
             ):
-                # One viewer's ended session or spent rate must not hold up the others.
+                # One viewer's ended session or exhausted rate limit must not hold up the others.
                 with suppress(Unauthenticated, TooMany):
                     yield client.frame(stream, event, self._payload(client, event, delivery.data))
 
     def _name(self, delivery: Delivery, stream: Stream) -> str | None:
-        """Mastodon's name of the event, if the stream has it."""
+        """Returns mastodon's name of the event, if the stream has it."""
         name, data = delivery.name, self._parsed[delivery.data]
         if stream.name == "direct":
             return "conversation" if _is_new_message(name, data, delivery) else None
@@ -204,7 +207,7 @@ class _Batch:
 
 
 def routes(connect: Connect) -> list[URLPattern]:
-    """Below /api/. A stream of server-sent events has its name in the path."""
+    """Returns the routes below /api/. A stream of server-sent events has its name in the path."""
 
     def view(request: HttpRequest, name: str = "") -> HttpResponseBase:
         return _open(connect, request, name)
@@ -238,7 +241,7 @@ def _report_health(request: HttpRequest) -> HttpResponse:
 
 
 def _is_new_message(name: str, data: Json, delivery: Delivery) -> bool:
-    """The timeline has the viewer's own messages. Those of strangers come only as notifications."""
+    """The viewer's own direct messages arrive as tweets, and all others as notifications."""
     if name == NOTIFICATION:
         tweet = data["tweet"] if data["kind"] in ("mention", "reply", "quote") else None
         return bool(tweet and tweet.get("conversation_id"))

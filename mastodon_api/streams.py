@@ -56,13 +56,13 @@ def read_stream(name: str, params: Params) -> Stream:
 
 
 def with_members(stream: Stream) -> Stream:
-    """The stream of a list with the topics of its present members. Raises `NotFound`."""
+    """Returns a list's stream with a topic for each current member. Raises `NotFound`."""
     users = list_all_members(stream.argument)
     return Stream(stream.name, stream.argument, frozenset(f"author:{user['id']}" for user in users))
 
 
 def list_all_members(list_id: str) -> list[Json]:
-    """A list has 500 at most."""
+    """A list has at most 500 members."""
     pages = [accounts.list_members(list_id, limit=MAX_LIMIT)]
     while pages[-1]["next"]:
         pages.append(accounts.list_members(list_id, cursor=pages[-1]["next"], limit=MAX_LIMIT))

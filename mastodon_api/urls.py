@@ -31,11 +31,11 @@ register_converter(StatusId, "status")
 def _routes(prefix: str, paths: list[str]) -> list[URLPattern]:
     """Fixed paths come first, and then frequent ones. A slash at the end needs no redirect."""
     ordered = sorted(paths, key=lambda name: ("<" in name, not name.endswith(_FREQUENT)))
-    made = {name: make_view(DECLARED[name]) for name in ordered}
+    view_by_path = {name: make_view(DECLARED[name]) for name in ordered}
     return [
         path(name.removeprefix(prefix) + slash, view)
         for slash in ("", "/")
-        for name, view in made.items()
+        for name, view in view_by_path.items()
     ]
 
 

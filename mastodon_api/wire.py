@@ -13,7 +13,7 @@ from django.http import HttpResponse, HttpResponseBase
 from common.http.headers import add_own_headers
 from common.times import format_time, from_ms
 
-# The page of consent, /oauth/authorize, is not among them: other sites must never read it.
+# The consent page, /oauth/authorize, is left out: other sites must never read it.
 PATHS = (
     "/api/",
     "/oauth/token",
@@ -31,7 +31,10 @@ _OUR_ERROR = b'{"error": {'
 
 
 def finish(response: HttpResponseBase) -> None:
-    """No cookie counts here, so pages of any origin may read the response."""
+    """Adds the headers, and converts an error to Mastodon's format.
+
+    The gateway ignores cookies, so pages of any origin may read the response.
+    """
     headers = response.headers
     headers["Access-Control-Allow-Origin"] = "*"
     headers["Access-Control-Expose-Headers"] = _EXPOSED

@@ -5,11 +5,11 @@ from typing import Literal, TypeAlias, TypedDict
 from hydration.shapes import Json
 from mastodon_api.entities import html
 
-# For features that this server lacks, such as custom emojis.
+# An empty list, for features that this server lacks, such as custom emojis.
 Empty: TypeAlias = list[None]
 Visibility: TypeAlias = Literal["public", "unlisted", "private", "direct"]
 
-# Mastodon's word for each of ours.
+# Maps our visibilities to Mastodon's.
 VISIBILITIES: dict[str, Visibility] = {
     "public": "public",
     "unlisted": "unlisted",
@@ -32,7 +32,7 @@ class Account(TypedDict):
     display_name: str
     locked: bool
     bot: bool
-    discoverable: bool | None  # only its owner is told
+    discoverable: bool | None  # null for everybody but the owner
     indexable: bool
     group: bool
     created_at: str
@@ -129,7 +129,7 @@ def show_account(user: Json, site: str) -> Account:
         "followers_count": user["num_followers"],
         "following_count": user["num_following"],
         "statuses_count": user["num_tweets"],
-        # During an upgrade, an older worker sends users without these two.
+        # During an upgrade, an older worker sends users without these two fields.
         "last_status_at": user.get("last_tweeted_on"),
         "hide_collections": user.get("hides_follows", False),
         "noindex": False,
@@ -149,7 +149,7 @@ def show_muted_account(user: Json, site: str) -> MutedAccount:
 def show_own_account(
     user: Json, preferences: Json, num_requests: int, site: str
 ) -> CredentialAccount:
-    """Without the e-mail address, which no app needs."""
+    """Leaves out the e-mail address, which no app needs."""
     account = show_account(user, site)
     source: Source = {
         "privacy": VISIBILITIES[preferences["visibility"]],
@@ -157,7 +157,8 @@ def show_own_account(
         "language": preferences["language"] or None,
         "note": user["bio"],
         "fields": [
-            Field(name=one["name"], value=one["value"], verified_at=None) for one in user["fields"]
+            Field(name=field["name"], value=field["value"], verified_at=None)
+            for field in user["fields"]
         ],
         "follow_requests_count": num_requests,
         "hide_collections": account["hide_collections"],
@@ -167,14 +168,13 @@ def show_own_account(
         "quote_policy": "public",
     }
     account["discoverable"] = preferences["discoverable"]
-    role = Role(
-        id="-99", name="", permissions="0", color="", highlighted=False
-    )  # Mastodon's default
+    # This is Mastodon's default role.
+    role = Role(id="-99", name="", permissions="0", color="", highlighted=False)
     return {**account, "source": source, "role": role}
 
 
 def show_relationship(user: Json) -> Relationship:
-    """From a profile. Nobody is told who blocks them."""
+    """`blocked_by` is always false, because users must not learn who blocks them."""
     relation = user["relation"]
     return {
         "id": user["id"],

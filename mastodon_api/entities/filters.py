@@ -38,19 +38,23 @@ class FilterResult(TypedDict):
     status_matches: Empty
 
 
-def show_filter_v1(muted: Json) -> FilterV1:
+def show_filter_v1(muted_word: Json) -> FilterV1:
     return {
-        "id": muted["id"],
-        "phrase": muted["phrase"],
-        "context": _show_contexts(muted["contexts"]),
-        "expires_at": muted["until"],
-        "irreversible": muted["action"] == "hide",
-        "whole_word": muted["whole_word"],
+        "id": muted_word["id"],
+        "phrase": muted_word["phrase"],
+        "context": _show_contexts(muted_word["contexts"]),
+        "expires_at": muted_word["until"],
+        "irreversible": muted_word["action"] == "hide",
+        "whole_word": muted_word["whole_word"],
     }
 
 
-def show_keyword(muted: Json) -> Keyword:
-    return {"id": muted["id"], "keyword": muted["phrase"], "whole_word": muted["whole_word"]}
+def show_keyword(muted_word: Json) -> Keyword:
+    return {
+        "id": muted_word["id"],
+        "keyword": muted_word["phrase"],
+        "whole_word": muted_word["whole_word"],
+    }
 
 
 def show_filter(group: Json) -> Filter:
@@ -66,7 +70,7 @@ def show_filter(group: Json) -> Filter:
 
 
 def show_results(phrases: Collection[str], filters: Sequence[Filter]) -> list[FilterResult]:
-    """For the phrases that a tweet has."""
+    """Returns a result for each filter that has one of the phrases found in a tweet."""
     return [
         {"filter": group, "keyword_matches": matches, "status_matches": []}
         for group in filters

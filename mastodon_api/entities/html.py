@@ -1,4 +1,4 @@
-"""The HTML of what users write. Apps parse it, and find mentions and hashtags by their classes."""
+"""Renders users' text as HTML. Apps find mentions and hashtags in it by their classes."""
 
 import re
 from collections.abc import Callable, Iterable
@@ -17,12 +17,12 @@ _SHOWN_URL = 30  # characters
 _URL_START = re.compile(r"(https?://)?(www\.)?", re.IGNORECASE)
 _EMPTY_LINES = re.compile(r"\n{2,}")
 
-# The start and end of a link in its text, and the function that makes its HTML from that part.
+# The start and end of a link in its text, and the function that renders it.
 _Link: TypeAlias = tuple[int, int, Callable[[str, str], str]]
 
 
 def show_content(text: str, entities: Json, site: str) -> str:
-    """A tweet's text, with the entities that it stores."""
+    """Renders a tweet's text, with the entities that it stores."""
     if not any(entities.values()):
         return _in_paragraphs(escape(text))
     return _show_linked(text, orjson.dumps(entities), site)
@@ -30,11 +30,15 @@ def show_content(text: str, entities: Json, site: str) -> str:
 
 @lru_cache(4096)
 def _show_linked(text: str, dumped_entities: bytes, site: str) -> str:
-    """Cached, because many readers get the same tweets."""
+    """The result is memoized, because many readers get the same tweets."""
     entities = orjson.loads(dumped_entities)
     kinds = (("urls", _show_url), ("mentions", _show_mention), ("hashtags", _show_hashtag))
-    links = [(one["start"], one["end"], show) for kind, show in kinds for one in entities[kind]]
-    names = {one["start"]: one["username"] for one in entities["mentions"]}
+    links = [
+        (entity["start"], entity["end"], render)
+        for kind, render in kinds
+        for entity in entities[kind]
+    ]
+    names = {entity["start"]: entity["username"] for entity in entities["mentions"]}
     # Apps match a mention by its URL, which has the username as its owner spells it.
     return _in_paragraphs(_with_links(text, links, site, names))
 
@@ -44,9 +48,9 @@ def show_bio(text: str, site: str) -> str:
 
 
 def show_line(text: str, site: str) -> str:
-    """A text without stored entities. Its mentions stay text, because nobody resolved them."""
+    """Renders a text without stored entities. Its mentions are not resolved, and stay text."""
     kinds = ((find_urls, _show_url), (find_hashtags, _show_hashtag))
-    links = [(start, end, show) for find, show in kinds for start, end in find(text)]
+    links = [(start, end, render) for find, render in kinds for start, end in find(text)]
     return _with_links(text, links, site, {})
 
 
@@ -62,10 +66,10 @@ def tag_url(name: str, site: str) -> str:
 def _with_links(text: str, links: Iterable[_Link], site: str, names: dict[int, str]) -> str:
     parts: list[str] = []
     position = 0
-    for start, end, show in sorted(links, key=lambda link: link[0]):
-        if start >= position:  # else it is inside a URL
-            linked = f"@{names[start]}" if show is _show_mention else text[start:end]
-            parts += escape(text[position:start]), show(linked, site)
+    for start, end, render in sorted(links, key=lambda link: link[0]):
+        if start >= position:  # skips a link that lies inside a URL
+            link_text = f"@{names[start]}" if render is _show_mention else text[start:end]
+            parts += escape(text[position:start]), render(link_text, site)
             position = end
     return "".join(parts) + escape(text[position:])
 
@@ -88,7 +92,7 @@ def _show_hashtag(text: str, site: str) -> str:
 
 
 def _show_url(text: str, site: str) -> str:
-    """The texts of its spans add up to the whole URL."""
+    """Renders a shortened link. The texts of its spans add up to the whole URL."""
     url = text if text.lower().startswith(("http://", "https://")) else f"http://{text}"
     rest = _URL_START.sub("", text, count=1)
     parts = (

@@ -102,7 +102,7 @@ class NodeInfo(TypedDict):
     metadata: dict[str, str | dict[str, str]]
 
 
-# tests/unit/mastodon_api/test_accounts.py tries each limit of texts on the operations.
+# tests/unit/mastodon_api/test_accounts.py checks each length limit against the operations.
 LIMITS: Limits = {
     "accounts": {
         "max_display_name_length": 50,
@@ -130,7 +130,7 @@ LIMITS: Limits = {
     "polls": {
         "max_options": words.MAX_POLL_OPTIONS,
         "max_characters_per_option": words.MAX_POLL_OPTION_LENGTH,
-        "min_expiration": 300,  # the operations take less, but apps offer their choices from here
+        "min_expiration": 300,  # apps offer durations from this value up; the API accepts less
         "max_expiration": words.MAX_POLL_SECONDS,
     },
 }

@@ -9,7 +9,7 @@ from mastodon_api.entities.accounts import Account
 from mastodon_api.entities.statuses import Status
 from mastodon_api.ids import status_id
 
-# Our kind for each type whose notifications form groups.
+# Maps Mastodon's types of grouped notifications to our kinds.
 GROUPED_KINDS = {"favourite": "like", "reblog": "repost", "follow": "follow"}
 _ACTIONS = {"show": "accept", "hold": "filter", "drop": "drop"}
 
@@ -74,8 +74,8 @@ class NotificationRequest(TypedDict):
 
 
 def show_notification(item: Json, statuses: Mapping[str, Status], actor: Account) -> Notification:
-    """`statuses` are by the ids of their tweets."""
-    shown: Notification = {
+    """`statuses` maps tweet ids to their statuses."""
+    notification: Notification = {
         "id": item["app_id"],
         "type": mastodon_type_of(item),
         "created_at": item["created_at"],
@@ -83,28 +83,28 @@ def show_notification(item: Json, statuses: Mapping[str, Status], actor: Account
         "account": actor,
     }
     if item["tweet"]:
-        shown["status"] = statuses[item["tweet"]["id"]]
+        notification["status"] = statuses[item["tweet"]["id"]]
     if item.get("held"):
-        shown["filtered"] = True
-    return shown
+        notification["filtered"] = True
+    return notification
 
 
 def show_group(item: Json, *, is_grouped: bool) -> NotificationGroup:
-    shown: NotificationGroup = {
+    group: NotificationGroup = {
         "group_key": _key_of(item, is_grouped=is_grouped),
         "notifications_count": item["count"],
         "type": mastodon_type_of(item),
         "most_recent_notification_id": int(item["app_id"]),
-        # Apps page on from this id. A whole group has the place of its newest notification, so
-        # the id of its oldest would skip other groups.
+        # Apps request the next page with this id. A group is sorted by its newest notification, so
+        # the id of the oldest would skip other groups.
         "page_min_id": item["app_id"],
         "page_max_id": item["app_id"],
         "latest_page_notification_at": item["created_at"],
         "sample_account_ids": [actor["id"] for actor in item["actors"]],
     }
     if item["tweet"]:
-        shown["status_id"] = status_id(item["tweet"]["id"])
-    return shown
+        group["status_id"] = status_id(item["tweet"]["id"])
+    return group
 
 
 def show_policy(response: Json) -> NotificationPolicy:

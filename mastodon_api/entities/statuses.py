@@ -87,13 +87,13 @@ class Status(TypedDict):
     quote: Quote | None
     quote_approval: QuoteApproval
     filtered: list[FilterResult]
-    # Only for a user.
+    # Only a logged-in viewer gets these fields.
     favourited: NotRequired[bool]
     reblogged: NotRequired[bool]
     muted: NotRequired[bool]
     bookmarked: NotRequired[bool]
     pinned: NotRequired[bool]
-    text: NotRequired[str]  # of a deleted one, for writing it anew
+    text: NotRequired[str]  # the source of a deleted status, for "delete and redraft"
 
 
 class Conversation(TypedDict):
@@ -109,12 +109,15 @@ class Setting:
 
     site: str
     viewer_id: str | None
-    accounts: Mapping[str, Account]  # of `authors_of` each tweet, by id
+    accounts: Mapping[str, Account]  # all users that `authors_of` yields, by id
     filters: Sequence[Filter] = ()
 
 
 def authors_of(tweet: Json) -> Iterator[Json | None]:
-    """One of them is None while accounts is down."""
+    """Yields the author, the reposter and the quoted author.
+
+    A user is None while the accounts service is down.
+    """
     yield tweet["author"]
     if "reposted_by" in tweet:
         yield tweet["reposted_by"]
@@ -122,12 +125,12 @@ def authors_of(tweet: Json) -> Iterator[Json | None]:
         yield quoted["author"]
 
 
-def show_status(tweet: Json, setting: Setting) -> Status:
+def show_status(tweet: Json, context: Setting) -> Status:
     """A repost becomes an empty status of its own, with the tweet in `reblog`."""
-    status = _show_tweet(tweet, setting)
+    status = _show_tweet(tweet, context)
     if "entry_id" not in tweet:
         return status
-    url = f"{setting.site}/t/{tweet['entry_id']}"  # it leads to the tweet
+    url = f"{context.site}/t/{tweet['entry_id']}"  # redirects to the tweet
     return {
         **status,
         "id": status_id(tweet["entry_id"]),
@@ -137,7 +140,7 @@ def show_status(tweet: Json, setting: Setting) -> Status:
         "edited_at": None,
         "in_reply_to_id": None,
         "in_reply_to_account_id": None,
-        "account": setting.accounts[tweet["reposted_by"]["id"]],
+        "account": context.accounts[tweet["reposted_by"]["id"]],
         "reblog": status,
         "content": "",
         "spoiler_text": "",
@@ -171,8 +174,8 @@ def show_poll(tweet: Json, viewer_id: str | None) -> Poll:
     poll = tweet["poll"]
     votes = [option["num_votes"] for option in poll["options"]]
     # Mastodon has null only with `hide_totals`, and toot crashes on it.
-    secret = None if poll["hide_totals"] else 0
-    shown: Poll = {
+    hidden_count = None if poll["hide_totals"] else 0
+    entity: Poll = {
         "id": status_id(tweet["id"]),
         "expires_at": poll["expires_at"],
         "expired": poll["ended"],
@@ -180,19 +183,19 @@ def show_poll(tweet: Json, viewer_id: str | None) -> Poll:
         "votes_count": poll["num_voters"] if None in votes else sum(votes),
         "voters_count": poll["num_voters"],
         "options": [
-            PollOption(title=option["text"], votes_count=secret if count is None else count)
+            PollOption(title=option["text"], votes_count=hidden_count if count is None else count)
             for option, count in zip(poll["options"], votes, strict=True)
         ],
         "emojis": [],
     }
     if viewer_id is not None:
-        shown["own_votes"] = poll["choices"]
-        shown["voted"] = bool(poll["choices"]) or tweet["user_id"] == viewer_id
-    return shown
+        entity["own_votes"] = poll["choices"]
+        entity["voted"] = bool(poll["choices"]) or tweet["user_id"] == viewer_id
+    return entity
 
 
-def _show_tweet(tweet: Json, setting: Setting) -> Status:
-    site, viewer_id = setting.site, setting.viewer_id
+def _show_tweet(tweet: Json, context: Setting) -> Status:
+    site, viewer_id = context.site, context.viewer_id
     id, entities, visibility = status_id(tweet["id"]), tweet["entities"], tweet["visibility"]
     url = f"{site}/@{tweet['author']['username']}/{tweet['id']}"
     is_own, is_open = tweet["user_id"] == viewer_id, visibility in (PUBLIC, UNLISTED)
@@ -216,23 +219,23 @@ def _show_tweet(tweet: Json, setting: Setting) -> Status:
         "content": html.show_content(tweet["content"], entities, site),
         "reblog": None,
         "application": None,
-        "account": setting.accounts[tweet["user_id"]],
+        "account": context.accounts[tweet["user_id"]],
         "media_attachments": [show_attachment(media, site) for media in tweet["media"]],
         "mentions": _show_mentions(tweet, site),
         "tags": [
-            StatusTag(name=one["tag"], url=html.tag_url(one["tag"], site))
-            for one in entities["hashtags"]
+            StatusTag(name=hashtag["tag"], url=html.tag_url(hashtag["tag"], site))
+            for hashtag in entities["hashtags"]
         ],
         "emojis": [],
-        "card": (preview := tweet.get("link_preview")) and show_card(preview, setting.site),
+        "card": (preview := tweet.get("link_preview")) and show_card(preview, context.site),
         "poll": tweet["poll"] and show_poll(tweet, viewer_id),
-        "quote": tweet["quote_of"] and _show_quote(tweet, setting),
+        "quote": tweet["quote_of"] and _show_quote(tweet, context),
         "quote_approval": {
             "automatic": ["public"] if is_open else [],
             "manual": [],
             "current_user": "automatic" if may_quote else "denied",
         },
-        "filtered": show_results(tweet["filtered"], setting.filters) if "filtered" in tweet else [],
+        "filtered": show_results(tweet["filtered"], context.filters) if "filtered" in tweet else [],
     }
     if viewer_id is not None:
         status["favourited"] = tweet.get("liked", False)
@@ -245,10 +248,10 @@ def _show_tweet(tweet: Json, setting: Setting) -> Status:
 
 
 def _show_mentions(tweet: Json, site: str) -> list[Mention]:
-    """A message lists its recipients, so that an app's reply keeps them."""
+    """A direct message lists its recipients, so that an app's reply keeps them."""
     if not (tweet["entities"]["mentions"] or "recipients" in tweet):
         return []
-    names = {one["user_id"]: one["username"] for one in tweet["entities"]["mentions"]}
+    names = {mention["user_id"]: mention["username"] for mention in tweet["entities"]["mentions"]}
     names |= {user["id"]: user["username"] for user in tweet.get("recipients", ())}
     return [
         Mention(id=id, username=name, acct=name, url=html.profile_url(name, site))
@@ -256,9 +259,9 @@ def _show_mentions(tweet: Json, site: str) -> list[Mention]:
     ]
 
 
-def _show_quote(tweet: Json, setting: Setting) -> Quote:
+def _show_quote(tweet: Json, context: Setting) -> Quote:
     if "quoted" not in tweet:
         return {"state": "accepted", "quoted_status_id": status_id(tweet["quote_of"])}
-    if tweet["quoted"] is None:  # also a hidden one, which must look the same
+    if tweet["quoted"] is None:  # a hidden tweet must look like a deleted tweet
         return {"state": "deleted", "quoted_status": None}
-    return {"state": "accepted", "quoted_status": _show_tweet(tweet["quoted"], setting)}
+    return {"state": "accepted", "quoted_status": _show_tweet(tweet["quoted"], context)}

@@ -10,7 +10,7 @@ from common.errors import Invalid
 from mastodon_api.endpoints import ANY_SCOPE, Call, endpoint
 from mastodon_api.entities.accounts import Empty
 
-# Each with the scope that it needs. None is for a public one.
+# Maps each path to the scope that it needs. None means that it is public.
 _EMPTY = {
     "v1/custom_emojis": None,
     "v1/directory": None,
@@ -46,13 +46,13 @@ class FamiliarFollowers(TypedDict):
     accounts: Empty
 
 
-def list_nothing(needs_user: bool, call: Call, **in_path: str) -> Empty:
+def list_nothing(needs_user: bool, call: Call, **path_arguments: str) -> Empty:
     if needs_user:
         call.require_user()
     return []
 
 
-def refuse(reason: str, call: Call, **in_path: str) -> None:
+def refuse(reason: str, call: Call, **path_arguments: str) -> None:
     call.require_user()
     raise Invalid(f"this server does not offer that: {reason}")
 

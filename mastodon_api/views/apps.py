@@ -1,4 +1,4 @@
-"""Apps, their tokens, and the accounts that they create. The page of consent is `web`'s."""
+"""Apps, their tokens, and the accounts that they create. The consent page is in `web`."""
 
 from typing import TypedDict, cast
 
@@ -122,9 +122,9 @@ def describe_user(call: Call) -> UserInfo:
 
 @endpoint("GET /.well-known/oauth-authorization-server", scope=None)
 def describe_server(call: Call) -> dict[str, str | list[str]]:
-    """RFC 8414."""
-    parts = [f"{kind}:{subject}" for kind in ("read", "write") for subject in SUBJECTS]
-    password = ["password"] if settings.OAUTH_PASSWORD_GRANT else []
+    """Returns the server's metadata, as RFC 8414 defines it."""
+    narrow_scopes = [f"{kind}:{subject}" for kind in ("read", "write") for subject in SUBJECTS]
+    password_grant = ["password"] if settings.OAUTH_PASSWORD_GRANT else []
     return {
         "issuer": f"{call.site}/",
         "authorization_endpoint": f"{call.site}/oauth/authorize",
@@ -132,10 +132,10 @@ def describe_server(call: Call) -> dict[str, str | list[str]]:
         "revocation_endpoint": f"{call.site}/oauth/revoke",
         "userinfo_endpoint": f"{call.site}/oauth/userinfo",
         "app_registration_endpoint": f"{call.site}/api/v1/apps",
-        "scopes_supported": ["read", "write", "follow", "push", "profile", *parts],
+        "scopes_supported": ["read", "write", "follow", "push", "profile", *narrow_scopes],
         "response_types_supported": ["code"],
         "response_modes_supported": ["query", "fragment", "form_post"],
-        "grant_types_supported": ["authorization_code", "client_credentials", *password],
+        "grant_types_supported": ["authorization_code", "client_credentials", *password_grant],
         "token_endpoint_auth_methods_supported": ["client_secret_basic", "client_secret_post"],
         "revocation_endpoint_auth_methods_supported": [
             "none",
@@ -167,7 +167,7 @@ def sign_up(call: Call) -> Token | RefusedRegistration:
 
 
 def get_push_key() -> str:
-    """The public half of the site's VAPID key."""
+    """Returns the public half of the site's VAPID key."""
     key = caches["process"].get_or_set(
         "push_key", lambda: notifications.get_push_key()["public_key"], 600
     )

@@ -1,4 +1,4 @@
-"""Chats. They join direct messages by their people, not by their thread."""
+"""Chats, which group direct messages by their participants and not by their thread."""
 
 from collections.abc import Sequence
 
@@ -29,7 +29,7 @@ def mark_unread(call: Call, id: str) -> Conversation:
 
 @endpoint("DELETE /api/v1/conversations/<id:id>", scope="write:conversations")
 def hide(call: Call, id: str) -> None:
-    """The chat returns with its next message."""
+    """Hides the chat until its next message arrives."""
     tweets.change_conversation(id, hidden=True)
 
 

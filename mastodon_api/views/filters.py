@@ -32,7 +32,7 @@ def list_phrases(call: Call) -> list[FilterV1]:
     pages = [accounts.list_filters(limit=MAX_LIMIT)]  # a user has 200 at most
     while pages[-1]["next"]:
         pages.append(accounts.list_filters(cursor=pages[-1]["next"], limit=MAX_LIMIT))
-    return [show_filter_v1(muted) for page in pages for muted in page["filters"]]
+    return [show_filter_v1(muted_word) for page in pages for muted_word in page["filters"]]
 
 
 @endpoint("POST /api/v1/filters", scope="write:filters")
@@ -71,9 +71,9 @@ def create_group(call: Call) -> Filter:
 
 @endpoint("GET /api/v2/filters/<id:id>", scope="read:filters")
 def get_group(call: Call, id: str) -> Filter:
-    if (found := next((group for group in list_filters() if group["id"] == id), None)) is None:
+    if (group := next((group for group in list_filters() if group["id"] == id), None)) is None:
         raise no_such("filter")
-    return found
+    return group
 
 
 @endpoint("PUT /api/v2/filters/<id:id>", scope="write:filters")
@@ -122,12 +122,12 @@ def _read_phrase(params: Params) -> Json:
 def _read_group(params: Params) -> Json:
     phrases = [
         given(
-            id=part.id("id"),
-            phrase=part.text("keyword"),
-            whole_word=part.flag("whole_word"),
-            delete=part.flag("_destroy"),
+            id=keyword.id("id"),
+            phrase=keyword.text("keyword"),
+            whole_word=keyword.flag("whole_word"),
+            delete=keyword.flag("_destroy"),
         )
-        for part in params.parts("keywords_attributes")
+        for keyword in params.parts("keywords_attributes")
     ]
     return _read_effect(params) | given(
         title=params.text("title"), action=params.option("filter_action", _ACTIONS), phrases=phrases

@@ -1,4 +1,6 @@
-"""Apps read these before anything else, to learn what the server is and what it can do."""
+"""Apps read these endpoints before anything else, to learn what the server is and what it can
+do.
+"""
 
 import re
 from typing import TypedDict
@@ -167,7 +169,7 @@ def _streaming_url(call: Call) -> str:
 
 
 def _find_email(site: Json) -> str:
-    """The first one on the contact page."""
+    """Returns the first e-mail address on the contact page."""
     match = _EMAIL.search(site["pages"].get("contact", ""))
     return match[0] if match else ""
 

@@ -63,7 +63,7 @@ def list_members(call: Call, id: str) -> list[Account]:
 
 @endpoint("POST /api/v1/lists/<id:id>/accounts", scope="write:lists")
 def add_members(call: Call, id: str) -> None:
-    """As on Mastodon, an app adds only followed users. It adds none unless all are."""
+    """As on Mastodon, an app adds only followed users. One other user fails the whole call."""
     accounts.get_list(id)
     users = look_up_profiles(call, "account_ids")
     allowed = {call.viewer_id, *(user["id"] for user in users if user["relation"]["following"])}
@@ -75,8 +75,10 @@ def add_members(call: Call, id: str) -> None:
 
 @endpoint("DELETE /api/v1/lists/<id:id>/accounts", scope="write:lists")
 def remove_members(call: Call, id: str) -> None:
-    among = ",".join(map(require_account_id, call.params.ids("account_ids"))) or "1"
-    for user in accounts.list_members(id, among, limit=MAX_LIMIT, with_suspended="true")["users"]:
+    member_ids = ",".join(map(require_account_id, call.params.ids("account_ids"))) or "1"
+    for user in accounts.list_members(id, member_ids, limit=MAX_LIMIT, with_suspended="true")[
+        "users"
+    ]:
         accounts.remove_member(id, user["id"])
 
 
@@ -85,11 +87,11 @@ def _refuse_exclusive(call: Call) -> None:
         raise call.params.refuse("exclusive", "lists do not take users out of the home feed here")
 
 
-def _show(people: Json) -> PeopleList:
+def _show(people_list: Json) -> PeopleList:
     """A list shows all replies. Of Mastodon's policies, `followed` is the widest."""
     return {
-        "id": people["id"],
-        "title": people["name"],
+        "id": people_list["id"],
+        "title": people_list["name"],
         "replies_policy": "followed",
         "exclusive": False,
     }

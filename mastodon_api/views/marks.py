@@ -38,9 +38,9 @@ for _name, (_write, _scope) in _MARKS.items():
 def repost(call: Call, id: str) -> Status:
     """A repost has no audience of its own: it is as wide as the tweet and the account allow."""
     user = accounts.get_account()["user"]
-    asked = call.params.option("visibility", OUR_VISIBILITIES)
-    if asked == MENTIONED or (
-        asked == FOLLOWERS and not user["locked"] and get_tweet(id)["visibility"] != FOLLOWERS
+    visibility = call.params.option("visibility", OUR_VISIBILITIES)
+    if visibility == MENTIONED or (
+        visibility == FOLLOWERS and not user["locked"] and get_tweet(id)["visibility"] != FOLLOWERS
     ):
         problem = "a boost has no audience of its own here"
         remedy = "boost it publicly, or lock your account and boost it for your followers"

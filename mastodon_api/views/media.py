@@ -60,7 +60,7 @@ def store(file: "File[bytes]", name: str, **options: str | None) -> Json:
 
 
 def read_description(params: Params) -> Json:
-    """Checks it at once, because an edit changes the descriptions after the status."""
+    """Validates the description early, because an edit saves it after changing the status."""
     text = params.clearable("description")
     if text and len(with_lf(text).strip()) > MAX_ALT_LENGTH:
         raise params.refuse("description", f"must have at most {MAX_ALT_LENGTH} characters")
@@ -86,7 +86,7 @@ def _describe_in_scope(call: Call, id: str, description: Json) -> Json:
 
 
 def _receive(call: Call) -> Json:
-    """It ignores `thumbnail`, because the server makes each preview itself."""
+    """Stores the upload. Ignores `thumbnail`, because the server makes its own previews."""
     call.require_user()
     description = read_description(call.params)
     if "file" not in call.request.FILES:

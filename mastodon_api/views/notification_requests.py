@@ -108,7 +108,7 @@ def dismiss_many(call: Call) -> None:
 
 
 def _possible(ids: Sequence[str]) -> list[str]:
-    """A number that is no id counts as an unknown request."""
+    """Drops numbers that cannot be ids, so that they count as unknown requests."""
     return [id for id in ids if parse_id(id)]
 
 

@@ -113,7 +113,7 @@ def _show_actors(viewer: Viewer, items: Sequence[Json]) -> dict[str, Account]:
 
 
 def _read_kinds(call: Call) -> str:
-    """Empty if no kind is left. An operation would take that for all kinds."""
+    """Returns the requested kinds. Do not pass on an empty result: it would mean all kinds."""
     call.require_user()
     types = set(call.params.texts("types") or MASTODON_TYPES.values()) - set(
         call.params.texts("exclude_types")
@@ -153,7 +153,7 @@ def _get_item(id: str) -> Json:
 
 
 def _read_key(call: Call, key: str) -> Json | None:
-    """The arguments that name a group. None if the key names a single notification."""
+    """Returns the arguments that identify a group, or None for a single notification's key."""
     call.require_user()
     type, _, id = key.partition("-")
     if type == "ungrouped" and parse_id(id):

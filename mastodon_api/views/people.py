@@ -53,14 +53,16 @@ def suggest_v1(call: Call) -> list[Account]:
 @endpoint("GET /api/v2/suggestions", scope="read:accounts")
 def suggest(call: Call) -> list[Suggestion]:
     offset = call.params.number("offset") or 0
-    found = accounts.suggest(limit=min(offset + read_limit(call, OTHERS), MAX_LIMIT))["suggestions"]
+    suggestions = accounts.suggest(limit=min(offset + read_limit(call, OTHERS), MAX_LIMIT))[
+        "suggestions"
+    ]
     return [
         {
             "source": "global",
-            "sources": ["friends_of_friends" if one["num_friends"] else "most_followed"],
-            "account": show_account(one["user"], call.site),
+            "sources": ["friends_of_friends" if suggestion["num_friends"] else "most_followed"],
+            "account": show_account(suggestion["user"], call.site),
         }
-        for one in found[offset:]
+        for suggestion in suggestions[offset:]
     ]
 
 
@@ -70,7 +72,7 @@ def dismiss_suggestion(call: Call, id: str) -> None:
 
 
 def look_up_profiles(call: Call, name: str) -> list[Json]:
-    """The users whose ids are in this parameter, as far as the viewer may see them."""
+    """Returns the users whose ids are in the parameter `name`, if the viewer may see them."""
     ids = [id for id in call.params.ids(name) if id != "0"]
     if len(ids) > MAX_LIMIT:
         raise call.params.refuse(name, f"must have at most {MAX_LIMIT} items")

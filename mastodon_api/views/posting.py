@@ -18,7 +18,7 @@ from mastodon_api.views.media import describe, find_purpose, read_description
 from mastodon_api.views.scheduled import ScheduledStatus, read_time, show_scheduled
 from tweets import operations as tweets
 
-# The sign inside a handle stays, because it is then the sign of an e-mail address.
+# Matches an @ that begins a word. The second @ of a handle stays, as in an e-mail address.
 _LEADING_SIGN = re.compile(r"(?<![A-Za-z0-9_])[@\uff20]")
 
 
@@ -27,35 +27,37 @@ def post(call: Call) -> Status | ScheduledStatus:
     params, defaults = call.params, accounts.get_preferences()
     parent_id = params.status_id("in_reply_to_id")
     parent = None if parent_id is None else get_tweet(parent_id)
-    usual = narrowest(defaults["visibility"], parent["visibility"] if parent else "")
-    chosen = params.option("visibility", OUR_VISIBILITIES)
-    visibility = chosen or usual
+    default_visibility = narrowest(defaults["visibility"], parent["visibility"] if parent else "")
+    chosen_visibility = params.option("visibility", OUR_VISIBILITIES)
+    visibility = chosen_visibility or default_visibility
 
-    attached = given(
+    attachments = given(
         media_ids=params.ids("media_ids") or None, quote_of=params.status_id("quoted_status_id")
     )
-    part = {"content": "", "language": defaults["language"], **attached}
-    part |= _read_texts(call, needs_text=not attached) | given(poll=_read_poll(params.part("poll")))
+    fields = {"content": "", "language": defaults["language"], **attachments}
+    fields |= _read_texts(call, needs_text=not attachments) | given(
+        poll=_read_poll(params.part("poll"))
+    )
     is_sensitive = params.flag("sensitive")
     is_sensitive = defaults["sensitive"] if is_sensitive is None else is_sensitive
-    part["sensitive"] = is_sensitive and "media_ids" in part
+    fields["sensitive"] = is_sensitive and "media_ids" in fields
     _check_quote_policy(params, visibility)
-    _check_answered(call, part["content"], visibility, parent and parent["author"])
+    _check_answered(call, fields["content"], visibility, parent and parent["author"])
     if visibility == MENTIONED:
-        _check_reachable(_find_names(part["content"]))
-    _check_allowed_mentions(call, part["content"], visibility)
+        _check_reachable(_find_names(fields["content"]))
+    _check_allowed_mentions(call, fields["content"], visibility)
 
     key = given(idempotency_key=call.idempotency_key)
     if params.text("scheduled_at"):
         # A default is only a ceiling, because the account may be locked before that time.
-        ceiling = None if chosen or usual == PUBLIC else usual
-        audience = given(visibility=chosen, widest_visibility=ceiling)
-        saved = tweets.schedule(
-            parts=[part], reply_to=parent_id, scheduled_at=read_time(params), **audience, **key
+        ceiling = None if chosen_visibility or default_visibility == PUBLIC else default_visibility
+        audience = given(visibility=chosen_visibility, widest_visibility=ceiling)
+        response = tweets.schedule(
+            parts=[fields], reply_to=parent_id, scheduled_at=read_time(params), **audience, **key
         )
-        return show_scheduled(saved["draft"], call.site)
+        return show_scheduled(response["draft"], call.site)
     write = tweets.post if parent_id is None else partial(tweets.reply, parent_id)
-    return show_one(call, write(**part, **key, **given(visibility=visibility))["tweet"])
+    return show_one(call, write(**fields, **key, **given(visibility=visibility))["tweet"])
 
 
 @endpoint("PUT /api/v1/statuses/<status:id>", scope="write:statuses")
@@ -63,19 +65,21 @@ def edit(call: Call, id: str) -> Status:
     """Apps send the whole status again. The operation gets only what may change."""
     params, tweet = call.params, _get_own(call, id)
     descriptions = {
-        part.id("id"): read_description(part) for part in params.parts("media_attributes")
+        attributes.id("id"): read_description(attributes)
+        for attributes in params.parts("media_attributes")
     }
-    present, media_ids = [media["id"] for media in tweet["media"]], params.ids("media_ids")
+    current_ids, media_ids = [media["id"] for media in tweet["media"]], params.ids("media_ids")
     is_partial = params.clearable("status") is None
     # A form cannot send an empty list, so a whole status without `media_ids` has no media.
     if (descriptions or is_partial) and not (media_ids or params.has_list("media_ids")):
-        media_ids = present
+        media_ids = current_ids
     keeps_text = tweet["content"] and is_partial
     needs_text = not (keeps_text or media_ids or tweet["quote_of"])
     changes = {"content_warning": "", **_read_texts(call, needs_text=needs_text)}
     changes |= _read_new_mark(params, tweet, changes["content_warning"], has_media=bool(media_ids))
     changes |= given(
-        poll=_read_new_poll(params, tweet), media_ids=None if media_ids == present else media_ids
+        poll=_read_new_poll(params, tweet),
+        media_ids=None if media_ids == current_ids else media_ids,
     )
     text = str(changes.get("content", tweet["content"]))
     _check_quote_policy(params, tweet["visibility"])
@@ -84,20 +88,22 @@ def edit(call: Call, id: str) -> Status:
         _check_reachable(_find_names(text) - _find_names(tweet["content"]))
 
     # An unused upload gets its description first, so that the edit makes only one version.
-    for media_id in filter(descriptions.get, set(media_ids) - set(present)):
+    for media_id in filter(descriptions.get, set(media_ids) - set(current_ids)):
         if find_purpose(media_id) is None:
             describe(media_id, descriptions.pop(media_id))
     edited = tweets.edit(id, check_names=True, **changes)["tweet"]
-    changed = [media_id for media_id in media_ids if descriptions.get(media_id)]
-    described = {media_id: describe(media_id, descriptions[media_id]) for media_id in changed}
+    changed_ids = [media_id for media_id in media_ids if descriptions.get(media_id)]
+    updated_media = {
+        media_id: describe(media_id, descriptions[media_id]) for media_id in changed_ids
+    }
     # The tweet gets the new descriptions a moment later.
-    edited["media"] = [described.get(media["id"], media) for media in edited["media"]]
+    edited["media"] = [updated_media.get(media["id"], media) for media in edited["media"]]
     return show_one(call, edited)
 
 
 @endpoint("DELETE /api/v1/statuses/<status:id>", scope="write:statuses")
 def delete(call: Call, id: str) -> Status:
-    """The response has `text`, with which an app writes the status anew."""
+    """The response has `text`, with which an app redrafts the status."""
     tweet = _get_own(call, id, may_be_repost=True)
     status = show_one(call, tweet)
     if "entry_id" in tweet:
@@ -131,11 +137,14 @@ def _read_texts(call: Call, *, needs_text: bool) -> Json:
 
 
 def _read_new_mark(params: Params, tweet: Json, warning: str, *, has_media: bool) -> Json:
-    """An app's `sensitive` is about media. Apps also repeat the one that a warning has caused."""
+    """Returns the changes that the parameter `sensitive` asks for.
+
+    In apps, the flag applies only to media. They also send it back if a warning has caused it.
+    """
     flag = params.flag("sensitive")
     if has_media:
-        says_nothing = warning and (tweet["content_warning"] or not flag)
-        return {} if says_nothing else given(sensitive=flag)
+        ignores_flag = warning and (tweet["content_warning"] or not flag)
+        return {} if ignores_flag else given(sensitive=flag)
     if tweet["media"] or not tweet["sensitive"]:
         return {}
     if warning:
@@ -159,30 +168,30 @@ def _read_poll(poll: Params) -> Json | None:
 
 
 def _read_new_poll(params: Params, tweet: Json) -> Json | None:
-    """None for the same poll, whose repetition would move its end or erase its votes.
+    """Returns None for an unchanged poll: saving it again would move its end or erase its votes.
 
-    Apps send a duration with every edit, and one always sends `hide_totals` as false.
+    Apps send a duration with every edit, and one app always sends `hide_totals` as false.
     """
-    asked, poll = _read_poll(params.part("poll")), tweet["poll"]
-    if (asked is None) != (poll is None):
+    new_poll, poll = _read_poll(params.part("poll")), tweet["poll"]
+    if (new_poll is None) != (poll is None):
         raise Invalid.of_field("poll", "an edit cannot add or remove a poll")
-    if asked is None:
+    if new_poll is None:
         return None
-    has_same_options = [text.strip() for text in asked["options"]] == [
-        one["text"] for one in poll["options"]
+    has_same_options = [text.strip() for text in new_poll["options"]] == [
+        option["text"] for option in poll["options"]
     ]
-    if not has_same_options or asked.get("multiple", False) != poll["multiple"]:
-        return asked
-    if poll["hide_totals"] or not asked.get("hide_totals"):
+    if not has_same_options or new_poll.get("multiple", False) != poll["multiple"]:
+        return new_poll
+    if poll["hide_totals"] or not new_poll.get("hide_totals"):
         return None
     if poll["num_voters"]:
         problem = "cannot change after the first vote, unless the options change too"
         raise Invalid.of_field("poll[hide_totals]", problem)
-    return {"options": asked["options"], "hide_totals": True}
+    return {"options": new_poll["options"], "hide_totals": True}
 
 
 def _check_quote_policy(params: Params, visibility: str) -> None:
-    """Nobody else can quote the other statuses, so each policy holds for them."""
+    """Refuses to restrict quotes of an open status. Others cannot quote a restricted status."""
     policy = params.text("quote_approval_policy")
     if visibility not in (FOLLOWERS, MENTIONED) and policy not in (None, "public"):
         problem = "everybody may quote a public or unlisted status here"
@@ -199,25 +208,28 @@ def _check_allowed_mentions(call: Call, text: str, visibility: str) -> None:
     mentioned = tweets.find_mentioned(content=text, visibility=visibility)["users"]
     if unexpected := [user for user in mentioned if user["id"] not in allowed]:
         names = ", ".join(f"@{user['username']}" for user in unexpected)
-        shown = get_accounts(unexpected, call.site)
+        account_by_id = get_accounts(unexpected, call.site)
         raise Refusal(
             f"{name}: lacks {names}; remove the mention, or allow it",
-            unexpected_accounts=[shown[user["id"]] for user in unexpected],
+            unexpected_accounts=[account_by_id[user["id"]] for user in unexpected],
         )
 
 
-def _check_answered(call: Call, text: str, visibility: str, answered: Json | None) -> None:
-    """Users of apps remove a name to shut that user out. Here the answered user reads any reply."""
+def _check_answered(call: Call, text: str, visibility: str, parent_author: Json | None) -> None:
+    """Refuses a restricted reply that does not mention the author of its parent.
+
+    On Mastodon, removing the name excludes that user. Here they can read every reply.
+    """
     if (
-        answered is None
-        or answered["id"] == call.viewer_id
+        parent_author is None
+        or parent_author["id"] == call.viewer_id
         or visibility not in (FOLLOWERS, MENTIONED)
     ):
         return
-    if answered["username"].lower() not in _find_names(text):
+    if parent_author["username"].lower() not in _find_names(text):
         raise Invalid.of_field(
             "status",
-            f"must mention @{answered['username']}, who can read every reply to their status",
+            f"must mention @{parent_author['username']}, who can read every reply to their status",
         )
 
 
@@ -225,16 +237,16 @@ def _check_reachable(names: set[str]) -> None:
     """A user who blocks the author looks like one who does not exist."""
     if len(names) > MAX_RECIPIENTS + 1:
         raise Invalid.of_field("status", f"must mention {MAX_RECIPIENTS} users at most")
-    possible = ",".join(name for name in names if re.fullmatch(USERNAME, name))
-    users = accounts.look_up_users(usernames=possible)["users"] if possible else []
+    valid_names = ",".join(name for name in names if re.fullmatch(USERNAME, name))
+    users = accounts.look_up_users(usernames=valid_names)["users"] if valid_names else []
     if unknown := names - {user["username"].lower() for user in users}:
         raise Invalid.of_field("status", f"@{min(unknown)} cannot get a message from you")
 
 
 def _find_answered(tweet: Json, text: str) -> Json | None:
-    """Returns the answered user if the new text must name them.
+    """Returns the author of the parent if the new text must mention them.
 
-    A message that never named them may stay so, as long as its names do not change.
+    A direct message that never mentioned them need not do so while its mentions stay the same.
     """
     users = [
         {"id": mention["user_id"], "username": mention["username"]}
@@ -254,7 +266,7 @@ def _find_names(text: str) -> set[str]:
 
 
 def _text_for_redraft(tweet: Json) -> str:
-    """A message may have recipients that its text does not name. The new text names just them."""
+    """Returns the text. That of a direct message is changed to mention exactly its recipients."""
     text: str = tweet["content"]
     recipients = [user["username"] for user in tweet.get("recipients", ())]
     if tweet["visibility"] != MENTIONED or _find_names(text) == {

@@ -23,7 +23,7 @@ from mastodon_api.params import Params, given
 from mastodon_api.views.media import store
 
 _DATA_URI = re.compile(r"data:[^,]*;base64,(.+)", re.DOTALL)
-# Web apps send these for a picture that the user has not changed.
+# Web apps send these for an image that the user has not changed.
 _NO_PICTURE = ("undefined", "null")
 _QUOTE_POLICIES = {"public": False, "followers": True, "nobody": True}  # whether each restricts
 
@@ -96,7 +96,7 @@ def get_preferences(call: Call) -> Preferences:
 
 
 def _read_preferences(params: Params) -> Json:
-    """Checks them before the profile changes, so that a refusal changes nothing."""
+    """Validates the preferences before the profile changes, so that a refusal changes nothing."""
     source = params.part("source")
     language = source.language("language")
     if source.text("language") and not re.fullmatch("[a-z]{2,3}", language or ""):
@@ -123,7 +123,7 @@ def _read_preferences(params: Params) -> Json:
 
 
 def _is_private(params: Params, visibility: str | None) -> bool:
-    """Whether nobody else can quote a status with the default visibility, once this is saved."""
+    """Returns whether the default visibility will prevent quotes once this request is saved."""
     was_locked, locked = accounts.get_account()["user"]["locked"], params.flag("locked")
     if was_locked if locked is None else locked:
         return True
@@ -140,9 +140,9 @@ def _upload_picture(call: Call, purpose: str) -> Json | None:
 
 
 def _read_data_uri(call: Call, name: str) -> bytes | None:
-    """None if the picture stays, also for an app that sends its URL back.
+    """Returns None if the image is unchanged, as when an app sends its URL back.
 
-    Django reads a part without a file name as text, which destroys a picture.
+    Django reads a multipart field without a file name as text, which destroys an image.
     """
     with suppress(Malformed, ValueError):
         text = call.params.text(name)
@@ -158,8 +158,8 @@ def _read_fields(params: Params) -> list[Json] | None:
     if not params.has_list("fields_attributes"):
         return None
     rows = [
-        {name: (part.text(name) or "").strip() for name in ("name", "value")}
-        for part in params.parts("fields_attributes")
+        {name: (row.text(name) or "").strip() for name in ("name", "value")}
+        for row in params.parts("fields_attributes")
     ]
     if any(row["value"] and not row["name"] for row in rows):
         raise params.refuse("fields_attributes", "give each field a name, or clear its value")
@@ -167,5 +167,7 @@ def _read_fields(params: Params) -> list[Json] | None:
 
 
 def _show(call: Call) -> CredentialAccount:
-    own = accounts.get_account_with_preferences()
-    return show_own_account(own["user"], own["preferences"], own["num_requests"], call.site)
+    response = accounts.get_account_with_preferences()
+    return show_own_account(
+        response["user"], response["preferences"], response["num_requests"], call.site
+    )

@@ -63,19 +63,19 @@ def _read_kinds(call: Call) -> list[str]:
 
 
 def _read_policy(call: Call) -> PushPolicy:
-    """Some apps send it within `data`, and others beside it."""
-    within = call.params.part("data").option("policy", _POLICIES)
-    return within or call.params.option("policy", _POLICIES) or "all"
+    """Some apps send the policy within `data`, and others beside it."""
+    nested_policy = call.params.part("data").option("policy", _POLICIES)
+    return nested_policy or call.params.option("policy", _POLICIES) or "all"
 
 
 def _show(response: Json) -> WebPushSubscription:
     subscription = response["subscription"]
-    chosen = {_TYPES.get(kind) for kind in subscription["kinds"]}
+    enabled_types = {_TYPES.get(kind) for kind in subscription["kinds"]}
     return {
         "id": subscription["id"],
         "endpoint": subscription["endpoint"],
         "standard": subscription["is_standard"],
         "server_key": get_push_key(),
         "policy": subscription["policy"],
-        "alerts": {type: type in chosen for type in (*_TYPES.values(), *_OTHER_TYPES)},
+        "alerts": {type: type in enabled_types for type in (*_TYPES.values(), *_OTHER_TYPES)},
     }

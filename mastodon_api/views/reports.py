@@ -42,7 +42,7 @@ def report(call: Call) -> Report:
     text = "\n".join(
         filter(None, (params.text("comment"), rules and f"Paragraphs of the rules: {rules}"))
     )
-    sent = moderation.report(
+    stored_report = moderation.report(
         _REASONS.get(category, "other"),
         user_id,
         tweet_ids=tweet_ids,
@@ -50,13 +50,13 @@ def report(call: Call) -> Report:
         idempotency_key=call.idempotency_key,
     )["report"]
     return {
-        "id": sent["id"],
+        "id": stored_report["id"],
         "action_taken": False,
         "action_taken_at": None,
         "category": category if category in _REASONS else "other",
-        "comment": sent["text"],
+        "comment": stored_report["text"],
         "forwarded": False,
-        "created_at": sent["created_at"],
+        "created_at": stored_report["created_at"],
         "status_ids": list(map(status_id, tweet_ids)),
         "rule_ids": [],
         "target_account": show_account(users[0], call.site),

@@ -53,7 +53,7 @@ class ScheduledStatus(TypedDict):
 
 @endpoint("GET /api/v1/scheduled_statuses", scope="read:statuses")
 def list_scheduled(call: Call) -> list[ScheduledStatus]:
-    """The soonest first."""
+    """Returns the scheduled statuses, soonest first."""
     drafts = read_downwards(call, tweets.list_scheduled, "scheduled", STATUSES, simple="true")
     return [show_scheduled(draft, call.site) for draft in drafts]
 
@@ -86,21 +86,25 @@ def read_time(params: Params) -> str:
 
 
 def show_scheduled(draft: Json, site: str) -> ScheduledStatus:
-    [part] = draft["parts"]
-    marked = {"sensitive": False, "content_warning": "", "media": part.get("media_ids")} | part
+    [post] = draft["parts"]
+    warning_fields = {
+        "sensitive": False,
+        "content_warning": "",
+        "media": post.get("media_ids"),
+    } | post
     return {
         "id": draft["id"],
         "scheduled_at": draft["scheduled_at"],
         "params": {
-            "text": part.get("content", ""),
+            "text": post.get("content", ""),
             "visibility": VISIBILITIES[narrowest(draft["visibility"], draft["widest_visibility"])],
-            "sensitive": is_sensitive(marked),
-            "spoiler_text": show_warning(marked),
-            "language": part.get("language") or None,
-            "media_ids": part.get("media_ids", []),
-            "poll": _show_poll(part["poll"]) if "poll" in part else None,
+            "sensitive": is_sensitive(warning_fields),
+            "spoiler_text": show_warning(warning_fields),
+            "language": post.get("language") or None,
+            "media_ids": post.get("media_ids", []),
+            "poll": _show_poll(post["poll"]) if "poll" in post else None,
             "in_reply_to_id": draft["reply_to"] and status_id(draft["reply_to"]),
-            "quoted_status_id": part.get("quote_of") and status_id(part["quote_of"]),
+            "quoted_status_id": post.get("quote_of") and status_id(post["quote_of"]),
             "scheduled_at": None,
             "idempotency": None,
         },

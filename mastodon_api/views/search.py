@@ -1,4 +1,4 @@
-"""Search for accounts, hashtags and statuses, also by the URL of one."""
+"""Search for accounts, hashtags and statuses, by words or by a URL."""
 
 import re
 from contextlib import suppress
@@ -37,7 +37,7 @@ class Results(TypedDict):
 
 @endpoint("GET /api/v2/search", scope="read:search")
 def find(call: Call) -> Results:
-    """Only users search by words. A guest finds an account by its name, a status by its URL."""
+    """Searching by words needs a log-in. Anybody can look up a username or a status's URL."""
     text = call.params.required("q").strip()
     type = call.params.option("type", _TYPES) or (
         "hashtags" if re.fullmatch(r"#\S+", text) else None
@@ -95,14 +95,14 @@ def _find_accounts(call: Call, text: str, limits: Limits) -> list[Account]:
 
 
 def _find_tweets(call: Call, text: str) -> list[Json]:
-    """Without `read:statuses`, a token finds only the tweets that a guest would find."""
+    """Without `read:statuses`, a token finds only the tweets that anybody can find."""
     if _URL.fullmatch(text):
-        found, open_to_guests = _find_by_url(call, text), {PUBLIC, UNLISTED}
+        matches, open_visibilities = _find_by_url(call, text), {PUBLIC, UNLISTED}
     else:
-        found, open_to_guests = _find_by_words(call, text) if call.viewer_id else [], {PUBLIC}
+        matches, open_visibilities = _find_by_words(call, text) if call.viewer_id else [], {PUBLIC}
     if call.session and scopes.covers(call.session.scopes, "read:statuses"):
-        return found
-    return [tweet for tweet in found if tweet["visibility"] in open_to_guests]
+        return matches
+    return [tweet for tweet in matches if tweet["visibility"] in open_visibilities]
 
 
 def _find_by_url(call: Call, text: str) -> list[Json]:

@@ -65,17 +65,17 @@ def get_source(call: Call, id: str) -> StatusSource:
 
 @endpoint("GET /api/v1/statuses/<status:id>/context", scope="read:statuses")
 def get_context(call: Call, id: str) -> Context:
-    found = tweets.get_context(id)
-    statuses, above = (
-        show_statuses(call, found["ancestors"] + found["descendants"]),
-        len(found["ancestors"]),
+    thread = tweets.get_context(id)
+    statuses, num_ancestors = (
+        show_statuses(call, thread["ancestors"] + thread["descendants"]),
+        len(thread["ancestors"]),
     )
-    return {"ancestors": statuses[:above], "descendants": statuses[above:]}
+    return {"ancestors": statuses[:num_ancestors], "descendants": statuses[num_ancestors:]}
 
 
 @endpoint("GET /api/v1/statuses/<status:id>/history", scope="read:statuses")
 def get_history(call: Call, id: str) -> list[StatusEdit]:
-    """The newest 100 versions, the oldest first."""
+    """Returns the newest 100 versions, the oldest first."""
     tweet = get_tweet(id)
     status = show_one(call, tweet)
     versions = tweets.get_history(id, limit=MAX_LIMIT)["versions"]
@@ -95,8 +95,10 @@ def list_likers(call: Call, id: str) -> list[Account]:
     return read_accounts(call, tweets.list_likes, tweet_id=id)
 
 
-def _show_version(version: Json, status: Status, present: list[Json], site: str) -> StatusEdit:
-    version.setdefault("media", present)  # servers of format 4 send none
+def _show_version(
+    version: Json, status: Status, current_media: list[Json], site: str
+) -> StatusEdit:
+    version.setdefault("media", current_media)  # servers of format 4 send none
     options = [{"title": title} for title in version["poll_options"]]
     return {
         "content": html.show_content(version["content"], version["entities"], site),

@@ -71,7 +71,7 @@ for _name, _write, _scope in (
 
 @endpoint("GET /api/v1/followed_tags", scope="read:follows")
 def list_followed(call: Call) -> list[Tag]:
-    """A user follows 100 at most, so one page has all."""
+    """A user follows at most 100 hashtags, so one page has all."""
     return show_tags(call, [tag["name"] for tag in accounts.list_tags()["tags"]])
 
 
@@ -105,8 +105,8 @@ def list_featured(call: Call, id: str) -> list[FeaturedTag]:
             "id": tag["id"],
             "name": tag["name"],
             "url": tag_url(tag["name"], call.site),
-            "statuses_count": str(used["num_tweets"] if (used := uses.get(tag["tag"])) else 0),
-            "last_status_at": used["used_at"][:10] if used else None,
+            "statuses_count": str(usage["num_tweets"] if (usage := uses.get(tag["tag"])) else 0),
+            "last_status_at": usage["used_at"][:10] if usage else None,
         }
         for tag in tags
     ]
@@ -114,9 +114,9 @@ def list_featured(call: Call, id: str) -> list[FeaturedTag]:
 
 @endpoint("GET /api/v1/featured_tags/suggestions", scope="read:accounts")
 def suggest_featured(call: Call) -> list[Tag]:
-    """The other hashtags of the user's newest public tweets, the most used first."""
-    posted = tweets.list_public_of_user(call.require_user(), limit=MAX_LIMIT)["tweets"]
-    names = [hashtag["tag"] for tweet in posted for hashtag in tweet["entities"]["hashtags"]]
+    """Returns the unfeatured hashtags of the user's newest public tweets, most used first."""
+    recent_tweets = tweets.list_public_of_user(call.require_user(), limit=MAX_LIMIT)["tweets"]
+    names = [hashtag["tag"] for tweet in recent_tweets for hashtag in tweet["entities"]["hashtags"]]
     spellings, uses = {fold(name): name for name in names}, Counter(map(fold, names))
     tags = show_tags(call, [spellings[tag] for tag, _ in uses.most_common()])
     return [tag for tag in tags if not tag["featuring"]][:MAX_FEATURED_TAGS]
@@ -147,7 +147,7 @@ def show_tags(call: Call, names: Collection[str]) -> list[Tag]:
 
 
 def _show_to_any_token(call: Call, names: Collection[str]) -> list[Tag]:
-    """The followed hashtags are private."""
+    """Leaves out `following` unless the token may read follows."""
     tags = show_tags(call, names)
     if call.session and not covers(call.session.scopes, "read:follows"):
         for tag in tags:
@@ -156,6 +156,6 @@ def _show_to_any_token(call: Call, names: Collection[str]) -> list[Tag]:
 
 
 def _find(tags: list[T], is_wanted: Callable[[T], bool]) -> T:
-    if (found := next(filter(is_wanted, tags), None)) is None:
+    if (tag := next(filter(is_wanted, tags), None)) is None:
         raise no_such("featured hashtag")
-    return found
+    return tag

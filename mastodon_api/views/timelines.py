@@ -32,12 +32,12 @@ def public(call: Call) -> list[Status]:
 def of_hashtag(call: Call, name: str) -> list[Status]:
     if call.params.flag("remote"):
         return []
-    others = {
+    tag_filters = {
         f"{mode}_of": ",".join(call.params.texts(mode)) or None for mode in ("any", "all", "none")
     }
     try:
         return read_statuses(
-            call, tweets.list_of_hashtag, tag=name, only=_read_only(call), **others
+            call, tweets.list_of_hashtag, tag=name, only=_read_only(call), **tag_filters
         )
     except NotFound:  # no tweet can have this hashtag
         return []
@@ -51,7 +51,7 @@ def of_account(call: Call, id: str) -> list[Status]:
         if params.flag("exclude_direct"):
             pinned = [tweet for tweet in pinned if tweet["visibility"] != MENTIONED]
         return [] if params.text("max_id") else show_statuses(call, pinned)
-    left_out = {
+    exclusions = {
         "replies": params.flag("exclude_replies"),
         "reposts": params.flag("exclude_reblogs"),
         "messages": params.flag("exclude_direct"),
@@ -61,7 +61,7 @@ def of_account(call: Call, id: str) -> list[Status]:
         tweets.list_of_user,
         name=name,
         only=_read_only(call),
-        without=",".join(filter(left_out.get, left_out)) or None,
+        without=",".join(filter(exclusions.get, exclusions)) or None,
         all_of=params.text("tagged"),
     )
 

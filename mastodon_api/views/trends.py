@@ -17,11 +17,11 @@ from tweets import operations as tweets
 
 @endpoint("GET /api/v1/trends/statuses", scope=None)
 def list_statuses(call: Call) -> list[Status]:
-    """It refuses no token. One that may not read statuses gets the list of a guest."""
+    """Treats a token that may not read statuses as anonymous, instead of refusing it."""
     address = client_address(call.request)
     session = _find_reader(call, address)
     with acting(token=session.access_token if session else None, address=address):
-        return _read(replace(call, session=session))  # it shares the headers
+        return _read(replace(call, session=session))  # the copy shares `call.headers`
 
 
 def _find_reader(call: Call, address: str) -> AppSession | None:
@@ -34,7 +34,7 @@ def _find_reader(call: Call, address: str) -> AppSession | None:
 
 
 def _read(call: Call) -> list[Status]:
-    """`offset` counts the statuses that the viewer is shown, so it is no cursor."""
+    """`offset` counts the statuses that the viewer is shown, so it is not a cursor."""
     offset, limit = call.params.number("offset") or 0, read_limit(call, STATUSES)
     end = offset + limit
     page = tweets.list_trending_tweets(limit=min(end, MAX_LIMIT))
