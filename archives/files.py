@@ -1,4 +1,4 @@
-"""The files of jobs in the storage: a folder for each job.
+"""Stores the files of jobs, in one folder per job.
 
 An export is stored in chunks while it is written. So no step takes long, and no machine needs room
 for all of it. Each function raises `Unavailable` while the storage is down.
@@ -34,7 +34,7 @@ def temporary_file() -> IO[bytes]:
 
 
 class ChunkWriter:
-    """A stream that can't seek. `finish` stores the last chunk; after `close`, nothing is."""
+    """A non-seekable output stream. `finish` stores the last chunk. `close` discards it."""
 
     def __init__(self, job_id: int, run: int) -> None:
         self._job_id, self._run = job_id, run
@@ -70,31 +70,33 @@ class ChunkWriter:
 
 
 class ChunkReader:
-    """Some bytes of an export, as a stream. Raises `FileNotFoundError`."""
+    """A stream over a byte range of an export. Raises `FileNotFoundError`."""
 
-    def __init__(self, job_id: int, run: int, part: range) -> None:
-        self._job_id, self._run, self._left = job_id, run, part
+    def __init__(self, job_id: int, run: int, byte_range: range) -> None:
+        self._job_id, self._run, self._remaining = job_id, run, byte_range
         self._chunk = self._open()
 
     def read(self, size: int) -> bytes:
         block = self._chunk.read(size)
-        if self._left and not block:
+        if self._remaining and not block:
             self._chunk.close()
             self._chunk = self._open()
             block = self._chunk.read(size)
-        self._left = self._left[len(block) :]
+        self._remaining = self._remaining[len(block) :]
         return block
 
     def close(self) -> None:
         self._chunk.close()
 
     def _open(self) -> Part:
-        within = range(self._left.start % CHUNK_BYTES, CHUNK_BYTES)[: len(self._left)]
-        return Part(_chunk_key(self._job_id, self._run, self._left.start), within)
+        chunk_range = range(self._remaining.start % CHUNK_BYTES, CHUNK_BYTES)[
+            : len(self._remaining)
+        ]
+        return Part(_chunk_key(self._job_id, self._run, self._remaining.start), chunk_range)
 
 
 def is_complete(job_id: int, run: int, size: int) -> bool:
-    """Whether the storage has all chunks of an export."""
+    """Returns whether the storage has all chunks of an export."""
     chunks = {_chunk_key(job_id, run, offset) for offset in range(0, size, CHUNK_BYTES)}
     return chunks <= set(list_keys(job_id))
 

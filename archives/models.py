@@ -28,19 +28,19 @@ UNFINISHED = (State.WAITING, State.RUNNING)
 
 class Job(models.Model):
     id = models.BigIntegerField(primary_key=True)
-    user_id = models.BigIntegerField()  # accounts' id; no foreign key crosses
+    user_id = models.BigIntegerField()  # not a foreign key, because accounts owns the users
     kind = models.CharField(max_length=8, choices=Kind)
     state = models.CharField(max_length=8, choices=State, default=State.WAITING)
     error = models.TextField(default="")  # why it failed, for its owner
     expires_at = models.DateTimeField(db_index=True)
 
     file_name = models.TextField(default="")
-    size = models.BigIntegerField(default=0)  # of the upload or the finished export, in bytes
+    size = models.BigIntegerField(default=0)  # bytes in the upload or the finished export
     has_files = models.BooleanField(default=True)  # until the worker has deleted them
-    # Of an import: one of `archives.reading.KINDS`, and the widest visibility of its tweets.
+    # An import's kind (one of `archives.reading.KINDS`), and the widest visibility of its tweets.
     content = models.CharField(max_length=16, default="")
     visibility = models.CharField(max_length=16, default="")
-    # It leaves out the tweets that the user has deleted since exporting them. Null means no.
+    # Whether to skip tweets that the user has deleted since exporting them. Null means no.
     skips_deleted = models.BooleanField(null=True)
     # `archives.reading.VERSION` of the worker that counted the records.
     reader_version = models.SmallIntegerField(null=True)
@@ -51,11 +51,11 @@ class Job(models.Model):
     used = models.IntegerField(default=0)
     num_problems = models.IntegerField(default=0)
 
-    # A worker may take it after this time. The worker that has it keeps postponing the time.
+    # A worker may take the job after this time. The worker with the lease keeps postponing it.
     due_at = models.DateTimeField(default=timezone.now)
-    # Grows whenever a worker takes it, so that an earlier worker can't write any more.
+    # Increases whenever a worker takes the job, so that an earlier worker can't write any more.
     run = models.IntegerField(default=0)
-    # Runs in a row that may have ended with their worker's death.
+    # The number of consecutive runs that may have ended in a worker's crash.
     attempts = models.SmallIntegerField(default=0)
 
     idempotency_key = models.TextField(default="")

@@ -1,4 +1,4 @@
-"""Exports and imports of one's own data. None has a scope: they are closed to apps of others."""
+"""Exports and imports of a user's data. They have no scope, so third-party apps can't use them."""
 
 from django.http import HttpRequest, HttpResponseBase
 
@@ -26,8 +26,8 @@ def _example(**values: object) -> Json:
     return {"job": show_job(Job(id=_ID, expires_at=created_at(_ID) + KEPT, **values))}
 
 
-def _is_unfinished(answer: Json) -> bool:
-    return answer["job"]["state"] in UNFINISHED
+def _is_unfinished(response: Json) -> bool:
+    return response["job"]["state"] in UNFINISHED
 
 
 @operation(
@@ -59,7 +59,10 @@ def start_export(caller: SignedIn, password: str, idempotency_key: str | None = 
 
 
 def send_export(request: HttpRequest) -> HttpResponseBase:
-    """The download, for gateways. The bytes come from the storage, since a call is one message."""
+    """Serves the download for gateways.
+
+    The bytes come straight from the storage, because an RPC carries only one message.
+    """
     return views.send(request, list_jobs(kind="export", limit=1)["jobs"])
 
 
@@ -114,7 +117,7 @@ def list_jobs(
 ) -> Json:
     """My exports and imports.
 
-    Those of the last week, newest first.
+    Lists the jobs of the last week, newest first.
     """
     page = selectors.list_jobs(
         user_id=caller.viewer_id, kind=kind, cursor=read_cursor(cursor), limit=limit
@@ -158,9 +161,12 @@ def list_problems(
 ) -> Json:
     """The lines that an import could not use.
 
-    The first 5,000, each with its cause.
+    Lists the first 5,000 lines, each with its cause.
     """
     job = selectors.get_own(require_id(job_id, "job"), user_id=caller.viewer_id)
     page = selectors.list_problems(job, cursor=read_cursor(cursor), limit=limit)
-    problems = [{"where": one.where, "text": one.text, "cause": one.cause} for one in page.items]
+    problems = [
+        {"where": problem.where, "text": problem.text, "cause": problem.cause}
+        for problem in page.items
+    ]
     return {"problems": problems, "next": format_cursor(page.next)}

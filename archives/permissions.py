@@ -6,5 +6,5 @@ from common.permissions import Decision, Rule
 
 @Rule
 def use_job(*, user_id: int, owner_id: int) -> Decision:
-    """To read or remove it. Others do not learn that it exists."""
+    """Only the owner may read or remove a job. Other users do not learn that it exists."""
     return user_id == owner_id or no_such("job")

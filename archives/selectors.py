@@ -12,12 +12,12 @@ NEEDS_FILES = Q(state__in=UNFINISHED) | Q(kind=Kind.EXPORT, state=State.DONE)
 
 
 def current_jobs() -> QuerySet[Job]:
-    """Neither removed nor expired, whether or not the worker has pruned them."""
+    """Returns the jobs that are neither removed nor expired, regardless of pruning."""
     return Job.objects.filter(expires_at__gt=timezone.now()).exclude(state=State.REMOVED)
 
 
 def due_jobs() -> QuerySet[Job]:
-    """Those that wait for a worker, the longest wait first."""
+    """Returns the jobs that are waiting for a worker, longest wait first."""
     due = current_jobs().filter(has_files=True, state__in=UNFINISHED, due_at__lte=timezone.now())
     return due.order_by("due_at")
 

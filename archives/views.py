@@ -1,4 +1,4 @@
-"""Sends an export to its owner. The address names no export, so it can't name another's."""
+"""Sends an export to its owner. The URL has no id, so it can't refer to another user's export."""
 
 from collections.abc import Sequence
 from functools import partial
@@ -40,7 +40,7 @@ class ExportView(PlainView):
 
 
 def send(request: HttpRequest, own_jobs: Sequence[Json]) -> HttpResponseBase:
-    """Reads no row, so a gateway without archives' database can call it."""
+    """Sends the finished export. Reads no rows, so it works in a gateway without the database."""
     job = next((job for job in own_jobs if job["download"]), None)
     if job is None:
         raise NotFound(

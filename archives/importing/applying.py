@@ -10,7 +10,7 @@ from archives.reading.records import Listed, Preference, Problem, Record, Tweet,
 from common.errors import no_such
 from grpc_services.clients import accounts
 
-# The work of a batch, in plain tweets. A line of a list takes a transaction of its own.
+# A plain tweet has a weight of 1. A list entry weighs more because it needs its own transaction.
 _BATCH = 200
 _LINE = 4
 _PICTURE = 25
@@ -18,23 +18,25 @@ _PICTURE_BYTES = 100_000  # a batch that waits for a video uploads all its files
 
 
 def batches(records: Iterable[Record]) -> Iterator[list[Record]]:
-    """Each takes a few seconds at most."""
+    """Yields batches that take at most a few seconds to import."""
     batch: list[Record] = []
-    work = 0
+    weight = 0
     for record in records:
         batch.append(record)
-        work += _weigh(record)
-        if work >= _BATCH:
+        weight += _weigh(record)
+        if weight >= _BATCH:
             yield batch
-            batch, work = [], 0
+            batch, weight = [], 0
     if batch:
         yield batch
 
 
 def _weigh(record: Record) -> int:
     if isinstance(record, Tweet):
-        pictures = (max(_PICTURE, one.size // _PICTURE_BYTES) for one in record.pictures)
-        return 1 + len(record.text) // 1000 + sum(pictures)
+        attachment_weights = (
+            max(_PICTURE, attachment.size // _PICTURE_BYTES) for attachment in record.pictures
+        )
+        return 1 + len(record.text) // 1000 + sum(attachment_weights)
     return _LINE if isinstance(record, Listed | Preference) else 1
 
 
@@ -45,7 +47,7 @@ def apply(
     visibility: str | None = None,
     skips_deleted: bool = False,
 ) -> Outcome:
-    """`visibility` is the widest that a tweet gets. `skips_deleted` is as in `Job`.
+    """Imports the batch. `visibility` caps the tweets' visibility. For `skips_deleted`, see `Job`.
 
     After `Unavailable` and `TooMany` the caller repeats the batch. `NotFound` means that the
     account is suspended or deleted.
@@ -54,17 +56,21 @@ def apply(
     if user is None:
         raise no_such("user")
     batch = [*map(_unless_ended, batch)]
-    outcome = Outcome(problems=[one for one in batch if isinstance(one, Problem)])
-    lines = [one for one in batch if isinstance(one, Listed)]
+    outcome = Outcome(problems=[record for record in batch if isinstance(record, Problem)])
+    lines = [record for record in batch if isinstance(record, Listed)]
     # A list of people must exist before its members, a block before the tweets that it hides, and a
     # tweet before its bookmark.
-    preferences.apply([one for one in batch if isinstance(one, Preference)], user_id, outcome)
-    relations.apply([one for one in lines if one.kind != "bookmarks"], user_id, outcome)
-    archived = [one for one in batch if isinstance(one, Tweet)]
-    tweets.apply(archived, user, visibility, outcome, skips_deleted=skips_deleted)
-    relations.add_bookmarks([one for one in lines if one.kind == "bookmarks"], user_id, outcome)
+    preferences.apply(
+        [record for record in batch if isinstance(record, Preference)], user_id, outcome
+    )
+    relations.apply([record for record in lines if record.kind != "bookmarks"], user_id, outcome)
+    archived_tweets = [record for record in batch if isinstance(record, Tweet)]
+    tweets.apply(archived_tweets, user, visibility, outcome, skips_deleted=skips_deleted)
+    relations.add_bookmarks(
+        [record for record in lines if record.kind == "bookmarks"], user_id, outcome
+    )
     positions = {record.where: position for position, record in enumerate(batch)}
-    outcome.problems.sort(key=lambda one: positions[one.where])
+    outcome.problems.sort(key=lambda record: positions[record.where])
     return outcome
 
 

@@ -7,7 +7,7 @@ from archives.reading.records import Problem, Record, problem
 
 @dataclass(slots=True)
 class Outcome:
-    used: int = 0  # records that are in the account now, also from earlier
+    used: int = 0  # records that are in the account now, even if they were there before
     problems: list[Problem] = field(default_factory=list)
 
     def add(self, record: Record, refusal: str | None) -> None:

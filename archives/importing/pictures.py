@@ -1,4 +1,4 @@
-"""Uploads the pictures and videos of an imported tweet."""
+"""Uploads the images and videos of an imported tweet."""
 
 from collections.abc import Collection, Sequence
 
@@ -11,38 +11,40 @@ from common.errors import Conflict, Invalid
 from common.text.storable import storable
 from grpc_services.clients import imports, own_data
 
-_MAX_FILES = 20  # of one tweet
+_MAX_FILES = 20  # per tweet
 _TOO_MANY = f"a tweet can bring {_MAX_FILES} files at most"
 
 
 def upload_all(tweet: Tweet, user_id: int) -> tuple[list[imports.Upload], list[str]]:
-    """The uploads, and a cause for each picture that has none."""
-    kept: list[imports.Upload] = []
+    """Returns the uploads, and the cause for each attachment that could not be uploaded."""
+    completed_uploads: list[imports.Upload] = []
     causes = [_TOO_MANY] if len(tweet.pictures) > _MAX_FILES else []
-    for number, picture in enumerate(tweet.pictures[:_MAX_FILES]):
+    for number, attachment in enumerate(tweet.pictures[:_MAX_FILES]):
         key = f"{imports.UPLOAD_KEY_PREFIX}{tweet.key}:{number}"
         try:
-            kept.append(_upload(picture, user_id, key=key))
+            completed_uploads.append(_upload(attachment, user_id, key=key))
         except Unreadable as error:
             causes.append(f"the file {error.message}")
         except Conflict:
             causes.append("it differs from the file that you imported for this tweet before")
         except Invalid as error:
             causes.append(error.message.replace("file: ", "it ", 1))
-    return kept, [f"a picture or video is left out: {cause}" for cause in causes]
+    return completed_uploads, [f"a picture or video is left out: {cause}" for cause in causes]
 
 
 def list_cuts(tweet: Tweet) -> list[str]:
     """Returns a problem if a description is too long to be kept whole."""
-    most = media_limits.MAX_ALT_LENGTH
-    is_cut = any(len(storable(picture.alt)) > most for picture in tweet.pictures)
+    max_length = media_limits.MAX_ALT_LENGTH
+    is_truncated = any(len(storable(attachment.alt)) > max_length for attachment in tweet.pictures)
     return (
-        [f"the description of a picture or video is cut to {most:,} characters"] if is_cut else []
+        [f"the description of a picture or video is cut to {max_length:,} characters"]
+        if is_truncated
+        else []
     )
 
 
 def group(uploaded: Sequence[imports.Upload], present_ids: Collection[int]) -> list[list[int]]:
-    """The ids for each post, which shows four images or one video.
+    """Groups the uploads' ids by post. A post shows up to four images or one video.
 
     The first group is for the tweet itself, so it has the uploads that the tweet shows already.
     """
@@ -59,7 +61,10 @@ def group(uploaded: Sequence[imports.Upload], present_ids: Collection[int]) -> l
 
 
 def were_any_removed(user_id: int) -> bool:
-    """Whether moderators have removed pictures of the user. Their action does not say which."""
+    """Returns whether moderators have removed any of the user's media.
+
+    Their action does not record which media.
+    """
     cursor: int | None = 0
     while cursor is not None:
         page = own_data.get_page("moderation", "moderation", user_id=user_id, after_id=cursor)
@@ -69,13 +74,13 @@ def were_any_removed(user_id: int) -> bool:
     return False
 
 
-def _upload(picture: Picture, user_id: int, *, key: str) -> imports.Upload:
-    if picture.size > media_limits.MAX_VIDEO_BYTES:
+def _upload(attachment: Picture, user_id: int, *, key: str) -> imports.Upload:
+    if attachment.size > media_limits.MAX_VIDEO_BYTES:
         raise Invalid("it is too large")
-    alt = storable(picture.alt)[: media_limits.MAX_ALT_LENGTH]
+    alt = storable(attachment.alt)[: media_limits.MAX_ALT_LENGTH]
     with files.temporary_file() as copy:
-        picture.copy_to(copy)
+        attachment.copy_to(copy)
         copy.seek(0)
         with uploads.stored(File(copy)) as upload_key:
-            file = imports.ArchivedFile(upload_key, key, alt, picture.is_gif, *picture.focus)
+            file = imports.ArchivedFile(upload_key, key, alt, attachment.is_gif, *attachment.focus)
             return imports.add_upload(file, user_id=user_id)

@@ -12,17 +12,22 @@ from grpc_services.clients import imports
 
 
 def apply(preferences: Sequence[Preference], user_id: int, outcome: Outcome) -> None:
-    asked = [
+    requests = [
         imports.ImportedPreference(
-            one.kind, one.text, one.whole_word, one.contexts, one.action, duration_to(one.until)
+            preference.kind,
+            preference.text,
+            preference.whole_word,
+            preference.contexts,
+            preference.action,
+            duration_to(preference.until),
         )
-        for one in preferences
+        for preference in preferences
     ]
-    refusals = imports.add_preferences(asked, user_id=user_id)
-    for one, refusal in zip(preferences, refusals, strict=True):
-        outcome.add(one, refusal)
+    refusals = imports.add_preferences(requests, user_id=user_id)
+    for preference, refusal in zip(preferences, refusals, strict=True):
+        outcome.add(preference, refusal)
 
 
 def duration_to(until: datetime | None) -> int:
-    """The seconds that are left of a mute; 0 means for ever."""
+    """Returns the seconds until a mute ends, or 0 if it never ends."""
     return max(ceil((until - timezone.now()).total_seconds()), 1) if until else 0

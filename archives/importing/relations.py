@@ -14,48 +14,54 @@ _ELSEWHERE = "this is on another site"
 
 
 def apply(lines: Sequence[Listed], user_id: int, outcome: Outcome) -> None:
-    people = []
+    local_lines = []
     for line in lines:
         if _is_ours(line.host):
-            people.append(line)
+            local_lines.append(line)
         else:
             outcome.report(line, _ELSEWHERE)
     relations = [
         imports.ImportedRelation(
-            one.kind,
-            one.name,
-            one.hides_notifications,
-            one.list_name,
-            duration_to(one.until),
-            one.note,
+            line.kind,
+            line.name,
+            line.hides_notifications,
+            line.list_name,
+            duration_to(line.until),
+            line.note,
         )
-        for one in people
+        for line in local_lines
     ]
     refusals = imports.add_relations(relations, user_id=user_id)
-    for line, refusal in zip(people, refusals, strict=True):
+    for line, refusal in zip(local_lines, refusals, strict=True):
         outcome.add(line, refusal)
 
 
 def add_bookmarks(lines: Sequence[Listed], user_id: int, outcome: Outcome) -> None:
-    """A bookmark of one's own tweet follows that tweet to the id that its import gave it."""
+    """Adds bookmarks. A bookmark of the user's own imported tweet points to its new id."""
     keys = {key for line in lines for key in (line.name, line.alias) if key}
-    known = imports.find_known(keys, user_id=user_id).tweets
-    own = {line.name: known[line.alias] for line in lines if line.alias in known} | known
-    here = []
+    known_tweets = imports.find_known(keys, user_id=user_id).tweets
+    own_tweets = {
+        line.name: known_tweets[line.alias] for line in lines if line.alias in known_tweets
+    } | known_tweets
+    local_lines = []
     for line in lines:
-        if line.name in own or _is_ours(line.host):
-            here.append(line)
+        if line.name in own_tweets or _is_ours(line.host):
+            local_lines.append(line)
         else:
             outcome.report(line, _ELSEWHERE)
     bookmarks = [
-        imports.Bookmarked(str(own[one.name].id) if one.name in own else one.name, one.folder)
-        for one in here
+        imports.Bookmarked(
+            str(own_tweets[line.name].id) if line.name in own_tweets else line.name, line.folder
+        )
+        for line in local_lines
     ]
-    for line, refusal in zip(here, imports.add_bookmarks(bookmarks, user_id=user_id), strict=True):
+    for line, refusal in zip(
+        local_lines, imports.add_bookmarks(bookmarks, user_id=user_id), strict=True
+    ):
         outcome.add(line, refusal)
 
 
 def _is_ours(host: str) -> bool:
-    """Patterns in `ALLOWED_HOSTS` don't count: with `*`, people would follow namesakes."""
-    named = (name.lower().removeprefix(".") for name in settings.ALLOWED_HOSTS)
-    return host in {"", urlsplit(settings.SITE_URL).hostname, *named}
+    """Ignores patterns in `ALLOWED_HOSTS`: with `*`, users would follow local namesakes."""
+    allowed_hosts = (name.lower().removeprefix(".") for name in settings.ALLOWED_HOSTS)
+    return host in {"", urlsplit(settings.SITE_URL).hostname, *allowed_hosts}

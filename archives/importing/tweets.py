@@ -25,7 +25,7 @@ _WIDER = (
 )
 _REMOVED = "no picture is added to this tweet, because moderators have removed some of yours"
 _UNQUOTED = "the quoted tweet is not among yours, so it becomes a link"
-_VIDEO_SECONDS = 3  # between two looks at a video that is being encoded
+_VIDEO_SECONDS = 3  # while a video is being encoded
 
 
 class _Media(NamedTuple):
@@ -43,44 +43,46 @@ def apply(
     skips_deleted: bool,
 ) -> None:
     keys = {key for tweet in tweets for key in (tweet.key, tweet.alias) if key}
-    known = imports.find_known(keys, user_id=user.id)
+    earlier_imports = imports.find_known(keys, user_id=user.id)
     were_any_removed = cache(partial(pictures.were_any_removed, user.id))
     posts: list[ImportedTweet] = []
-    sent: list[tuple[Tweet, list[str]]] = []  # each with its losses
+    sent_tweets: list[tuple[Tweet, list[str]]] = []  # each tweet with its losses
     is_ready = True
     for tweet in tweets:
-        existing = known.tweets.get(tweet.key)
-        repaired = existing if existing and existing.is_repairable else None
-        is_new = known.keys.isdisjoint({tweet.key, tweet.alias})
+        existing = earlier_imports.tweets.get(tweet.key)
+        to_repair = existing if existing and existing.is_repairable else None
+        is_new = earlier_imports.keys.isdisjoint({tweet.key, tweet.alias})
         post = _as_post(tweet, _narrowest(tweet.visibility, visibility, user))
         if is_new and skips_deleted and tweet.author_id == user.id:
             outcome.report(tweet, _DELETED)
-        elif repaired and _is_wider(repaired.visibility, post.visibility):
+        elif to_repair and _is_wider(to_repair.visibility, post.visibility):
             outcome.add(tweet, None)
             outcome.report(tweet, _WIDER)
-        elif is_new or repaired:
-            if repaired:  # its new continuations get no more readers than it has
-                post = replace(post, visibility=repaired.visibility)
-            media = _bring_media(tweet, user.id, repaired, were_any_removed)
+        elif is_new or to_repair:
+            if to_repair:  # its new continuations get no more readers than it has
+                post = replace(post, visibility=to_repair.visibility)
+            media = _bring_media(tweet, user.id, to_repair, were_any_removed)
             is_ready &= media.is_ready
             posts += _split(_with_links(post, tweet, media), media.groups)
-            sent.append((tweet, [*tweet.losses, *media.losses, *pictures.list_cuts(tweet)]))
+            sent_tweets.append((tweet, [*tweet.losses, *media.losses, *pictures.list_cuts(tweet)]))
         else:
             # The response says whether it was deleted.
             posts.append(replace(post, content=post.content[:MAX_CONTENT]))
-            is_bare = tweet.pictures and existing and not existing.media_ids
-            sent.append((tweet, [_LEFT_ALONE] if is_bare else []))
+            lacks_media = tweet.pictures and existing and not existing.media_ids
+            sent_tweets.append((tweet, [_LEFT_ALONE] if lacks_media else []))
     if not is_ready:
         raise TooMany("a video is being processed", retry_after=_VIDEO_SECONDS)
 
     response = imports.add_tweets(posts, user_id=user.id)
-    of_replies = {
-        key.partition("+")[0]: why for key, why in response.refusals.items() if "+" in key
+    reply_refusals = {
+        key.partition("+")[0]: reason for key, reason in response.refusals.items() if "+" in key
     }
-    for tweet, losses in sent:
+    for tweet, losses in sent_tweets:
         outcome.add(tweet, response.refusals.get(tweet.key))
-        if tweet.key in of_replies and known.keys.isdisjoint({tweet.key, tweet.alias}):
-            losses.append(f"its continuation is left out: {of_replies[tweet.key]}")
+        if tweet.key in reply_refusals and earlier_imports.keys.isdisjoint(
+            {tweet.key, tweet.alias}
+        ):
+            losses.append(f"its continuation is left out: {reply_refusals[tweet.key]}")
         had_link = tweet.quote_url and tweet.quote_url in tweet.text
         if tweet.key in response.unquoted and not had_link:
             losses.append(_UNQUOTED if tweet.quote_url else "the quoted tweet is left out")
@@ -91,16 +93,20 @@ def apply(
 def _bring_media(
     tweet: Tweet, user_id: int, existing: KnownTweet | None, were_any_removed: Callable[[], bool]
 ) -> _Media:
-    """`existing` is the tweet as an earlier import left it."""
-    present = existing.media_ids if existing else ()
+    """Uploads the tweet's media. `existing` is the tweet as an earlier import left it."""
+    present_ids = existing.media_ids if existing else ()
     if existing and tweet.pictures:
-        is_whole = len(present) >= len(tweet.pictures)
-        if is_whole and not any(one.is_gif or any(one.focus) for one in tweet.pictures):
-            return _Media([present])
+        is_complete = len(present_ids) >= len(tweet.pictures)
+        if is_complete and not any(
+            attachment.is_gif or any(attachment.focus) for attachment in tweet.pictures
+        ):
+            return _Media([present_ids])
         if were_any_removed():
-            return _Media(losses=[] if is_whole else [_REMOVED])
+            return _Media(losses=[] if is_complete else [_REMOVED])
     uploads, losses = pictures.upload_all(tweet, user_id)
-    return _Media(pictures.group(uploads, present), losses, all(one.is_ready for one in uploads))
+    return _Media(
+        pictures.group(uploads, present_ids), losses, all(upload.is_ready for upload in uploads)
+    )
 
 
 def _as_post(tweet: Tweet, visibility: str) -> ImportedTweet:
@@ -121,7 +127,7 @@ def _as_post(tweet: Tweet, visibility: str) -> ImportedTweet:
 
 
 def _with_links(post: ImportedTweet, tweet: Tweet, media: _Media) -> ImportedTweet:
-    """Adds a link to the original if a picture is lost, and one to the quoted tweet."""
+    """Appends links to the quoted tweet and, if an attachment is lost, to the original."""
     is_lost = MISSING_PICTURE in tweet.losses or set(media.losses) - {_REMOVED}
     links = [storable(tweet.url)[:MAX_CONTENT] if is_lost else "", post.quote_url]
     content = " ".join([post.content, *(link for link in links if link not in post.content)])
@@ -140,17 +146,22 @@ def _is_wider(visibility: str, other: str) -> bool:
 
 
 def _narrowest(archived: str | None, chosen: str | None, user: User) -> str:
-    """Without a choice, a locked account's tweets are for its followers, as its new ones are."""
+    """Returns the narrower of the archived and the chosen visibility.
+
+    Without a choice, a locked account's tweets are for its followers, like its new tweets.
+    """
     chosen = chosen or (PUBLIC if archived and not user.locked else FOLLOWERS)
-    both = [one if one in WIDEST_FIRST else MENTIONED for one in (archived or chosen, chosen)]
-    return max(both, key=WIDEST_FIRST.index)
+    candidates = [
+        name if name in WIDEST_FIRST else MENTIONED for name in (archived or chosen, chosen)
+    ]
+    return max(candidates, key=WIDEST_FIRST.index)
 
 
 def _split(tweet: ImportedTweet, groups: Sequence[Sequence[int]]) -> Iterator[ImportedTweet]:
-    """Text and media that no single tweet can hold go on in replies."""
+    """Yields the tweet, and replies for any text and media that do not fit into it."""
     post, rest, number = replace(tweet, media_ids=groups[0] if groups else ()), tweet.content, 1
     while len(rest) > MAX_CONTENT:
-        space = max(rest.rfind(one, MAX_CONTENT // 2, MAX_CONTENT) for one in " \n")
+        space = max(rest.rfind(separator, MAX_CONTENT // 2, MAX_CONTENT) for separator in " \n")
         end = space if space > 0 else MAX_CONTENT
         yield replace(post, content=rest[:end].rstrip())
         rest, number = rest[end:].lstrip(), number + 1

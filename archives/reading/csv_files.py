@@ -25,12 +25,12 @@ from common.text.normalizing import to_normal_form
 
 UNKNOWN = "must be an archive of X, Mastodon or this site (a ZIP), or a list as CSV"
 
-_HEAD = 30  # lines in which the header may stand
+_HEAD = 30  # the header must be within these first lines
 _DELIMITERS = "\t;,|"
 _AROUND = " \t\"'<>\u2018\u2019\u201c\u201d\u201e"
 _INVISIBLE = re.compile("[\0\x1a\xad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]")
 _NO_DATA = re.compile(r"[\W_]*|\"?sep=.\W*|```\w*\s*", re.IGNORECASE)
-_CELL_LINES = 10  # that a quoted cell may span
+_CELL_LINES = 10  # a quoted cell may span this many lines
 _CELL_END = re.compile(rf'(?:[^"]|"")*+"(?:[{_DELIMITERS}]|$)')
 _BULLET = re.compile(r"^(?:[-*•]|\d+[.)]) +")
 
@@ -72,18 +72,18 @@ _FALSE = re.compile(r"false|f|no|n|off|0|nein|non|falsch|faux|falso|onwaar|fałs
 class _Line(NamedTuple):
     number: int
     text: str
-    typed: str = ""  # before its characters were normalised
+    typed: str = ""  # the text before its characters were normalised
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Header:
-    number: int = 0  # of its line
+    number: int = 0  # the line number
     titles: Sequence[str] = ()
-    column: int | None = None  # of the addresses
+    column: int | None = None  # the column with the handles or URLs
 
 
 def recognise(file: IO[bytes], *, name: str, kind: Kind | None) -> Kind:
-    """A bare list of accounts may be anything, so its kind is never guessed."""
+    """Returns the list's kind. Never guesses it for a bare list of accounts."""
     head = list(islice(read_rows(file), _HEAD))
     if not head:
         raise Unreadable("is empty")
@@ -95,52 +95,62 @@ def recognise(file: IO[bytes], *, name: str, kind: Kind | None) -> Kind:
     if re.search("blocked.domains|domain.blocks|#domain", f"{name} {head[0].text}".lower()):
         raise Unreadable("lists servers; this site talks to no other server")
 
-    told = {_KIND_BY_TITLE[title] for title in header.titles if title in _KIND_BY_TITLE}
-    if has_tweets and not told and not _has_accounts(rows):
-        told = {"bookmarks"}
+    detected_kinds = {_KIND_BY_TITLE[title] for title in header.titles if title in _KIND_BY_TITLE}
+    if has_tweets and not detected_kinds and not _has_accounts(rows):
+        detected_kinds = {"bookmarks"}
     else:
-        told |= {one for word, one in _KIND_BY_NAME.items() if re.search(word, name.lower())}
+        detected_kinds |= {
+            candidate for word, candidate in _KIND_BY_NAME.items() if re.search(word, name.lower())
+        }
     if not all(len([*filter(None, row)]) == 2 for row in rows if _find_addresses(row)):
-        told.discard("lists")  # a line of that file has a list's name and a member
-    return _choose(kind, told)
+        detected_kinds.discard("lists")  # a line of that file has a list's name and a member
+    return _choose(kind, detected_kinds)
 
 
 def _has_accounts(rows: Sequence[Sequence[str]]) -> bool:
-    """One word alone may be a username, but most lines of other texts have several."""
+    """Returns whether the rows list accounts.
+
+    A single word may be a username, whereas most lines of other texts have several words.
+    """
     names = [row for row in rows if _match(row[0], "follows") and not any(row[1:])]
     return any(map(_find_addresses, rows)) or 2 * len(names) > len(rows)
 
 
-def _choose(said: Kind | None, told: set[Kind]) -> Kind:
-    if said is None and len(told) == 1:
-        return told.pop()
-    if said is None or said == "tweets":
+def _choose(chosen_kind: Kind | None, detected_kinds: set[Kind]) -> Kind:
+    if chosen_kind is None and len(detected_kinds) == 1:
+        return detected_kinds.pop()
+    if chosen_kind is None or chosen_kind == "tweets":
         raise Unreadable(
             "is needed for this list: choose follows, blocks, mutes, bookmarks or lists",
             field="kind",
         )
     # Blocking or muting the accounts of any list is harmless enough.
-    if told and said not in told and (said in ("follows", "lists") or "bookmarks" in {said, *told}):
+    if (
+        detected_kinds
+        and chosen_kind not in detected_kinds
+        and (chosen_kind in ("follows", "lists") or "bookmarks" in {chosen_kind, *detected_kinds})
+    ):
         raise Unreadable(
-            f"is {said}, but the file's name or columns say {' or '.join(sorted(told))}",
+            f"is {chosen_kind}, but the file's name or columns say "
+            f"{' or '.join(sorted(detected_kinds))}",
             field="kind",
         )
-    return said
+    return chosen_kind
 
 
 def read(file: IO[bytes], kind: Kind, name: str = "") -> Iterator[Listed | Problem]:
-    """`name` is the file's in a ZIP."""
+    """Yields the list's entries and problems. `name` is the file's name inside a ZIP."""
     lines = read_rows(file)
     head = list(islice(lines, _HEAD))
     header = _find_header(head)
     first = header.number or _find_first(head)
-    doubtful = None if header.titles else _find_doubtful(head)
+    possible_title = None if header.titles else _find_doubtful(head)
     for number, text, _ in chain(head, lines):
         cells = _split(text)
         is_title = number < first and not _find_addresses(cells, kind)
         if not (is_title or text.startswith("#") or _titles(cells) == header.titles):
             where = f"{name}, line {number}" if name else f"line {number}"
-            if number == doubtful:
+            if number == possible_title:
                 yield problem(where, text, "this may be a title: write an account as @name")
             else:
                 yield from _read_row(where, text, cells, header, kind)
@@ -149,19 +159,19 @@ def read(file: IO[bytes], kind: Kind, name: str = "") -> Iterator[Listed | Probl
 def _read_row(
     where: str, text: str, cells: Sequence[str], header: _Header, kind: Kind
 ) -> Iterator[Listed | Problem]:
-    hiding = _find_hiding(cells, header) if kind == "mutes" else ""
-    if not (_TRUE.fullmatch(hiding) or _FALSE.fullmatch(hiding)):
+    hide_value = _find_hiding(cells, header) if kind == "mutes" else ""
+    if not (_TRUE.fullmatch(hide_value) or _FALSE.fullmatch(hide_value)):
         yield problem(where, text, "Hide notifications must be true or false")
         return
     for cell in _choose_cells(cells, header, kind):
-        if found := _match(cell, kind):
+        if match := _match(cell, kind):
             yield Listed(
                 where=where,
                 text=text,
                 kind=kind,
-                name=found["name"],
-                host=(found["host"] or "").rstrip("."),
-                hides_notifications=not _FALSE.fullmatch(hiding),
+                name=match["name"],
+                host=(match["host"] or "").rstrip("."),
+                hides_notifications=not _FALSE.fullmatch(hide_value),
             )
         elif kind == "bookmarks":
             yield problem(where, text, "this is no link to a tweet of this site")
@@ -170,11 +180,11 @@ def _read_row(
 
 
 def _choose_cells(cells: Sequence[str], header: _Header, kind: Kind) -> Sequence[str]:
-    """The cells that should hold an address, one at least."""
+    """Returns the cells that should hold a handle or URL. There is always at least one."""
     if header.column is not None and len(cells) == len(header.titles):
         return [cells[header.column]]
-    if addresses := _find_addresses(cells, kind):
-        return addresses
+    if targets := _find_addresses(cells, kind):
+        return targets
     first, *others = [cell for cell in cells if cell] or [""]
     is_alone = all(_TRUE.fullmatch(cell) or _FALSE.fullmatch(cell) for cell in others[:1])
     return [first if is_alone else ""]
@@ -201,32 +211,34 @@ def _match(cell: str, kind: Kind) -> re.Match[str] | None:
 
 
 def _find_addresses(cells: Sequence[str], kind: Kind = "follows") -> list[str]:
-    """The cells that can be nothing but an address, unlike a bare name."""
+    """Returns the cells that are clearly a handle or a URL, unlike a bare name."""
     return [cell for cell in cells if ("@" in cell or "/" in cell) and _match(cell, kind)]
 
 
 def _find_header(head: Sequence[_Line]) -> _Header:
-    for known, lines in ((_ADDRESS_TITLES, head), (_TYPED_TITLES, head[:1])):
+    for known_titles, lines in ((_ADDRESS_TITLES, head), (_TYPED_TITLES, head[:1])):
         for number, text, _ in lines:
             titles = _titles(_split(text))
-            for title in known:
+            for title in known_titles:
                 if title in titles:
                     return _Header(number=number, titles=titles, column=titles.index(title))
     return _Header()
 
 
 def _find_first(head: Sequence[_Line]) -> int:
-    """The number of the first line below the titles of a list without a header."""
+    """Returns the number of the first line below the titles of a list without a header."""
     for number, text, _ in head:
         first = _split(text)[0]
-        is_heading = " " in first or any(re.fullmatch(f"{one}:?", first) for one in _KIND_BY_NAME)
+        is_heading = " " in first or any(
+            re.fullmatch(f"{pattern}:?", first) for pattern in _KIND_BY_NAME
+        )
         if "@" in text or "://" in text or not is_heading:
             return number
     return 0
 
 
 def _find_doubtful(head: Sequence[_Line]) -> int | None:
-    """The number of a first line that has a bare word above nothing but `name@host`."""
+    """Returns the first line's number if it is a bare word and all others are `name@host`."""
     have_hosts = [re.search(r"\w@\w", line.text) for line in head[1:]]
     is_bare = have_hosts and all(have_hosts) and not _find_addresses(_split(head[0].text))
     return head[0].number if is_bare else None
@@ -237,7 +249,7 @@ def _titles(cells: Sequence[str]) -> list[str]:
 
 
 def _split(text: str) -> list[str]:
-    """The cells in lower case, one at least."""
+    """Returns the line's cells in lower case. There is always at least one."""
     cells = _split_once(_BULLET.sub("", text.lower()))
     if not any(cells[1:]) and len(inner := _split_once(cells[0])) > 1:
         cells = inner  # a spreadsheet with another delimiter had the whole line in one cell
@@ -251,25 +263,28 @@ def _split_once(text: str) -> list[str]:
 
 def read_rows(file: IO[bytes]) -> Iterator[_Line]:
     """Joins the lines of a quoted cell, so that no word of a note counts as a username."""
-    held: list[_Line] = []
+    pending_lines: list[_Line] = []
     for line in _read_lines(file):
         has_odd_quote = line.text.count('"') % 2
-        if held and has_odd_quote and _CELL_END.match(line.text):
-            yield _Line(held[0].number, " ".join(one.text for one in (*held, line)))
-            held = []
+        if pending_lines and has_odd_quote and _CELL_END.match(line.text):
+            yield _Line(
+                pending_lines[0].number,
+                " ".join(pending_line.text for pending_line in (*pending_lines, line)),
+            )
+            pending_lines = []
             continue
-        if has_odd_quote or len(held) == _CELL_LINES:
-            yield from held
-            held = []
-        if held or has_odd_quote:
-            held.append(line)
+        if has_odd_quote or len(pending_lines) == _CELL_LINES:
+            yield from pending_lines
+            pending_lines = []
+        if pending_lines or has_odd_quote:
+            pending_lines.append(line)
         else:
             yield line
-    yield from held
+    yield from pending_lines
 
 
 def _read_lines(file: IO[bytes]) -> Iterator[_Line]:
-    """Without the empty ones. Addresses are ASCII, so the exact code page does not matter."""
+    """Yields the non-empty lines. Handles are ASCII, so the exact code page does not matter."""
     with as_text(file) as source:
         skipped = 0
         for number in range(1, MAX_LINES + 2):

@@ -36,7 +36,7 @@ def has_code_page(text: str) -> bool:
 
 
 def as_western(text: str) -> str:
-    """Reads the bytes that were no UTF-8 as Windows-1252."""
+    """Reads the bytes that were not valid UTF-8 as Windows-1252."""
     return _UNDECODED.sub(
         lambda run: run[0].encode(errors="surrogateescape").decode("cp1252", "replace"), text
     )

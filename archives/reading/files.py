@@ -1,4 +1,4 @@
-"""Tells a file's format by its content, and chooses the reader."""
+"""Detects a file's format from its content, and chooses the reader."""
 
 import re
 from collections.abc import Iterator
@@ -34,22 +34,23 @@ _OTHER_ZIPS = {
 
 class _Archive(NamedTuple):
     records: Iterator[Record]  # lazy
-    tells_visibility: bool
+    has_visibility: bool
 
 
 def recognise(
     file: IO[bytes], *, name: str = "", kind: Kind | None = None, visibility: str | None = None
 ) -> Kind:
-    """Reads only the file's beginning, or a ZIP's directory. Raises `Unreadable`.
+    """Returns the file's kind, reading only its beginning or a ZIP's directory. Raises
+    `Unreadable`.
 
-    `kind` and `visibility` are the person's choices. They are needed where the file does not tell.
+    `kind` and `visibility` are the user's choices. They are required if the file lacks them.
     """
     archive = _find_archive(file)
     if archive is None:
         return csv_files.recognise(file, name=name, kind=kind)
     if kind not in (None, "tweets"):
         raise Unreadable(f"is {kind}, but the file has tweets", field="kind")
-    if not (visibility or archive.tells_visibility):
+    if not (visibility or archive.has_visibility):
         raise Unreadable(
             "is needed, because X's file does not say whether your tweets were protected: "
             "choose who may see them, such as public or followers",
@@ -59,7 +60,7 @@ def recognise(
 
 
 def read(file: IO[bytes], kind: Kind) -> Iterator[Record]:
-    """The records, always in the same order. Raises `Unreadable`."""
+    """Yields the records, always in the same order. Raises `Unreadable`."""
     archive = _find_archive(file)
     if archive:
         return archive.records
@@ -67,7 +68,7 @@ def read(file: IO[bytes], kind: Kind) -> Iterator[Record]:
 
 
 def count(file: IO[bytes], kind: Kind) -> int:
-    """Reads the whole file, so it finds damage before anything is imported."""
+    """Counts the records. This reads the whole file, so it finds damage before the import."""
     return sum(1 for _ in read(file, kind))
 
 
@@ -97,37 +98,37 @@ def _find_archive(file: IO[bytes]) -> _Archive | None:
         raise Unreadable("is another file of X's archive; choose the ZIP, or tweets.js in it")
     head = [entry for _, entry in islice(read_objects(file), _HEAD_OBJECTS)]
     if any(map(own_archives.is_tweet, head)):
-        return _Archive(own_archives.read_tweets(read_objects(file)), tells_visibility=True)
+        return _Archive(own_archives.read_tweets(read_objects(file)), has_visibility=True)
     if any(map(x_tweets.is_tweet, head)):
         return _Archive(
             x_archives.read_alone(read_objects(file), start["variable"] or ""),
-            tells_visibility=False,
+            has_visibility=False,
         )
     raise Unreadable(csv_files.UNKNOWN if head else "has no tweets")
 
 
 def _open_outbox(file: IO[bytes]) -> _Archive:
-    """Mastodon's files of favourites and bookmarks have the same frame, around plain URLs."""
+    """Opens Mastodon's outbox. Refuses favourites and bookmarks, which look alike but hold URLs."""
     head = [entry for _, entry in islice(read_items(file, mastodon_archives.START), _HEAD_OBJECTS)]
     if not any("object" in entry for entry in head):
         raise Unreadable("has no posts; choose Mastodon's ZIP file, or outbox.json in it")
-    return _Archive(mastodon_archives.read_alone(file), tells_visibility=True)
+    return _Archive(mastodon_archives.read_alone(file), has_visibility=True)
 
 
 def _open_zip(zip: Zip) -> _Archive:
     if (folder := own_archives.find_folder(zip)) is not None:
-        return _Archive(own_archives.read_zip(zip, folder), tells_visibility=True)
+        return _Archive(own_archives.read_zip(zip, folder), has_visibility=True)
     folders = {folder_of(path) for path in zip.find(x_archives.TWEETS)}
     outboxes = {folder_of(path) for path in zip.find(mastodon_archives.OUTBOX)}
     if len(folders) + len(outboxes) > 1:
         raise Unreadable("has tweets in several folders; import each archive by itself")
     for folder in outboxes:
-        return _Archive(mastodon_archives.read_zip(zip, folder), tells_visibility=True)
+        return _Archive(mastodon_archives.read_zip(zip, folder), has_visibility=True)
     for folder in folders:
         head = islice(zip.read_objects(x_archives.TWEETS, folder), _HEAD_OBJECTS)
         if any(x_tweets.is_tweet(entry) for _, entry in head):
             visibility = x_archives.find_visibility(zip, folder)
-            return _Archive(x_archives.read_zip(zip, folder), tells_visibility=bool(visibility))
+            return _Archive(x_archives.read_zip(zip, folder), has_visibility=bool(visibility))
     reasons = (reason for pattern, reason in _OTHER_ZIPS.items() if zip.find(pattern))
     raise Unreadable(
         next(reasons, "has no tweets of X (data/tweets.js), Mastodon (outbox.json) or this site")

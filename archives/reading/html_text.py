@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from html import unescape
 from urllib.parse import unquote
 
-# Each alternative also matches at the end of the text, so an unclosed one is scanned only once.
+# Each alternative also matches at the end of the text, so unclosed markup is scanned only once.
 _MARKUP = re.compile(
     r"""
     <!--.*?(?:-->|\Z)
@@ -29,7 +29,7 @@ _BLOCKS = {"p", "blockquote", "pre", "ul", "ol", "div", *(f"h{level}" for level 
 _SYNONYMS = {"s": "del", "strike": "del"}
 # Each level copies the text inside it, so deeper levels get no marks of their own.
 _MAX_DEPTHS = {"a": 1, "del": 1, "blockquote": 3}
-_MAX_NAME_LENGTH = 320  # of a mentioned account, which each link to it repeats
+_MAX_NAME_LENGTH = 320  # limited because every link to a mentioned account repeats its name
 
 
 def as_text(html: str, names: Mapping[str, str]) -> str:
@@ -60,13 +60,13 @@ class _Span:
 
     tag: str
     start: int  # the index of its first piece
-    target: str  # of a link
+    target: str  # a link's URL
     num_nested: int = 0  # open elements of the same tag that are too deep for a span
 
 
 @dataclass(slots=True)
 class _List:
-    number: int | None  # of the next item; None for bullets
+    number: int | None  # the next item's number; None for bullets
     step: int = 1
 
 
@@ -139,7 +139,7 @@ class _Writer:
             outer[-1].num_nested += 1
 
     def _close_span(self, tag: str) -> None:
-        """Also closes the spans that were left open inside it."""
+        """Closes the tag's innermost span, and any spans that were left open inside it."""
         span = next((span for span in reversed(self._spans) if span.tag == tag), None)
         if span is None:
             return

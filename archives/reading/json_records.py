@@ -15,7 +15,7 @@ from common.text.normalizing import to_normal_form
 
 Json: TypeAlias = dict[str, Any]
 
-# The errors of reading an object whose values are missing or have other types.
+# Reading an object raises these errors if values are missing or have the wrong type.
 MISSHAPEN = (LookupError, TypeError, AttributeError, ValueError, OverflowError)
 
 # White space, marks that editors leave, Markdown's fences, comments and separators.
@@ -29,7 +29,7 @@ _DECODER = json.JSONDecoder(strict=False)
 
 
 class _Window:
-    """The text from `position` on is a longest record at least, or the rest of the file."""
+    """A buffer that holds a maximum-length record after `position`, or the rest of the file."""
 
     def __init__(self, source: IO[str]) -> None:
         self._source = source
@@ -40,17 +40,17 @@ class _Window:
         self.line += self.text.count("\n", self.position, position)
         self.position = position
         is_short = len(self.text) - position < MAX_RECORD_LENGTH
-        if is_short and (more := self._source.read(MAX_RECORD_LENGTH)):
-            self.text, self.position = self.text[position:] + more, 0
+        if is_short and (chunk := self._source.read(MAX_RECORD_LENGTH)):
+            self.text, self.position = self.text[position:] + chunk, 0
 
     def skip(self, pattern: re.Pattern[str]) -> re.Match[str] | None:
-        found = pattern.match(self.text, self.position)
-        if found:
-            self.move_to(found.end())
-        return found
+        match = pattern.match(self.text, self.position)
+        if match:
+            self.move_to(match.end())
+        return match
 
     def decode(self) -> tuple[Any, int]:
-        """A value and its end. Removing a line by hand may leave a comma before a bracket."""
+        """Returns a value and its end. Tolerates trailing commas, which manual edits may leave."""
         try:
             return _DECODER.raw_decode(self.text, self.position)
         except ValueError:
@@ -59,13 +59,13 @@ class _Window:
             return _DECODER.raw_decode(self.text, self.position)
 
     def peek(self) -> str:
-        """The first character after a gap; empty at the end."""
+        """Returns the first character after a gap, or "" at the end of the file."""
         self.skip(_BETWEEN)
         return self.text[self.position : self.position + 1]
 
 
 def read_objects(file: IO[bytes], name: str = "") -> Iterator[tuple[str, Json]]:
-    """Each object with its place. `name` is the file's in a ZIP."""
+    """Yields each object with its location. `name` is the file's name inside a ZIP."""
     prefix = f"{name}, " if name else ""
     with as_text(file) as source:
         window = _Window(source)
@@ -82,7 +82,7 @@ def read_objects(file: IO[bytes], name: str = "") -> Iterator[tuple[str, Json]]:
 def read_items(
     file: IO[bytes], start: re.Pattern[str], name: str = ""
 ) -> Iterator[tuple[str, Json]]:
-    """As `read_objects`, for an array inside an object. `start` matches up to its bracket."""
+    """Yields the objects of an array inside an object. `start` matches up to its bracket."""
     prefix = f"{name}, " if name else ""
     with as_text(file) as source:
         window = _Window(source)
@@ -119,14 +119,14 @@ def too_many() -> Unreadable:
 
 
 def text_of(value: object) -> str:
-    """Empty for null. Raises `TypeError` for anything else that is no string."""
+    """Returns the string, or "" for null. Raises `TypeError` for any other value."""
     if not isinstance(value, str | None):
         raise TypeError("not a text")
     return value or ""
 
 
 def id_of(value: object) -> int:
-    """Of a string or a number; 0 for none. Raises `ValueError`."""
+    """Parses an id from a string or a number; a missing id gives 0. Raises `ValueError`."""
     id = int(str(value or 0))
     if not 0 <= id < 2**63:
         raise ValueError("not an id")
@@ -156,12 +156,12 @@ def list_of(value: object) -> list[object]:
 
 
 def objects_of(value: object) -> list[Json]:
-    """Returns an empty object for each item that is not one, so that the caller can count it."""
+    """Returns the items, with `{}` for each non-object so that the caller can count it."""
     return [optional_object(item) for item in list_of(value)]
 
 
 def word_of(value: object) -> str:
-    """A keyword, in lower case and without what typing leaves around it."""
+    """Returns a keyword in lower case, without surrounding spaces and dots."""
     return to_normal_form("NFKC", text_of(value)).strip(" \t\n.").lower()
 
 
@@ -170,7 +170,7 @@ def is_true(value: object) -> bool:
 
 
 def focus_of(x: object, y: object) -> tuple[float, float]:
-    """The centre, unless both are numbers from -1 to 1."""
+    """Returns the focal point, or the centre unless both values are numbers from -1 to 1."""
     if isinstance(x, int | float) and isinstance(y, int | float) and abs(x) <= 1 and abs(y) <= 1:
         return float(x), float(y)
     return 0.0, 0.0

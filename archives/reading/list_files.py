@@ -35,7 +35,7 @@ def read(file: IO[bytes]) -> Iterator[Record]:
 
 
 def _split(text: str) -> list[str]:
-    """The last delimiter counts, because a name may have the others."""
+    """Splits at the delimiter that occurs last, because a list's name may contain the others."""
     delimiters = re.findall("[\t;,|]", text.rstrip("\t;,| "))
     cells = next(csv.reader([text], delimiter=[",", *delimiters][-1], skipinitialspace=True), [])
     cells = [cell.strip() for cell in cells if cell.strip("\t;,| ")]

@@ -97,8 +97,8 @@ def _sort(
                     database.execute("REPLACE INTO post VALUES (?, ?, ?)", row)
             except MISSHAPEN:
                 yield problem(where, "", "this post has no readable id or date")
-        for (stored,) in database.execute("SELECT json FROM post ORDER BY at, rowid"):
-            yield _record(json.loads(stored), zip, folder)
+        for (post_json,) in database.execute("SELECT json FROM post ORDER BY at, rowid"):
+            yield _record(json.loads(post_json), zip, folder)
     yield from summarize_skipped(skipped)
 
 
@@ -119,26 +119,28 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
     languages = optional_object(post.get("contentMap"))
     html = text_of(post.get("content") or optional_text(next(iter(languages.values()), "")))
     options = _read_options(post)
-    typed = html_text.as_text(html, names)
-    text = with_poll(typed, options)
+    plain_text = html_text.as_text(html, names)
+    text = with_poll(plain_text, options)
     visibility = _visibility_of(post)
-    is_marked_local = visibility in ("public", "unlisted") and bool(_LOCAL_MARK.search(typed))
+    is_marked_local = visibility in ("public", "unlisted") and bool(_LOCAL_MARK.search(plain_text))
     summary = post.get("summary") or ""
     is_warning_lost = not isinstance(summary, str)
     warning = " ".join(optional_text(summary).split())
     if len(warning) > _MAX_WARNING:
         text, warning = f"{warning}\n\n{text}", f"{warning[: _MAX_WARNING - 1]}…"
-    pictures = [_find_picture(one, zip, folder) for one in objects_of(post.get("attachment"))]
+    attachments = [
+        _find_picture(entry, zip, folder) for entry in objects_of(post.get("attachment"))
+    ]
     losses = {
-        MISSING_PICTURE: not all(pictures),
+        MISSING_PICTURE: not all(attachments),
         POLL_AS_TEXT: bool(options),
         _UNREADABLE_WARNING: is_warning_lost,
         _MARKED_LOCAL: is_marked_local,
     }
     parent = _uri_of(post.get("inReplyTo"))
-    quoted = _uri_of([post.get("quoteUri"), post.get("quoteUrl"), post.get("quote")])
+    quote_uri = _uri_of([post.get("quoteUri"), post.get("quoteUrl"), post.get("quote")])
     # Mastodon writes a link to the quoted post into the text, under another URL.
-    inline = _INLINE_QUOTE.search(text) if quoted and "quote-inline" in html else None
+    inline = _INLINE_QUOTE.search(text) if quote_uri and "quote-inline" in html else None
     return Tweet(
         where=where,
         text=text,
@@ -149,12 +151,12 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
         parent_key=parent and _key_of(parent),
         parent_url=parent if post.get("inReplyTo") else None,
         parent_name=_find_author(parent, names),
-        quote_key=quoted and _key_of(quoted),
-        quote_url=inline[0] if inline else quoted,
-        pictures=tuple(filter(None, pictures)),
+        quote_key=quote_uri and _key_of(quote_uri),
+        quote_url=inline[0] if inline else quote_uri,
+        pictures=tuple(filter(None, attachments)),
         losses=tuple(cause for cause, applies in losses.items() if applies),
         content_warning=warning,
-        sensitive=is_warning_lost or (is_true(post.get("sensitive")) and any(pictures)),
+        sensitive=is_warning_lost or (is_true(post.get("sensitive")) and any(attachments)),
         language=next(iter(languages), "").lower().partition("-")[0],
     )
 
@@ -180,7 +182,7 @@ def _read_options(post: Json) -> list[tuple[str, object]]:
 
 
 def _key_of(uri: str) -> str:
-    """A post's number is unique only on its server."""
+    """Hashes the whole URI, because a post's number is unique only on its server."""
     return f"m:{sha256(uri.encode(errors='replace')).hexdigest()[:32]}"
 
 
@@ -204,20 +206,19 @@ def _uri_of(value: object) -> str:
 
 
 def _visibility_of(post: Json) -> str:
-    """Some servers have posts that only their own users see. These are for followers here."""
-    to, copies = set(_uris_of(post.get("to"))), set(_uris_of(post.get("cc")))
-    if _PUBLIC & (to | copies) and not post.get("localOnly"):
+    """Returns the post's visibility. A local-only post becomes followers-only."""
+    to, cc = set(_uris_of(post.get("to"))), set(_uris_of(post.get("cc")))
+    if _PUBLIC & (to | cc) and not post.get("localOnly"):
         return "public" if _PUBLIC & to else "unlisted"
     author = _uri_of(post.get("attributedTo")) or _uri_of(post.get("actor"))
     has_followers = any(
-        uri == f"{author}/followers" if author else uri.endswith("/followers")
-        for uri in to | copies
+        uri == f"{author}/followers" if author else uri.endswith("/followers") for uri in to | cc
     )
-    return "followers" if has_followers or _PUBLIC & (to | copies) else "mentioned"
+    return "followers" if has_followers or _PUBLIC & (to | cc) else "mentioned"
 
 
 def _find_author(uri: str, names: dict[str, str]) -> str:
-    """The URI of a post begins with that of its author, or names the author."""
+    """Returns the author of a post, whose URI begins with the author's URI or contains the name."""
     for account, name in names.items():
         if uri.startswith(f"{account}/") and "@" in name[1:]:
             return name.removeprefix("@")
@@ -227,11 +228,11 @@ def _find_author(uri: str, names: dict[str, str]) -> str:
 
 
 def _find_picture(attachment: Json, zip: Zip | None, folder: str) -> Picture | None:
-    """The URL may begin with the folder of a bucket, which the ZIP does not have."""
+    """Finds the file in the ZIP. Its URL may begin with a bucket's folder, which the ZIP lacks."""
     url, alt = _uri_of(attachment.get("url")), optional_text(attachment.get("name"))
     if zip is None or not url:
         return None
     focus = focus_of(*[*list_of(attachment.get("focalPoint")), None, None][:2])
     paths = (url.lstrip("/"), _MEDIA + url.partition(_MEDIA)[2])
-    pictures = (zip.take_picture(folder + path, alt, focus=focus) for path in paths if path)
-    return next(filter(None, pictures), None)
+    candidates = (zip.take_picture(folder + path, alt, focus=focus) for path in paths if path)
+    return next(filter(None, candidates), None)

@@ -43,13 +43,13 @@ from grpc_services.attributes import ATTRIBUTES
 _FORMAT = "microblog-archive"
 _VERSION = 1
 _MANIFEST = r"manifest\.json"
-# Blocks come first, so that the blocked never see the tweets.
+# Blocks come first, so that blocked users never see the tweets.
 _LISTS: dict[str, Kind] = {
     "blocked_accounts.csv": "blocks",
     "muted_accounts.csv": "mutes",
     "following_accounts.csv": "follows",
 }
-# The sections that an import leaves out. Each one that has rows becomes a problem of the job.
+# The sections that an import leaves out. Each section that has rows becomes a problem of the job.
 NOT_IMPORTED = {
     "received_messages": "the messages that you received",
     "drafts": "drafts",
@@ -87,11 +87,11 @@ _TEXTS = [name for name, read in _READERS.items() if read is text_of]
 
 @dataclass(frozen=True, slots=True)
 class _Surroundings:
-    """The facts that a ZIP has beside the tweets."""
+    """The data that a ZIP holds in addition to the tweets."""
 
     zip: Zip | None = None
     folder: str = ""
-    url: str = ""  # of the exporting site
+    url: str = ""  # the exporting site's URL
     user_id: int = 0
     pinned_ids: set[int] = field(default_factory=set)
 
@@ -100,7 +100,7 @@ class _Surroundings:
 
 
 def find_folder(zip: Zip) -> str | None:
-    """The folder of the archive, or None if the ZIP is not ours."""
+    """Returns the folder of the archive, or None if the ZIP is not ours."""
     for folder in map(folder_of, zip.find(_MANIFEST)[:1]):
         manifest = _read_manifest(zip, folder)
         if manifest.get("format") == _FORMAT:
@@ -127,10 +127,10 @@ def read_zip(zip: Zip, folder: str) -> Iterator[Record]:
                 yield from _with_ends(lines, zip, folder) if kind == "mutes" else lines
     manifest = _read_manifest(zip, folder)
     yield from own_preferences.read(zip, folder, manifest)
-    around = _read_surroundings(zip, folder, manifest)
+    context = _read_surroundings(zip, folder, manifest)
     # Each file is in the order of its ids. A tweet in one may reply to a tweet in the other.
-    both = [zip.read_objects(name, folder) for name in (r"tweets\.jsonl", r"messages\.jsonl")]
-    yield from read_tweets(heapq.merge(*both, key=_place_of), around)
+    streams = [zip.read_objects(name, folder) for name in (r"tweets\.jsonl", r"messages\.jsonl")]
+    yield from read_tweets(heapq.merge(*streams, key=_place_of), context)
     yield from _read_bookmarks(zip, folder)
     yield from _name_the_rest(zip, folder)
 
@@ -153,7 +153,7 @@ def _read_surroundings(zip: Zip, folder: str, manifest: Json) -> _Surroundings:
 
 
 def _read_bookmarks(zip: Zip, folder: str) -> Iterator[Record]:
-    """Mastodon's file has no column for the folder."""
+    """Yields the bookmarks, with folders from the JSON file because Mastodon's CSV lacks them."""
     details: dict[str, Json] = {}
     for _, entry in islice(zip.read_objects(r"bookmarks\.jsonl", folder), MAX_LINES):
         with suppress(*MISSHAPEN):
@@ -182,21 +182,21 @@ def _name_the_rest(zip: Zip, folder: str) -> Iterator[Problem]:
 
 
 def _with_ends(mutes: Iterable[Record], zip: Zip, folder: str) -> Iterator[Record]:
-    """Mastodon's file has no column for the end of a mute."""
-    ends = {}
+    """Adds each mute's expiry time from the JSON file, because Mastodon's CSV lacks it."""
+    expiry_times = {}
     for _, entry in islice(zip.read_objects(r"mutes\.jsonl", folder), MAX_LINES):
         with suppress(*MISSHAPEN):  # an endless mute has null
-            ends[excerpt(entry["username"]).lower()] = parse_time(entry["until"])
-    for one in mutes:
-        yield replace(one, until=ends.get(one.name)) if isinstance(one, Listed) else one
+            expiry_times[excerpt(entry["username"]).lower()] = parse_time(entry["until"])
+    for mute in mutes:
+        yield replace(mute, until=expiry_times.get(mute.name)) if isinstance(mute, Listed) else mute
 
 
 def read_tweets(
-    entries: Iterable[tuple[str, Json]], around: _Surroundings | None = None
+    entries: Iterable[tuple[str, Json]], context: _Surroundings | None = None
 ) -> Iterator[Tweet | Problem]:
     for where, entry in entries:
         try:
-            tweet = _read_tweet(entry, around or _Surroundings())
+            tweet = _read_tweet(entry, context or _Surroundings())
         except MISSHAPEN:
             yield problem(where, "", "this tweet has no readable id, created_at or content")
             continue
@@ -206,40 +206,40 @@ def read_tweets(
             yield tweet
 
 
-def _read_tweet(entry: Json, around: _Surroundings) -> Tweet:
+def _read_tweet(entry: Json, context: _Surroundings) -> Tweet:
     id, parent_id, quote_id = map(
         id_of, (entry["id"], entry.get("parent_id"), entry.get("quote_of"))
     )
-    pictures = [_find_picture(one, around) for one in entry.get("media") or []]
+    attachments = [_find_picture(media, context) for media in entry.get("media") or []]
     options = (entry.get("poll") or {}).get("options") or []
     losses = {
-        MISSING_PICTURE: not all(pictures),
+        MISSING_PICTURE: not all(attachments),
         POLL_AS_TEXT: bool(options),
         "the earlier versions of this tweet are left out": bool(entry.get("versions")),
         "this message has no recipients here, so only you can read it": bool(
             entry.get("recipients")
         ),
     }
-    parent_url = around.url_of(parent_id) if parent_id else entry.get("parent_url")
+    parent_url = context.url_of(parent_id) if parent_id else entry.get("parent_url")
     return Tweet(
         where=f"tweet {id}",
         text=with_poll(
             text_of(entry["content"]),
-            ((text_of(one["text"]), one.get("num_votes")) for one in options),
+            ((text_of(option["text"]), option.get("num_votes")) for option in options),
         ),
         key=str(id),
         alias=_read_key(entry.get("origin")),
-        author_id=id_of(entry.get("user_id")) or around.user_id,
+        author_id=id_of(entry.get("user_id")) or context.user_id,
         created_at=parse_time(entry["created_at"].strip()),
         visibility=word_of(entry.get("visibility")) or "mentioned",
-        url=around.url_of(id),
+        url=context.url_of(id),
         parent_key=_read_key(entry.get("parent_origin")) or str(parent_id or ""),
         parent_url=None if parent_url is None else text_of(parent_url),
         parent_name=text_of(entry.get("parent_name")),
         quote_key=_read_key(entry.get("quote_origin")) or str(quote_id or ""),
-        quote_url=around.url_of(quote_id),
-        is_pinned=id in around.pinned_ids,
-        pictures=tuple(filter(None, pictures)),
+        quote_url=context.url_of(quote_id),
+        is_pinned=id in context.pinned_ids,
+        pictures=tuple(filter(None, attachments)),
         losses=tuple(cause for cause, applies in losses.items() if applies),
         **_read_attributes(entry),
     )
@@ -249,12 +249,12 @@ def _read_key(value: object) -> str:
     return value if isinstance(value, str) and _KEY.fullmatch(value) else ""
 
 
-def _find_picture(entry: Json, around: _Surroundings) -> Picture | None:
-    if around.zip is None:
+def _find_picture(entry: Json, context: _Surroundings) -> Picture | None:
+    if context.zip is None:
         return None
     focus = entry.get("focus") or {}
-    return around.zip.take_picture(
-        around.folder + text_of(entry["path"]),
+    return context.zip.take_picture(
+        context.folder + text_of(entry["path"]),
         text_of(entry.get("alt")),
         is_gif=entry.get("kind") == "gif",
         focus=focus_of(focus.get("x"), focus.get("y")),
@@ -262,7 +262,7 @@ def _find_picture(entry: Json, around: _Surroundings) -> Picture | None:
 
 
 def _read_attributes(entry: Json) -> Json:
-    """An archive that is older than an attribute lacks it, and the tweet gets the default."""
+    """Returns the attributes that the entry has. Those missing in older archives get defaults."""
     return {
         name: read(entry[name]) for name, read in _READERS.items() if entry.get(name) is not None
     }

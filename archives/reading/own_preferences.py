@@ -9,22 +9,22 @@ from archives.reading.zips import Zip
 from common.text.storable import storable
 from common.times import parse_time
 
-# Beyond all that accounts accepts. They bound the size of a call.
+# These limits exceed those of accounts. They only bound the size of a call.
 _MAX_LENGTH = 500
 _MAX_NOTE = 4000
 _MAX_CONTEXTS = 10
 
 
 def read(zip: Zip, folder: str, manifest: Json) -> Iterator[Record]:
-    number = 0
+    record_count = 0
     for kind in ("muted_words", "hashtags", "lists", "notes"):
         for where, entry in zip.read_objects(rf"{kind}\.jsonl", folder):
             try:
                 records = list(_read_line(kind, where, entry, manifest))
             except MISSHAPEN:
                 records = [problem(where, "", "a field of this line is missing or unreadable")]
-            number += len(records)
-            if number > MAX_LINES:
+            record_count += len(records)
+            if record_count > MAX_LINES:
                 raise Unreadable(
                     f"must have at most {MAX_LINES:,} words, notes and members of lists"
                 )

@@ -11,15 +11,15 @@ from grpc_services.attributes import Attributes
 Kind: TypeAlias = Literal["follows", "blocks", "mutes", "bookmarks", "tweets", "lists"]
 KINDS: tuple[Kind, ...] = get_args(Kind)
 
-# Grows whenever a file gives other records than before, because a job resumes by their number.
+# Increase it whenever a file yields different records, because a job resumes by record number.
 VERSION = 3
 
 MAX_ENTRIES = 50_000  # files in a ZIP
 MAX_UNPACKED_BYTES = 2 * MAX_ARCHIVE_BYTES
-MAX_TEXT_BYTES = 1024 * MEGABYTE  # of these, in the files that are parsed
+MAX_TEXT_BYTES = 1024 * MEGABYTE  # unpacked bytes of the files that are parsed
 MAX_TWEETS = 500_000
 MAX_RECORD_LENGTH = 500_000  # characters of one tweet's JSON
-MAX_LINES = 100_000  # of a list
+MAX_LINES = 100_000  # per list
 MAX_LINE_LENGTH = 4000
 _EXCERPT_LENGTH = 100
 
@@ -56,8 +56,8 @@ def summarize_skipped(counts: Mapping[str, int]) -> Iterator[Problem]:
 
 
 def excerpt(text: str) -> str:
-    """The beginning, in one line that every database stores."""
-    return "".join(one if one.isprintable() else " " for one in text.strip()[:_EXCERPT_LENGTH])
+    """Returns the text's beginning as one line that every database can store."""
+    return "".join(char if char.isprintable() else " " for char in text.strip()[:_EXCERPT_LENGTH])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -69,11 +69,11 @@ class Listed:
     kind: Kind | Literal["members", "notes"]
     name: str  # a username in lower case, or a tweet's id
     host: str  # in lower case, without a port; empty if the line names none
-    hides_notifications: bool = True  # of a mute
-    until: datetime | None = None  # of a mute
-    list_name: str = ""  # of a member
-    folder: str = ""  # of a bookmark
-    alias: str = ""  # of a bookmarked tweet
+    hides_notifications: bool = True  # mutes only
+    until: datetime | None = None  # mutes only
+    list_name: str = ""  # list members only
+    folder: str = ""  # bookmarks only
+    alias: str = ""  # the bookmarked tweet's alias
     note: str = ""
 
 
@@ -83,8 +83,8 @@ class Preference:
 
     where: str
     text: str  # the name, the phrase or the hashtag
-    kind: str  # the part of our archive
-    # Of a muted word.
+    kind: str  # the section of our archive
+    # The remaining fields apply only to muted words.
     whole_word: bool = True
     contexts: tuple[str, ...] = ()
     action: str = ""
@@ -93,7 +93,7 @@ class Preference:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Picture:
-    """A picture or a video in a ZIP."""
+    """An image or a video in a ZIP."""
 
     size: int
     alt: str
@@ -113,7 +113,7 @@ class Tweet(Attributes):
     visibility: str | None  # None if the archive does not say
     alias: str = ""
     author_id: int = 0  # on the site that exported it, if that runs this program
-    url: str = ""  # of the original, which shows the pictures that can't be imported
+    url: str = ""  # the original's URL, which shows any media that can't be imported
     parent_key: str = ""
     parent_url: str | None = None  # None unless it is a reply; empty if the URL is unknown
     parent_name: str = ""
@@ -131,7 +131,7 @@ UNKNOWN_ENCODING = "this text has an unknown encoding; save it as UTF-8"
 
 
 def with_poll(text: str, options: Iterable[tuple[str, object]]) -> str:
-    """Takes each option with its number of votes, which may be unknown."""
+    """Appends a poll as text. Each option comes with its vote count, which may be unknown."""
     lines = [f"○ {name}" + (f" ({votes})" if type(votes) is int else "") for name, votes in options]
     return "\n".join([text, "", *lines]).strip() if lines else text
 

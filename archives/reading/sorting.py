@@ -4,8 +4,8 @@ import sqlite3
 from contextlib import closing
 
 
-def open_database(tables: str) -> closing[sqlite3.Connection]:
-    """A database without a name is a file that is deleted with its process at the latest."""
+def open_database(schema_sql: str) -> closing[sqlite3.Connection]:
+    """Opens a temporary database. Its file is deleted when the process ends, at the latest."""
     database = sqlite3.connect("", check_same_thread=False)
-    database.executescript(tables)
+    database.executescript(schema_sql)
     return closing(database)

@@ -1,4 +1,4 @@
-"""Reads X's archives, the oldest tweet first, so that a reply follows the tweet that it answers.
+"""Reads X's archives, the oldest tweet first, so that a reply follows its parent.
 
 X's files have no order. An edited tweet takes the time of its first version.
 """
@@ -43,25 +43,28 @@ CREATE TABLE note (at_ms, json);
 CREATE INDEX note_by_time ON note (at_ms);
 CREATE TABLE restricted (id INTEGER PRIMARY KEY);
 """
-# A note's time may differ a little from its tweet's. A thread has 25 parts at most.
+# A note's time may differ a little from its tweet's. A thread has 25 posts at most.
 _NEAR_NOTES = "SELECT json FROM note WHERE at_ms BETWEEN :at - 2000 AND :at + 2000 LIMIT 25"
 _ONE_OF_SEVERAL = re.compile(r"\.part[1-9]|Grailbird")
-_MAX_CHANGES = 100  # of the account's protection
-# Their Windows code page is 1252.
+_MAX_CHANGES = 100
+# These languages use the Windows code page 1252.
 _WESTERN = ("ca", "da", "de", "en", "es", "fi", "fr", "it", "nl", "no", "pt", "sv")
 
 
 @dataclass(frozen=True, slots=True)
 class _Surroundings:
-    """The facts that a ZIP has beside the tweets."""
+    """The data that a ZIP holds in addition to the tweets."""
 
     zip: Zip | None = None
     visibility: str | None = None
-    paths: dict[str, list[str]] = field(default_factory=dict)  # of pictures, by tweet id
+    paths: dict[str, list[str]] = field(default_factory=dict)  # media files by tweet id
 
 
 def find_visibility(zip: Zip, folder: str) -> str | None:
-    """X records only the changes of the last six months, so most archives give None."""
+    """Returns the visibility that the account's protection history implies.
+
+    X records only the changes of the last six months, so most archives give None.
+    """
     entries = islice(zip.read_objects(r"protected-history\.js", folder), _MAX_CHANGES)
     with suppress(*MISSHAPEN):
         changes = [entry["protectedHistory"] for _, entry in entries]
@@ -72,9 +75,9 @@ def find_visibility(zip: Zip, folder: str) -> str | None:
 
 
 def read_zip(zip: Zip, folder: str) -> Iterator[Tweet | Problem]:
-    around = _Surroundings(zip, find_visibility(zip, folder))
+    context = _Surroundings(zip, find_visibility(zip, folder))
     for path in zip.find(r"tweets?_media/\d+-[^/]+", folder):
-        around.paths.setdefault(path.rpartition("/")[2].partition("-")[0], []).append(path)
+        context.paths.setdefault(path.rpartition("/")[2].partition("-")[0], []).append(path)
     with open_database(_TABLES) as database:
         for where, entry in _limit(zip.read_objects(_NOTES, folder)):
             try:
@@ -88,11 +91,11 @@ def read_zip(zip: Zip, folder: str) -> Iterator[Tweet | Problem]:
             except MISSHAPEN:
                 raise Unreadable(f"has a private tweet without an id in {where}") from None
         tweets = zip.read_objects(f"{TWEETS}|{_RESTRICTED}", folder)
-        yield from _sort(tweets, database, around)
+        yield from _sort(tweets, database, context)
 
 
 def read_alone(entries: Iterable[tuple[str, Json]], variable: str) -> Iterator[Tweet | Problem]:
-    """`variable` is the one to which the file assigns its tweets."""
+    """Reads a file outside a ZIP. `variable` is the JavaScript variable that holds its tweets."""
     with open_database(_TABLES) as database:
         yield from _sort(entries, database, _Surroundings())
     if _ONE_OF_SEVERAL.search(variable):
@@ -108,7 +111,7 @@ def _limit(entries: Iterable[tuple[str, Json]]) -> Iterator[tuple[str, Json]]:
 
 
 def _sort(
-    entries: Iterable[tuple[str, Json]], database: sqlite3.Connection, around: _Surroundings
+    entries: Iterable[tuple[str, Json]], database: sqlite3.Connection, context: _Surroundings
 ) -> Iterator[Tweet | Problem]:
     for where, entry in _limit(entries):
         try:
@@ -120,18 +123,18 @@ def _sort(
         database.execute("REPLACE INTO tweet VALUES (?, ?, ?, ?)", row)
 
     skipped: Counter[str] = Counter()
-    for (stored,) in database.execute("SELECT json FROM tweet ORDER BY at_ms, id"):
-        tweet = XTweet(*json.loads(stored))
+    for (tweet_json,) in database.execute("SELECT json FROM tweet ORDER BY at_ms, id"):
+        tweet = XTweet(*json.loads(tweet_json))
         if tweet.is_retweet:
             skipped["retweets"] += 1
         elif tweet.newest_id != tweet.id and _find_key(tweet.newest_id, database):
             skipped["earlier versions of edited tweets"] += 1
         else:
-            yield _record(tweet, database, around)
+            yield _record(tweet, database, context)
     yield from summarize_skipped(skipped)
 
 
-def _record(tweet: XTweet, database: sqlite3.Connection, around: _Surroundings) -> Tweet | Problem:
+def _record(tweet: XTweet, database: sqlite3.Connection, context: _Surroundings) -> Tweet | Problem:
     where = f"tweet {tweet.id}"
     if has_code_page(tweet.text) and tweet.language not in _WESTERN:
         return problem(where, tweet.text, UNKNOWN_ENCODING)
@@ -146,7 +149,7 @@ def _record(tweet: XTweet, database: sqlite3.Connection, around: _Surroundings) 
         text=text,
         key=f"x:{tweet.first_id}",
         created_at=from_ms(tweet.first_at_ms),
-        visibility="mentioned" if restricted or tweet.is_restricted else around.visibility,
+        visibility="mentioned" if restricted or tweet.is_restricted else context.visibility,
         url=tweet.files_link or x_tweets.url_of(tweet.id, ""),
         parent_key=_key_of(tweet.parent_id, database),
         parent_url=parent_url if tweet.is_reply else None,
@@ -155,33 +158,40 @@ def _record(tweet: XTweet, database: sqlite3.Connection, around: _Surroundings) 
         quote_url=quote_url,
         language=tweet.language,
     )
-    return _with_pictures(record, tweet, around) if tweet.files else record
+    return _with_pictures(record, tweet, context) if tweet.files else record
 
 
 def _key_of(id: int, database: sqlite3.Connection) -> str:
-    """An earlier import may have had the tweet, so one that this file lacks gets a key, too."""
+    """Returns a key even if this file lacks the tweet, since an earlier import may have it."""
     return (_find_key(id, database) or f"x:{id}") if id else ""
 
 
 def _find_key(id: int, database: sqlite3.Connection) -> str | None:
-    """Each version of an edited tweet has an id of its own. They share the first one's key."""
+    """Returns the tweet's key. All versions of an edited tweet share the first version's key."""
     row = database.execute("SELECT first_id FROM tweet WHERE id = ?", [id]).fetchone()
     return f"x:{row[0]}" if row else None
 
 
-def _with_pictures(record: Tweet, tweet: XTweet, around: _Surroundings) -> Tweet:
-    """A file's name is the tweet's id and the name in its URL. A video has another name."""
-    paths = around.paths.get(str(tweet.id)) or around.paths.get(str(tweet.first_id), [])
+def _with_pictures(record: Tweet, tweet: XTweet, context: _Surroundings) -> Tweet:
+    """Adds the tweet's media files.
+
+    A file is named after the tweet's id and the name in its URL. Videos are named differently.
+    """
+    paths = context.paths.get(str(tweet.id)) or context.paths.get(str(tweet.first_id), [])
     by_name = {path.rpartition("/")[2].partition("-")[2]: path for path in paths}
-    named = [(by_name.pop(name, None), alt, is_gif) for name, alt, is_gif in tweet.files]
-    others = iter(by_name.values())
-    pictures = tuple(
-        picture
-        for path, alt, is_gif in named
-        if around.zip
-        and (picture := around.zip.take_picture(path or next(others, ""), alt, is_gif=is_gif))
+    files = [(by_name.pop(name, None), alt, is_gif) for name, alt, is_gif in tweet.files]
+    unmatched_paths = iter(by_name.values())
+    attachments = tuple(
+        attachment
+        for path, alt, is_gif in files
+        if context.zip
+        and (
+            attachment := context.zip.take_picture(
+                path or next(unmatched_paths, ""), alt, is_gif=is_gif
+            )
+        )
     )
-    record = replace(record, pictures=pictures, sensitive=tweet.sensitive and bool(pictures))
-    if len(pictures) == len(tweet.files):
+    record = replace(record, pictures=attachments, sensitive=tweet.sensitive and bool(attachments))
+    if len(attachments) == len(tweet.files):
         return record
     return replace(record, losses=(MISSING_PICTURE,))

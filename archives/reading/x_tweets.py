@@ -38,29 +38,29 @@ _STATUS = re.compile(
 _EDIT_MS = 86_400_000  # X allows edits for an hour
 _ANSWERED = re.compile(r"(?:@\w+ )*")
 _COMPARED_LENGTH = 100
-_MAX_FURTHER_LINKS = 10  # each one costs a search of the whole note
-# X has outdated codes, and three-letter ones for tweets without a language.
+_MAX_FURTHER_LINKS = 10  # each link costs a search of the whole note
+# X has outdated codes, and three-letter codes for tweets without a language.
 _LANGUAGES = {"in": "id", "iw": "he", "ckb": "ckb"}
 
 
 class XTweet(NamedTuple):
-    """The used part of a tweet. All values are plain JSON."""
+    """The fields of a tweet that the import uses. All values are plain JSON."""
 
     id: int
     at_ms: int
-    first_at_ms: int  # of its first version
+    first_at_ms: int  # the time of its first version
     text: str
     is_reply: bool
     parent_id: int  # 0 if it is unknown
     parent_name: str
     language: str
     sensitive: bool
-    is_restricted: bool  # to a community, or deleted
+    is_restricted: bool  # limited to a community, or deleted
     is_retweet: bool
-    newest_id: int  # of its versions
+    newest_id: int  # the id of its newest version
     first_id: int
-    files: list[tuple[str, str, bool]]  # each picture's name, its alt text, and whether it is a GIF
-    files_link: str  # shows the pictures on X
+    files: list[tuple[str, str, bool]]  # each file's name, its alt text, and whether it is a GIF
+    files_link: str  # shows the media on X
 
 
 def is_tweet(entry: Json) -> bool:
@@ -98,7 +98,7 @@ def read_tweet(entry: Json) -> XTweet:
         if 0 < at_ms - first_at_ms < _EDIT_MS and id > min(versions)
         else at_ms,
         parent_name=optional_text(tweet.get("in_reply_to_screen_name")),
-        text=_expand(text, links | {optional_text(one.get("url")): "" for one in media}),
+        text=_expand(text, links | {optional_text(file.get("url")): "" for file in media}),
         is_reply=any(parent and parent != "0" for parent in parents),
         parent_id=next(filter(None, map(optional_id, parents)), 0),
         language=_LANGUAGES.get(language, language if len(language) == 2 else ""),
@@ -109,11 +109,11 @@ def read_tweet(entry: Json) -> XTweet:
         first_id=min(versions),
         files=[
             (
-                _file_name(one),
-                optional_text(one.get("ext_alt_text")),
-                one.get("type") == "animated_gif",
+                _file_name(file),
+                optional_text(file.get("ext_alt_text")),
+                file.get("type") == "animated_gif",
             )
-            for one in media
+            for file in media
         ],
         files_link=_first_text(media[0], "expanded_url", "url") if media else "",
     )
@@ -141,16 +141,17 @@ def _first_text(entry: Json, *fields: str) -> str:
 
 
 def read_note(entry: Json) -> tuple[int, str]:
-    """The time and the whole text of a long tweet. X does not escape this text."""
+    """Returns the time and the whole text of a long tweet. X does not escape this text."""
     note = entry["noteTweet"]
     links = _read_links(note["core"].get("urls"), "shortUrl", "expandedUrl")
     return to_ms(parse_time(note["createdAt"])), _expand(text_of(note["core"]["text"]), links)
 
 
 def complete(tweet: XTweet, notes: Iterable[str]) -> str:
-    """The note that begins as the cut text does, or else the text. A note names no tweet's id.
+    """Returns the note that continues a truncated tweet, or else the tweet's own text.
 
-    A reply's text begins with the answered names, and its note does not.
+    Notes carry no tweet id, so they are matched by their beginning. A reply's text begins with
+    mentions, and its note does not.
     """
     text = tweet.text
     body = _ANSWERED.sub("", text, count=1)
@@ -158,15 +159,17 @@ def complete(tweet: XTweet, notes: Iterable[str]) -> str:
     if not beginning and len(body) > _COMPARED_LENGTH:  # cut without a mark
         beginning = body[:_COMPARED_LENGTH]
     for note in notes:
-        whole = _ANSWERED.sub("", note, count=1)
-        if beginning and whole.startswith(beginning) and not body.startswith(whole):
-            links = _find_further_links(body.rpartition("…")[2], whole, tweet.id)
-            return " ".join([text.removesuffix(body) + whole, *links])
+        note_body = _ANSWERED.sub("", note, count=1)
+        if beginning and note_body.startswith(beginning) and not body.startswith(note_body):
+            links = _find_further_links(body.rpartition("…")[2], note_body, tweet.id)
+            return " ".join([text.removesuffix(body) + note_body, *links])
     return text
 
 
 def _find_further_links(end: str, note: str, id: int) -> list[str]:
-    """After the cut, X puts a link to the quoted tweet and one to the whole text."""
+    """Returns the links after the truncation, such as a quote, but not X's link to the full
+    text.
+    """
     return [
         link
         for link in _LINK.findall(end)[:_MAX_FURTHER_LINKS]
@@ -191,7 +194,7 @@ def _expand(text: str, targets: Mapping[str, str]) -> str:
 
 
 def _read_time(text: str, id: int) -> int:
-    """The date has whole seconds. Since 2010 the id has the milliseconds."""
+    """Returns the time in ms. The date has whole seconds, but ids since 2010 hold milliseconds."""
     text = text.strip()
     moment = datetime.fromisoformat(text) if text[:4].isdigit() else parsedate_to_datetime(text)
     at_ms = to_ms(moment.replace(tzinfo=moment.tzinfo or UTC).astimezone(UTC))

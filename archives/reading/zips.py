@@ -25,11 +25,11 @@ from common.media_limits import MEGABYTE
 _TWINS = "__macosx/"
 _MAX_LISTED = 2 * MAX_ENTRIES
 _MAX_DIRECTORY_BYTES = 300 * _MAX_LISTED
-_ZIP64_END = re.compile(rb"PK\x06\x06.{28}(.{8})", re.DOTALL)  # with the number of entries
-_END_BYTES = 98  # of a ZIP64 without a comment
+_ZIP64_END = re.compile(rb"PK\x06\x06.{28}(.{8})", re.DOTALL)  # captures the number of entries
+_END_BYTES = 98  # the trailer of a ZIP64 without a comment
 _TOO_MANY = f"must hold at most {MAX_ENTRIES:,} files; pack only the tweets and their pictures"
 _DAMAGED = (zipfile.BadZipFile, zlib.error, struct.error, EOFError, ValueError, NotImplementedError)
-# `zipfile` unpacks the others without a limit on memory, or not at all.
+# `zipfile` unpacks other methods without a limit on memory, or not at all.
 _METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
 _ENCRYPTED = 0x1
 
@@ -52,7 +52,7 @@ class _Limited:
 
 
 class Zip:
-    """Paths are in lower case, with forward slashes."""
+    """An open ZIP. Its paths are in lower case, with forward slashes."""
 
     def __init__(self, file: IO[bytes]) -> None:
         self._size = file.seek(0, 2)
@@ -64,7 +64,7 @@ class Zip:
             self._zip = zipfile.ZipFile(_Limited(file))
         except _DAMAGED:
             raise Unreadable("is a damaged or incomplete ZIP; download it again") from None
-        entries = [one for one in self._zip.infolist() if _TWINS not in one.filename.lower()]
+        entries = [entry for entry in self._zip.infolist() if _TWINS not in entry.filename.lower()]
         if len(entries) > MAX_ENTRIES:
             raise Unreadable(_TOO_MANY)
         if sum(entry.file_size for entry in entries) > MAX_UNPACKED_BYTES:
@@ -74,10 +74,10 @@ class Zip:
         self._taken: set[zipfile.ZipInfo] = set()
 
     def find(self, pattern: str, folder: str | None = None) -> list[str]:
-        """The paths that match below the folder, or below any. The shortest comes first."""
+        """Returns the matching paths in the folder (by default in any), shortest first."""
         start = "(?:.*/)?" if folder is None else re.escape(folder)
-        found = filter(re.compile(f"{start}(?:{pattern})").fullmatch, self._entries)
-        return sorted(found, key=lambda path: (len(path), path))
+        paths = filter(re.compile(f"{start}(?:{pattern})").fullmatch, self._entries)
+        return sorted(paths, key=lambda path: (len(path), path))
 
     def has_content(self, path: str) -> bool:
         return path in self._entries and self._entries[path].file_size > 0
@@ -91,7 +91,7 @@ class Zip:
             yield file
 
     def read_objects(self, pattern: str, folder: str) -> Iterator[tuple[str, Json]]:
-        """The objects of all files that match."""
+        """Yields the objects of all files that match."""
         for path in self.find(pattern, folder):
             with self.open_text(path) as file:
                 yield from read_objects(file, path.removeprefix(folder))
@@ -99,7 +99,7 @@ class Zip:
     def take_picture(
         self, path: str, alt: str, *, is_gif: bool = False, focus: tuple[float, float] = (0, 0)
     ) -> Picture | None:
-        """Gives each file once, so that all pictures together keep within the unpacked size."""
+        """Returns each file only once, so that all attachments stay within the unpacked size."""
         entry = self._entries.get(path.lower())
         if entry is None or entry in self._taken:
             return None
@@ -122,16 +122,16 @@ class Zip:
             raise Unreadable("has a password; pack it without one")
         if entry.compress_type not in _METHODS:
             raise Unreadable("has an unusual compression; pack it with the method Deflate")
-        damaged = Unreadable(f"is damaged in {excerpt(entry.filename)}; download it again")
+        damage_error = Unreadable(f"is damaged in {excerpt(entry.filename)}; download it again")
         if not 0 <= entry.header_offset < self._size:
-            raise damaged
+            raise damage_error
         try:
             with self._zip.open(entry) as file:
                 yield file
         except _DAMAGED as error:
-            raise damaged from error
+            raise damage_error from error
 
 
 def folder_of(path: str) -> str:
-    """With its slash, or empty."""
+    """Returns the path's folder with a trailing slash, or "" at the top level."""
     return path[: path.rfind("/") + 1]

@@ -1,1 +1,1 @@
-"""Writes: jobs are started, run under a lease, and pruned."""
+"""Starts jobs, runs them under a lease, and prunes them."""

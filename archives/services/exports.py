@@ -1,4 +1,4 @@
-"""The steps of an export. An interrupted one begins again: a ZIP can't be continued."""
+"""The steps of an export. An interrupted export starts over, because a ZIP can't be continued."""
 
 import time
 from contextlib import closing
@@ -21,17 +21,17 @@ def export_steps(job: Job) -> leases.Steps:
         yield None
 
     total = 0
-    for part in PARTS:
-        total += own_data.count(part.service, part.name, user_id=job.user_id)
+    for section in PARTS:
+        total += own_data.count(section.service, section.name, user_id=job.user_id)
         yield None
 
-    done, next_record = 0, 0.0
+    done, next_report_at = 0, 0.0
     with closing(files.ChunkWriter(job.id, job.run)) as chunks:
         for rows in Archive(job.user_id, chunks).write():
             done += rows
-            if time.monotonic() >= next_record:
+            if time.monotonic() >= next_report_at:
                 leases.record(job, done=done, total=max(total, done))
-                next_record = time.monotonic() + _RECORD_SECONDS
+                next_report_at = time.monotonic() + _RECORD_SECONDS
             yield None
         chunks.finish()
     leases.record(job, done=done, total=done, used=done, size=chunks.size)

@@ -1,4 +1,4 @@
-"""The steps of an import. It resumes after its last recorded batch; a repeated one is harmless."""
+"""The steps of an import. It resumes after its last recorded batch; repeats are harmless."""
 
 from collections.abc import Generator
 from concurrent.futures import Future, ThreadPoolExecutor, wait
@@ -15,12 +15,12 @@ from common.text.storable import storable
 
 T = TypeVar("T")
 
-MAX_PROBLEMS = 5000  # of one job; further ones are only counted
+MAX_PROBLEMS = 5000  # per job; further problems are only counted
 _WAIT_SECONDS = 0.1
 
 
 def import_steps(job: Job) -> leases.Steps:
-    """Counting, sorting and skipping read the whole file at once, so another thread reads.
+    """Runs the import. Another thread reads, as counting, sorting and skipping scan the whole file.
 
     When a job stops, its file closes first: that ends the thread.
     """
@@ -35,7 +35,7 @@ def import_steps(job: Job) -> leases.Steps:
 
 
 def _begin(job: Job, total: int) -> None:
-    """Also discards the progress of an older worker, whose reader gave other records."""
+    """Records the total, and discards the progress of an older worker, whose records differ."""
     with atomic("archives"):
         leases.record(
             job, total=total, reader_version=reading.VERSION, done=0, used=0, num_problems=0
@@ -62,7 +62,7 @@ def _apply(job: Job, batch: list[reading.Record]) -> leases.Steps:
         except TooMany as error:
             yield max(error.retry_after, 1)
 
-    kept = outcome.problems[: max(MAX_PROBLEMS - job.num_problems, 0)]
+    problems = outcome.problems[: max(MAX_PROBLEMS - job.num_problems, 0)]
     with atomic("archives"):
         leases.record(
             job,
@@ -74,10 +74,10 @@ def _apply(job: Job, batch: list[reading.Record]) -> leases.Steps:
         Problem.objects.bulk_create(
             Problem(
                 job=job,
-                where=storable(one.where),
-                text=storable(one.text),
-                cause=storable(one.cause),
+                where=storable(problem.where),
+                text=storable(problem.text),
+                cause=storable(problem.cause),
             )
-            for one in kept
+            for problem in problems
         )
     yield None

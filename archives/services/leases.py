@@ -1,4 +1,6 @@
-"""A worker holds a lease on each of its jobs. After it dies, the lease expires for the next one."""
+"""A worker holds a lease on each of its jobs. If it dies, the lease expires and another takes
+over.
+"""
 
 from collections.abc import Collection, Generator
 from datetime import timedelta
@@ -21,19 +23,19 @@ class Lost(Exception):
 
 
 def take_next(*, besides: Collection[int] = ()) -> Job | None:
-    due = selectors.due_jobs().exclude(id__in=besides)
-    while job := due.first():
-        taken = due.filter(id=job.id, run=job.run, done=job.done)
+    due_jobs = selectors.due_jobs().exclude(id__in=besides)
+    while job := due_jobs.first():
+        row = due_jobs.filter(id=job.id, run=job.run, done=job.done)
         job.run += 1
         job.attempts += 1
         due_at = timezone.now() + LEASE
-        if taken.update(state=State.RUNNING, due_at=due_at, run=job.run, attempts=job.attempts):
+        if row.update(state=State.RUNNING, due_at=due_at, run=job.run, attempts=job.attempts):
             return job
     return None
 
 
 def renew(job: Job) -> bool:
-    """Whether the worker still has the job."""
+    """Extends the lease, and returns whether the worker still holds it."""
     return bool(_held(job).update(due_at=timezone.now() + LEASE))
 
 
@@ -46,7 +48,7 @@ def record(job: Job, **values: Any) -> None:
 
 
 def release(job: Job, seconds: float) -> None:
-    """Any worker may take it after the pause, which does not count as an attempt."""
+    """Releases the job for any worker to take after the pause. This is not a failed attempt."""
     due_at = timezone.now() + timedelta(seconds=seconds)
     _held(job).update(state=State.WAITING, due_at=due_at, attempts=0)
 

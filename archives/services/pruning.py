@@ -30,13 +30,13 @@ def _expired(now: datetime | Now) -> QuerySet[Job]:
 
 
 def _with_needless_files(now: datetime | Now) -> QuerySet[Job]:
-    """Until its lease ends, a worker may still write a removed job's files."""
+    """Returns the jobs whose files can go. Until its lease ends, a worker may still write them."""
     return Job.objects.filter(~selectors.NEEDS_FILES, has_files=True, due_at__lte=now)
 
 
 @periodic.when(_expired, _with_needless_files)
 def prune_jobs() -> None:
-    """One batch. The worker calls it, because the relay has no access to the storage."""
+    """Prunes one batch. The worker calls it, because the relay has no access to the storage."""
     global _next_sweep
     now = timezone.now()
     delete(list(_expired(now)[:BATCH]))
@@ -51,7 +51,10 @@ def prune_jobs() -> None:
 
 
 def delete(jobs: Collection[Job]) -> None:
-    """With their files and problems. Beside another site's storage they only expire."""
+    """Deletes jobs with their files and problems.
+
+    If the storage belongs to another site, the jobs are only marked as expired.
+    """
     if not jobs:
         return
     rows = Job.objects.filter(id__in=[job.id for job in jobs])
@@ -76,12 +79,12 @@ def _delete_abandoned() -> None:
 def sample_files() -> Sample:
     """Counts the folders of jobs."""
     ids = files.list_job_ids()[:SAMPLE]
-    known = sum(Job.objects.filter(id__in=batch).count() for batch in batched(ids, BATCH))
-    return Sample(known, len(ids) - known)
+    known_count = sum(Job.objects.filter(id__in=batch).count() for batch in batched(ids, BATCH))
+    return Sample(known_count, len(ids) - known_count)
 
 
 def find_abandoned(folder_ids: Collection[int]) -> set[int]:
-    """The folders that crashed requests and stopped jobs left."""
+    """Returns the folders that crashed requests and stopped jobs left behind."""
     newest = first_id_at(timezone.now() - ABANDONED_AFTER)
-    known = Job.objects.filter(id__in=folder_ids, has_files=True).values_list("id", flat=True)
-    return {id for id in folder_ids if id < newest} - set(known)
+    known_ids = Job.objects.filter(id__in=folder_ids, has_files=True).values_list("id", flat=True)
+    return {id for id in folder_ids if id < newest} - set(known_ids)

@@ -1,4 +1,4 @@
-"""Runs a worker's jobs by turns in one thread, so that a large job delays no small one."""
+"""Runs a worker's jobs in turns on one thread, so that large jobs don't delay small jobs."""
 
 import logging
 import time
@@ -20,12 +20,12 @@ from messaging.watches import Now
 
 log = logging.getLogger(__name__)
 
-MAX_OPEN = 32  # jobs of one worker; each holds some megabytes
+MAX_OPEN = 32  # per worker; each job holds a few megabytes
 # The last resort against a job that kills its worker.
 MAX_ATTEMPTS = 8
 
 _TURN_SECONDS = 0.5
-_CALL_SECONDS = 3.0  # a stopping process waits this long, and for one step
+_CALL_SECONDS = 3.0  # a stopping process waits this long, plus one step
 _OUTAGE_SECONDS = 5.0
 _MAX_OPEN_PAUSE_SECONDS = 60.0  # a job that waits longer makes room for another
 
@@ -45,30 +45,30 @@ class Runner:
         self._open: dict[int, _Open] = {}
 
     def take_turn(self) -> bool:
-        """Works on a new job, or on the one that has waited longest. False if none is ready."""
+        """Works on a new job or the longest-waiting job. Returns False if none is ready."""
         if len(self._open) < MAX_OPEN and (job := leases.take_next(besides=list(self._open))):
             steps = export_steps(job) if job.kind == Kind.EXPORT else import_steps(job)
             self._open[job.id] = _Open(job, steps)
-        first = min(self._open.values(), key=lambda one: one.next_turn, default=None)
-        if first is None or first.next_turn > time.monotonic():
+        next_job = min(self._open.values(), key=lambda open_job: open_job.next_turn, default=None)
+        if next_job is None or next_job.next_turn > time.monotonic():
             return False
         stays_open = False
         try:
             with suppress(leases.Lost):
-                stays_open = leases.renew(first.job) and self._work_or_end(first)
+                stays_open = leases.renew(next_job.job) and self._work_or_end(next_job)
         finally:
             if not stays_open:
-                self._open.pop(first.job.id).steps.close()
+                self._open.pop(next_job.job.id).steps.close()
         return True
 
     def renew_leases(self) -> None:
-        for one in list(self._open.values()):
-            leases.renew(one.job)
+        for open_job in list(self._open.values()):
+            leases.renew(open_job.job)
 
-    def _work_or_end(self, one: _Open) -> bool:
-        job = one.job
+    def _work_or_end(self, open_job: _Open) -> bool:
+        job = open_job.job
         try:
-            return self._work(one)
+            return self._work(open_job)
         except leases.Lost:
             raise
         except (Unavailable, *OUTAGES) as error:
@@ -83,19 +83,19 @@ class Runner:
             _end(job, "failed", _FAULT)
         return False
 
-    def _work(self, one: _Open) -> bool:
-        """Whether the job stays open for another turn."""
-        if one.job.attempts > MAX_ATTEMPTS:
+    def _work(self, open_job: _Open) -> bool:
+        """Runs one turn, and returns whether the job stays open for another."""
+        if open_job.job.attempts > MAX_ATTEMPTS:
             raise RuntimeError(f"{MAX_ATTEMPTS} workers ended while they had the job")
         turn_ends = time.monotonic() + self._turn_seconds
-        for pause in one.steps:
+        for pause in open_job.steps:
             if pause and pause > _MAX_OPEN_PAUSE_SECONDS:
-                leases.release(one.job, pause)
+                leases.release(open_job.job, pause)
                 return False
             if pause or time.monotonic() >= turn_ends:
-                one.next_turn = time.monotonic() + (pause or 0)
+                open_job.next_turn = time.monotonic() + (pause or 0)
                 return True
-        _end(one.job, "done")
+        _end(open_job.job, "done")
         return False
 
 
@@ -116,14 +116,14 @@ def _due_or_running(now: Now) -> QuerySet[Job]:
 @periodic.punctual
 @periodic.when(_due_or_running)
 def run_jobs() -> None:
-    ends = time.monotonic() + _CALL_SECONDS
-    while time.monotonic() < ends and _runner.take_turn():
+    deadline = time.monotonic() + _CALL_SECONDS
+    while time.monotonic() < deadline and _runner.take_turn():
         pass
 
 
 @periodic.when(_due_or_running)
 def watch_jobs() -> None:
-    """Runs in another thread than the jobs, because a step may outlast a lease."""
+    """Renews the leases. It has its own thread, because a job's step may outlast a lease."""
     _runner.renew_leases()
-    first = selectors.due_jobs().first()
-    JOB_WAIT_SECONDS.set((timezone.now() - first.due_at).total_seconds() if first else 0)
+    oldest_job = selectors.due_jobs().first()
+    JOB_WAIT_SECONDS.set((timezone.now() - oldest_job.due_at).total_seconds() if oldest_job else 0)

@@ -17,7 +17,7 @@ from common.ids import created_at, first_id_at, new_id
 from common.media_limits import MAX_ARCHIVE_BYTES, MEGABYTE
 from grpc_services.clients import own_data
 
-# The limits of one person.
+# Limits per user.
 MAX_DAILY: dict[str, int] = {Kind.EXPORT: 5, Kind.IMPORT: 20}
 MAX_UNFINISHED: dict[str, int] = {Kind.EXPORT: 1, Kind.IMPORT: 4}
 
@@ -27,15 +27,15 @@ _DAY = timedelta(days=1)
 def start_export(
     *, user_id: int, username: str, password: str, address: str, key: str | None
 ) -> Job:
-    """Removes the user's earlier export, so each user stores one at most."""
+    """Starts an export and removes the previous export, so each user stores at most one."""
     job = _new_job(user_id, Kind.EXPORT, key)
     job.file_name = f"{username}-{timezone.now():%Y-%m-%d}.zip"
     own_data.check_password(user_id=user_id, password=password, address=address)
     with atomic("archives"):
-        saved = _save(job)
-        if saved is job:
+        saved_job = _save(job)
+        if saved_job is job:
             remove(Job.objects.filter(user_id=user_id, kind=Kind.EXPORT).exclude(id=job.id))
-    return saved
+    return saved_job
 
 
 def start_import(
@@ -48,7 +48,7 @@ def start_import(
     key: str | None,
     skips_deleted: bool = False,
 ) -> Job:
-    """Takes the file with the key `upload`. Reads only enough of it to recognise it.
+    """Starts importing the file with the key `upload`. Reads only enough of it to recognise it.
 
     A key in the folder of a job gives the job its id.
     """
@@ -63,9 +63,9 @@ def start_import(
         with stored_files.open_seekable(upload) as file:
             job.content = reading.recognise(file, name=file_name, kind=kind, visibility=visibility)
             job.size = file.seek(0, SEEK_END)
-            asked = f"{job.content} {job.visibility} {job.size} " + "skip " * skips_deleted
+            fingerprint = f"{job.content} {job.visibility} {job.size} " + "skip " * skips_deleted
             file.seek(0)
-            job.request_hash = sha256(asked.encode() + file.read(MEGABYTE)).hexdigest()
+            job.request_hash = sha256(fingerprint.encode() + file.read(MEGABYTE)).hexdigest()
     except reading.Unreadable as error:
         raise Invalid.of_field(error.field, error.message) from None
     except FileNotFoundError:  # the processes don't share one storage
@@ -74,13 +74,13 @@ def start_import(
     if not is_final:
         stored_files.move(upload, files.upload_key(job.id))
     try:
-        saved = _save(job)
+        saved_job = _save(job)
     except (Conflict, Invalid, TooMany):  # after other errors the row may exist
         files.delete_folder(job.id)
         raise
-    if saved is not job:
+    if saved_job is not job:
         files.delete_folder(job.id)
-    return saved
+    return saved_job
 
 
 def remove_own(job_id: int, *, user_id: int) -> None:
@@ -88,7 +88,7 @@ def remove_own(job_id: int, *, user_id: int) -> None:
 
 
 def remove(jobs: QuerySet[Job]) -> None:
-    """The worker stops them after their current step, and deletes their files."""
+    """Marks jobs as removed. The worker stops them after a step, and deletes their files."""
     with atomic("archives"):
         jobs.update(state=State.REMOVED, file_name="", idempotency_key="")
         Problem.objects.filter(job__in=jobs).delete()
@@ -107,7 +107,7 @@ def _new_job(user_id: int, kind: Kind, key: str | None) -> Job:
 
 
 def _save(job: Job) -> Job:
-    """Returns the job, or the earlier one with its idempotency key."""
+    """Returns the job, or the earlier job with its idempotency key."""
     with atomic("archives"):
         lock("archives", f"jobs of {job.user_id}")
         same_key = selectors.current_jobs().filter(
@@ -123,13 +123,13 @@ def _save(job: Job) -> Job:
 
 
 def _check_limits(user_id: int, kind: str, size: int) -> None:
-    own, now = Job.objects.filter(user_id=user_id, kind=kind), timezone.now()
-    sizes = own.filter(state__in=UNFINISHED, expires_at__gt=now).values_list("size", flat=True)
+    jobs, now = Job.objects.filter(user_id=user_id, kind=kind), timezone.now()
+    sizes = jobs.filter(state__in=UNFINISHED, expires_at__gt=now).values_list("size", flat=True)
     if len(sizes) >= MAX_UNFINISHED[kind] or (sizes and sum(sizes) + size > MAX_ARCHIVE_BYTES):
         raise Conflict(f"an earlier {kind} is still running: wait for it, or stop it")
-    recent = list(own.filter(id__gte=first_id_at(now - _DAY)).values_list("id", flat=True))
-    if len(recent) >= MAX_DAILY[kind]:
+    recent_ids = list(jobs.filter(id__gte=first_id_at(now - _DAY)).values_list("id", flat=True))
+    if len(recent_ids) >= MAX_DAILY[kind]:
         raise TooMany(
             f"you can start {MAX_DAILY[kind]} {kind}s a day: try again tomorrow",
-            retry_after=int((created_at(min(recent)) + _DAY - now).total_seconds()) + 1,
+            retry_after=int((created_at(min(recent_ids)) + _DAY - now).total_seconds()) + 1,
         )

@@ -54,8 +54,8 @@ class Archive:
         """Yields after each short step, with the number of rows that it finished."""
         with self._zip:
             profile = self._write_profile()
-            for part in PARTS:
-                yield from self._write_part(part)
+            for section in PARTS:
+                yield from self._write_part(section)
             self._add("pages/style.css", (_TEMPLATES / "style.css").read_bytes())
             self._add_page(
                 "index.html",
@@ -68,8 +68,8 @@ class Archive:
             )
 
     def _write_profile(self) -> Row:
-        found = own_data.get_page("accounts", "profile", user_id=self._user_id).items
-        if not found:
+        profiles = own_data.get_page("accounts", "profile", user_id=self._user_id).items
+        if not profiles:
             raise no_such("account")
         manifest = {
             "format": "microblog-archive",
@@ -77,15 +77,15 @@ class Archive:
             "host": tables.site_host(),
             "url": tables.site_url(),
             "user_id": str(self._user_id),
-            "username": found[0]["username"],
+            "username": profiles[0]["username"],
             "created_at": format_time(self._now),
         }
         self._add("manifest.json", orjson.dumps(manifest, option=orjson.OPT_INDENT_2))
-        self._add("profile.json", orjson.dumps(found[0], option=orjson.OPT_INDENT_2))
-        return found[0]
+        self._add("profile.json", orjson.dumps(profiles[0], option=orjson.OPT_INDENT_2))
+        return profiles[0]
 
     def _write_part(self, part: Part) -> Iterator[int]:
-        """A ZIP takes one entry at a time, so the long entries wait in temporary files."""
+        """Writes a section. A ZIP takes one entry at a time, so long entries wait in temp files."""
         table = tables.TABLES.get(part.name)
         with files.temporary_file() as lines, files.temporary_file() as csv:
             if table and table.titles:
@@ -109,22 +109,22 @@ class Archive:
     def _iter_pages(self, part: Part) -> Iterator[tuple[Sequence[Row], bool]]:
         """Holds rows back until it knows whether more follow. Yields after each call."""
         cursor: int | None = 0
-        held: Sequence[Row] = ()
+        pending_rows: Sequence[Row] = ()
         while cursor is not None:
             page = own_data.get_page(
                 part.service, part.name, user_id=self._user_id, after_id=cursor
             )
             cursor = page.next
-            yield held if page.items else (), True
-            held = page.items or held
-        yield held, False
+            yield pending_rows if page.items else (), True
+            pending_rows = page.items or pending_rows
+        yield pending_rows, False
 
     def _write_page(self, part: Part, rows: Sequence[Row], *, has_more: bool) -> None:
-        written = self._written[part.name]
-        written.append(_Page(len(rows), rows[0].get("created_at")))
-        name = f"pages/{part.name}-{len(written)}.html"
+        pages = self._written[part.name]
+        pages.append(_Page(len(rows), rows[0].get("created_at")))
+        name = f"pages/{part.name}-{len(pages)}.html"
         self._add_page(
-            name, "part.html", part=part, rows=rows, number=len(written), has_more=has_more
+            name, "part.html", part=part, rows=rows, number=len(pages), has_more=has_more
         )
 
     def _copy_media(self, rows: Sequence[Row]) -> Iterator[int]:
@@ -133,22 +133,22 @@ class Archive:
             yield 1
 
     def _copy_attached(self, messages: Sequence[Row]) -> Iterator[int]:
-        """Others own these files, so the part `media` lacks them."""
-        pictures = [picture for message in messages for picture in message["media"]]
-        keys = own_data.find_file_keys(pictures)
-        for picture in pictures:
-            if key := keys.get(picture["id"]):
-                yield from self._copy_file(picture, key)
+        """Copies received attachments. Other users own them, so the `media` section lacks them."""
+        attachments = [attachment for message in messages for attachment in message["media"]]
+        keys = own_data.find_file_keys(attachments)
+        for attachment in attachments:
+            if key := keys.get(attachment["id"]):
+                yield from self._copy_file(attachment, key)
             else:
-                picture["missing"] = True
+                attachment["missing"] = True
 
-    def _copy_file(self, picture: Row, key: str) -> Iterator[int]:
+    def _copy_file(self, attachment: Row, key: str) -> Iterator[int]:
         try:
             with open_seekable(key) as file:
-                yield from self._copy(picture["path"], file, level=0)  # it is compressed already
+                yield from self._copy(attachment["path"], file, level=0)  # it is compressed already
         except FileNotFoundError:  # it was deleted meanwhile
-            log.warning("an export lacks the file of picture %s", picture["id"])
-            picture["missing"] = True
+            log.warning("an export lacks the file of picture %s", attachment["id"])
+            attachment["missing"] = True
 
     def _add_page(self, name: str, template: str, **context: Any) -> None:
         context |= {"site": settings.SITE_NAME, "url": tables.site_url()}
@@ -158,17 +158,17 @@ class Archive:
         self._zip.writestr(self._describe(name), content)
 
     def _copy(self, name: str, file: IO[bytes], level: int | None = None) -> Iterator[int]:
-        described = self._describe(name)
-        described.file_size = file.seek(0, SEEK_END)  # decides whether it needs ZIP64
-        described._compresslevel = level  # type: ignore[attr-defined]  # public from Python 3.13
+        info = self._describe(name)
+        info.file_size = file.seek(0, SEEK_END)  # decides whether it needs ZIP64
+        info._compresslevel = level  # type: ignore[attr-defined]  # public from Python 3.13
         file.seek(0)
-        with self._zip.open(described, "w") as entry:
+        with self._zip.open(info, "w") as entry:
             while block := file.read(MEGABYTE):
                 entry.write(block)
                 yield 0
 
     def _describe(self, name: str) -> ZipInfo:
-        """Deflates all entries: some readers refuse a stored one whose size follows it."""
-        described = ZipInfo(name, self._now.timetuple()[:6])
-        described.compress_type = ZIP_DEFLATED
-        return described
+        """Deflates all entries: some readers refuse a stored entry whose size follows it."""
+        info = ZipInfo(name, self._now.timetuple()[:6])
+        info.compress_type = ZIP_DEFLATED
+        return info

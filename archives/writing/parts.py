@@ -1,4 +1,4 @@
-"""The parts of an archive. Each is a file `<name>.jsonl`, and pages that show it."""
+"""The sections of an archive. Each is a file `<name>.jsonl`, and pages that show it."""
 
 from typing import NamedTuple
 

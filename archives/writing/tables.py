@@ -24,7 +24,7 @@ class Table(NamedTuple):
 
 
 def site_url() -> str:
-    """Only a developer's worker has none."""
+    """Returns `SITE_URL`, which is unset only in development."""
     return settings.SITE_URL or "http://localhost"
 
 
@@ -32,11 +32,11 @@ def site_host() -> str:
     return urlsplit(site_url()).netloc
 
 
-def _address(person: Row) -> str:
-    return f"{person['username']}@{site_host()}"
+def _address(user: Row) -> str:
+    return f"{user['username']}@{site_host()}"
 
 
-# By the name of the part.
+# Keyed by section name.
 TABLES = {
     "following": Table(
         "following_accounts.csv",
@@ -51,13 +51,13 @@ TABLES = {
     ),
     "bookmarks": Table("bookmarks.csv", lambda row: [(f"{site_url()}/t/{row['tweet_id']}",)]),
     "lists": Table(
-        "lists.csv", lambda row: [(row["name"], _address(one)) for one in row["members"]]
+        "lists.csv", lambda row: [(row["name"], _address(member)) for member in row["members"]]
     ),
 }
 
 
 def format_lines(lines: Iterable[Sequence[str]]) -> bytes:
-    """An apostrophe keeps a formula a text."""
+    """Formats the lines as CSV, and escapes formulas with an apostrophe."""
     text = io.StringIO()
     cells = ([_FORMULA.sub(_keep_as_text, cell) for cell in line] for line in lines)
     csv.writer(text, lineterminator="\n").writerows(cells)
