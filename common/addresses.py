@@ -7,9 +7,10 @@ _HOST = re.compile(r"\[(?P<bracketed>[^\]]*)\](:\d+)?|(?P<plain>[^:\[\]]*)(:\d+)
 
 
 def is_loopback(target: str) -> bool:
-    """Whether a gRPC target, one or several `host:port` with or without a scheme, is this machine.
+    """Returns whether a gRPC target is this machine.
 
-    Returns False for an unreadable target.
+    A target is one or several `host:port`, with or without a scheme. Returns False for an
+    unreadable target.
     """
     scheme, _, rest = target.rpartition("///") if "///" in target else ("", "", target)
     if target.startswith("unix:"):
@@ -20,8 +21,8 @@ def is_loopback(target: str) -> bool:
 
 
 def _is_loopback_address(address: str) -> bool:
-    found = _HOST.fullmatch(address.strip())
-    host = found and (found["bracketed"] or found["plain"])
+    match = _HOST.fullmatch(address.strip())
+    host = match and (match["bracketed"] or match["plain"])
     if not host:
         return False
     try:
@@ -31,7 +32,7 @@ def _is_loopback_address(address: str) -> bool:
 
 
 def without_port(node: str) -> str:
-    """The IP address in `1.2.3.4:5`, `[::1]:5`, `1.2.3.4` or `::1`."""
+    """Returns the IP address in `1.2.3.4:5`, `[::1]:5`, `1.2.3.4` or `::1`."""
     if node.startswith("["):
         return node[1:].partition("]")[0]
     return node.partition(":")[0] if node.count(":") == 1 else node

@@ -1,4 +1,4 @@
-"""The services' admin pages share these classes for large tables, and grants of private files."""
+"""Admin classes for large tables, and tokens that let staff load private files."""
 
 from collections.abc import Callable, Container
 from datetime import datetime
@@ -22,9 +22,9 @@ from common.http.exceptions import STATUS
 from common.media_limits import MEGABYTE
 from common.text.lines import with_lf
 
-# Rows that the pages of a list show. Staff search or filter for others.
+# The pages of a list show at most this many rows. Staff search or filter for others.
 MAX_ROWS = 10_000
-# Rows that an action changes in one request.
+# An action changes at most this many rows in one request.
 MAX_SELECTED = 500
 _GRANT_SECONDS = 15 * 60
 _PLAIN_TEXT = "text/plain; charset=utf-8"
@@ -48,7 +48,7 @@ class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
     Django show the search box.
     """
 
-    # of view, add, change and delete; the others are refused, also to superusers
+    # A subset of view, add, change and delete. The other actions are refused, also to superusers
     staff_may: ClassVar[Container[str]] = frozenset()
 
     paginator = BoundedPaginator
@@ -60,10 +60,13 @@ class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
     def lookup_allowed(self, lookup: str, value: str, request: HttpRequest | None = None) -> bool:
         """Allows no conditions in the URL but those of the list's filters.
 
-        Django allows conditions on every column. They may read the whole table, answer 500 to an
+        Django allows conditions on every column. They may read the whole table, cause a 500 with an
         invalid regex, and let staff guess a superuser's password hash character by character.
         """
-        return any(lookup == getattr(shown, "parameter_name", None) for shown in self.list_filter)
+        return any(
+            lookup == getattr(list_filter, "parameter_name", None)
+            for list_filter in self.list_filter
+        )
 
     def has_view_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
         return "view" in self.staff_may and super().has_view_permission(request, obj)
@@ -80,8 +83,8 @@ class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
     def response_action(
         self, request: HttpRequest, queryset: QuerySet[Any], *args: Any, **kwargs: Any
     ) -> HttpResponse | None:
-        across = BooleanField().to_python(request.POST.get("select_across"))  # like Django
-        if across and len(queryset[: MAX_SELECTED + 1]) > MAX_SELECTED:
+        selects_all = BooleanField().to_python(request.POST.get("select_across"))  # like Django
+        if selects_all and len(queryset[: MAX_SELECTED + 1]) > MAX_SELECTED:
             name = self.opts.verbose_name_plural
             self.message_user(
                 request,
@@ -105,7 +108,7 @@ class _UploadForm(ModelForm):  # type: ignore[type-arg]
 
 
 class LongTextAdmin(LargeTableAdmin):
-    """For a form whose texts may exceed `MAX_BODY_BYTES`. The browser sends it as an upload."""
+    """An admin whose form is sent as an upload, because its texts may exceed `MAX_BODY_BYTES`."""
 
     form = _UploadForm
 
@@ -133,22 +136,22 @@ def _receive_upload(view: Callable[..., HttpResponse]) -> Callable[..., HttpResp
 
 
 def show_time(moment: datetime) -> str:
-    """Formats a method's result. On a row's page, Django formats only the times of columns."""
+    """Formats a time that a method returns. On a row's page, Django formats only fields."""
     return date_format(localtime(moment), "DATETIME_FORMAT")
 
 
 def grant_file(request: HttpRequest, media_id: int) -> str:
-    """A token with which this member of staff can load a direct message's file for a while."""
+    """Returns a temporary token with which this staff member can load a direct message's file."""
     return _signer(request).sign(str(media_id))
 
 
 def is_granted(request: HttpRequest, media_id: int) -> bool:
-    """Whether the query's `grant` is a token of `grant_file` for this file and member of staff."""
+    """Returns whether the query's `grant` token is valid for this file and staff member."""
     try:
-        granted = _signer(request).unsign(request.GET.get("grant", ""), max_age=_GRANT_SECONDS)
+        granted_id = _signer(request).unsign(request.GET.get("grant", ""), max_age=_GRANT_SECONDS)
     except signing.BadSignature:
         return False
-    return granted == str(media_id)
+    return granted_id == str(media_id)
 
 
 def _signer(request: HttpRequest) -> signing.TimestampSigner:

@@ -8,7 +8,7 @@ T = TypeVar("T")
 
 
 def batched(items: Iterable[T], size: int) -> Iterator[list[T]]:
-    """The items in lists of `size`, the last one shorter, like `itertools.batched` of 3.12."""
+    """Yields the items in lists of up to `size`, like `itertools.batched` in Python 3.12."""
     iterator = iter(items)
     while batch := list(islice(iterator, size)):
         yield batch

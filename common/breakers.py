@@ -2,7 +2,7 @@
 
 A server that is down refuses at once. A server that hangs would cost each request its whole
 deadline, and finally block every thread. After `FAILURES` missed deadlines in a row, calls fail at
-once for `PAUSE_SECONDS`. Then one caller tries again, and calls of others still fail.
+once for `PAUSE_SECONDS`. Then one caller tries again, while other calls still fail.
 
 The package is `circuitbreaker`, because pybreaker holds a lock during a call, on which threads
 would queue.
@@ -23,11 +23,11 @@ Predicate = Callable[[type[BaseException], BaseException], bool]
 
 
 class Breaker:
-    """A process's breaker for one server. `hung` tells whether an error is a missed deadline."""
+    """A process's breaker for one server. `is_timeout` recognizes a missed deadline."""
 
-    def __init__(self, name: str, hung: Predicate) -> None:
+    def __init__(self, name: str, is_timeout: Predicate) -> None:
         self._name = name
-        self._circuit = CircuitBreaker(FAILURES, PAUSE_SECONDS, hung, name)
+        self._circuit = CircuitBreaker(FAILURES, PAUSE_SECONDS, is_timeout, name)
         self._trying = threading.Lock()
 
     @contextmanager

@@ -8,29 +8,29 @@ MAX_PORT = 65535
 
 
 def port(text: str) -> int:
-    """0 means any free port."""
+    """Parses a port number. 0 means any free port."""
     return _integer(text, 0, MAX_PORT)
 
 
 def count(text: str) -> int:
-    """1 to 1,000,000, which fits into memory."""
+    """Parses a count from 1 to 1,000,000. That many items fit into memory."""
     return _integer(text, 1, 1_000_000)
 
 
 def seconds(text: str) -> float:
     try:
-        found = float(text)
+        value = float(text)
     except ValueError:
-        found = -1.0
-    if not 0 <= found <= _MAX_SECONDS:  # refuses nan, too
+        value = -1.0
+    if not 0 <= value <= _MAX_SECONDS:  # refuses nan, too
         raise argparse.ArgumentTypeError(f"must be 0 to {_MAX_SECONDS} seconds, not {text!r}")
-    return found
+    return value
 
 
 def has_port(address: str) -> bool:
-    """Whether an address ends with `:PORT`, a valid port."""
-    found = re.search(r":([0-9]{1,5})$", address)
-    return found is not None and int(found[1]) <= MAX_PORT
+    """Returns whether the address ends with a valid `:PORT`."""
+    match = re.search(r":([0-9]{1,5})$", address)
+    return match is not None and int(match[1]) <= MAX_PORT
 
 
 def _integer(text: str, lowest: int, highest: int) -> int:

@@ -1,4 +1,4 @@
-"""An operation of migrations, for the check constraints of tables that may be large."""
+"""A migration operation that adds a check constraint to a table that may be large."""
 
 from django.db.backends.base.schema import BaseDatabaseSchemaEditor
 from django.db.migrations.operations import AddConstraint

@@ -19,8 +19,8 @@ from common.ids import new_id
 
 T = TypeVar("T")
 
-_MAX_IDS = 5  # that `with_new_id` tries
-PRUNE_ROWS = 5000  # that `prune` deletes at most
+_MAX_IDS = 5
+PRUNE_ROWS = 5000  # in rows
 
 # The services whose databases hold the tables of Django's own apps.
 _DJANGO_APPS = {
@@ -37,7 +37,7 @@ def alias(service: str) -> str:
 
 
 def aliases() -> list[str]:
-    """The databases of the services that this process serves."""
+    """Returns the databases of the services that this process serves."""
     return sorted({alias(service) for service in settings.SERVICES})
 
 
@@ -59,7 +59,7 @@ def lock(service: str, name: str) -> None:
 
 
 def execute(service: str, statement: str, values: Sequence[Any]) -> list[tuple[Any, ...]]:
-    """Runs SQL that is written by hand. Returns its rows."""
+    """Runs raw SQL and returns its rows."""
     with connections[alias(service)].cursor() as cursor:
         cursor.execute(statement, values)
         return cursor.fetchall() if cursor.description else []
@@ -68,7 +68,7 @@ def execute(service: str, statement: str, values: Sequence[Any]) -> list[tuple[A
 def execute_with_values(
     service: str, statement: str, rows: Collection[Sequence[Any]]
 ) -> list[tuple[Any, ...]]:
-    """Runs a statement with `{rows}` in place of a subquery of these rows, if there are any.
+    """Replaces `{rows}` in the statement by a subquery of the rows, and runs it if there are any.
 
     Joined with such a subquery, a table is read by its index, row by row. The ORM compares lists,
     which finds every combination.
@@ -76,12 +76,15 @@ def execute_with_values(
     if not rows:
         return []
     connection = connections[alias(service)]
-    subquery, others = _subquery_of(rows, has_arrays=connection.vendor == "postgresql")
-    return execute(service, statement.format(rows=subquery), others)
+    subquery, params = _subquery_of(rows, has_arrays=connection.vendor == "postgresql")
+    return execute(service, statement.format(rows=subquery), params)
 
 
 def _subquery_of(rows: Collection[Sequence[Any]], *, has_arrays: bool) -> tuple[str, list[Any]]:
-    """Numbers become a part of the statement: the driver takes several times as long for them."""
+    """Returns the subquery's SQL and its parameters.
+
+    Integers are inlined, because the driver takes several times as long to bind them.
+    """
     if {int}.issuperset(map(type, chain.from_iterable(rows))):
         if has_arrays:  # PostgreSQL reads and plans a few arrays faster than many rows
             columns = map(list, zip(*rows, strict=True))
@@ -89,12 +92,12 @@ def _subquery_of(rows: Collection[Sequence[Any]], *, has_arrays: bool) -> tuple[
             return f"SELECT * FROM unnest({','.join(arrays)})", []  # noqa: S608 numbers
         return f"VALUES {str([*map(tuple, rows)])[1:-1].replace(',)', ')')}", []
     literals = [[str(v) if type(v) is int else "%s" for v in row] for row in rows]
-    others = [value for row in rows for value in row if type(value) is not int]
-    return "VALUES " + ",".join([f"({','.join(row)})" for row in literals]), others
+    params = [value for row in rows for value in row if type(value) is not int]
+    return "VALUES " + ",".join([f"({','.join(row)})" for row in literals]), params
 
 
 def now_us(service: str) -> int:
-    """The time of the database server's clock, in microseconds since 1970."""
+    """Returns the time of the database server's clock, in microseconds since 1970."""
     connection = connections[alias(service)]
     if connection.vendor == "sqlite":  # it uses the host's clock, with milliseconds
         return time.time_ns() // 1_000
@@ -104,7 +107,7 @@ def now_us(service: str) -> int:
 
 
 def violated(error: IntegrityError, *names: str) -> bool:
-    """Whether one of the named constraints failed. SQLite names the columns instead."""
+    """Returns whether one of the named constraints failed. SQLite names the columns instead."""
     diag = getattr(error.__cause__, "diag", None)
     if diag is not None:
         return diag.constraint_name in names
@@ -116,7 +119,10 @@ def with_new_id(write: Callable[[int], T], *, model: type[Model] | tuple[type[Mo
 
     `model` names the tables to which it may write the id.
     """
-    tables = [one._meta.db_table for one in (model if isinstance(model, tuple) else (model,))]
+    tables = [
+        model_class._meta.db_table
+        for model_class in (model if isinstance(model, tuple) else (model,))
+    ]
     keys = [name for table in tables for name in (f"{table}_pkey", f"{table}.id")]
     for _ in range(_MAX_IDS - 1):
         try:
@@ -127,18 +133,18 @@ def with_new_id(write: Callable[[int], T], *, model: type[Model] | tuple[type[Mo
     return write(new_id())
 
 
-def prune(old: QuerySet[Any], *, by: str) -> int:
+def prune(expired_rows: QuerySet[Any], *, by: str) -> int:
     """Deletes a batch of the rows, in the order of the index on `by`. Returns their number.
 
     A row that is renewed meanwhile remains. Rows that another process deletes first do not count.
     """
-    keys = list(old.order_by(by).values_list("pk", flat=True)[:PRUNE_ROWS])
-    _, deleted = old.filter(pk__in=keys).delete()
-    return deleted.get(old.model._meta.label, 0)
+    keys = list(expired_rows.order_by(by).values_list("pk", flat=True)[:PRUNE_ROWS])
+    _, deleted_counts = expired_rows.filter(pk__in=keys).delete()
+    return deleted_counts.get(expired_rows.model._meta.label, 0)
 
 
 def in_transaction(using: str) -> bool:
-    """Whether a transaction is open, apart from those around a test.
+    """Returns whether a transaction is open, ignoring the transactions that wrap a test.
 
     Django refuses a durable block inside a transaction, unless a test case opened it.
     """

@@ -18,7 +18,10 @@ class Drift:
 def find_drift(
     owner: str, rows: Iterable[Model], counted: Mapping[str, Mapping[int, int]]
 ) -> list[Drift]:
-    """`counted` maps each counter to the number of rows by the owner's id."""
+    """Returns the counters whose stored value is wrong.
+
+    `actual_counts` maps each counter to the number of rows by the owner's id.
+    """
     counters = [
         Drift(owner, row.pk, counter, getattr(row, counter), counts.get(row.pk, 0))
         for row in rows

@@ -1,6 +1,6 @@
-"""Counts the embedded parts of this process. There must be one of each.
+"""Counts the embedded backends of this process. There must be one of each.
 
-Two brokers or two Redis servers in one process would each hold some of the data. So the parts in
+Two brokers or two Redis servers in one process would each hold some of the data. So the backends in
 `settings.EMBEDDED_PARTS` are created before any thread starts, and /ready reports a second one.
 """
 
@@ -12,16 +12,16 @@ _names: WeakKeyDictionary[Hashable, str] = WeakKeyDictionary()
 
 
 def register(name: str, part: Hashable) -> None:
-    """Has no effect if the object is registered already."""
+    """Records the backend. Registering the same object again has no effect."""
     _names[part] = name
 
 
 def count(name: str) -> int:
-    found = _count(name)
-    if found > 1:
-        gc.collect()  # an unused part may be in a reference cycle
-        found = _count(name)
-    return found
+    instance_count = _count(name)
+    if instance_count > 1:
+        gc.collect()  # an unused backend may be in a reference cycle
+        instance_count = _count(name)
+    return instance_count
 
 
 def _count(name: str) -> int:

@@ -2,7 +2,7 @@
 
 Each protocol translates them in one module: HTTP in `common.http.exceptions`, gRPC in
 `grpc_services.errors`, and events, where an outage is a retry and any other error a dead letter, in
-`messaging.worker`. Other code catches them to answer without a service that is down, to show the
+`messaging.worker`. Other code catches them to respond without a service that is down, to show the
 message on an HTML page, or to skip an object that is gone.
 """
 
@@ -54,9 +54,9 @@ class NotFound(ServiceError):
     code = "not_found"
 
 
-def no_such(what: str) -> NotFound:
-    """One message for what does not exist and for what the viewer may not see."""
-    return NotFound(f"there is no such {what}")
+def no_such(noun: str) -> NotFound:
+    """Returns the same error for a missing object and for an object that the viewer may not see."""
+    return NotFound(f"there is no such {noun}")
 
 
 class Conflict(ServiceError):
@@ -96,7 +96,7 @@ OUTAGES = (
 
 
 class NodeDown(redis.exceptions.ConnectionError):
-    """A node of a Redis Cluster is down, and others answer."""
+    """A node of a Redis Cluster is down, while other nodes respond."""
 
 
 class NodeRefuses(NodeDown, redis.exceptions.ReadOnlyError):
@@ -104,5 +104,5 @@ class NodeRefuses(NodeDown, redis.exceptions.ReadOnlyError):
 
 
 def one_line(error: object) -> str:
-    """The error's text for a command's output: those of drivers have several lines."""
+    """Returns the error's text on one line, for commands. Drivers' errors have several lines."""
     return " ".join(str(error).split())

@@ -1,4 +1,4 @@
-"""Tells the handles of this site's users, such as `@alice@example.com`, from those of others."""
+"""Distinguishes this site's handles, such as `@alice@example.com`, from other sites' handles."""
 
 from contextlib import suppress
 from urllib.parse import urlsplit
@@ -10,7 +10,10 @@ from common.text.mentions import AtWord, find_at_words
 
 
 def is_own_host(host: str, site: str = "") -> bool:
-    """`site` replaces `SITE_URL`. Without either, the exact names in `ALLOWED_HOSTS` count."""
+    """Returns whether the host is this site's.
+
+    `site` overrides `SITE_URL`. If neither is set, the exact names in `ALLOWED_HOSTS` count.
+    """
     if not (site := site or settings.SITE_URL):
         name, _ = split_domain_port(host)
         return name != "" and name[0] != "." and name in settings.ALLOWED_HOSTS

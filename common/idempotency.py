@@ -9,7 +9,7 @@ MAX_KEY_LENGTH = 255
 
 
 def key_header(promise: str) -> OpenApiParameter:
-    """For an operation's `headers`. `promise` says what a repeated request does."""
+    """Describes the header for an operation. `promise` says what a repeated request does."""
     return OpenApiParameter(
         KEY_HEADER,
         {

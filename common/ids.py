@@ -34,9 +34,9 @@ _last = 0
 
 
 def new_id(*, after: int = 0) -> int:
-    """An id greater than `after`, and than all earlier ids of this process drawn without `after`.
+    """Returns an id greater than `after`, and than this process's earlier ids made without it.
 
-    An `after` from a machine whose clock is ahead raises this id only, not later ones.
+    An `after` from a machine whose clock is ahead raises this id only, not later ids.
     """
     global _last
     with _lock:
@@ -46,8 +46,8 @@ def new_id(*, after: int = 0) -> int:
 
 def _after_last() -> int:
     now_ms = time.time_ns() // 1_000_000
-    drawn = ((now_ms - EPOCH_MS) << RANDOM_BITS) | _draw(RANDOM_BITS)
-    return drawn if drawn > _last else _next(_last)
+    candidate = ((now_ms - EPOCH_MS) << RANDOM_BITS) | _draw(RANDOM_BITS)
+    return candidate if candidate > _last else _next(_last)
 
 
 def _next(id: int) -> int:
@@ -55,12 +55,14 @@ def _next(id: int) -> int:
 
 
 def _draw(bits: int) -> int:
-    """Ids are unique, not secret. The system's generator would release the GIL at each call."""
+    """Uses `random`, as ids are not secret. The system's generator releases the GIL at each
+    call.
+    """
     return random.getrandbits(bits)
 
 
 def new_ids(count: int) -> list[int]:
-    """New ids in ascending order."""
+    """Returns new ids in ascending order."""
     global _last
     if count < 1:
         return []
@@ -73,20 +75,20 @@ def new_ids(count: int) -> list[int]:
 
 
 def created_at(id: int) -> datetime:
-    """The time in an id, in milliseconds."""
+    """Returns the time in an id, to the millisecond."""
     return EPOCH + timedelta(milliseconds=id >> RANDOM_BITS)
 
 
 def first_id_at(moment: datetime) -> int:
-    """The smallest id of `moment` or later."""
+    """Returns the smallest id of `moment` or later."""
     return max(0, (moment - EPOCH) // timedelta(milliseconds=1)) << RANDOM_BITS
 
 
-def require_id(text: str, what: str) -> int:
-    """Like `parse_id`, but raises `NotFound` for any other text."""
+def require_id(text: str, noun: str) -> int:
+    """Parses an id like `parse_id`, but raises `NotFound` if the text is not an id."""
     id = parse_id(text)
     if id is None:
-        raise no_such(what)
+        raise no_such(noun)
     return id
 
 
@@ -99,15 +101,15 @@ def possible_tweet_ids(id: int) -> tuple[int, ...]:
 
 
 def find_named_id(name: str) -> int | None:
-    """The id in a URL that takes an id or a username. Returns None for a username.
+    """Parses a URL segment that is an id or a username. Returns None for a username.
 
-    A username may have up to `MAX_USERNAME_DIGITS` digits only; ids have more.
+    An all-digit username has at most `MAX_USERNAME_DIGITS` digits; ids have more.
     """
     return parse_id(name) if len(name) > MAX_USERNAME_DIGITS else None
 
 
 def parse_id(text: str | bytes) -> int | None:
-    """The id in `text`, or None. An id has one form, so "007" and "+5" are not ids."""
+    """Returns the id in `text`, or None. An id has one form, so "007" and "+5" are not ids."""
     if isinstance(text, bytes):
         text = text.decode("ascii", errors="replace")
     if not _ID.fullmatch(text):

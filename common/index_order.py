@@ -32,19 +32,19 @@ class _Is(Lookup):
 
 
 def by_index(rows: Rows, column: str, value: int | str | Param, order: tuple[str, ...]) -> Rows:
-    """The rows whose column has the value.
+    """Returns the rows whose column has the value.
 
     `order` has the column and the key, as an index has them or both reversed.
     """
-    wanted = value if isinstance(value, Param) else Value(value)
-    return rows.filter(_Is(F(column), wanted)).order_by(*order)
+    expression = value if isinstance(value, Param) else Value(value)
+    return rows.filter(_Is(F(column), expression)).order_by(*order)
 
 
 def newest_of(rows: Rows, column: str, value: int | str | Param) -> Rows:
-    """For an index on the column and the descending id."""
+    """Returns the matching rows, newest first. It needs an index on `(column, -id)`."""
     return by_index(rows, column, value, (column, "-id"))
 
 
 def oldest_of(rows: Rows, column: str, value: int | str) -> Rows:
-    """For the same index as `newest_of`."""
+    """Returns the matching rows, oldest first. It uses the same index as `newest_of`."""
     return by_index(rows, column, value, (f"-{column}", "id"))

@@ -1,7 +1,8 @@
-"""Operations of migrations, for the indexes of tables that may be large.
+"""Migration operations for the indexes of tables that may be large.
 
-Django's `AddIndex` blocks the writers of the table until the index is built. These don't. They need
-a migration with `atomic = False`, and skip what is done, so that it can be repeated.
+Django's `AddIndex` blocks the writers of the table until the index is built. These operations
+don't. They need a migration with `atomic = False`, and skip finished steps, so that the migration
+can be repeated.
 """
 
 from typing import Any
@@ -67,7 +68,7 @@ class RemoveIndexOnline(RemoveIndexIfExists):
 
 
 def _names(connection: BaseDatabaseWrapper, table: str) -> set[str]:
-    """Of the table's indexes. On PostgreSQL, also of its constraints."""
+    """Returns the names of the table's indexes, and on PostgreSQL also of its constraints."""
     with connection.cursor() as cursor:
         if connection.vendor == "sqlite":  # Django would parse the table's SQL, which is slow
             cursor.execute("SELECT name FROM pragma_index_list(%s)", [table])
@@ -76,7 +77,10 @@ def _names(connection: BaseDatabaseWrapper, table: str) -> set[str]:
 
 
 def _is_valid(connection: BaseDatabaseWrapper, name: str) -> bool | None:
-    """False after a failed attempt to build the index, and while it is built. None without it."""
+    """Returns whether the index is valid, or None if it does not exist.
+
+    An index is invalid while it is being built, and after a failed build.
+    """
     with connection.cursor() as cursor:
         cursor.execute(
             "SELECT indisvalid FROM pg_index WHERE indexrelid = to_regclass(%s)",
@@ -87,7 +91,7 @@ def _is_valid(connection: BaseDatabaseWrapper, name: str) -> bool | None:
 
 
 def _wait_for_builds(connection: BaseDatabaseWrapper, table: str) -> None:
-    """PostgreSQL may still build an index for a process that was killed.
+    """Waits for an index that PostgreSQL may still be building for a killed process.
 
     Only such a build, a vacuum or another migration conflicts with this lock.
     """

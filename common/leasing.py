@@ -26,25 +26,29 @@ def lease(
     running: Collection[Row],
     most_of: Mapping[str, int],
 ) -> list[Row]:
-    """The rows that have been due longest.
+    """Leases and returns the rows that have been due longest.
 
-    `most_of` names columns, and how many of the running and the new rows may share a value in each.
+    `max_per_value` maps a column to the number of running and new rows that may share a value in
+    it.
     """
     now = timezone.now()
     counts = Counter((column, getattr(row, column)) for row in running for column in most_of)
-    free = rows.filter(due_at__lte=now).order_by("due_at", "pk")
-    for column, most in most_of.items():
-        full = [value for (name, value), n in counts.items() if name == column and n >= most]
-        free = free.exclude(**{f"{column}__in": full})
-    if not limit or not free.exists():  # on SQLite, a transaction keeps all other writers waiting
+    due_rows = rows.filter(due_at__lte=now).order_by("due_at", "pk")
+    for column, maximum in most_of.items():
+        full_values = [
+            value for (name, value), count in counts.items() if name == column and count >= maximum
+        ]
+        due_rows = due_rows.exclude(**{f"{column}__in": full_values})
+    # on SQLite, a transaction keeps all other writers waiting
+    if not limit or not due_rows.exists():
         return []
 
-    leased = []
+    leased_rows = []
     with atomic(service):
-        for row in free.select_for_update(skip_locked=True)[:limit]:
+        for row in due_rows.select_for_update(skip_locked=True)[:limit]:
             values = [(column, getattr(row, column)) for column in most_of]
             if all(counts[value] < most_of[value[0]] for value in values):
                 counts.update(values)
-                leased.append(row)
-        rows.filter(pk__in=[row.pk for row in leased]).update(due_at=now + lasts)
-    return leased
+                leased_rows.append(row)
+        rows.filter(pk__in=[row.pk for row in leased_rows]).update(due_at=now + lasts)
+    return leased_rows

@@ -1,4 +1,4 @@
-"""Whether this server is stopping.
+"""The flag that says whether this server is stopping.
 
 The workers that the server forks share the flag, so /ready says 503 in each of them and a load
 balancer sends its requests elsewhere.
@@ -10,7 +10,7 @@ _flag = mmap.mmap(-1, 1)
 
 
 def mark_stopping(stopping: bool = True) -> None:
-    """Safe in a signal handler: it takes no lock."""
+    """Sets the flag. It takes no lock, so a signal handler may call it."""
     _flag[0] = stopping
 
 

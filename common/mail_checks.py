@@ -8,7 +8,7 @@ from django.core.mail.message import sanitize_address
 
 
 def check_login(name: str, user: str, password: str) -> None:
-    """Python's SMTP client can send ASCII alone."""
+    """Refuses credentials that are not ASCII, which Python's SMTP client cannot send."""
     if not (user + password).isascii():
         raise ImproperlyConfigured(
             f"{name}: the user and password must be ASCII; choose another password at the server"
@@ -18,12 +18,12 @@ def check_login(name: str, user: str, password: str) -> None:
 def check_sender(name: str, sender: str) -> str:
     """Returns the bare e-mail address."""
     try:
-        address = sanitize_address(sender, "utf-8").rpartition("<")[2].removesuffix(">")
+        email = sanitize_address(sender, "utf-8").rpartition("<")[2].removesuffix(">")
     except ValueError:
-        address = ""
-    if "@" not in address:
+        email = ""
+    if "@" not in email:
         raise ImproperlyConfigured(
             f"{name}: must be an e-mail address such as tea@example.com or Tea <tea@example.com>; "
             f"quote a name with a comma: {name}='\"Tea, Inc\" <tea@example.com>'"
         )
-    return address
+    return email

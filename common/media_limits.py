@@ -1,4 +1,4 @@
-"""The limits on pictures, videos and other uploads."""
+"""The limits on images, videos and other uploads."""
 
 MEGABYTE = 1024 * 1024
 
@@ -12,13 +12,13 @@ MAX_VIDEO_BYTES = 250 * MEGABYTE  # animated GIFs, too
 MAX_MEGAPIXELS = 64
 MAX_VIDEO_MEGAPIXELS = 20  # a 6K screen
 MAX_VIDEO_SECONDS = 140  # as on X
-MAX_FRAMES = 7500  # of an animation, and of a video that exceeds MAX_FRAME_RATE
+MAX_FRAMES = 7500  # for an animation, and for a video that exceeds MAX_FRAME_RATE
 MAX_FRAME_RATE = 250
 MAX_ANIMATION_MEGAPIXELS = 10_000  # in all frames of a WebP, PNG or AVIF, which decode slowly
 
-MAX_LINK_PIXELS = 4096 * 4096  # of a link preview's picture; most JPEGs may have more
+MAX_LINK_PIXELS = 4096 * 4096  # for a link preview's image; most JPEGs may have more
 
-# The results, in pixels. Nothing is enlarged.
+# The sizes of processed media, in pixels. Nothing is enlarged.
 IMAGE_SIDE = 4096
 # A long image, such as a screenshot of a page, keeps this width within the area IMAGE_SIDE².
 LONG_IMAGE_WIDTH = 2048
@@ -30,8 +30,8 @@ VIDEO_BITS_PER_SECOND = 4_000_000
 
 # The child processes that decode. Each process that takes uploads has its own.
 DECODERS = 2
-DECODER_WAIT_SECONDS = 8  # for a free one
-DECODER_THREADS = 4  # for one codec; each takes memory
+DECODER_WAIT_SECONDS = 8  # the wait for a free decoder
+DECODER_THREADS = 4  # per codec; each thread takes memory
 DECODER_BYTES = 1536 * MEGABYTE
 DECODER_START_SECONDS = 20
 DECODER_IMAGE_SECONDS = 20
@@ -40,16 +40,17 @@ DECODER_VIDEO_SECONDS = 1200
 # Uploads that one process receives at once, and how many of them may be one person's.
 MAX_ARRIVING = 12
 MAX_ARRIVING_PER_PERSON = MAX_PER_TWEET
-MAX_ARRIVING_ARCHIVES = 4  # of these, larger than any video; one of a person
+MAX_ARRIVING_ARCHIVES = 4  # uploads larger than any video; at most one per person
 # After its first seconds an upload must keep up this average.
 MIN_UPLOAD_BYTES_PER_SECOND = 4 * 1024
 UPLOAD_GRACE_SECONDS = 30
 
 # Quotas of one person. They count the stored files.
 QUOTA_BYTES = 5000 * MEGABYTE
-# Of a file to import, and of all unfinished imports. The export of a full quota fits.
+# This limits a file to import, and also all unfinished imports together. The export of a full quota
+# fits.
 MAX_ARCHIVE_BYTES = 2 * QUOTA_BYTES
 QUOTA_DAILY_BYTES = 1000 * MEGABYTE
 QUOTA_UPLOADS = 20_000
 QUOTA_WAITING_VIDEOS = 3
-UNUSED_HOURS = 24  # then an upload that no tweet, draft or profile has is deleted
+UNUSED_HOURS = 24  # an upload that no tweet, draft or profile uses is deleted after this time

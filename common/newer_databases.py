@@ -3,10 +3,10 @@
 Only one process serves an SQLite database. A newer migration there means that somebody went back to
 an old version, so it is refused.
 
-Old and new processes share a PostgreSQL database during an upgrade, and old ones may restart then,
-or return if the new version fails. They can: migrations only add. So old code refuses only a
-migration that breaks it. `_breaking_` in the migration's name says so, because the name is all that
-old code can read.
+Old and new processes share a PostgreSQL database during an upgrade, and old processes may restart
+then, or return if the new version fails. That is safe, because migrations only add. So old code
+refuses only a migration that breaks it. `_breaking_` in the migration's name says so, because the
+name is all that old code can read.
 
 A process checks each database once, at its first connection, so an upgrade ends no running process.
 """
@@ -30,7 +30,7 @@ from common.errors import OUTAGES
 
 BREAKING = "_breaking_"
 
-_checked: set[str] = set()  # aliases
+_checked: set[str] = set()
 
 
 def install() -> None:
@@ -38,7 +38,7 @@ def install() -> None:
 
 
 def check_databases() -> None:
-    """Ends a command at its start that may not use its connections for a while, such as a server.
+    """Checks all databases now, for a command that may not connect for a while, such as a server.
 
     A database that is down is checked later.
     """
@@ -65,7 +65,7 @@ def _check(connection: BaseDatabaseWrapper, **_: Any) -> None:
 
 
 def _find_newer(connection: BaseDatabaseWrapper) -> str | None:
-    """The first migration for which this code refuses the database."""
+    """Returns the first migration for which this code refuses the database."""
     is_shared = connection.vendor != "sqlite"
     for label, name in sorted(MigrationRecorder(connection).applied_migrations()):
         if (BREAKING in name or not is_shared) and _number(name) > _newest(label):
@@ -74,7 +74,7 @@ def _find_newer(connection: BaseDatabaseWrapper) -> str | None:
 
 
 def _newest(label: str) -> float:
-    """The number of the app's newest migration. Infinite for an app that this code lacks.
+    """Returns the number of the app's newest migration, or infinity if this code lacks the app.
 
     Only the files' names are read: importing the migrations takes as long as Django's start.
     """
@@ -83,7 +83,7 @@ def _newest(label: str) -> float:
     module, _ = MigrationLoader.migrations_module(label)
     spec = find_spec(module) if module else None
     folders = spec.submodule_search_locations if spec else None
-    return max((_number(found.name) for found in iter_modules(folders or [])), default=0)
+    return max((_number(migration.name) for migration in iter_modules(folders or [])), default=0)
 
 
 def _number(name: str) -> int:

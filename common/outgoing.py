@@ -1,8 +1,8 @@
 """The only code that requests URLs which users choose. Only workers use it.
 
 The guard sees each IP address just before the connection to it. So a name cannot resolve to a
-public address for the check, and to a private one for the request. Requests carry no cookies and no
-credentials, and use no proxy.
+public address for the check, and to a private address for the request. Requests carry no cookies
+and no credentials, and use no proxy.
 """
 
 import asyncio
@@ -59,13 +59,13 @@ class Post(NamedTuple):
 
 class Response(NamedTuple):
     status: int
-    headers: Mapping[str, str]  # their names match in any case
+    headers: Mapping[str, str]  # the names are case-insensitive
 
 
 class Download(NamedTuple):
-    urls: list[str]  # the requested one and those of its redirects, in ASCII
+    urls: list[str]  # the requested URL and its redirects, in ASCII
     media_type: str
-    charset: str  # of the header Content-Type, or empty
+    charset: str  # from the header Content-Type, or empty
     is_cut: bool
 
 
@@ -133,7 +133,7 @@ class Client:
         self._session = asyncio.run_coroutine_threadsafe(self._open(), self._loop).result()
 
     def post_all(self, posts: Iterable[Post]) -> list[Future[Response]]:
-        """Follows no redirect, and never reads a response's body."""
+        """Sends the POST requests. Follows no redirect, and never reads a response's body."""
         return self._submit([self._post(*post) for post in posts])
 
     def download(
@@ -145,13 +145,13 @@ class Client:
         user_agent: str,
         max_redirects: int = MAX_REDIRECTS,
     ) -> Future[Download]:
-        """Writes the body of a GET to the file, and cuts it at its limit after decompression.
+        """Writes the body of a GET to the file, and truncates it at its limit after decompression.
 
-        `max_bytes` has the limit of each media type, such as `image/*`, and the first type is the
-        preferred one. The download fails for another type, and unless the status is 200.
+        `max_bytes` has the limit of each media type, such as `image/*`, and the first type is
+        preferred. The download fails for another type, and unless the status is 200.
         """
-        preferred, *others = max_bytes
-        accept = ", ".join([preferred, *(f"{type};q=0.9" for type in others)])
+        preferred_type, *other_types = max_bytes
+        accept = ", ".join([preferred_type, *(f"{type};q=0.9" for type in other_types)])
         headers = {"Accept": accept, "Accept-Encoding": "gzip", "User-Agent": user_agent}
         return self._submit([self._download(url, file, headers, max_bytes, max_redirects)])[0]
 
@@ -196,7 +196,7 @@ class Client:
         return socket.socket(family, kind, protocol)
 
     def _submit(self, exchanges: Sequence[Coroutine[Any, Any, T]]) -> list[Future[T]]:
-        """Wakes the thread once for all of them."""
+        """Schedules the exchanges, and wakes the thread only once for all of them."""
         futures: list[Future[T]] = [Future() for _ in exchanges]
 
         async def run_all() -> None:
@@ -258,21 +258,21 @@ class Client:
                 limits = [max_bytes[type] for type in max_bytes if fnmatchcase(media_type, type)]
                 if not limits:
                     raise Failed("it has another media type")
-                is_cut = await _save(response, file, limits[0])
-                return Download(urls, media_type, charset, is_cut)
+                is_truncated = await _save(response, file, limits[0])
+                return Download(urls, media_type, charset, is_truncated)
         raise Failed("too many redirects")
 
 
 def _parse_url(text: str) -> URL:
     """Normalizes the host and the dot segments, but keeps escapes, because hosts may sign URLs."""
-    normalized, written = URL(text), URL(text, encoded=True)
+    normalized_url, raw_url = URL(text), URL(text, encoded=True)
     target = URL.build(
-        scheme=normalized.scheme,
-        path=_escape(written.raw_path),
-        query_string=_escape(written.raw_query_string),
+        scheme=normalized_url.scheme,
+        path=_escape(raw_url.raw_path),
+        query_string=_escape(raw_url.raw_query_string),
         encoded=True,
     )
-    return normalized.with_path("/").join(target) if normalized.raw_authority else target
+    return normalized_url.with_path("/").join(target) if normalized_url.raw_authority else target
 
 
 def _escape(text: str) -> str:
@@ -294,7 +294,9 @@ def _check_parsed_headers(response: aiohttp.ClientResponse) -> None:
 
 
 def _read_type(response: aiohttp.ClientResponse) -> tuple[str, str]:
-    """The media type and the charset. Python's parser raises various errors for a broken header."""
+    """Returns the media type and charset. Python's parser raises various errors for a bad
+    header.
+    """
     try:
         return response.content_type, response.charset or ""
     except Exception:
@@ -302,12 +304,12 @@ def _read_type(response: aiohttp.ClientResponse) -> tuple[str, str]:
 
 
 async def _save(response: aiohttp.ClientResponse, file: Path, max_bytes: int) -> bool:
-    """Returns whether the body was longer."""
-    with file.open("wb") as saved:
+    """Writes up to `max_bytes` of the body to the file. Returns whether the body was longer."""
+    with file.open("wb") as output:
         async for chunk in response.content.iter_chunked(_CHUNK_BYTES):
-            room = max_bytes - saved.tell()
-            saved.write(chunk[:room])
-            if len(chunk) > room:
+            remaining_bytes = max_bytes - output.tell()
+            output.write(chunk[:remaining_bytes])
+            if len(chunk) > remaining_bytes:
                 return True
     return False
 
@@ -320,5 +322,5 @@ def _check(url: URL) -> URL:
 
 @lru_cache(1)
 def _get_tls_context(paths: ssl.DefaultVerifyPaths) -> ssl.SSLContext:
-    """Memoized by the paths that OpenSSL reads, because the system's certificates take 40 ms."""
+    """Returns a context memoized by OpenSSL's paths, because loading certificates takes 40 ms."""
     return ssl.create_default_context()

@@ -1,4 +1,4 @@
-"""The shape of a permission rule. Each service declares its rules in its own `permissions.py`.
+"""The class of permission rules. Each service declares its rules in its own `permissions.py`.
 
 Rules decide what a caller may do to an object. Views' `permission_classes` and
 `grpc_services.credentials` decide who may call at all.

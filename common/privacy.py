@@ -1,6 +1,6 @@
-"""Refuses what processes of an older version would not hide.
+"""Refuses to create private data that processes of an older version would not hide.
 
-During an upgrade from a version without blocks, locked accounts and tweets for some readers, old
+During an upgrade from a version without blocks, locked accounts and restricted tweets, old
 processes still show everything. `PRIVACY=false` refuses to create any of these until they are gone:
 see docs/operations/upgrading.md.
 """

@@ -1,7 +1,7 @@
 """The IP addresses to which a request for a user's URL may go.
 
 Python's versions disagree on `is_global`, so the ranges are listed here. They are those of
-https://www.iana.org/assignments/iana-ipv4-special-registry and of its twin for IPv6.
+https://www.iana.org/assignments/iana-ipv4-special-registry and of its counterpart for IPv6.
 """
 
 from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network

@@ -32,10 +32,10 @@ class Frequent(str):
 
 
 class Param(Expression):
-    """Stands in a queryset for the value that `fetch` gets under this name."""
+    """A placeholder in a queryset for the value that `fetch` gets under this name."""
 
     def __init__(self, name: str) -> None:
-        super().__init__(BigIntegerField())  # the database gets a text as text all the same
+        super().__init__(BigIntegerField())  # a string still reaches the database as text
         self.name = name
 
     def as_sql(self, compiler: Any, connection: Any) -> tuple[str, tuple[Any, ...]]:
@@ -68,7 +68,7 @@ def fetch(service: str, statement: str, **values: int | str | list[int]) -> list
 
 
 def find_row(model: type[Row], key: int) -> Row | None:
-    """Reads by the primary key. The model's fields must be numbers, flags, texts and times."""
+    """Reads a row by its primary key. Fields must be numbers, booleans, strings or times."""
     service = model._meta.app_label
     statement, columns = _select_row(model)
     rows = fetch(service, statement, key=key)
@@ -86,7 +86,7 @@ _mark = lru_cache(256)(Frequent)
 
 @lru_cache(256)
 def _for_sqlite(statement: str) -> str:
-    """SQLite has no arrays, so it gets a list as JSON."""
+    """Rewrites the statement for SQLite, which has no arrays and gets lists as JSON."""
     statement = _ANY.sub(r"IN (SELECT unnest(\1))", statement)
     return statement.replace("SELECT unnest(", "SELECT value FROM json_each(")
 

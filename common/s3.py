@@ -16,14 +16,14 @@ log = logging.getLogger(__name__)
 # Raw uploads, imports and exports. A photo still has its location there, so a versioned bucket must
 # not keep them after their deletion. Old versions of processed files are the operator's choice.
 TEMPORARY = ("uploads/", "archives/")
-_MAX_VERSIONS = 10_000  # that one call of `erase_versions` lists
+_MAX_VERSIONS = 10_000  # per call of `erase_versions`
 
 
 class Storage(S3Storage):  # type: ignore[misc]
     def get_default_settings(self) -> dict[str, Any]:
         return {
             **super().get_default_settings(),
-            # By default, ten parts of a saved file are in memory, and all of an opened one.
+            # By default, ten parts of a saved file are in memory, and all of an opened file.
             "transfer_config": TransferConfig(use_threads=False),
             "max_memory_size": MEGABYTE,
             "client_config": Config(
@@ -38,14 +38,14 @@ class Storage(S3Storage):  # type: ignore[misc]
 
     @property
     def client(self) -> Any:
-        """One for all threads. `connection` would make a session for each."""
+        """The client that all threads share. `connection` would make a session per thread."""
         return self.bucket.meta.client
 
     def stream(self, key: str, part: range | None = None) -> Any:
-        """The object or these bytes of it, by one request. Raises `FileNotFoundError`."""
-        wanted = {"Range": f"bytes={part[0]}-{part[-1]}"} if part else {}
+        """Streams the object, or a range of it, with one request. Raises `FileNotFoundError`."""
+        range_option = {"Range": f"bytes={part[0]}-{part[-1]}"} if part else {}
         try:
-            return self.client.get_object(Bucket=self.bucket_name, Key=key, **wanted)["Body"]
+            return self.client.get_object(Bucket=self.bucket_name, Key=key, **range_option)["Body"]
         except ClientError as error:
             if error_code(error) in ("NoSuchKey", "404"):
                 raise FileNotFoundError(key) from None
@@ -61,30 +61,32 @@ class Storage(S3Storage):  # type: ignore[misc]
     def hide(self, key: str) -> bool:
         """Deletes by name. Returns whether the bucket is versioned, and so keeps the bytes."""
         try:
-            answer = self.client.delete_object(Bucket=self.bucket_name, Key=key)
+            response = self.client.delete_object(Bucket=self.bucket_name, Key=key)
         except ClientError as error:
             if error_code(error) not in ("NoSuchKey", "404"):
                 raise
             return False
-        return bool(answer.get("DeleteMarker"))
+        return bool(response.get("DeleteMarker"))
 
     def erase_versions(self, prefix: str) -> None:
         """Deletes the old versions and delete markers of the keys with this prefix.
 
-        Markers go last: without its marker, an old version would be the current one again.
+        Markers go last: without its marker, an old version would become current again.
         """
         versions: list[dict[str, Any]] = []
         markers: list[dict[str, Any]] = []
         listing = self.client.get_paginator("list_object_versions")
         for page in listing.paginate(Bucket=self.bucket_name, Prefix=prefix):
-            versions += [one for one in page.get("Versions", ()) if not one["IsLatest"]]
+            versions += [version for version in page.get("Versions", ()) if not version["IsLatest"]]
             markers += page.get("DeleteMarkers", ())
             if len(versions) + len(markers) >= _MAX_VERSIONS:
-                markers = [one for one in markers if one["Key"] != page.get("NextKeyMarker")]
+                markers = [
+                    marker for marker in markers if marker["Key"] != page.get("NextKeyMarker")
+                ]
                 break
-        for one in (*versions, *markers):
+        for version in (*versions, *markers):
             self.client.delete_object(
-                Bucket=self.bucket_name, Key=one["Key"], VersionId=one["VersionId"]
+                Bucket=self.bucket_name, Key=version["Key"], VersionId=version["VersionId"]
             )
 
     def abort_uploads(self, begun_before: datetime) -> None:
@@ -92,14 +94,16 @@ class Storage(S3Storage):  # type: ignore[misc]
         listing = self.client.get_paginator("list_multipart_uploads")
         for prefix in (*TEMPORARY, "files/"):
             for page in listing.paginate(Bucket=self.bucket_name, Prefix=prefix):
-                for one in page.get("Uploads", ()):
-                    if one.get("Initiated", begun_before) < begun_before:
+                for upload in page.get("Uploads", ()):
+                    if upload.get("Initiated", begun_before) < begun_before:
                         self.client.abort_multipart_upload(
-                            Bucket=self.bucket_name, Key=one["Key"], UploadId=one["UploadId"]
+                            Bucket=self.bucket_name, Key=upload["Key"], UploadId=upload["UploadId"]
                         )
 
     def sweep(self, uploads_before: datetime) -> None:
-        """Deletes what no listing of files shows, as far as the key and the server allow it."""
+        """Deletes unfinished uploads and old versions, if the access key and the server allow
+        it.
+        """
         try:
             self.abort_uploads(uploads_before)
         except ClientError as error:

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection
 
-# The parts of `read` and `write`, with the words that the pages use for them.
+# The subscopes of `read` and `write`, with the words that the pages use for them.
 SUBJECTS = {
     "accounts": "profile",
     "blocks": "blocks",
@@ -26,17 +26,20 @@ _OF_FOLLOW = ("follows", "blocks", "mutes")
 
 
 def is_scope(text: str) -> bool:
-    """Some apps ask everybody for `admin:read`. It is accepted, and no endpoint needs it."""
+    """Returns whether the text is a valid scope.
+
+    Some apps ask every user for `admin:read`. It is accepted, and no endpoint needs it.
+    """
     kind, colon, subject = text.partition(":")
     if not colon:
         return kind in ("read", "write", "follow", "push", "profile")
     return kind == "admin" or (kind in ("read", "write") and subject in SUBJECTS)
 
 
-def covers(granted: Collection[str], needed: str) -> bool:
+def covers(granted_scopes: Collection[str], needed: str) -> bool:
     kind, _, subject = needed.rpartition(":")
-    if needed in granted or kind in granted:
+    if needed in granted_scopes or kind in granted_scopes:
         return True
     if needed == "profile":
-        return covers(granted, "read:accounts")
-    return "follow" in granted and kind in ("read", "write") and subject in _OF_FOLLOW
+        return covers(granted_scopes, "read:accounts")
+    return "follow" in granted_scopes and kind in ("read", "write") and subject in _OF_FOLLOW

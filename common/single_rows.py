@@ -13,7 +13,7 @@ from common.queries import fetch
 def execute_frequent(
     service: str, statement: str, rows: Collection[Sequence[int | str]]
 ) -> list[tuple[Any, ...]]:
-    """As `execute_with_values`, for a statement whose text is constant.
+    """Works like `execute_with_values`, for a statement whose text is constant.
 
     PostgreSQL plans it only once for single rows. A larger batch gets a plan for its size.
     """

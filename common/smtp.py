@@ -46,7 +46,7 @@ class _PatientSMTPS(_PatientSMTP, smtplib.SMTP_SSL):
 class EmailBackend(smtp.EmailBackend):
     """Also uses STARTTLS where the server offers it, and trusts TLS_CA_FILE."""
 
-    # The reason why the open connection has no TLS; empty if it has.
+    # The reason why the open connection has no TLS; empty if it is encrypted.
     why_unencrypted = ""
 
     @cached_property
@@ -72,7 +72,9 @@ class EmailBackend(smtp.EmailBackend):
         return True
 
     def close(self) -> None:
-        """Never raises: a mail that the server has accepted must not count as failed."""
+        """Closes the connection and never raises, so that an accepted mail does not count as
+        failed.
+        """
         if self.connection:
             with suppress(OSError):
                 self.connection.quit()
@@ -86,11 +88,11 @@ class EmailBackend(smtp.EmailBackend):
         return super().send_messages(email_messages)
 
     def _connect(self) -> None:
-        where, timeout = (self.host, self.port, _name_site()), self.timeout or 10
+        arguments, timeout = (self.host, self.port, _name_site()), self.timeout or 10
         if self.use_ssl:
-            self.connection = _PatientSMTPS(*where, timeout=timeout, context=self.ssl_context)
+            self.connection = _PatientSMTPS(*arguments, timeout=timeout, context=self.ssl_context)
         else:
-            self.connection = _PatientSMTP(*where, timeout=timeout)
+            self.connection = _PatientSMTP(*arguments, timeout=timeout)
         self.connection.ehlo_or_helo_if_needed()
 
     def _encrypt(self) -> None:
@@ -119,7 +121,7 @@ class EmailBackend(smtp.EmailBackend):
 
 
 def _name_site() -> str:
-    """The site's host as SMTP writes it. Servers distrust a machine's name such as `localhost`."""
+    """Returns the site's host in SMTP's syntax. Servers distrust names such as `localhost`."""
     host = urlsplit(settings.SITE_URL).hostname or "localhost"
     try:
         return f"[{'IPv6:' if ip_address(host).version == 6 else ''}{host}]"

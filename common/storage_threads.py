@@ -1,7 +1,7 @@
-"""Keeps one thread of a WSGI server away from the storage, so that a hanging one stops no page.
+"""Keeps one thread of a WSGI server free, so that pages load while the storage hangs.
 
-granian's WSGI server has one pool for all requests. The last free thread waits a moment for its
-turn. If none comes, it refuses further work on files at once, until a call has ended.
+granian's WSGI server has one pool for all requests. The last free thread waits a moment for a slot.
+If it gets none, it refuses further work on files at once, until a call has ended.
 """
 
 from collections.abc import Iterator
@@ -25,16 +25,16 @@ def leave_one_free(threads: int) -> None:
 @contextmanager
 def taking_turn() -> Iterator[None]:
     """Wraps a call to the storage. Raises `Unavailable`. Blocks must not be nested."""
-    turns = _turns
-    if turns is None:
+    slots = _turns
+    if slots is None:
         yield
         return
-    if not turns.acquire(timeout=0 if _is_stalled.is_set() else _WAIT_SECONDS):
+    if not slots.acquire(timeout=0 if _is_stalled.is_set() else _WAIT_SECONDS):
         _is_stalled.set()
         STORAGE_FAILURES.inc()
         raise Unavailable("the storage of files is slow: try again later")
     try:
         yield
     finally:
-        turns.release()
+        slots.release()
         _is_stalled.clear()

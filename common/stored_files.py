@@ -15,7 +15,7 @@ from common.uploads import reaching_storage
 
 
 class Part:
-    """Some bytes of a stored file, as a stream. Raises `FileNotFoundError`."""
+    """A byte range of a stored file, as a stream. Raises `FileNotFoundError`."""
 
     def __init__(self, key: str, part: range) -> None:
         self._left = len(part)
@@ -37,7 +37,7 @@ class Part:
 
 
 class _ByRanges(io.RawIOBase):
-    """Each read asks the storage for a range."""
+    """A stored file that requests a range from the storage for each read."""
 
     def __init__(self, key: str) -> None:
         self._key, self._position = key, 0
@@ -58,23 +58,23 @@ class _ByRanges(io.RawIOBase):
         return position
 
     def readinto(self, buffer: Any) -> int:
-        wanted = range(self._position, self._size)[: len(buffer)]
-        if not wanted:
+        byte_range = range(self._position, self._size)[: len(buffer)]
+        if not byte_range:
             return 0
-        with closing(Part(self._key, wanted)) as part, reaching_storage():
-            block = part.read(len(wanted))
+        with closing(Part(self._key, byte_range)) as stream, reaching_storage():
+            block = stream.read(len(byte_range))
         buffer[: len(block)] = block
         self._position += len(block)
         return len(block)
 
 
 def open_seekable(key: str) -> BinaryIO:
-    """Fetches only the bytes that are read. Raises `FileNotFoundError`."""
+    """Opens a file that fetches only the bytes that are read. Raises `FileNotFoundError`."""
     return io.BufferedReader(_ByRanges(key), MEGABYTE)
 
 
 def move(key: str, new_key: str) -> None:
-    """The bytes stay in the storage. A bucket moves 5 GB at most.
+    """Moves a file without downloading it. A bucket moves 5 GB at most.
 
     Only processes of an earlier version leave a file to move in a bucket.
     """

@@ -1,6 +1,6 @@
-"""The token with which a suspended person reads and answers moderators' decisions.
+"""The token with which a suspended person reads and appeals moderators' decisions.
 
-Accounts issues it for the password, and moderation reads it. It allows nothing else.
+Accounts issues it in exchange for the password, and moderation reads it. It allows nothing else.
 """
 
 from datetime import timedelta
@@ -20,7 +20,7 @@ def issue_token(user_id: int) -> str:
 
 
 def read_token(token: str) -> int:
-    """The user's id. Raises `Unauthenticated`."""
+    """Returns the user's id. Raises `Unauthenticated`."""
     try:
         return int(signing.loads(token, salt=_SALT, max_age=VALID))
     except signing.BadSignature:

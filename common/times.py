@@ -22,7 +22,7 @@ def parse_time(text: str) -> datetime:
 
 
 def to_ms(moment: datetime) -> int:
-    """Cuts off microseconds, as the text form does."""
+    """Returns the milliseconds since 1970. It truncates microseconds, as the text form does."""
     return (moment - _EPOCH) // _MS
 
 

@@ -1,14 +1,14 @@
 """Uploads on their way from the process that received them to the service that takes them.
 
-A call between processes is one JSON message. So the file goes into the storage that all share
-(Django's `default_storage`), and the call names its key:
+A call between processes is one JSON message. So the file goes into the storage that all processes
+share (Django's `default_storage`), and the call names its key:
 
     with uploads.stored(request.FILES["file"]) as key:
         media.upload(file=key)
 
 After a call that succeeds, the service deletes the file.
 
-With a bucket, an archive is stored under its job's key at once. A picture skips the bucket if media
+With a bucket, an archive is stored under its job's key at once. An image skips the bucket if media
 runs in this process, which saves three requests and keeps the original out of it.
 """
 
@@ -41,7 +41,7 @@ KEY = re.compile(rf"{FOLDER}/[0-9a-f]{{32}}")
 ARCHIVE_KEY = re.compile(r"archives/(?P<job_id>[1-9][0-9]{0,18})/upload")
 
 _SPARE_BYTES = 2000 * MEGABYTE  # the database may be on the same disk
-_TIMEOUTS = ("ConnectTimeoutError", "ReadTimeoutError")  # of S3's client
+_TIMEOUTS = ("ConnectTimeoutError", "ReadTimeoutError")  # raised by S3's client
 _breaker = Breaker("the storage", lambda kind, _: kind.__name__ in _TIMEOUTS)
 
 
@@ -51,7 +51,7 @@ _at_hand: dict[str, "File[Any]"] = {}
 
 @contextmanager
 def stored(file: "File[Any]", *, is_archive: bool = False) -> Iterator[str]:
-    """Gives the file's key, for media or for archives. Deletes the file if the block raises."""
+    """Stores the file for media or archives and yields its key. Deletes it if the block raises."""
     is_bucket = not isinstance(default_storage, FileSystemStorage)
     is_final = is_bucket and is_archive  # a bucket can't rename
     key = f"archives/{new_id()}/upload" if is_final else f"{FOLDER}/{secrets.token_hex(16)}"
@@ -73,7 +73,7 @@ def stored(file: "File[Any]", *, is_archive: bool = False) -> Iterator[str]:
 
 
 def find_at_hand(key: str) -> "File[Any] | None":
-    """The upload, if it is in this process and not in the storage."""
+    """Returns the upload, if it is in this process and not in the storage."""
     return _at_hand.get(key)
 
 
@@ -89,12 +89,12 @@ def _save(key: str, file: "File[Any]") -> None:
 
 
 def temporary_file() -> IO[bytes]:
-    """Has no name, so it does not outlive a killed process. Raises `OSError`."""
+    """Returns an unnamed file, which does not outlive a killed process. Raises `OSError`."""
     return tempfile.TemporaryFile(dir=_temporary_folder())
 
 
 def has_room(size: int) -> bool:
-    """Whether so many bytes of temporary files leave room to spare. Raises `OSError`."""
+    """Returns whether `size` bytes of temporary files leave room to spare. Raises `OSError`."""
     return shutil.disk_usage(_temporary_folder()).free >= size + _SPARE_BYTES
 
 
@@ -117,13 +117,13 @@ def reaching_storage() -> Iterator[None]:
 
 
 def report_failure(error: Exception) -> Unavailable:
-    """Logs and counts it. Returns the error for the client."""
+    """Logs and counts a failure of the storage. Returns the error for the client."""
     log.warning("the storage of files failed: %s", error)
     STORAGE_FAILURES.inc()
     return Unavailable("files can't be stored or read now: try again later")
 
 
 def _list_storage_errors() -> tuple[type[Exception], ...]:
-    """Only installations with S3 import its client."""
+    """Returns the storage's error classes. Only installations with S3 import its client."""
     boto = sys.modules.get("botocore.exceptions")
     return (OSError, boto.BotoCoreError, boto.ClientError) if boto else (OSError,)

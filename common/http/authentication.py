@@ -19,7 +19,7 @@ from rest_framework_simplejwt.exceptions import InvalidToken
 from common.http.revocation import revocations
 from common.ids import parse_id
 
-# Verified tokens that a process caches, some 1 kB each.
+# Each process caches verified tokens, which take about 1 kB each.
 _MAX_CACHED = 10_000
 
 
@@ -49,13 +49,13 @@ class Session(NamedTuple):
 
     @property
     def has_ended(self) -> bool:
-        """Whether the session's tokens are revoked. This one may also have expired."""
+        """Whether the session's tokens are revoked. It does not check the token's expiry."""
         return revocations.is_revoked(self.viewer.id, self.epoch, self.family, self.expires_at)
 
 
 class TokenAuthentication(JWTStatelessUserAuthentication):
     def __init__(self) -> None:
-        """Skips the base class's look-up of the user model, since a `Viewer` is no model."""
+        """Skips the base class's look-up of the user model, since a `Viewer` is not a model."""
 
     def authenticate(  # type: ignore[override]
         self, request: Request | HttpRequest
@@ -73,12 +73,15 @@ class TokenAuthentication(JWTStatelessUserAuthentication):
 
 
 def verify(raw_token: bytes) -> Viewer:
-    """Raises simplejwt's `InvalidToken` if the token is invalid or its session has ended."""
+    """Returns the token's user.
+
+    Raises simplejwt's `InvalidToken` if the token is invalid or its session has ended.
+    """
     return read_token(raw_token).viewer
 
 
 def read_token(raw_token: bytes) -> Session:
-    """Raises `InvalidToken` unless the token is valid now."""
+    """Returns the token's session. Raises `InvalidToken` unless the token is valid now."""
     session = _verify(raw_token)
     leeway: timedelta = settings.SIMPLE_JWT["LEEWAY"]
     # a cached token may have expired since it was verified
@@ -91,7 +94,7 @@ def read_token(raw_token: bytes) -> Session:
 
 @lru_cache(_MAX_CACHED)
 def _verify(raw_token: bytes) -> Session:
-    """Cached, because verifying a signature costs as much as a cached page."""
+    """Verifies the signature. It is memoized, because that costs as much as a cached page."""
     try:
         token = JWTStatelessUserAuthentication().get_validated_token(raw_token)
     except RecursionError:  # its header is parsed as JSON before the signature is verified

@@ -45,7 +45,7 @@ def error_body(
 
 
 def handle(error: Exception, context: Mapping[str, Any]) -> Response:
-    """DRF's `EXCEPTION_HANDLER`. Logs unexpected errors and answers them with 500."""
+    """Serves as DRF's `EXCEPTION_HANDLER`. Logs unexpected errors and responds to them with 500."""
     if isinstance(error, errors.OUTAGES):
         log.warning("a dependency is down: %s", error)
         error = errors.Unavailable(_IS_DOWN)
@@ -61,7 +61,7 @@ def handle(error: Exception, context: Mapping[str, Any]) -> Response:
 
 
 def to_service_error(error: Exception) -> Exception:
-    """Converts refusals of a body by DRF and of a token by simplejwt to `common.errors`."""
+    """Converts DRF's validation errors and simplejwt's token errors to `common.errors`."""
     if isinstance(error, exceptions.ValidationError):
         return _refused_body(error)
     if isinstance(error, AuthenticationFailed):
@@ -73,24 +73,28 @@ def _refused_body(error: exceptions.ValidationError) -> errors.ServiceError:
     details: Any = error.get_full_details()
     if not isinstance(details, dict):
         return errors.Malformed("the request is malformed")
-    refusals = {name: list(_flatten(found)) for name, found in details.items()}
-    fields = {name: [message for message, _ in found] for name, found in refusals.items()}
-    codes = {code for found in refusals.values() for _, code in found}
-    kind = errors.Malformed if codes & _MALFORMED_CODES else errors.Invalid
-    first = next(iter(fields))
-    return kind(f"{first}: {fields[first][0]}", fields=fields)
+    problems_by_field = {
+        name: list(_flatten(field_details)) for name, field_details in details.items()
+    }
+    fields = {
+        name: [message for message, _ in problems] for name, problems in problems_by_field.items()
+    }
+    codes = {code for problems in problems_by_field.values() for _, code in problems}
+    error_class = errors.Malformed if codes & _MALFORMED_CODES else errors.Invalid
+    first_field = next(iter(fields))
+    return error_class(f"{first_field}: {fields[first_field][0]}", fields=fields)
 
 
-def _flatten(details: Any, where: str = "") -> Iterator[tuple[str, str]]:
-    """The messages and codes about one field. Those about an object in it name the inner field."""
+def _flatten(details: Any, prefix: str = "") -> Iterator[tuple[str, str]]:
+    """Yields one field's error messages and codes. Nested errors name the inner field."""
     if isinstance(details, list):
-        for found in details:
-            yield from _flatten(found, where)
+        for detail in details:
+            yield from _flatten(detail, prefix)
     elif isinstance(details.get("message"), str):
-        yield where + details["message"], details["code"]
+        yield prefix + details["message"], details["code"]
     else:
-        for key, found in details.items():
-            yield from _flatten(found, f"{where}{key}: ")
+        for key, detail in details.items():
+            yield from _flatten(detail, f"{prefix}{key}: ")
 
 
 def _service_response(error: errors.ServiceError) -> Response:
@@ -155,7 +159,7 @@ def forbidden(request: HttpRequest) -> JsonResponse:
 
 
 def server_error(request: HttpRequest) -> JsonResponse:
-    """Django calls it while it handles an error that a view left, such as one of the admin."""
+    """Responds to an error that a view did not handle, for example in the admin."""
     if isinstance(sys.exception(), (errors.Unavailable, *errors.OUTAGES)):
         body = error_body(errors.Unavailable.code, _IS_DOWN)
         return JsonResponse(body, status=503, headers={"Retry-After": str(RETRY_AFTER_SECONDS)})

@@ -24,7 +24,7 @@ Item = TypeVar("Item")
 # Finds a list's rows after a key, or its first ones, up to a limit.
 Find: TypeAlias = Callable[[int | None, int], Sequence[Row]]
 
-# A page that is still short after so many queries has a cursor, too.
+# A page that is still short after this many queries has a cursor, too.
 ROUNDS = 8
 # The fewest rows that a step of `read_upwards` asks for. Most clients are less far behind.
 _STEP = 100
@@ -51,10 +51,12 @@ class Bounds:
 
     @classmethod
     def read(cls, **query: Unpack[BoundsQuery]) -> "Bounds":
-        lower = [int(key) for key in (query.get("since"), query.get("after")) if key is not None]
+        lower_keys = [
+            int(key) for key in (query.get("since"), query.get("after")) if key is not None
+        ]
         return cls(
             read_cursor(query.get("cursor")),
-            max(lower, default=None),
+            max(lower_keys, default=None),
             query.get("after") is not None,
         )
 
@@ -64,16 +66,18 @@ class Bounds:
         return self.lowest if self.is_upwards else self.cursor
 
     def apply(self, find: Find[Row]) -> Find[Row]:
-        """Finds the rows within the bounds, in the direction of reading."""
+        """Wraps `find` so that it returns the rows within the bounds, in reading order."""
         if self.is_upwards:
             return lambda key, limit: read_upwards(find, key or 0, self.cursor or MAX_ID, limit)
         if lowest := self.lowest:
             return lambda key, limit: _above(find(key, limit), lowest)
         return find
 
-    def make_page(self, read: Sequence[tuple[int, Item]], stopped_at: int | None) -> Page[Item]:
-        """From keys and items in the direction of reading. `stopped_at` is None at the end."""
-        keys, items = [key for key, _ in read], [item for _, item in read]
+    def make_page(
+        self, keyed_items: Sequence[tuple[int, Item]], stopped_at: int | None
+    ) -> Page[Item]:
+        """Builds a page from keys and items in reading order. `stopped_at` is None at the end."""
+        keys, items = [key for key, _ in keyed_items], [item for _, item in keyed_items]
         if self.is_upwards:
             return Page(items[::-1], min(keys, default=None), stopped_at or max(keys, default=None))
         return Page(items, stopped_at, keys[0] if keys and self.lowest is not None else None)
@@ -81,52 +85,52 @@ class Bounds:
 
 def fill_page(
     find: Find[Row],
-    show: Callable[[Sequence[Row]], Iterable[Item | None]],
+    to_items: Callable[[Sequence[Row]], Iterable[Item | None]],
     *,
     bounds: Bounds,
     limit: int,
     most: int,
 ) -> Page[Item]:
-    """Reads on until the page is full, with `most` rows in one query at most.
+    """Reads until the page is full, with at most `max_rows` rows per query.
 
-    `show` gives an item for each row, or None to leave the row out. It is iterated only as far as
-    the page needs. If it ends early, so does the page.
+    `to_items` yields an item for each row, or None to leave the row out. It is iterated only as far
+    as the page needs. If it ends early, so does the page.
     """
     find = bounds.apply(find)
-    shown: list[tuple[int, Item]] = []
-    last, asked = bounds.start, limit + 1
+    keyed_items: list[tuple[int, Item]] = []
+    last_key, row_limit = bounds.start, limit + 1
     for round in range(ROUNDS):
-        rows = find(last, asked)
-        items = iter(show(rows))
+        rows = find(last_key, row_limit)
+        items = iter(to_items(rows))
         for row in rows:
-            if len(shown) == limit:
-                return bounds.make_page(shown, last)
+            if len(keyed_items) == limit:
+                return bounds.make_page(keyed_items, last_key)
             try:
                 item = next(items)
             except StopIteration:
-                return bounds.make_page(shown, last)
-            last = row.key
+                return bounds.make_page(keyed_items, last_key)
+            last_key = row.key
             if item is not None:
-                shown.append((last, item))
-        if len(rows) < asked:
-            return bounds.make_page(shown, None)
+                keyed_items.append((last_key, item))
+        if len(rows) < row_limit:
+            return bounds.make_page(keyed_items, None)
         # A full page needs to know only whether there is more.
-        lacking = limit - len(shown)
-        asked = min((lacking + 1) * 2 * 4**round, most) if lacking else 1
-    return bounds.make_page(shown, last)
+        missing_count = limit - len(keyed_items)
+        row_limit = min((missing_count + 1) * 2 * 4**round, most) if missing_count else 1
+    return bounds.make_page(keyed_items, last_key)
 
 
 def read_upwards(find: Find[Row], lowest: int, highest: int, limit: int) -> list[Row]:
-    """The first rows between two keys in ascending order, by a query that reads downwards.
+    """Returns the first rows between two keys in ascending order, using a descending query.
 
     One query is enough if it reaches down to `lowest`. Otherwise the next one begins where the
     rows' density suggests, and each later one halves the range. So the number of queries grows
     with the logarithm of the rows between the keys, and is under 70.
     """
     size = max(2 * limit, _STEP)
-    found: list[Row] = []
+    ascending_rows: list[Row] = []
     start = ceiling = highest
-    while len(found) < limit:
+    while len(ascending_rows) < limit:
         rows = _above(find(start, size), lowest)
         guess = MAX_ID
         if len(rows) == size:  # there may be more below them
@@ -136,7 +140,7 @@ def read_upwards(find: Find[Row], lowest: int, highest: int, limit: int) -> list
             if start == highest:
                 guess = (rows[0].key - rows[-1].key) * 3 // 4
         else:
-            found += reversed(rows)
+            ascending_rows += reversed(rows)
             lowest = start - 1
             if start >= highest:
                 break
@@ -144,7 +148,7 @@ def read_upwards(find: Find[Row], lowest: int, highest: int, limit: int) -> list
                 ceiling = highest
         width = ceiling - lowest
         start = lowest + max(min(guess, width // 2), min(width, size))
-    return found[:limit]
+    return ascending_rows[:limit]
 
 
 def _above(rows: Sequence[Row], lowest: int) -> list[Row]:

@@ -10,7 +10,7 @@ from django.http import HttpResponseBase
 
 
 def add_own_headers(response: HttpResponseBase, headers: Mapping[str, str]) -> None:
-    """Keeps a header that the response has already."""
-    stored: dict[str, tuple[str, str]] = vars(response.headers)["_store"]
+    """Adds the headers without validation. Keeps any header that the response already has."""
+    header_store: dict[str, tuple[str, str]] = vars(response.headers)["_store"]
     for header in headers.items():
-        stored.setdefault(header[0].lower(), header)
+        header_store.setdefault(header[0].lower(), header)

@@ -15,7 +15,7 @@ JSON = "application/json"
 
 
 def read_json(body: bytes) -> Any:
-    """orjson refuses NaN, lone surrogates and 1,024 nested levels."""
+    """Parses the body with orjson, which refuses NaN, lone surrogates and 1,024 nested levels."""
     try:
         return orjson.loads(body)
     except orjson.JSONDecodeError as error:
@@ -59,10 +59,10 @@ class OnlyJSON(DefaultContentNegotiation):
 
 
 def json_response(data: Any) -> HttpResponse:
-    """As a view's `Response(data)`, rendered already: it takes a third of the time."""
+    """Returns the rendered equivalent of DRF's `Response(data)`, in a third of the time."""
     return HttpResponse(orjson.dumps(data), content_type=JSON)
 
 
 def rendered_json(body: bytes) -> HttpResponse:
-    """A response whose JSON was assembled from cached parts."""
+    """Returns a response whose JSON was assembled from cached fragments."""
     return HttpResponse(body, content_type=JSON)

@@ -11,7 +11,7 @@ from common.ids import PATTERN, parse_id
 
 
 class CommaListField(serializers.CharField):
-    """Accepts up to `most` items between commas, and leaves them one string."""
+    """Accepts up to `max_items` comma-separated items, and keeps them as one string."""
 
     default_error_messages = {"required": "is required", "blank": "must not be empty"}  # noqa: RUF012
 
@@ -35,5 +35,5 @@ class IdsField(CommaListField):
 
 
 def read_ids(ids: str) -> list[int]:
-    """The ids of an `IdsField`, each once. Leaves out numbers that are too large for any row."""
+    """Returns the distinct ids of an `IdsField`. Skips numbers that are too large for any row."""
     return list(dict.fromkeys(filter(None, map(parse_id, ids.split(",")))))

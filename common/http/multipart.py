@@ -31,32 +31,32 @@ from common.observability.metrics import UPLOADED_BYTES, UPLOADS_REFUSED
 View = TypeVar("View", bound=Callable[..., Any])
 
 MULTIPART = "multipart/form-data"
-# Keys in the WSGI environment: of a multipart POST to a marked route, and of a chunked body.
+# These keys in the WSGI environment flag a multipart POST to a marked route, and a chunked body.
 IS_UPLOAD = "microblog.is_upload"
 LENGTH_IS_UNKNOWN = "microblog.body_length_is_unknown"
-_FIELD_BYTES = limits.MEGABYTE  # of a form, besides its files
-# The largest body with pictures or a video. A larger one is an archive.
+_FIELD_BYTES = limits.MEGABYTE  # a form's size without its files
+# The largest body with images or a video. A larger body is an archive.
 MAX_BYTES = limits.MAX_VIDEO_BYTES + _FIELD_BYTES
 
 _lock = Lock()
-_senders: list[int] = []  # of the uploads that this process is receiving
-_archives: dict[int, int] = {}  # the bytes of the archives among them, by sender
+_senders: list[int] = []  # a user id for each upload that this process is receiving
+_archives: dict[int, int] = {}  # the size of each arriving archive, by sender
 
 
 def takes_files(view: View, max_bytes: int = limits.MAX_VIDEO_BYTES) -> View:
-    """Marks the view of a route. That of a page then finds the files in `request.FILES`."""
+    """Marks a view as accepting uploads. A page's view then finds the files in `request.FILES`."""
     vars(view)["max_body_bytes"] = max_bytes + _FIELD_BYTES
     return view
 
 
 def find_max_bytes(path: str) -> int:
-    """The largest body with files that the route takes; 0 if it takes none."""
+    """Returns the size limit for uploads to the route, or 0 if it accepts no files."""
     match = is_valid_path(path)
     return getattr(match.func, "max_body_bytes", 0) if match else 0
 
 
 def is_large(headers: Mapping[str, Any]) -> bool:
-    """Whether the body is left for `receiving` to read. Others are read before the view runs."""
+    """Returns whether `receiving` must read the body. Small bodies are read before the view."""
     return (
         IS_UPLOAD in headers and int(headers.get("CONTENT_LENGTH") or 0) > settings.MAX_BODY_BYTES
     )
@@ -75,8 +75,8 @@ class FileField(TextField):
         self.max_bytes, self.is_archive = max_bytes, is_archive
 
     def to_internal_value(self, data: Any) -> str:
-        forms = (uploads.KEY, uploads.ARCHIVE_KEY) if self.is_archive else (uploads.KEY,)
-        if not (isinstance(data, str) and any(form.fullmatch(data) for form in forms)):
+        patterns = (uploads.KEY, uploads.ARCHIVE_KEY) if self.is_archive else (uploads.KEY,)
+        if not (isinstance(data, str) and any(pattern.fullmatch(data) for pattern in patterns)):
             self.fail("wrong_type")
         return data
 
@@ -90,34 +90,34 @@ def receiving(request: HttpRequest, sender_id: int | None) -> Iterator[None]:
     """
     is_unread = is_large(request.META)
     request.META.pop(IS_UPLOAD, None)  # error pages run the middleware of pages again
-    _fill(request, QueryDict(), MultiValueDict())  # else an error page would read a refused body
+    _fill(request, QueryDict(), MultiValueDict())  # keeps error pages from reading a refused body
     if not is_unread:
         _parse(request)
         with _admitted(sender_id) if request.FILES else nullcontext():
             yield
         return
-    size, most = _promised_bytes(request), find_max_bytes(request.path_info)
-    if size > most:
-        raise _too_large(most)
+    size, max_bytes = _promised_bytes(request), find_max_bytes(request.path_info)
+    if size > max_bytes:
+        raise _too_large(max_bytes)
     with _admitted(sender_id) as sender, _room_for(size, sender):
         _parse(request)
         yield
 
 
 def read_leading_fields(request: HttpRequest) -> QueryDict:
-    """The text fields that begin an upload which `receiving` has refused. Empty if unreadable.
+    """Returns the text fields at the start of an upload that `receiving` has refused.
 
-    The sender may be anybody, so it reads as much as a form without files may have, and a process
-    does so for one request at a time.
+    The result is empty if they are unreadable. The sender may be anybody, so this reads no more
+    than a form without files may have, and for one request per process at a time.
     """
-    if "HTTP_EXPECT" in request.META:  # no browser; it sends nothing unless it is asked to
+    if "HTTP_EXPECT" in request.META:  # not a browser; this client sends no body until asked
         return QueryDict()
     head, body = b"", _CheckedBody(request)
     with transfers.reading_refused() as may_wait, suppress(ServiceError):
         while may_wait and (room := settings.MAX_BODY_BYTES - len(head)):
-            if not (part := body.read(room)):
+            if not (chunk := body.read(room)):
                 break
-            head += part
+            head += chunk
     delimiter = f"\r\n--{(request.content_params or {}).get('boundary')}".encode()
     whole_fields = head.rpartition(delimiter)[0] + delimiter + b"--"
     with suppress(MultiPartParserError, SuspiciousOperation):
@@ -130,8 +130,8 @@ def _admitted(sender_id: int | None) -> Iterator[int]:
     if sender_id is None:
         raise Unauthenticated("an upload needs an account: log in first")
     with _lock:
-        if _senders.count(sender_id) >= (most := limits.MAX_ARRIVING_PER_PERSON):
-            raise TooMany(f"you can upload {most} files at once: wait until one has arrived")
+        if _senders.count(sender_id) >= (max_uploads := limits.MAX_ARRIVING_PER_PERSON):
+            raise TooMany(f"you can upload {max_uploads} files at once: wait until one has arrived")
         if not transfers.begin():
             UPLOADS_REFUSED.inc()
             raise TooMany("too many uploads at once: try again in a moment")
@@ -146,7 +146,10 @@ def _admitted(sender_id: int | None) -> Iterator[int]:
 
 @contextmanager
 def _room_for(size: int, sender_id: int) -> Iterator[None]:
-    """Archives arrive for hours. They must leave threads to pictures, and not fill the disk."""
+    """Limits the archives that arrive at once.
+
+    They take hours, and must neither fill the disk nor take all threads from other uploads.
+    """
     if size <= MAX_BYTES:
         yield
         return
@@ -154,10 +157,10 @@ def _room_for(size: int, sender_id: int) -> Iterator[None]:
         if sender_id in _archives or len(_archives) >= limits.MAX_ARRIVING_ARCHIVES:
             raise TooMany("another large file is arriving: try again later", retry_after=60)
         _archives[sender_id] = size
-        needed = 2 * sum(_archives.values())  # each is copied into the storage
+        needed_bytes = 2 * sum(_archives.values())  # each is copied into the storage
     try:
         with uploads.reaching_storage():
-            has_room = uploads.has_room(needed)
+            has_room = uploads.has_room(needed_bytes)
         if not has_room:
             UPLOADS_REFUSED.inc()
             raise Invalid.of_field("file", "is too large for this site's free space")
@@ -168,7 +171,7 @@ def _room_for(size: int, sender_id: int) -> Iterator[None]:
 
 
 def _promised_bytes(request: HttpRequest) -> int:
-    """0 for a chunked body."""
+    """Returns the Content-Length, or 0 for a chunked body."""
     return 0 if LENGTH_IS_UNKNOWN in request.META else int(request.META.get("CONTENT_LENGTH") or 0)
 
 
@@ -184,7 +187,7 @@ def _parse(request: HttpRequest) -> None:
 
 
 def _fill(request: Any, fields: QueryDict, files: "MultiValueDict[str, Any]") -> None:
-    """Django closes the files with the response."""
+    """Sets the request's fields and files. Django closes the files with the response."""
     request.POST, request._files = fields, files
 
 
@@ -207,24 +210,27 @@ class _CheckedBody:
 
     def read(self, size: int) -> bytes:
         try:
-            part = self._request.read(size)
+            chunk = self._request.read(size)
         except UnreadablePostError:
             raise Malformed("the upload was interrupted: try again") from None
-        self._received += len(part)
+        self._received += len(chunk)
         if self._received > max(self._promised, MAX_BYTES):
             if find_max_bytes(self._request.path_info) > MAX_BYTES:
                 raise _too_large(MAX_BYTES, "an upload without a Content-Length")
             raise _too_large(MAX_BYTES)
-        if not part and self._received < self._promised:
+        if not chunk and self._received < self._promised:
             raise Malformed("the upload was interrupted: try again")
-        earned = self._received / limits.MIN_UPLOAD_BYTES_PER_SECOND
-        if time.monotonic() > self._grace_ends + earned:
+        allowed_seconds = self._received / limits.MIN_UPLOAD_BYTES_PER_SECOND
+        if time.monotonic() > self._grace_ends + allowed_seconds:
             raise Malformed("the upload is too slow: try again on a better connection")
-        return part
+        return chunk
 
 
 class _ToNamelessFiles(FileUploadHandler):
-    """Django's own temporary files outlive a killed process, with the place of a photo in them."""
+    """Writes uploads to unnamed temporary files.
+
+    Django's own temporary files outlive a killed process, and may hold a photo's GPS position.
+    """
 
     def new_file(self, *args: Any, **kwargs: Any) -> None:
         super().new_file(*args, **kwargs)

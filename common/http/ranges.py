@@ -9,7 +9,8 @@ from django.utils.cache import get_conditional_response
 
 from common.errors import no_such
 
-# A paused player stops reading and would occupy a thread. It asks again after a shorter range.
+# A paused player stops reading and would occupy a thread. So it gets a short range, and requests
+# the next range later.
 MAX_PLAYER_BYTES = 2 * 1024 * 1024
 _BLOCK_BYTES = 64 * 1024
 _RANGE = re.compile(r"bytes=([0-9]{0,18})-([0-9]{0,18})")
@@ -17,32 +18,37 @@ _RANGE = re.compile(r"bytes=([0-9]{0,18})-([0-9]{0,18})")
 
 def send_file(
     request: HttpRequest,
-    open_part: Callable[[range], Any],
+    open_range: Callable[[range], Any],
     *,
     size: int,
     etag: str,
     content_type: str,
     headers: dict[str, str],
 ) -> HttpResponseBase:
-    """`open_part` gives a stream of these bytes, or raises `FileNotFoundError`."""
-    headers = headers | {"Accept-Ranges": "bytes", "ETag": etag}
-    if conditional := get_conditional_response(request, etag=etag):
-        return HttpResponse(status=conditional.status_code, headers=headers)
+    """Responds with the file, or with the requested range of it.
 
-    asked = _find_range(request, size) if request.headers.get("If-Range", etag) == etag else None
-    if asked is None:
-        part, status = range(size), 200
-    elif asked:
-        part, status = asked, 206
-        headers["Content-Range"] = f"bytes {part[0]}-{part[-1]}/{size}"
+    `open_range` returns a stream of the range's bytes, or raises `FileNotFoundError`.
+    """
+    headers = headers | {"Accept-Ranges": "bytes", "ETag": etag}
+    if conditional_response := get_conditional_response(request, etag=etag):
+        return HttpResponse(status=conditional_response.status_code, headers=headers)
+
+    requested_range = (
+        _find_range(request, size) if request.headers.get("If-Range", etag) == etag else None
+    )
+    if requested_range is None:
+        byte_range, status = range(size), 200
+    elif requested_range:
+        byte_range, status = requested_range, 206
+        headers["Content-Range"] = f"bytes {byte_range[0]}-{byte_range[-1]}/{size}"
     else:
         return HttpResponse(status=416, headers={"Content-Range": f"bytes */{size}"})
 
-    headers["Content-Length"] = str(len(part))
+    headers["Content-Length"] = str(len(byte_range))
     if request.method == "HEAD":
         return HttpResponse(status=status, content_type=content_type, headers=headers)
     try:
-        content = open_part(part)
+        content = open_range(byte_range)
     except FileNotFoundError:
         raise no_such("file") from None
     response = FileResponse(content, status=status, content_type=content_type, headers=headers)
@@ -51,7 +57,10 @@ def send_file(
 
 
 def _find_range(request: HttpRequest, size: int) -> range | None:
-    """Empty if it lies outside the file. None unless the request has exactly one valid range."""
+    """Returns the requested range, which is empty if it lies outside the file.
+
+    Returns None unless the request has exactly one valid range.
+    """
     match = _RANGE.fullmatch(request.headers.get("Range", ""))
     if match is None:
         return None

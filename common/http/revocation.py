@@ -26,10 +26,11 @@ from common.redis.client import redis_client
 
 KEY = "revoked"
 EVERY_EPOCH = 2**31
-_FAMILY = "family"  # not a user id, so older processes ignore the member
-_EVERYBODY = "everybody"  # likewise
+# These prefixes are not user ids, so older processes ignore such members.
+_FAMILY = "family"
+_EVERYBODY = "everybody"
 REFRESH_SECONDS = 1.0
-# Threads use a set up to this age while another one reads the next. A read times out sooner, so a
+# Threads use a set up to this age while another thread reloads it. A read times out sooner, so a
 # server that hangs stops only the first requests of a process.
 _USABLE_SECONDS = 10.0
 
@@ -37,40 +38,43 @@ log = logging.getLogger(__name__)
 
 
 def of_user(user_id: int, *, before_epoch: int = EVERY_EPOCH) -> str:
-    """The member that revokes the user's access tokens of earlier epochs."""
+    """Returns the member that revokes the user's access tokens of earlier epochs."""
     return f"{user_id}:{before_epoch}"
 
 
 def of_family(family: str) -> str:
-    """The member that revokes the access tokens of one session."""
+    """Returns the member that revokes the access tokens of one session."""
     return f"{_FAMILY}:{family}"
 
 
 def of_everybody() -> str:
-    """The member that revokes all access tokens issued before this second, by their expiry."""
+    """Returns the member that revokes all access tokens issued before this second.
+
+    It identifies them by their expiry.
+    """
     lifetime: timedelta = settings.SIMPLE_JWT["ACCESS_TOKEN_LIFETIME"]
     return f"{_EVERYBODY}:{int((timezone.now() + lifetime).timestamp())}"
 
 
 def expiry() -> datetime:
-    """When the access tokens issued until this moment have expired on every host."""
+    """Returns the time by which all access tokens issued so far have expired on every host."""
     lifetime: timedelta = settings.SIMPLE_JWT["ACCESS_TOKEN_LIFETIME"]
-    # Three clocks count: of the process that issued the token, of the one that verifies it, and of
-    # the one that removes the member. Each two differ by the leeway at most.
+    # Three processes' clocks count: one issued the token, one verifies it, and one removes the
+    # member. Any two clocks differ by the leeway at most.
     leeway: timedelta = settings.SIMPLE_JWT["LEEWAY"]
     return timezone.now() + lifetime + 3 * leeway
 
 
 def write(expiries: Mapping[str, datetime]) -> None:
-    """Revokes these members' tokens in all processes within two seconds. Idempotent."""
+    """Revokes these members' tokens in all processes within two seconds. It is idempotent."""
     pipeline = redis_client().pipeline(transaction=False)
-    pipeline.zadd(KEY, {member: at.timestamp() for member, at in expiries.items()})
+    pipeline.zadd(KEY, {member: expires_at.timestamp() for member, expires_at in expiries.items()})
     pipeline.zremrangebyscore(KEY, "-inf", time.time())
     pipeline.execute()
 
 
 def find_missing(members: list[str]) -> list[str]:
-    """Those that Redis lacks."""
+    """Returns the members that Redis lacks."""
     scores: Any = redis_client().zmscore(KEY, members) if members else []
     return [member for member, score in zip(members, scores, strict=True) if score is None]
 
@@ -86,7 +90,10 @@ class _Revocations:
     def is_revoked(
         self, user_id: int, epoch: int, family: str | None = None, expires_at: int = 0
     ) -> bool:
-        """`family` is None for tokens of older versions. `expires_at` is 0 if it is unknown."""
+        """Returns whether a token with these claims is revoked.
+
+        `family` is None for tokens of older versions. `expires_at` is 0 if it is unknown.
+        """
         age = self._age()
         if age > REFRESH_SECONDS and self._lock.acquire(blocking=age > _USABLE_SECONDS):
             try:

@@ -89,7 +89,7 @@ _HEAD = OpenApiResponse(description="The URL and the headers are too long. The a
 
 
 def errors(*statuses: int) -> dict[int, OpenApiResponse]:
-    """The responses with these statuses, for `extend_schema(responses=…)`."""
+    """Returns the responses with these statuses, for `extend_schema(responses=…)`."""
     return {status: _response(status) for status in sorted({*statuses, *_ANY})} | {431: _HEAD}
 
 
@@ -150,12 +150,12 @@ class Strict(OpenApiSerializerExtension):  # type: ignore[no-untyped-call]
 
     def map_serializer(self, auto_schema: Any, direction: Direction) -> dict[str, Any]:
         # drf-spectacular documents this method for extensions
-        shape: dict[str, Any] = auto_schema._map_serializer(
+        schema: dict[str, Any] = auto_schema._map_serializer(
             self.target, direction, bypass_extensions=True
         )
         if names := self.target.needs_one_of:
-            shape["anyOf"] = [{"required": [name]} for name in names]
-        return shape | {"additionalProperties": False}
+            schema["anyOf"] = [{"required": [name]} for name in names]
+        return schema | {"additionalProperties": False}
 
 
 class TokenScheme(OpenApiAuthenticationExtension):  # type: ignore[no-untyped-call]

@@ -1,4 +1,4 @@
-"""Serializers and fields that accept only what the OpenAPI schema describes."""
+"""Serializers and fields that accept only the input that the OpenAPI schema describes."""
 
 import re
 from functools import cache
@@ -16,7 +16,7 @@ from common.text.lines import with_lf
 
 
 class StrictSerializer(serializers.Serializer[Any]):
-    """Refuses unknown fields, so that a misspelt one is not ignored."""
+    """Refuses unknown fields, so that a misspelt name is not ignored."""
 
     default_error_messages = {"wrong_type": "must be a JSON object"}  # noqa: RUF012
 
@@ -28,10 +28,10 @@ class StrictSerializer(serializers.Serializer[Any]):
             raise serializers.ValidationError(
                 {"body": [self.error_messages["wrong_type"]]}, code="wrong_type"
             )
-        unknown = [name for name in data if name not in self.fields]
-        if unknown:
+        unknown_names = [name for name in data if name not in self.fields]
+        if unknown_names:
             raise serializers.ValidationError(
-                {name: ["is an unknown field"] for name in unknown}, code="unknown"
+                {name: ["is an unknown field"] for name in unknown_names}, code="unknown"
             )
         if self.needs_one_of and data.keys().isdisjoint(self.needs_one_of):
             raise serializers.ValidationError(
@@ -82,7 +82,7 @@ class ListField(serializers.ListField):
 
 
 class LineField(TextField):
-    """A text that is shown on one line, so it may neither leave the line nor be invisible."""
+    """A text that is shown on one line, so it may neither break the line nor be invisible."""
 
     default_error_messages = {  # noqa: RUF012
         "breaks_line": "must not contain direction marks, control characters or line breaks",
@@ -156,23 +156,25 @@ class OptionField(serializers.ChoiceField):
         return data
 
 
-def read_body(shape: type[StrictSerializer], request: Request | HttpRequest) -> dict[str, Any]:
-    """The validated fields of the request's body. Raises DRF's `ValidationError`."""
+def read_body(
+    serializer_class: type[StrictSerializer], request: Request | HttpRequest
+) -> dict[str, Any]:
+    """Returns the validated fields of the request's body. Raises DRF's `ValidationError`."""
     return validate(
-        shape, _read_plain(request) if isinstance(request, HttpRequest) else request.data
+        serializer_class, _read_plain(request) if isinstance(request, HttpRequest) else request.data
     )
 
 
-def validate(shape: type[StrictSerializer], data: Any) -> dict[str, Any]:
-    reader, names = _short_reader(shape)
+def validate(serializer_class: type[StrictSerializer], data: Any) -> dict[str, Any]:
+    serializer, names = _short_reader(serializer_class)
     if not isinstance(data, dict) or not names.issuperset(data):
-        reader = _reader(shape)
-    validated: dict[str, Any] = reader.run_validation(data)
-    return validated
+        serializer = _reader(serializer_class)
+    fields: dict[str, Any] = serializer.run_validation(data)
+    return fields
 
 
 def _read_plain(request: HttpRequest) -> Any:
-    """The `data` of DRF's request, for a `PlainView`.
+    """Returns the `data` of DRF's request, for a `PlainView`.
 
     Most clients send this media type and a body, and need no negotiation of a parser: making DRF's
     request would take four times as long as parsing and validating.
@@ -183,19 +185,21 @@ def _read_plain(request: HttpRequest) -> Any:
 
 
 @cache
-def _reader(shape: type[StrictSerializer]) -> StrictSerializer:
-    """Cached, because creating a serializer costs more than validating with it."""
-    return shape()
+def _reader(serializer_class: type[StrictSerializer]) -> StrictSerializer:
+    """Returns a shared instance, because creating a serializer costs more than validating."""
+    return serializer_class()
 
 
 @cache
-def _short_reader(shape: type[StrictSerializer]) -> tuple[StrictSerializer, frozenset[str]]:
-    """Without the optional fields, and the names of the others.
+def _short_reader(
+    serializer_class: type[StrictSerializer],
+) -> tuple[StrictSerializer, frozenset[str]]:
+    """Returns a serializer without the optional fields, and the names of its remaining fields.
 
     DRF raises and catches an error for each optional field that a body lacks.
     """
-    reader = shape()
-    for name, field in list(reader.fields.items()):
+    serializer = serializer_class()
+    for name, field in list(serializer.fields.items()):
         if not field.required and field.default is empty:
-            del reader.fields[name]
-    return reader, frozenset(reader.fields)
+            del serializer.fields[name]
+    return serializer, frozenset(serializer.fields)

@@ -1,4 +1,4 @@
-"""Answers that are asynchronous streams."""
+"""Responses that are asynchronous streams."""
 
 from django.http import HttpRequest
 
@@ -7,5 +7,5 @@ HAS_EVENT_LOOP = "microblog.has_event_loop"
 
 
 def can_stream(request: HttpRequest) -> bool:
-    """Whether the view may answer with an asynchronous stream, which takes no thread."""
+    """Returns whether the view may respond with an asynchronous stream, which takes no thread."""
     return HAS_EVENT_LOOP in request.META

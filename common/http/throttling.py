@@ -1,11 +1,11 @@
 """Rate limits, by token buckets.
 
-Requests with a token count by user and kind of route, other requests by address and kind of route.
-All requests of an address count together, too. Every limit on an IPv6 address has a second one for
-its /48 network.
+Requests with a token count by user and kind of route, other requests by IP address and kind of
+route. All requests of an address count together, too. Every limit on an IPv6 address has a second
+limit for its /48 network.
 
 `settings.RATES` holds the rates. The kind of a route is `read` or `write`, unless the view's
-attribute `rates` names another one for the method. A refused request is answered 429 with
+attribute `rates` names another one for the method. A refused request gets a 429 with
 `Retry-After`. Responses carry the `RateLimit-*` headers of draft-ietf-httpapi-ratelimit-headers-06.
 
 A page must not wait for a round trip to Redis to be counted. So a process takes tokens in batches
@@ -37,7 +37,7 @@ from common.redis.buckets import Bucket, give_back, take
 # several processes get a fair share.
 _MAX_BATCH = 100
 _BATCHES_IN_BUCKET = 20
-# Owners whose tokens a process holds, some 500 bytes each.
+# A process holds the tokens of at most this many owners, at about 500 bytes each.
 _MAX_OWNERS = 10_000
 
 # The rate of a /48 network is that of this many addresses.
@@ -67,14 +67,14 @@ class Verdict(NamedTuple):
 class _OwnerTokens:
     """Tokens that this process took from one owner's bucket."""
 
-    __slots__ = ("expire_at", "full_at", "left", "tokens", "wait_until")
+    __slots__ = ("expire_at", "full_at", "in_bucket", "tokens", "wait_until")
 
     def __init__(self) -> None:
         self.tokens = 0
-        self.expire_at = 0.0  # the bucket would be full again without us
-        self.left = 0  # tokens in the bucket
+        self.expire_at = 0.0  # by then the bucket has replaced these tokens
+        self.in_bucket = 0  # tokens that remain in the shared bucket
         self.full_at = 0.0
-        self.wait_until = 0.0  # the bucket has no token before
+        self.wait_until = 0.0  # the bucket is empty until then
 
 
 class LocalTokens:
@@ -88,24 +88,24 @@ class LocalTokens:
         """Spends a token, if there is one. Asks Redis only when the batch is used up."""
         now = time.monotonic()
         with self._lock:
-            held = self._find(scope, owner)
-            if held.tokens and now < held.expire_at:
-                held.tokens -= 1
-                return _judge(held, rate, now)
-            if now < held.wait_until:
-                return _judge(held, rate, now)
-        taken = take([Bucket(scope, owner, rate)], _batch_size(rate))
+            batch = self._find(scope, owner)
+            if batch.tokens and now < batch.expire_at:
+                batch.tokens -= 1
+                return _judge(batch, rate, now)
+            if now < batch.wait_until:
+                return _judge(batch, rate, now)
+        withdrawal = take([Bucket(scope, owner, rate)], _batch_size(rate))
         with self._lock:
-            if now >= held.expire_at:
-                held.tokens = 0
-            held.left, held.full_at = taken.left[0], now + taken.full_in[0]
-            if taken.tokens:
-                held.tokens += taken.tokens - 1
-                held.expire_at = now + rate.seconds
-                held.wait_until = 0.0
+            if now >= batch.expire_at:
+                batch.tokens = 0
+            batch.in_bucket, batch.full_at = withdrawal.left[0], now + withdrawal.full_in[0]
+            if withdrawal.tokens:
+                batch.tokens += withdrawal.tokens - 1
+                batch.expire_at = now + rate.seconds
+                batch.wait_until = 0.0
             else:
-                held.wait_until = now + taken.wait
-            return _judge(held, rate, now)
+                batch.wait_until = now + withdrawal.wait
+            return _judge(batch, rate, now)
 
     def refund(self, scope: str, owner: str, rate: Rate, tokens: int) -> None:
         """Returns spent tokens to the bucket, where every process can take them."""
@@ -119,27 +119,27 @@ class LocalTokens:
         self._owners.clear()
 
     def _find(self, scope: str, owner: str) -> _OwnerTokens:
-        held = self._owners.get((scope, owner))
-        if held is None:
-            held = self._owners[scope, owner] = _OwnerTokens()
+        batch = self._owners.get((scope, owner))
+        if batch is None:
+            batch = self._owners[scope, owner] = _OwnerTokens()
             if len(self._owners) > _MAX_OWNERS:
                 self._owners.popitem(last=False)
         else:
             self._owners.move_to_end((scope, owner))
-        return held
+        return batch
 
 
 def _batch_size(rate: Rate) -> int:
     return max(1, min(_MAX_BATCH, rate.tokens // _BATCHES_IN_BUCKET))
 
 
-def _judge(held: _OwnerTokens, rate: Rate, now: float) -> Verdict:
-    full_in, wait = _whole(held.full_at - now), _whole(held.wait_until - now)
-    return Verdict(rate, held.left + held.tokens, full_in, wait)
+def _judge(batch: _OwnerTokens, rate: Rate, now: float) -> Verdict:
+    full_in, wait = _whole(batch.full_at - now), _whole(batch.wait_until - now)
+    return Verdict(rate, batch.in_bucket + batch.tokens, full_in, wait)
 
 
 def _whole(seconds: float) -> int:
-    """Rounds up, but for the microseconds by which adding and subtracting `now` errs."""
+    """Rounds up, ignoring the floating-point error of adding and subtracting `now`."""
     return max(0, math.ceil(round(seconds, 6)))
 
 
@@ -148,7 +148,7 @@ local_tokens = LocalTokens()
 
 @cache
 def rate_of(scope: str) -> Rate | None:
-    """None if the scope has no limit."""
+    """Returns the scope's rate, or None if it has no limit."""
     text: str | None = settings.RATES[scope]
     return Rate.parse(text) if text else None
 
@@ -159,22 +159,22 @@ def count_owner(scope: str, owner: str) -> Verdict | None:
     return None if rate is None else local_tokens.spend(scope, owner, rate)
 
 
-def count_several(scope: str, owner: str, number: int, *, field: str) -> None:
-    """Counts the items of one request's `field`: all, or none, and then raises `TooMany`."""
+def count_several(scope: str, owner: str, item_count: int, *, field: str) -> None:
+    """Spends a token for each item of a request's `field`, or spends none and raises `TooMany`."""
     rate = rate_of(scope)
     if rate is None:
         return
-    if number > rate.tokens:  # waiting would not help
+    if item_count > rate.tokens:  # waiting would not help
         raise Invalid.of_field(field, f"must have at most {rate.tokens} items on this site")
-    for spent in range(number):
+    for spent_count in range(item_count):
         if local_tokens.spend(scope, owner, rate).wait:
-            local_tokens.refund(scope, owner, rate, spent)
-            wait = _whole((number - spent) * rate.seconds / rate.tokens)
+            local_tokens.refund(scope, owner, rate, spent_count)
+            wait = _whole((item_count - spent_count) * rate.seconds / rate.tokens)
             raise TooMany(f"too many requests: try again in {wait} seconds", retry_after=wait)
 
 
 def count_address(scope: str, address: str) -> Verdict | None:
-    """Counts a request by its address and its /48 network. Returns None if there is no limit."""
+    """Counts a request by its IP address and /48 network. Returns None if there is no limit."""
     rate = rate_of(scope)
     if rate is None:
         return None
@@ -182,32 +182,33 @@ def count_address(scope: str, address: str) -> Verdict | None:
     network = surrounding_network(address)
     if network is None or verdict.wait:
         return verdict
-    of_network = local_tokens.spend(scope, network, network_rate(rate))
-    return of_network if of_network.wait else verdict
+    network_verdict = local_tokens.spend(scope, network, network_rate(rate))
+    return network_verdict if network_verdict.wait else verdict
 
 
 def client_address(request: HttpRequest | Request) -> str:
-    """The client's address, as our outermost proxy saw it. For IPv6, its /64 network.
+    """Returns the client's IP address as our outermost proxy saw it, or its /64 network for IPv6.
 
     A client with one IPv6 address has all 2^64 of its network, and often those of the /48 network:
     see `surrounding_network`.
     """
     proxies: int = settings.NUM_PROXIES
-    address: str = request.META.get("REMOTE_ADDR", "")
+    ip_address: str = request.META.get("REMOTE_ADDR", "")
     forwarded: str | None = request.META.get("HTTP_X_FORWARDED_FOR") if proxies else None
     if forwarded:
         hops = forwarded.split(",")
-        address = without_port(hops[-min(proxies, len(hops))].strip())  # some proxies add the port
-    return counted_address(address)
+        # some proxies add the port
+        ip_address = without_port(hops[-min(proxies, len(hops))].strip())
+    return counted_address(ip_address)
 
 
 @lru_cache(4096)
-def counted_address(address: str) -> str:
-    """The address, or for IPv6 its /64 network, which it returns unchanged."""
+def counted_address(ip_address: str) -> str:
+    """Returns an IPv4 address, or the /64 network of an IPv6 address. It is idempotent."""
     try:
-        parsed = ipaddress.ip_address(address.removesuffix("/64"))
+        parsed = ipaddress.ip_address(ip_address.removesuffix("/64"))
     except ValueError:
-        return f"?{address[:64]}"
+        return f"?{ip_address[:64]}"
     if parsed.version == 4:
         return str(parsed)
     if parsed.ipv4_mapped:
@@ -217,10 +218,10 @@ def counted_address(address: str) -> str:
 
 @lru_cache(4096)
 def surrounding_network(address: str) -> str | None:
-    """The /48 network of an IPv6 `client_address`, which holds 65,536 of them. None for IPv4.
+    """Returns the /48 network around a /64 network of `client_address`, or None for IPv4.
 
-    Some sites get a whole /48 and some providers put many customers into one, so `network_rate`
-    limits it separately.
+    A /48 holds 65,536 /64 networks. Some sites get a whole /48 and some providers put many
+    customers into one, so `network_rate` limits it separately.
     """
     if address.startswith("?") or not address.endswith("/64"):
         return None
@@ -228,17 +229,17 @@ def surrounding_network(address: str) -> str | None:
 
 
 def network_rate(rate: Rate) -> Rate:
-    """The rate of a /48 network whose addresses have `rate` each."""
+    """Returns the rate of a /48 network whose addresses have `rate` each."""
     return Rate(rate.tokens * _ADDRESSES_IN_NETWORK, rate.seconds)
 
 
-def _ipv6_network(address: int, prefix: int) -> str:
-    rest = 128 - prefix
-    return str(ipaddress.IPv6Network((address >> rest << rest, prefix)))
+def _ipv6_network(ip_address: int, prefix: int) -> str:
+    host_bits = 128 - prefix
+    return str(ipaddress.IPv6Network((ip_address >> host_bits << host_bits, prefix)))
 
 
 class Throttle(BaseThrottle):
-    """Counts by user and kind of route, or by address without a token."""
+    """Counts by user and kind of route, or by IP address if the request has no token."""
 
     _verdict: Verdict | None = None
 
@@ -261,9 +262,9 @@ class Throttle(BaseThrottle):
 
 
 def _find_owner(request: Request, view: Any) -> str | None:
-    """The viewer, or the user that the view's `find_owner` names. None if neither is known."""
-    named: str | None = view.find_owner(request) if hasattr(view, "find_owner") else None
-    if named is not None:
-        return named
+    """Returns the user that the view's `find_owner` names, or else the viewer, or None."""
+    owner: str | None = view.find_owner(request) if hasattr(view, "find_owner") else None
+    if owner is not None:
+        return owner
     viewer_id = find_viewer_id(request)
     return None if viewer_id is None else str(viewer_id)

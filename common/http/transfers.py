@@ -8,11 +8,14 @@ from common.media_limits import MAX_ARRIVING
 
 _transfers = Semaphore(MAX_ARRIVING)
 _waiters: Semaphore | None = None
-_refused = Semaphore(1)  # uploads that are refused, and whose first bytes are read all the same
+_refused = Semaphore(1)  # for reading the first bytes of a refused upload
 
 
 def share_threads(count: int, waiters: Semaphore) -> None:
-    """For a server without threads for files. They get so many of those that may wait."""
+    """Lets transfers use `count` of the threads that may wait.
+
+    A server calls it if it has no separate threads for files.
+    """
     global _transfers, _waiters
     _transfers, _waiters = Semaphore(count), waiters
 
@@ -22,7 +25,7 @@ def shares_threads() -> bool:
 
 
 def begin() -> bool:
-    """False if no thread is free. Otherwise `end` must follow."""
+    """Reserves a thread, which `end` must release. Returns False if no thread is free."""
     return _acquire(_transfers)
 
 
@@ -41,16 +44,16 @@ def reading_refused() -> Iterator[bool]:
             _release(_refused)
 
 
-def _acquire(places: Semaphore) -> bool:
-    if not places.acquire(blocking=False):
+def _acquire(slots: Semaphore) -> bool:
+    if not slots.acquire(blocking=False):
         return False
     if _waiters and not _waiters.acquire(blocking=False):
-        places.release()
+        slots.release()
         return False
     return True
 
 
-def _release(places: Semaphore) -> None:
+def _release(slots: Semaphore) -> None:
     if _waiters:
         _waiters.release()
-    places.release()
+    slots.release()

@@ -24,13 +24,14 @@ from common.http.throttling import Verdict
 class APIView(views.APIView):
     """Has no OPTIONS, which DRF would name in `Allow` for every view."""
 
-    http_method_names = ["get", "head", "post", "put", "patch", "delete"]  # noqa: RUF012 as DRF's
+    http_method_names = ["get", "head", "post", "put", "patch", "delete"]  # noqa: RUF012 as in DRF
     verdict: Verdict | None = None  # set by the throttle that counted the request
 
     def __init_subclass__(cls) -> None:
-        """Django would bind `head` to each view, which would then refer to itself.
+        """Defines `head` on the class, to avoid a reference cycle.
 
-        The view, its request and its response would stay in memory until the next collection.
+        Django would bind `head` to each view instance. The view, its request and its response would
+        then stay in memory until the next garbage collection.
         """
         super().__init_subclass__()
         if "get" in vars(cls):
@@ -40,15 +41,15 @@ class APIView(views.APIView):
         self, request: Request, response: Response, *args: Any, **kwargs: Any
     ) -> Response:
         """Adds the `RateLimit-*` headers."""
-        answer = super().finalize_response(request, response, *args, **kwargs)
+        final_response = super().finalize_response(request, response, *args, **kwargs)
         if self.verdict:
             for name, value in self.verdict.headers().items():
-                answer[name] = value
-        return answer
+                final_response[name] = value
+        return final_response
 
 
 class PlainView(APIView):
-    """Its methods get Django's request, signed in like DRF's, and return a `json_response`.
+    """A view whose methods get Django's request, authenticated, and return a `json_response`.
 
     `read_query` and `read_body` accept this request. It has no `data` and no `query_params`.
     """
@@ -59,7 +60,7 @@ class PlainView(APIView):
         return request
 
     def initial(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
-        """DRF's checks, without content negotiation and versions: the API has one of each."""
+        """Runs DRF's checks, without content negotiation and versions: the API has one of each."""
         self.perform_authentication(request)
         self.check_permissions(request)  # type: ignore[arg-type]
         self.check_throttles(request)  # type: ignore[arg-type]
@@ -67,13 +68,13 @@ class PlainView(APIView):
     def perform_authentication(self, request: HttpRequest) -> None:
         request.user = AnonymousUser()
         for authenticator in self.get_authenticators():
-            found = authenticator.authenticate(request)  # type: ignore[arg-type]
-            if found is not None:
-                request.user, _ = found
+            user_and_token = authenticator.authenticate(request)  # type: ignore[arg-type]
+            if user_and_token is not None:
+                request.user, _ = user_and_token
                 return
 
     def permission_denied(
         self, request: HttpRequest, message: str | None = None, code: str | None = None
     ) -> NoReturn:
-        """DRF's request knows whether the client lacks a token or a permission."""
+        """Uses DRF's request, which knows whether the client lacks a token or a permission."""
         super().permission_denied(super().initialize_request(request), message, code)

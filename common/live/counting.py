@@ -1,7 +1,7 @@
-"""The tweets that got or lost likes, reposts, answers or quotes a moment ago.
+"""Tracks the tweets that recently gained or lost likes, reposts, replies or quotes.
 
-A tweet is noted once, whatever the number of changes, and clients get the numbers as they are then.
-So nothing needs to be replayed.
+A tweet is recorded once, whatever the number of changes, and clients get its current counts. So
+nothing needs to be replayed.
 """
 
 from collections.abc import Collection
@@ -21,6 +21,6 @@ def note_changed(tweet_ids: Collection[int]) -> None:
 
 
 def read_changed(since_ms: int) -> tuple[set[int], int]:
-    """The tweets noted since then, and the time from which to read the next ones."""
-    now_ms, found = _CHANGED(keys=[keys.COUNTED], args=[since_ms])
-    return set(map(int, found)), int(now_ms)
+    """Returns the ids of the tweets changed since `since_ms`, and the next call's `since_ms`."""
+    now_ms, tweet_ids = _CHANGED(keys=[keys.COUNTED], args=[since_ms])
+    return set(map(int, tweet_ids)), int(now_ms)

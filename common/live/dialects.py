@@ -1,7 +1,7 @@
 """A dialect is another protocol for live updates, such as that of Mastodon's apps.
 
 A gateway implements these types, and `live.dialects` keeps the connections. Neither imports the
-other: `twitter_project.urls` joins them. The hub, the rule of who sees what, and the limits are
+other: `twitter_project.urls` joins them. The hub, the visibility rules, and the limits are
 those of our own protocol.
 """
 
@@ -19,25 +19,27 @@ class Delivery(NamedTuple):
     client: "Client"
     name: str  # as in `common.live.log`
     data: bytes  # JSON
-    topics: tuple[str, ...]  # the client's, which bring it
+    topics: tuple[str, ...]  # the client's topics that match the event
 
 
 class Client(Protocol):
     """One connection. Its methods run in threads, so they may call services."""
 
     session: Session
-    is_websocket: bool  # else it gets server-sent events
-    subprotocol: str | None  # that the handshake of a WebSocket confirms
+    is_websocket: bool  # False for server-sent events
+    subprotocol: str | None  # confirmed in the WebSocket handshake
 
     def obey(self, message: bytes) -> Sequence[str]:
         """Handles a message of the client. Returns the frames that respond to it."""
 
     def find_topics(self) -> Collection[str]:
-        """Called after each message, and every minute, because a stream's topics may change."""
+        """Returns the client's topics. They may change, so it runs after each message and every
+        minute.
+        """
 
     @staticmethod
     def translate(deliveries: Sequence[Delivery]) -> list[Sequence[str]]:
-        """The frames for each delivery, which may be none. It takes those of all clients at once.
+        """Returns each delivery's frames, which may be none. One call covers all clients.
 
         If it raises `Unavailable`, it is called again.
         """

@@ -4,8 +4,8 @@ It is a Redis stream of records that name tweets and users and hold no content: 
 the content when it delivers a record, as each viewer may see it. Records are kept for some minutes,
 so that a client that lost its connection can continue where it was.
 
-An *epoch* names a log without gaps. A new one begins when records may have been lost: clients then
-load their pages again.
+An *epoch* names a log without gaps. A new epoch begins when records may have been lost: clients
+then load their pages again.
 """
 
 import logging
@@ -23,7 +23,7 @@ from common.live import keys
 from common.redis.commands import run
 from common.redis.scripts import Script, read_script
 
-# Topics of records. Others are `tag:NAME`, `tweet:ID` (its answers), `watch:ID` (the tweet) and
+# Topics of records. Others are `tag:NAME`, `tweet:ID` (its replies), `watch:ID` (the tweet) and
 # `author:ID` (a user's tweets, for lists of people).
 HOME = "home"
 NOTIFICATIONS = "notifications"
@@ -40,19 +40,19 @@ FOLLOW_REQUEST = "follow_request"
 NOTIFICATION = "notification"
 UNREAD = "unread"
 RESET = "reset"
-TICK = "tick"  # for nobody: it keeps the positions of idle clients recent
+TICK = "tick"  # has no recipient; it keeps the positions of idle clients recent
 
 # The subject of a `reset` for a list that has changed as a whole, as by a follow. With any other
 # subject, the client has missed events.
 NOTHING_LOST = 1
 
-# How often each live process appends a record at least.
+# Each live process appends a record at least this often.
 TICK_SECONDS = 30
 KEPT_SECONDS = 390
 MOST_RECORDS = 20_000
-# An unused log expires after this.
+# An unused log expires after this time.
 EXPIRY_SECONDS = 24 * 3600
-# The most users of one record, which has 8 bytes for each.
+# A record names at most this many users, with 8 bytes for each.
 MAX_USERS = 1000
 _BATCH = 100  # records
 
@@ -63,18 +63,18 @@ log = logging.getLogger(__name__)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Record:
-    """Something happened that concerns the subscribers of these topics."""
+    """An event for the subscribers of some topics."""
 
     event: str  # the name that clients see, such as tweet
     subject_id: int  # the entry, tweet, user or notification
     topics: tuple[str, ...]
-    user_ids: Sequence[int] | None = None  # ascending: only these subscribers; None is all
+    user_ids: Sequence[int] | None = None  # the recipients, ascending; None means all subscribers
 
     def concerns(self, user_id: int) -> bool:
         if self.user_ids is None:
             return True
-        place = bisect_left(self.user_ids, user_id)
-        return place < len(self.user_ids) and self.user_ids[place] == user_id
+        index = bisect_left(self.user_ids, user_id)
+        return index < len(self.user_ids) and self.user_ids[index] == user_id
 
 
 # Whether this process failed to append a record, and has not begun a new epoch since.
@@ -85,7 +85,7 @@ _has_lost = False
 def outages_reset_clients() -> Iterator[None]:
     """Suppresses outages in the block. Clients load their pages again when Redis is back.
 
-    So Redis holds up no handler, and no record is lost silently.
+    So an outage of Redis delays no handler, and no record is lost silently.
     """
     global _has_lost
     if _has_lost:
@@ -116,9 +116,9 @@ def _append(records: Sequence[Record], *, is_new_epoch: bool = False) -> None:
 
 
 def read_last_time() -> float | None:
-    """When the last record was appended, in seconds since 1970."""
-    found = run("XREVRANGE", keys.LOG, "+", "-", "COUNT", 1)
-    return int(found[0][0].partition(b"-")[0]) / 1000 if found else None
+    """Returns the time of the last record, in seconds since 1970."""
+    entries = run("XREVRANGE", keys.LOG, "+", "-", "COUNT", 1)
+    return int(entries[0][0].partition(b"-")[0]) / 1000 if entries else None
 
 
 def new_epoch() -> str:
@@ -126,7 +126,7 @@ def new_epoch() -> str:
 
 
 def _split(records: Iterable[Record]) -> Iterator[Record]:
-    """Records with `MAX_USERS` users at most, and none without users."""
+    """Splits records so that each has at most `MAX_USERS` users. Drops records without users."""
     for record in records:
         if record.user_ids is None:
             yield record
@@ -154,7 +154,7 @@ def decode(fields: Mapping[bytes, bytes]) -> Record:
 
 
 def _little_endian(numbers: "array[int]") -> "array[int]":
-    """Hosts of both byte orders read the same log."""
+    """Swaps the bytes on a big-endian host, so that all hosts read the same log."""
     if sys.byteorder == "big":
         numbers.byteswap()
     return numbers

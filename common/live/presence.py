@@ -1,7 +1,7 @@
 """The clients connected to live updates, and their subscriptions.
 
-A client counts as connected for some minutes after it dropped. So whatever happens in the meantime
-is in the log when it returns.
+A client counts as connected for some minutes after it dropped. So the events of that time are in
+the log when it returns.
 """
 
 import time
@@ -13,10 +13,10 @@ from common.live.log import EXPIRY_SECONDS, KEPT_SECONDS, new_epoch
 from common.redis.commands import run, run_all
 from common.redis.scripts import Script, read_script
 
-MAX_CONNECTIONS = 20  # of one user, in all live processes
-# A connection that nobody extends ends after this: its process died.
+MAX_CONNECTIONS = 20  # per user, across all live processes
+# A connection expires after this time unless it is extended, because its process may die.
 CONNECTION_SECONDS = 90
-# Subscriptions outlast their connection by this, as records are kept: see `live.window`.
+# Subscriptions outlast their connection for as long as records are kept: see `live.window`.
 SUBSCRIPTION_SECONDS = KEPT_SECONDS
 # For more users than this, it takes less time to read everyone who is connected.
 MAX_ASKED = 1000
@@ -26,7 +26,7 @@ _EXPECT = Script(read_script("common.live/expect"))
 
 
 def connect(connection: str, *, user_id: int, topics: Collection[str] = ()) -> bool:
-    """Registers a connection or extends it. Returns False if the user has too many others."""
+    """Registers a connection or extends it. Returns False if the user has too many."""
     return bool(_CONNECT(*_registration(connection, user_id, topics)))
 
 
@@ -44,13 +44,13 @@ def expect(user_id: int) -> str:
 
 
 def extend(connections: Collection[tuple[str, int, Collection[str]]]) -> None:
-    """As `connect`, for many connections with their users and topics."""
+    """Works like `connect` for many connections, each with its user and topics."""
     run_all([_CONNECT.command(*_registration(*connection)) for connection in connections])
 
 
 def _registration(connection: str, user_id: int, topics: Collection[str]) -> Any:
-    names = [keys.CONNECTED, keys.SUBSCRIBED, keys.connections(user_id)]
-    return names, [
+    key_names = [keys.CONNECTED, keys.SUBSCRIBED, keys.connections(user_id)]
+    return key_names, [
         connection, MAX_CONNECTIONS, CONNECTION_SECONDS, SUBSCRIPTION_SECONDS, user_id, *topics,
     ]  # fmt: skip
 
@@ -61,7 +61,7 @@ def disconnect(connection: str, *, user_id: int) -> None:
 
 
 def find_connected(user_ids: Collection[int]) -> set[int]:
-    """Those of the users who are connected."""
+    """Returns the ids of the given users who are connected."""
     if not user_ids:
         return set()
     scores = run("ZMSCORE", keys.CONNECTED, *user_ids)
@@ -73,7 +73,7 @@ def find_all_connected() -> set[int]:
 
 
 def count_connected() -> int:
-    """The number of users who are connected, or were a few minutes ago."""
+    """Returns the number of users who are connected, or were a few minutes ago."""
     return int(run("ZCOUNT", keys.CONNECTED, int(time.time()), "+inf"))
 
 
@@ -82,7 +82,7 @@ def is_anyone_connected() -> bool:
 
 
 def find_subscribed(topics: Collection[str]) -> list[str]:
-    """The topics that somebody subscribes to."""
+    """Returns the topics that somebody subscribes to."""
     if not topics:
         return []
     scores = run("ZMSCORE", keys.SUBSCRIBED, *topics)

@@ -15,7 +15,7 @@ from common.observability import tracing
 
 REQUEST_ID_HEADER = "x-request-id"
 
-# Patterns of secrets. A plain text is searched before each pattern, which is much faster.
+# Each pattern comes with a plain substring that is searched first, which is much faster.
 _SECRETS = [
     ("://", re.compile(r"(://[^\s:/@]*):[^\s@/]+@"), r"\1:***@"),  # the password in a URL
     # an e-mail address, with any that follow it without a separator
@@ -35,11 +35,11 @@ _SECRETS = [
 
 @dataclass(slots=True)
 class LoggedRequest:
-    """The request that a thread or task answers."""
+    """The request that a thread or task is serving."""
 
     id: str
     request: HttpRequest | None = None  # None in a gRPC server
-    user_id: int | None = None  # for whom a gateway calls
+    user_id: int | None = None  # the user on whose behalf a gateway calls
 
 
 _current: ContextVar[LoggedRequest | None] = ContextVar("logged_request", default=None)
@@ -61,14 +61,14 @@ class log_context:
 
 
 def request_id() -> str | None:
-    current = _current.get()
-    return current.id if current else None
+    logged_request = _current.get()
+    return logged_request.id if logged_request else None
 
 
 def log_user(user_id: int | None) -> None:
     """Adds the user for whom a gateway calls to the further lines of the request."""
-    if current := _current.get():
-        current.user_id = user_id
+    if logged_request := _current.get():
+        logged_request.user_id = user_id
 
 
 def redact(text: str) -> str:
@@ -83,9 +83,9 @@ class Context(logging.Filter):
     """Adds the request, user and trace to each record."""
 
     def filter(self, record: logging.LogRecord) -> bool:
-        current = _current.get()
-        record.request_id = (current and current.id) or None
-        record.user_id = _user_id(current) if current else None
+        logged_request = _current.get()
+        record.request_id = (logged_request and logged_request.id) or None
+        record.user_id = _user_id(logged_request) if logged_request else None
         record.trace_id = tracing.trace_id()
         return True
 
@@ -106,7 +106,7 @@ class JSONFormatter(OrjsonFormatter):
             style="{",
             rename_fields={"levelname": "level", "name": "logger"},
             timestamp="time",
-            # without Django's own two, the first of which contains the query string
+            # leaves out Django's two extra fields; `request` contains the query string
             reserved_attrs=[*RESERVED_ATTRS, "request", "status_code"],
         )
 
@@ -117,15 +117,15 @@ class JSONFormatter(OrjsonFormatter):
         return redact(super().format(record))
 
 
-def _user_id(current: LoggedRequest) -> str | None:
-    """The user's id, if it is loaded: loading the session's user would read the database.
+def _user_id(logged_request: LoggedRequest) -> str | None:
+    """Returns the user's id if the user is loaded. Loading the user would read the database.
 
     Django keeps the loaded user in `_cached_user`, and has no public way to ask for it.
     """
-    if current.user_id is not None:
-        return str(current.user_id)
-    known = vars(current.request) if current.request else {}
-    user = known.get("_cached_user") or known.get("user")
+    if logged_request.user_id is not None:
+        return str(logged_request.user_id)
+    attributes = vars(logged_request.request) if logged_request.request else {}
+    user = attributes.get("_cached_user") or attributes.get("user")
     if user is None or type(user) is SimpleLazyObject:
         return None
     return str(user.pk) if user.pk else None

@@ -12,7 +12,7 @@ from django.conf import settings
 if TYPE_CHECKING or settings.MONITOR_LISTEN:
     from prometheus_client import Counter, Gauge, Histogram, disable_created_metrics
 
-    # a second series for each metric, with its creation time
+    # By default each metric has a second series, with its creation time
     disable_created_metrics()  # type: ignore[no-untyped-call]
 else:
     from common.observability.no_metrics import Counter, Gauge, Histogram
@@ -170,7 +170,7 @@ LOOP_UP = Gauge(
 )
 
 
-# Cached, because `labels` takes longer than `observe`.
+# These functions are memoized, because `labels` takes longer than `observe`.
 @lru_cache(4096)
 def http_requests(method: str, route: str, status: int) -> Histogram:
     return HTTP_REQUESTS.labels(method, route, status)

@@ -30,10 +30,10 @@ log = logging.getLogger(__name__)
 
 
 def start(ready: Ready, *collectors: str) -> str | None:
-    """Serves the monitoring port from a thread, if `MONITOR_LISTEN` is set. Returns its address.
+    """Serves the monitoring port from a thread, if `MONITOR_LISTEN` is set. Returns its URL.
 
-    `ready` tells by name which of the parts that this process needs are up. `collectors` are the
-    dotted paths of Prometheus collectors, which measure at each scrape.
+    `ready` maps the name of each backend that this process needs to whether it is up. `collectors`
+    are the dotted paths of Prometheus collectors, which measure at each scrape.
     """
     if not settings.MONITOR_LISTEN:
         return None
@@ -53,7 +53,7 @@ def start(ready: Ready, *collectors: str) -> str | None:
             self.server_name, self.server_port = host, self.server_address[1]
             self.setup_environ()
 
-    class Quiet(WSGIRequestHandler):
+    class QuietHandler(WSGIRequestHandler):
         def log_message(self, format: str, *arguments: Any) -> None:
             pass
 
@@ -62,21 +62,21 @@ def start(ready: Ready, *collectors: str) -> str | None:
         registry.register(import_string(path)())
     application = partial(_answer, make_wsgi_app(registry), ready)
     try:
-        server = make_server(host, port, application, Server, Quiet)
+        server = make_server(host, port, application, Server, QuietHandler)
     except OSError as error:
         raise CommandError(
             f"MONITOR_LISTEN: can't listen on {settings.MONITOR_LISTEN} ({error.strerror})"
         ) from None
     threading.Thread(target=server.serve_forever, name="monitor", daemon=True).start()
-    shown = f"[{host}]" if ":" in host else host
-    address = f"http://{shown}:{server.server_port}"
-    log.info("health, readiness and metrics on %s", address)
-    return address
+    url_host = f"[{host}]" if ":" in host else host
+    url = f"http://{url_host}:{server.server_port}"
+    log.info("health, readiness and metrics on %s", url)
+    return url
 
 
 @contextmanager
 def share_metrics() -> Iterator[None]:
-    """Processes that are forked in the block count into one folder, which `/metrics` reads.
+    """Makes the processes forked in the block write metrics to one folder, which `/metrics` reads.
 
     prometheus_client decides this at import, so a process that has imported it counts separately.
     """
@@ -120,10 +120,10 @@ def _report(path: str, ready: Ready) -> tuple[str, dict[str, Any]]:
         return "200 OK", {"status": "ok"}
     if path != "/ready":
         return "404 Not Found", {"status": "not found"}
-    parts = {name: "ok" if is_up else "down" for name, is_up in ready().items()}
-    if "down" in parts.values():
-        return "503 Service Unavailable", {"status": "down", "parts": parts}
-    return "200 OK", {"status": "ok", "parts": parts}
+    backends = {name: "ok" if is_up else "down" for name, is_up in ready().items()}
+    if "down" in backends.values():
+        return "503 Service Unavailable", {"status": "down", "parts": backends}
+    return "200 OK", {"status": "ok", "parts": backends}
 
 
 def _parse_address(listen: str) -> tuple[str, int]:

@@ -89,7 +89,7 @@ def start(processor: SpanProcessor | None) -> Tracer:
     provider.add_span_processor(
         ExceptionTextRemover(processor or BatchSpanProcessor(OTLPSpanExporter()))
     )
-    trace.set_tracer_provider(provider)  # Elasticsearch's client uses this one
+    trace.set_tracer_provider(provider)  # Elasticsearch's client uses the global provider
     Psycopg2Instrumentor().instrument(tracer_provider=provider, skip_dep_check=True)
     RedisInstrumentor().instrument(tracer_provider=provider)
     return provider.get_tracer("microblog")

@@ -23,7 +23,7 @@ HEADER = "traceparent"
 
 
 def start(processor: "SpanProcessor | None" = None) -> None:
-    """Must run once per process, before it opens connections. Sends spans by OTLP by default."""
+    """Starts tracing, by default with OTLP. Call it once per process, before connections open."""
     global _tracer
     if processor is None and not settings.TRACING:
         return
@@ -48,14 +48,14 @@ def is_on() -> bool:
 def span(
     name: str, kind: str = "internal", *, parent: str | None = None
 ) -> AbstractContextManager[Any]:
-    """A span of the block. Its parent is the open span, or the traceparent `parent`."""
+    """Opens a span for the block. Its parent is the open span, or the traceparent `parent`."""
     if _tracer is None:
         return _OFF
     return _tracer.start_as_current_span(name, context=_context(parent), kind=_kind(kind))
 
 
 def batch(name: str, parents: Sequence[str | None]) -> AbstractContextManager[Any]:
-    """A span of the work on several messages.
+    """Opens a span for the work on several messages.
 
     It is in the trace of the first message. Each other trace gets a span that links to it.
     """
@@ -69,21 +69,21 @@ def _batch(tracer: "Tracer", name: str, parents: Sequence[str]) -> Iterator[Any]
     from opentelemetry.trace import Link
 
     kind = _kind("consumer")
-    with tracer.start_as_current_span(name, context=_context(parents[0]), kind=kind) as work:
-        link = Link(work.get_span_context())
-        others = [
+    with tracer.start_as_current_span(name, context=_context(parents[0]), kind=kind) as main_span:
+        link = Link(main_span.get_span_context())
+        linked_spans = [
             tracer.start_span(name, context=_context(parent), kind=kind, links=[link])
             for parent in parents[1:]
         ]
         try:
-            yield work
+            yield main_span
         finally:
-            for other in others:
-                other.end()
+            for linked_span in linked_spans:
+                linked_span.end()
 
 
 def traceparent() -> str | None:
-    """The traceparent of the open span, to pass on."""
+    """Returns the traceparent of the open span, to pass on."""
     if _tracer is None:
         return None
     from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator

@@ -1,18 +1,18 @@
 """Django's PostgreSQL backend with deadlines, a cheap health check, and several hosts.
 
-**Health check.** A kept connection may have died since the last request. If the server closed it,
-its socket is readable, which costs a microsecond to find out. A network that drops idle connections
-leaves no such sign. So Django's own `SELECT 1` runs only if the socket is readable, or after
-`IDLE_SECONDS` without use.
+**Health check.** A persistent connection may have died since the last request. If the server closed
+it, its socket is readable, which costs a microsecond to find out. A network that drops idle
+connections leaves no such sign. So Django's own `SELECT 1` runs only if the socket is readable, or
+after `IDLE_SECONDS` without use.
 
 **Hosts.** libpq would stop at the first host that hangs, because `common.postgresql.waiting` waits
 in its place. So this module tries one host after the other, first the last known primary. Once a
-thread has found a new primary, the other threads drop their connections to the old one. If its host
-is dead, each of them would otherwise wait for its own deadline.
+thread has found a new primary, the other threads drop their connections to the old primary. If its
+host is dead, each of them would otherwise wait for its own deadline.
 
-**A former primary.** A primary that was frozen still answers reads for some seconds after it wakes,
+**A former primary.** A primary that was frozen still serves reads for some seconds after it wakes,
 and the cache would keep these old rows for an hour. It has lost its synchronous standby to its
-successor, so of several hosts, one without that standby is the last choice.
+successor, so a host without that standby is the last choice.
 """
 
 import logging
@@ -36,9 +36,9 @@ from common.postgresql import deadlines, prepared, waiting
 from common.postgresql.schema import SchemaEditor
 from common.queries import Frequent
 
-# Well below the idle timeouts of firewalls and load balancers.
+# This is well below the idle timeouts of firewalls and load balancers.
 IDLE_SECONDS = 30.0
-# With several hosts. It is shorter than a failover, which takes Patroni at least 20 seconds.
+# This is shorter than a failover, which takes Patroni at least 20 seconds.
 SEVERAL_HOSTS_IDLE_SECONDS = 10.0
 # A standby reports every ten seconds. Only a role with pg_read_all_stats sees when it last did.
 _LACKS_STANDBY = """
@@ -52,12 +52,12 @@ log = logging.getLogger(__name__)
 waiting.install()
 
 Server = tuple[str, str]  # host and port, or several, separated by commas
-_primaries: dict[Server, Server] = {}  # the last known one of each list of hosts
+_primaries: dict[Server, Server] = {}  # the last known primary of each list of hosts
 
 
 @cache
 def breaker(host: str, port: str) -> Breaker:
-    """The circuit breaker of one server, for all its databases."""
+    """Returns the circuit breaker of one server, for all its databases."""
     return Breaker("PostgreSQL", lambda kind, _: issubclass(kind, waiting.NoAnswer))
 
 
@@ -74,23 +74,25 @@ class DatabaseWrapper(base.DatabaseWrapper):
     SchemaEditorClass = SchemaEditor
     health_check_enabled: bool
     health_check_done: bool
-    checked_at = float("-inf")  # the last health check
+    checked_at = float("-inf")  # the time of the last health check
     _configured: Server
-    _server: Server  # of the open connection
+    _server: Server  # the open connection's server
 
     def get_new_connection(self, conn_params: Mapping[str, Any]) -> Any:
         """A timed-out statement closes its connection; the next statement reconnects here."""
-        configured = str(conn_params.get("host", "")), str(conn_params.get("port", ""))
-        before = _primaries.get(configured)
-        servers = sorted(_servers(*configured), key=lambda server: server != before)
+        configured_servers = str(conn_params.get("host", "")), str(conn_params.get("port", ""))
+        previous_primary = _primaries.get(configured_servers)
+        servers = sorted(
+            _servers(*configured_servers), key=lambda server: server != previous_primary
+        )
         if len(servers) == 1:
             server, connection = servers[0], self._connect(conn_params, servers[0])
         else:
             server, connection = self._connect_to_primary(conn_params, servers)
-        if before not in (None, server):
+        if previous_primary not in (None, server):
             log.warning("the PostgreSQL primary is now %s:%s", *server)
-        _primaries[configured] = self._server = server
-        self._configured = configured
+        _primaries[configured_servers] = self._server = server
+        self._configured = configured_servers
         return connection
 
     def _connect_to_primary(
@@ -112,7 +114,7 @@ class DatabaseWrapper(base.DatabaseWrapper):
 
     def _connect(self, conn_params: Mapping[str, Any], server: Server) -> Any:
         host, port = server
-        # None, because libpq replaces it from its environment, but not an empty string
+        # libpq fills in None from its environment, but not an empty string
         params = {**conn_params, "host": host or None, "port": port or None}
         params |= {"connection_factory": prepared.Connection, "cursor_factory": prepared.Cursor}
         try:
@@ -147,14 +149,14 @@ class DatabaseWrapper(base.DatabaseWrapper):
         self.checked_at = now
 
     def _may_be_deposed(self) -> bool:
-        """Its query also shows that the connection is alive."""
+        """Returns whether the server lacks its standby, or the connection is dead."""
         try:
             return _lacks_standby(self.connection)
         except psycopg2.Error:
             return True
 
     def is_silent(self) -> bool:
-        """Whether the connection is open and its socket has nothing to read."""
+        """Returns whether the connection is open and its socket has nothing to read."""
         driver = self.connection
         if driver.closed:
             return False

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 
 _CONNECT_SECONDS = 5.0
-# In a process with a deadline, where other requests may wait for the thread.
+# This applies in a process with a deadline, where other requests may wait for the thread.
 _SERVER_CONNECT_SECONDS = 2.0
 
 _of_process: float | None = None
@@ -23,7 +23,7 @@ def set_for_process(seconds: float | None) -> None:
 
 
 def seconds() -> float | None:
-    """The deadline of a statement, or None."""
+    """Returns the deadline of a statement, or None."""
     return _of_block.get() or _of_process
 
 

@@ -13,7 +13,7 @@ from psycopg2 import errors, extensions
 
 from common.queries import Frequent
 
-# On one connection. Further ones are sent whole.
+# This limit is per connection. Further statements are sent whole.
 MAX_STATEMENTS = 100
 
 _TABLE = re.compile(r'FROM "?([a-z]+_[a-z]+)')
@@ -57,16 +57,16 @@ class Cursor(extensions.cursor):
         """Returns the text to send in place of the statement."""
         connection = self.connection
         if connection.may_prepare is None:
-            super().execute("SELECT pg_backend_pid()")  # a pooler tells its clients a made-up one
+            super().execute("SELECT pg_backend_pid()")  # a pooler reports a made-up process id
             connection.may_prepare = self.fetchone() == (connection.get_backend_pid(),)
         if not connection.may_prepare or len(connection.prepared) >= MAX_STATEMENTS:
             return statement
 
         table = _TABLE.search(statement)  # `pg_stat_activity` shows only the name
         name = f"{table[1] if table else 'read'}_{sha256(statement.encode()).hexdigest()[:16]}"
-        numbered = statement % {key: f"${number}" for number, key in enumerate(values, 1)}
+        numbered_sql = statement % {key: f"${number}" for number, key in enumerate(values, 1)}
         types = ", ".join(_TYPES[type(value)] for value in values.values())
-        super().execute(_PREPARE.format(name=name, types=types, statement=numbered))
+        super().execute(_PREPARE.format(name=name, types=types, statement=numbered_sql))
         arguments = ", ".join(f"%({key})s" for key in values)
         connection.prepared[statement] = f"EXECUTE {name} ({arguments})"
         return connection.prepared[statement]

@@ -10,7 +10,7 @@ from django.db.backends.postgresql.schema import DatabaseSchemaEditor
 LOCK_MILLISECONDS = 500
 
 _QUOTED_NAME = re.compile(r'"\w+"')
-# The existing tables among these names, and those of the indexes among them.
+# Selects the existing tables among the names, and the tables of the indexes among them.
 _TABLES = """
     SELECT DISTINCT coalesce(indrelid, oid)::regclass::text
     FROM pg_class LEFT JOIN pg_index ON indexrelid = oid
@@ -22,7 +22,7 @@ _OUTWAIT_AUTOVACUUM = """
     FROM pg_settings WHERE name = 'deadlock_timeout'
 """
 
-# By alias: the names that this process's last migration used, if it has failed.
+# Maps each database alias to the names that this process's last migration used, if it has failed.
 _names_of_failed: dict[str, set[str]] = {}
 
 
@@ -32,10 +32,10 @@ class SchemaEditor(DatabaseSchemaEditor):
     Autovacuum never yields within so short a wait. So each table is first locked in the mode that
     autovacuum holds. Requests don't conflict with that mode, so this wait may be long, but only
     before the migration has changed a table. A migration that meets autovacuum later fails at once,
-    and its repetition locks all its tables at the start.
+    and its next attempt locks all its tables at the start.
     """
 
-    _locked: set[str]  # tables
+    _locked: set[str]
 
     def __enter__(self) -> Self:
         super().__enter__()

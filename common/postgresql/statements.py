@@ -35,8 +35,8 @@ class Increment:
 
     model: type[Model]
     id: int
-    counter: str  # its column
-    # A column that may only rise, and its new value. If the row has this value or a greater one, it
+    counter: str  # the counter's column
+    # A column that may only rise, and its new value. If the row already has at least this value, it
     # counts as missing.
     raised: tuple[str, int] | None = None
 
@@ -49,15 +49,16 @@ class _Statement(NamedTuple):
 class _Insert(NamedTuple):
     sql: str
     conditional_sql: str  # inserts nothing if the counted row is missing
-    defaults: tuple[Callable[[], Any], ...]  # of the last columns
+    defaults: tuple[Callable[[], Any], ...]  # the default values of the last columns
 
 
 def insert_together(service: str, *rows: Row, counted: Increment | None = None) -> int | None:
-    """Inserts all rows, or none if the row of `counted` is missing, and then returns None.
+    """Inserts all rows atomically, and increments the counter that `counted` names.
 
-    Else it returns the new value of the counter, or without `counted` the number of rows. It locks
-    the counted row, then inserts the first row, then the others. Like `bulk_create`, it sends no
-    signals and doesn't return ids that the database generates.
+    Returns the counter's new value, or the number of rows if there is no counter. If the counted
+    row is missing, it inserts nothing and returns None. It locks the counted row, then inserts the
+    first row, then the others. Like `bulk_create`, it sends no signals and doesn't return ids that
+    the database generates.
     """
     connection = connections[alias(service)]
     inserts = [_insert(row.model, tuple(row.values)) for row in rows]
@@ -68,7 +69,8 @@ def insert_together(service: str, *rows: Row, counted: Increment | None = None) 
     increment = _increment(counted) if counted else None
     if connection.vendor != "postgresql":
         statements = [
-            _Statement(insert.sql, own) for insert, own in zip(inserts, values, strict=True)
+            _Statement(insert.sql, row_values)
+            for insert, row_values in zip(inserts, values, strict=True)
         ]
         with atomic(service):
             return _run_in_turn(statements, increment, connection)
@@ -86,23 +88,26 @@ def insert_together(service: str, *rows: Row, counted: Increment | None = None) 
 def _combine(
     inserts: Sequence[_Insert], values: Sequence[list[Any]], increment: _Statement | None
 ) -> _Statement:
-    first, *others = values
-    combined = [value for own in (*others, first) for value in own]
+    first_values, *other_values = values
+    all_values = [value for row_values in (*other_values, first_values) for value in row_values]
     if increment is None:
-        return _Statement(_join(tuple([insert.sql for insert in inserts])), combined)
-    conditional = tuple([insert.conditional_sql for insert in inserts])
-    return _Statement(_join(conditional, increment.sql), [*increment.values, *combined])
+        return _Statement(_join(tuple([insert.sql for insert in inserts])), all_values)
+    conditional_inserts = tuple([insert.conditional_sql for insert in inserts])
+    return _Statement(_join(conditional_inserts, increment.sql), [*increment.values, *all_values])
 
 
-@lru_cache(500)  # a tweet has a row for each of its hashtags, so there are thousands
+@lru_cache(500)  # a tweet has a row for each of its hashtags, so there are thousands of variants
 def _join(inserts: tuple[str, ...], increment: str | None = None) -> str:
-    """PostgreSQL runs the main statement, the first row, before the unread parts of the `WITH`."""
-    parts = {"counted": increment} if increment else {}
-    first, *others = inserts
-    parts |= {f"row_{number}": insert for number, insert in enumerate(others)}
-    named = ", ".join(f"{name} AS ({part})" for name, part in parts.items())
-    joined = f"WITH {named} {first}" if named else first
-    return f"{joined} RETURNING (SELECT value FROM counted)" if increment else joined  # noqa: S608 our names
+    """Joins the statements into one `WITH` statement.
+
+    The first insert is the main statement, which PostgreSQL runs before the unreferenced CTEs.
+    """
+    ctes = {"counted": increment} if increment else {}
+    first_insert, *other_inserts = inserts
+    ctes |= {f"row_{number}": insert for number, insert in enumerate(other_inserts)}
+    with_clause = ", ".join(f"{name} AS ({cte})" for name, cte in ctes.items())
+    sql = f"WITH {with_clause} {first_insert}" if with_clause else first_insert
+    return f"{sql} RETURNING (SELECT value FROM counted)" if increment else sql  # noqa: S608 our names
 
 
 def _run_in_turn(
@@ -123,7 +128,7 @@ def _run_in_turn(
 
 @cache
 def _insert(model: type[Model], columns: tuple[str, ...]) -> _Insert:
-    """Leaves out columns that the database fills: with a default of its own, an id, or null."""
+    """Builds the INSERT, without the columns that the database fills with a default, id or null."""
     defaults = {
         str(field.column): field.get_default
         for field in model._meta.concrete_fields
@@ -131,12 +136,14 @@ def _insert(model: type[Model], columns: tuple[str, ...]) -> _Insert:
         and not field.has_db_default()
         and field.get_default() is not None
     }
-    named = [*columns, *defaults]
-    into = f"INSERT INTO {_quoted(model._meta.db_table)} ({', '.join(map(_quoted, named))})"
-    placeholders = ", ".join(["%s"] * len(named))
+    all_columns = [*columns, *defaults]
+    insert_into = (
+        f"INSERT INTO {_quoted(model._meta.db_table)} ({', '.join(map(_quoted, all_columns))})"
+    )
+    placeholders = ", ".join(["%s"] * len(all_columns))
     return _Insert(
-        f"{into} VALUES ({placeholders})",  # PostgreSQL plans it in less time than a SELECT
-        f"{into} SELECT {placeholders} WHERE EXISTS (SELECT FROM counted)",  # noqa: S608 our names
+        f"{insert_into} VALUES ({placeholders})",  # PostgreSQL plans it in less time than a SELECT
+        f"{insert_into} SELECT {placeholders} WHERE EXISTS (SELECT FROM counted)",  # noqa: S608 our names
         tuple(defaults.values()),
     )
 
@@ -149,22 +156,24 @@ def _adapt(values: Sequence[Any], connection: BaseDatabaseWrapper) -> list[Any]:
 def _increment(counted: Increment) -> _Statement:
     if counted.raised is None:
         return _Statement(_update(counted.model, counted.counter), [counted.id])
-    raised, value = counted.raised
-    return _Statement(_update(counted.model, counted.counter, raised), [value, counted.id, value])
+    rising_column, value = counted.raised
+    return _Statement(
+        _update(counted.model, counted.counter, rising_column), [value, counted.id, value]
+    )
 
 
 @cache
-def _update(model: type[Model], counter: str, raised: str | None = None) -> str:
+def _update(model: type[Model], counter: str, rising_column: str | None = None) -> str:
     counter = _quoted(counter)
     changes, condition = f"{counter} = {counter} + 1", f"{_quoted(str(model._meta.pk.column))} = %s"
-    if raised is not None:
-        raised = _quoted(raised)
-        changes += f", {raised} = %s"
-        condition += f" AND ({raised} IS NULL OR {raised} < %s)"
+    if rising_column is not None:
+        rising_column = _quoted(rising_column)
+        changes += f", {rising_column} = %s"
+        condition += f" AND ({rising_column} IS NULL OR {rising_column} < %s)"
     table = _quoted(model._meta.db_table)
     return f"UPDATE {table} SET {changes} WHERE {condition} RETURNING {counter} AS value"  # noqa: S608 our names
 
 
 def _quoted(name: str) -> str:
-    """By the SQL standard, which PostgreSQL and SQLite follow."""
+    """Quotes an identifier by the SQL standard, which PostgreSQL and SQLite follow."""
     return f'"{name}"'

@@ -1,4 +1,4 @@
-"""Waits for PostgreSQL's answers, up to the deadline.
+"""Waits for PostgreSQL's responses, up to the deadline.
 
 libpq waits as long as the connection is open, and the kernel of a server that hangs keeps it open.
 So psycopg2 calls `_wait` instead, which costs some five microseconds per statement. It also lets
@@ -16,7 +16,7 @@ from common.postgresql import deadlines
 
 _READABLE, _WRITABLE = select.POLLIN, select.POLLOUT
 
-_hung_at = float("-inf")  # the last missed deadline
+_hung_at = float("-inf")  # the time of the last missed deadline
 _RECENT_SECONDS = 60.0
 
 
@@ -25,7 +25,7 @@ class NoAnswer(psycopg2.OperationalError):
 
 
 def hung_recently() -> bool:
-    """Whether a server missed a deadline in the last minute."""
+    """Returns whether a server missed a deadline in the last minute."""
     return time.monotonic() - _hung_at < _RECENT_SECONDS
 
 
@@ -36,15 +36,15 @@ def forget_hangs() -> None:
 
 
 def _wait(connection: Any) -> None:
-    """psycopg2 closes the connection when this raises."""
+    """Waits until the connection is ready. psycopg2 closes the connection if this raises."""
     seconds = deadlines.seconds()
     ends_at = None if seconds is None else time.monotonic() + seconds
     while (state := connection.poll()) != POLL_OK:
         poller = select.poll()
         # each round may have another socket, while libpq tries a host name's addresses
         poller.register(connection.fileno(), _READABLE if state == POLL_READ else _WRITABLE)
-        left = None if ends_at is None else max(0.0, ends_at - time.monotonic()) * 1000
-        if not poller.poll(left):
+        remaining_ms = None if ends_at is None else max(0.0, ends_at - time.monotonic()) * 1000
+        if not poller.poll(remaining_ms):
             _give_up(seconds)
 
 

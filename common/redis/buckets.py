@@ -28,9 +28,9 @@ from common.redis.scripts import Script, read_script
 
 # The pause before Redis is tried again after an outage: each try of a hung server takes seconds.
 RETRY_SECONDS = 5.0
-# Buckets that a process keeps in memory, some 300 bytes each.
+# A process keeps at most this many buckets in memory, at about 300 bytes each.
 MAX_LOCAL = 50_000
-_NEARLY = 0.001  # of a token, because calculations with times are not exact
+_NEARLY = 0.001  # a tolerance, because calculations with times are not exact
 # If it runs twice because a connection broke, it takes or returns one batch too many.
 _TAKE = Script(read_script("common.redis/take_tokens"))
 
@@ -40,7 +40,7 @@ log = logging.getLogger(__name__)
 @dataclass(frozen=True, slots=True)
 class Bucket:
     scope: str
-    owner: str  # an address or an account's id; Redis stores only its digest
+    owner: str  # an IP address, an e-mail address or an account's id; Redis stores only its digest
     rate: Rate
 
     @property
@@ -60,7 +60,7 @@ class Taken:
 class _Change:
     """A change of one bucket, and its state afterwards."""
 
-    tokens: int  # taken, or negative: given back
+    tokens: int  # positive if taken, negative if given back
     wait: float
     left: int
     full_in: float
@@ -84,9 +84,9 @@ class TokenBuckets:
         for bucket in buckets:
             changes.append(self._change(bucket, tokens))  # asks for the wait if tokens is 0
             tokens = changes[-1].tokens
-        for n, change in enumerate(changes):
+        for index, change in enumerate(changes):
             if change.tokens > tokens:
-                changes[n] = self._change(buckets[n], tokens - change.tokens)
+                changes[index] = self._change(buckets[index], tokens - change.tokens)
         return Taken(
             tokens,
             max(change.wait for change in changes),
@@ -107,7 +107,7 @@ class TokenBuckets:
         if time.monotonic() >= self._redis_from:
             try:
                 return _change_in_redis(bucket, tokens)
-            # a ResponseError, too: Redis may refuse to write for lack of memory
+            # a ResponseError counts too, because Redis may refuse to write for lack of memory
             except (*OUTAGES, redis.exceptions.ResponseError) as error:
                 log.warning("rate limits are counted per process: %s", error)
                 self._redis_from = time.monotonic() + RETRY_SECONDS
@@ -116,10 +116,10 @@ class TokenBuckets:
 
 def _change_in_redis(bucket: Bucket, tokens: int) -> _Change:
     rate = bucket.rate
-    taken, wait, left, full_in = _TAKE(
+    tokens_taken, wait, remaining, full_in = _TAKE(
         keys=[bucket.key], args=[tokens, rate.tokens, rate.seconds * 1_000_000]
     )
-    return _Change(taken, wait / 1e6, left, full_in / 1e6)
+    return _Change(tokens_taken, wait / 1e6, remaining, full_in / 1e6)
 
 
 class LocalBuckets:
@@ -136,11 +136,11 @@ class LocalBuckets:
         with self._lock:
             return self._change(bucket, most, time.monotonic())
 
-    def _change(self, bucket: Bucket, most: int, now: float) -> _Change:
+    def _change(self, bucket: Bucket, max_tokens: int, now: float) -> _Change:
         key, rate = bucket.key, bucket.rate
         seconds_per_token = rate.seconds / rate.tokens
         full_in = max(self._full_at.get(key, now) - now, 0.0)
-        tokens = min(most, _tokens_left(rate, full_in))
+        tokens = min(max_tokens, _tokens_left(rate, full_in))
         wait = 0.0 if tokens else max(full_in + seconds_per_token - rate.seconds, 0.0)
         full_in = max(full_in + tokens * seconds_per_token, 0.0)
         self._full_at[key] = now + full_in
@@ -151,7 +151,7 @@ class LocalBuckets:
 
 
 def digest(text: str) -> str:
-    """A keyed hash for Redis keys, which must not show e-mail addresses or client addresses."""
+    """Returns a keyed hash for Redis keys, which must not reveal e-mail or IP addresses."""
     secret = settings.SECRET_KEY.encode()[:64]
     return hashlib.blake2b(text.encode(errors="replace"), digest_size=12, key=secret).hexdigest()
 

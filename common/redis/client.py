@@ -13,12 +13,12 @@ Value = str | bytes | int | float
 
 
 def redis_client() -> Any:
-    """A `redis.Redis` or `redis.RedisCluster`, whose connections all threads share."""
+    """Returns a `redis.Redis` or `redis.RedisCluster`, whose connections all threads share."""
     return get_redis_connection("default")
 
 
 def single_use_client(url: str, *, timeout: float) -> redis.Redis:
-    """A client for one check of a server, by its URL and without a circuit breaker.
+    """Returns a client for one check of a server, by its URL and without a circuit breaker.
 
     It is a context manager, which closes the connection.
     """

@@ -12,7 +12,7 @@ from prometheus_client.registry import Collector
 from common.redis.client import single_use_client
 from common.redis.cluster_state import ClusterState, Node, read_state
 
-_TIMEOUT_SECONDS = 1.0  # of one node
+_TIMEOUT_SECONDS = 1.0  # per node
 _PREFIX = "microblog_redis_cluster"
 
 log = logging.getLogger(__name__)
@@ -45,7 +45,7 @@ def _lag() -> GaugeMetricFamily:
 
 
 class ClusterMetrics(Collector):
-    """A cluster without a node that answers has only `ok`, which is 0."""
+    """Collects the metrics. If no node responds, it reports only `ok`, which is 0."""
 
     def describe(self) -> Iterable[GaugeMetricFamily]:
         return [_ok(), _nodes(), _unserved(), _alone(), _lag()]
@@ -65,28 +65,31 @@ class ClusterMetrics(Collector):
 
 
 def _measure(state: ClusterState) -> Iterator[GaugeMetricFamily]:
-    nodes, unserved, alone, lag = _nodes(), _unserved(), _alone(), _lag()
+    nodes, unserved_slots, unreplicated_masters, lag = _nodes(), _unserved(), _alone(), _lag()
     counts = Counter((node.is_master, node.is_up) for node in state.nodes)
     for is_master in (True, False):
         for is_up in (True, False):
             labels = ["master" if is_master else "replica", "up" if is_up else "down"]
             nodes.add_metric(labels, counts[is_master, is_up])
-    unserved.add_metric([], state.unserved_slots)
-    alone.add_metric([], len(state.masters_without_replica))
+    unserved_slots.add_metric([], state.unserved_slots)
+    unreplicated_masters.add_metric([], len(state.masters_without_replica))
     for node in state.nodes:
         if node.is_master and node.is_up:
             for replica, size in _measure_lag(node).items():
                 lag.add_metric([replica], size)
-    yield from (nodes, unserved, alone, lag)
+    yield from (nodes, unserved_slots, unreplicated_masters, lag)
 
 
 def _measure_lag(master: Node) -> dict[str, int]:
-    """The lag of each replica by its address; none if the master does not answer."""
+    """Returns each replica's lag by its address, or nothing if the master does not respond."""
     try:
         with single_use_client(master.url, timeout=_TIMEOUT_SECONDS) as client:
-            found = client.info("replication")
+            info = client.info("replication")
     except (redis.ConnectionError, redis.TimeoutError):
         return {}
-    written = int(found["master_repl_offset"])
-    replicas = (found[f"slave{number}"] for number in range(int(found["connected_slaves"])))
-    return {f"{one['ip']}:{one['port']}": max(written - int(one["offset"]), 0) for one in replicas}
+    master_offset = int(info["master_repl_offset"])
+    replicas = (info[f"slave{number}"] for number in range(int(info["connected_slaves"])))
+    return {
+        f"{replica['ip']}:{replica['port']}": max(master_offset - int(replica["offset"]), 0)
+        for replica in replicas
+    }

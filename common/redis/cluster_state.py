@@ -1,6 +1,6 @@
 """The state of a Redis Cluster, as one of its nodes sees it.
 
-Doctor, `/ready` and the metrics read it. Requests don't: their client learns what it needs.
+Doctor, `/ready` and the metrics read it. Requests don't: their client discovers the nodes itself.
 """
 
 import random
@@ -22,8 +22,8 @@ class Node:
     url: str
     address: str
     is_master: bool
-    is_up: bool  # in the eyes of most masters
-    master_id: str  # of a replica
+    is_up: bool  # according to the majority of masters
+    master_id: str  # set only for a replica
     slots: int
 
 
@@ -40,28 +40,30 @@ class ClusterState:
     @property
     def masters_without_replica(self) -> list[Node]:
         """Masters whose slots nobody serves if they fail now."""
-        followed = {node.master_id for node in self.nodes if not node.is_master and node.is_up}
+        replicated_ids = {
+            node.master_id for node in self.nodes if not node.is_master and node.is_up
+        }
         return [
             node
             for node in self.nodes
-            if node.is_master and node.is_up and node.slots and node.id not in followed
+            if node.is_master and node.is_up and node.slots and node.id not in replicated_ids
         ]
 
 
 def read_state(urls: Sequence[str], *, timeout: float) -> ClusterState:
-    """Asks the nodes in random order until one answers. Raises the last one's error."""
+    """Asks the nodes in random order until one responds. Otherwise raises the last error."""
     error: Exception = redis.ConnectionError("no nodes")
     for url in random.sample(urls, len(urls)):
         try:
             with (
                 single_use_client(url, timeout=timeout) as client,
-                client.pipeline(transaction=False) as both,
+                client.pipeline(transaction=False) as pipeline,
             ):
-                both.execute_command("CLUSTER INFO")
-                both.execute_command("CLUSTER NODES")
-                information, nodes = both.execute()
-        except (redis.ConnectionError, redis.TimeoutError) as caught:
-            error = caught
+                pipeline.execute_command("CLUSTER INFO")
+                pipeline.execute_command("CLUSTER NODES")
+                information, nodes = pipeline.execute()
+        except (redis.ConnectionError, redis.TimeoutError) as node_error:
+            error = node_error
             continue
         return ClusterState(
             information["cluster_state"] == "ok",
@@ -70,18 +72,18 @@ def read_state(urls: Sequence[str], *, timeout: float) -> ClusterState:
     raise error
 
 
-def _read_node(url: str, address: str, found: dict[str, Any]) -> Node:
-    flags = found["flags"].split(",")
+def _read_node(url: str, address: str, info: dict[str, Any]) -> Node:
+    flags = info["flags"].split(",")
     host, _, port = address.rpartition(":")
-    named = f"{found['hostname'] or host}:{port}"
+    node_address = f"{info['hostname'] or host}:{port}"
     parts = urlsplit(url)
     user, at, _ = parts.netloc.rpartition("@")
     return Node(
-        id=found["node_id"],
-        url=parts._replace(netloc=f"{user}{at}{named}").geturl(),
-        address=named,
+        id=info["node_id"],
+        url=parts._replace(netloc=f"{user}{at}{node_address}").geturl(),
+        address=node_address,
         is_master="master" in flags,
         is_up=not {"fail", "noaddr", "handshake"} & set(flags),
-        master_id=found["master_id"],
-        slots=sum(int(span[-1]) - int(span[0]) + 1 for span in found["slots"]),
+        master_id=info["master_id"],
+        slots=sum(int(span[-1]) - int(span[0]) + 1 for span in info["slots"]),
     )

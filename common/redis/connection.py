@@ -21,12 +21,12 @@ _RECEIVED_AT_ONCE = 64 * 1024
 
 @cache
 def breaker(host: str, port: int) -> Breaker:
-    """The circuit breaker of one server."""
+    """Returns the circuit breaker of one server."""
     return Breaker("Redis", lambda kind, _: issubclass(kind, redis.TimeoutError))
 
 
 def is_refusal(error: redis.ResponseError) -> bool:
-    """Whether the server takes no writes for now, which counts as an outage."""
+    """Returns whether the server takes no writes for now, which counts as an outage."""
     return bool(_REFUSALS.search(str(error)))
 
 
@@ -35,7 +35,7 @@ class Connection(redis.Connection):
     replies: hiredis.Reader
 
     def connect_check_health(self, *args: Any, **kwargs: Any) -> None:
-        """Connects through the breaker. A hung server may accept a connection and not answer it."""
+        """Connects through the breaker. A hung server may accept a connection and never reply."""
         if self.is_connected:
             return
         try:
@@ -51,7 +51,7 @@ class Connection(redis.Connection):
         return self.opened
 
     def receive(self, count: int) -> list[Any]:
-        """The next replies; a `redis.ResponseError` is one of them, with its code in its text.
+        """Returns the next replies. An error is a `redis.ResponseError` with its code in its text.
 
         `read_response` takes 1 to 2 µs of Python for each reply, as long as Redis takes for a
         command. No reply may be left unread before a command is sent.
@@ -63,15 +63,15 @@ class Connection(redis.Connection):
                 if reply is not False:
                     replies.append(reply)
                     continue
-                received = self.opened.recv(_RECEIVED_AT_ONCE)
-                if not received:
+                data = self.opened.recv(_RECEIVED_AT_ONCE)
+                if not data:
                     raise redis.ConnectionError("Redis closed the connection")
-                self.replies.feed(received)
+                self.replies.feed(data)
         except TimeoutError:
-            hung = redis.TimeoutError(f"no answer from Redis at {self.host}:{self.port}")
+            timeout_error = redis.TimeoutError(f"no answer from Redis at {self.host}:{self.port}")
             with suppress(redis.TimeoutError, Unavailable), breaker(self.host, self.port).guard():
-                raise hung from None  # the breaker counts it
-            raise hung from None
+                raise timeout_error from None  # the breaker counts it
+            raise timeout_error from None
         except (OSError, hiredis.ProtocolError) as error:
             raise redis.ConnectionError(f"the connection to Redis broke: {error}") from error
         return replies

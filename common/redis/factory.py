@@ -1,7 +1,7 @@
 """Makes django_redis, and with it `redis_client`, use a client of a Redis Cluster.
 
 `CACHES` names the factory if `REDIS_URL` names a cluster. The client belongs to the process: all
-threads share it, its connections to each node, and what it knows of the slots.
+threads share it, its connections to each node, and its map of the slots.
 """
 
 import threading
@@ -23,7 +23,9 @@ _lock = threading.Lock()
 
 class ClusterFactory(ConnectionFactory):  # type: ignore[misc]
     def connect(self, url: str) -> Any:
-        """The client. If no node answers, one that connects when it is used."""
+        """Returns the client. If no node responds, it is a lazy client that connects on first
+        use.
+        """
         try:
             return self._find_or_make(url)
         except redis.ConnectionError:
@@ -34,9 +36,9 @@ class ClusterFactory(ConnectionFactory):  # type: ignore[misc]
 
     def _find_or_make(self, url: str) -> "_Client":
         if url not in _clients:
-            made = self._make(url)
+            client = self._make(url)
             with _lock:
-                _clients.setdefault(url, made)
+                _clients.setdefault(url, client)
         return _clients[url]
 
     def _make(self, url: str) -> "_Client":
@@ -44,12 +46,12 @@ class ClusterFactory(ConnectionFactory):  # type: ignore[misc]
         parameters = self.make_connection_params(url.replace("rediss://", "redis://", 1))
         try:
             return _Client(
-                startup_nodes=[_node(other) for other in self.options["NODES"][1:]],
-                # The nodes of REDIS_URL stay those that are asked for the others: their names may
+                startup_nodes=[_node(node_url) for node_url in self.options["NODES"][1:]],
+                # Discovery always starts at the nodes of REDIS_URL, because their names may
                 # get new addresses.
                 dynamic_startup_nodes=False,
                 require_full_coverage=False,  # keys of other slots are served
-                # After one failure, which makes it ask for the slots' nodes.
+                # One retry is enough: a failure makes the client reload the slot map.
                 retry=Retry(NoBackoff(), 1),
                 maint_notifications_config=MaintNotificationsConfig(enabled=False),
                 **parameters | self.pool_cls_kwargs,
@@ -60,7 +62,7 @@ class ClusterFactory(ConnectionFactory):  # type: ignore[misc]
 
 class _Client(RedisCluster):
     def execute_command(self, *args: Any, **options: Any) -> Any:
-        """Raises `ConnectionError` if no node answers, or no node serves the slot of a key."""
+        """Raises `ConnectionError` if no node responds, or no node serves the slot of a key."""
         try:
             return super().execute_command(*args, **options)  # type: ignore[no-untyped-call]
         except RedisClusterException as error:

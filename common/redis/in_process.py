@@ -22,7 +22,7 @@ class Connection(FakeRedisConnection):
         embedded_parts.register("redis", server)
 
     def receive(self, count: int) -> list[Any]:
-        """As `common.redis.connection.Connection.receive`."""
+        """Works like `common.redis.connection.Connection.receive`."""
         with _SERVER.lock:
             len(_SERVER.dbs[0])  # fakeredis frees expired keys only when it counts or reads them
         return [self._receive_one() for _ in range(count)]
@@ -30,7 +30,7 @@ class Connection(FakeRedisConnection):
     def _receive_one(self) -> Any:
         try:
             return self.read_response()
-        except redis.exceptions.NoScriptError as error:  # without its code
+        except redis.exceptions.NoScriptError as error:  # redis-py has removed the error code
             return redis.ResponseError(f"NOSCRIPT {error}")
         except redis.ResponseError as error:
             return error

@@ -14,14 +14,14 @@ from common.redis.replies import classify
 
 T = TypeVar("T")
 
-# The name, then the key; a script's number of keys stands before them.
+# A command has its name, then its key. A script has its SHA-1 and number of keys in between.
 Command = tuple[Value, ...]
 
-# Commands that are sent at once to a node. Two such windows are in flight: Python packs one while
-# Redis works on the other.
+# This many commands are sent to a node at once. Two such windows are in flight: Python packs one
+# while Redis works on the other.
 WINDOW = 1000
 
-# Types of replies that are no errors.
+# Types of replies that are not errors.
 _SIMPLE = frozenset({int, bytes, list, type(None)})
 
 
@@ -30,17 +30,17 @@ class Batch:
     """Commands for one node."""
 
     node: Node
-    payload: bytes  # packed
-    positions: Sequence[int]  # of the commands, for `command`
+    payload: bytes  # in Redis' wire format
+    positions: Sequence[int]  # the commands' indexes, which `command` takes
     command: Callable[[int], Command]
     is_write: bool
 
 
 class Lane:
-    """The batches for one node: collected to windows, two of them in flight."""
+    """The pipeline to one node. It groups batches into windows, and keeps two windows in flight."""
 
     def __init__(self, node: Node, stack: ExitStack) -> None:
-        self.troubled: list[tuple[Batch, list[Any]]] = []  # batches to run again, in part
+        self.troubled: list[tuple[Batch, list[Any]]] = []  # batches with commands to retry
         self._unsent: list[Batch] = []
         self._num_unsent = 0
         self._sent: deque[list[Batch]] = deque()
@@ -83,21 +83,24 @@ class Lane:
         start = 0
         for batch in self._sent.popleft():
             size = len(batch.positions)
-            found = replies[start : start + size] if replies else [self._failure] * size
+            batch_replies = replies[start : start + size] if replies else [self._failure] * size
             start += size
-            if not _SIMPLE.issuperset(map(type, found)) and any(map(classify, found)):
-                self.troubled.append((batch, found))
+            if not _SIMPLE.issuperset(map(type, batch_replies)) and any(
+                map(classify, batch_replies)
+            ):
+                self.troubled.append((batch, batch_replies))
             else:
-                yield batch, found
+                yield batch, batch_replies
 
-    def _attempt(self, act: Callable[[], T]) -> T | None:
-        """None after an outage: the lane has failed, or sent its windows again.
+    def _attempt(self, action: Callable[[], T]) -> T | None:
+        """Returns the action's result, or None if the connection failed.
 
-        It does that once, because Redis may have closed the connection while it was idle.
+        The lane then resends its windows once, because Redis may have closed the connection while
+        it was idle. Otherwise the lane has failed.
         """
         was_in_use = self._connection.was_in_use
         try:
-            return act()
+            return action()
         except redis.TimeoutError as error:
             self._failure = error
         except redis.ConnectionError as error:
@@ -109,7 +112,7 @@ class Lane:
         return None
 
     def _abandon(self) -> None:
-        """Closes a connection on which replies are due: the caller failed."""
+        """Closes the connection if replies are outstanding, which means that the caller failed."""
         if self._sent and not self._failure:
             self._connection.close()
 

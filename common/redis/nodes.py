@@ -1,6 +1,6 @@
 """The nodes that hold the keys: one server, or the masters of a Redis Cluster.
 
-`nodes()` hides the difference. Callers that can do less if all keys are on one server ask
+`nodes()` hides the difference. Callers that can save work on a single server check
 `settings.REDIS_IS_CLUSTER`.
 """
 
@@ -21,7 +21,7 @@ from redis.crc import REDIS_CLUSTER_HASH_SLOTS, key_slot
 
 from common.redis.client import Value, redis_client
 
-# The table of slots is not read again within this.
+# The table of slots is read at most this often.
 _REFRESH_SECONDS = 0.1
 
 
@@ -35,20 +35,22 @@ class Node:
     has_replica: bool = field(default=False, compare=False)
 
     def connection(self) -> "NodeConnection":
-        """A connection of this thread for a `with` block, not used by a caller further up."""
-        kept = _connections.idle.setdefault(self, [])
-        connection = kept.pop() if kept else NodeConnection(self, kept)
-        connection.node = self  # what is known of its replicas
+        """Returns an idle connection of this thread, for a `with` block."""
+        idle_connections = _connections.idle.setdefault(self, [])
+        connection = (
+            idle_connections.pop() if idle_connections else NodeConnection(self, idle_connections)
+        )
+        connection.node = self  # updates `has_replica`
         return connection
 
 
 def pack(*command: Value) -> bytes:
-    """A command in Redis' wire format."""
+    """Encodes a command in Redis' wire format."""
     packed: bytes = hiredis.pack_command(command)  # type: ignore[arg-type]
     return packed
 
 
-# Of slots that no node has.
+# The placeholder node for unassigned slots.
 NOWHERE = Node("nowhere", None, {})
 
 
@@ -62,8 +64,12 @@ os.register_at_fork(after_in_child=lambda: _connections.idle.clear())
 
 
 def thread_connections() -> list["NodeConnection"]:
-    """This thread's connections."""
-    return [connection for kept in _connections.idle.values() for connection in kept]
+    """Returns this thread's connections."""
+    return [
+        connection
+        for idle_connections in _connections.idle.values()
+        for connection in idle_connections
+    ]
 
 
 class NodeConnection:
@@ -72,8 +78,8 @@ class NodeConnection:
     def __init__(self, node: Node, idle: list["NodeConnection"]) -> None:
         self.node = node
         self._idle = idle
-        self.was_in_use = False  # it has answered since it was opened
-        # since `common.redis.replication` last waited
+        self.was_in_use = False  # it has received a reply since it was opened
+        # Both flags cover the time since `common.redis.replication` last waited
         self.has_written = self.has_closed_after_writing = False
         if node is NOWHERE:
             raise redis.ConnectionError("no node of the Redis Cluster has the slot")
@@ -87,7 +93,9 @@ class NodeConnection:
         self._idle.append(self)
 
     def run(self, payload: bytes) -> Any:
-        """The reply to one command. Sends it again if Redis had closed the idle connection."""
+        """Runs one command and returns its reply. Resends it if Redis closed the idle
+        connection.
+        """
         was_in_use = self.was_in_use
         try:
             self.send(payload)
@@ -106,10 +114,10 @@ class NodeConnection:
             raise
 
     def receive(self, count: int) -> list[Any]:
-        """The next replies. An error reply is a `redis.ResponseError` among them."""
+        """Returns the next replies. An error reply is a `redis.ResponseError` among them."""
         try:
             replies: list[Any] = self._connection.receive(count)
-        except BaseException:  # the next command would read this one's reply
+        except BaseException:  # the next command would read this command's reply
             self.close()
             raise
         self.was_in_use = True
@@ -137,7 +145,7 @@ class OneServer:
         return self._node
 
     def group(self, names: Sequence[str]) -> dict[Node, Sequence[int]]:
-        """The positions of the names, by the node that holds the key."""
+        """Returns the positions of the names, by the node that holds the key."""
         return {self._node: range(len(names))} if names else {}
 
     def all(self) -> Sequence[Node]:
@@ -148,7 +156,8 @@ class OneServer:
     ) -> None:
         """Reads which node has which slots, unless it was read within `after_seconds`.
 
-        A node has contradicted the last answer: then another node is asked first.
+        `is_contradicted` means that a node disagrees with the table. Another node is then asked
+        first.
         """
 
 
@@ -157,12 +166,12 @@ class Cluster:
 
     def __init__(self, client: RedisCluster) -> None:
         self._client = client
-        # All nodes have the options of the first one: password, timeouts, TLS.
+        # All nodes have the options of the first node: password, timeouts, TLS.
         self._pool = client.get_redis_connection(client.get_nodes()[0]).connection_pool  # type: ignore[no-untyped-call]
         self._lock = threading.Lock()
         self._slots: Sequence[Node] = ()
         self._masters: Sequence[Node] = ()
-        self._answered_by: list[str] = []  # last: a node that hangs is not asked again and again
+        self._answered_by: list[str] = []  # asked first, which avoids nodes that hang
         self._read_at = float("-inf")
 
     def find(self, name: str) -> Node:
@@ -190,9 +199,9 @@ class Cluster:
                 return
             if is_contradicted:
                 self._answered_by = []
-            found = self._read()
-            self._masters = [node for node in dict.fromkeys(found) if node is not NOWHERE]
-            self._slots = found
+            slots = self._read()
+            self._masters = [node for node in dict.fromkeys(slots) if node is not NOWHERE]
+            self._slots = slots
             self._read_at = time.monotonic()
 
     def _table(self) -> Sequence[Node]:
@@ -201,11 +210,11 @@ class Cluster:
         return self._slots
 
     def _read(self) -> list[Node]:
-        """Asks one node after another. Raises `redis.ConnectionError` if none answers."""
-        known = [*self._answered_by, *(node.address for node in self._masters)]
+        """Asks one node after another. Raises `redis.ConnectionError` if none responds."""
+        addresses = [*self._answered_by, *(node.address for node in self._masters)]
         options = settings.CACHES["default"]["OPTIONS"]
-        known += map(_address, options["NODES"])  # their names may have new addresses
-        for address in dict.fromkeys(known):
+        addresses += map(_address, options["NODES"])  # their names may have new addresses
+        for address in dict.fromkeys(addresses):
             try:
                 with self._node(address).connection() as connection:
                     connection.send(pack("CLUSTER", "SLOTS"))
@@ -245,20 +254,20 @@ _kept = threading.local()
 
 
 def nodes() -> Nodes:
-    """The nodes that the settings name."""
+    """Returns the nodes that the settings name."""
     cache = caches["default"]
     if getattr(_kept, "cache", None) is not cache:
         _kept.nodes, _kept.cache = _find_nodes(), cache
-    found: Nodes = _kept.nodes
-    return found
+    cached_nodes: Nodes = _kept.nodes
+    return cached_nodes
 
 
 def _find_nodes() -> Nodes:
     client = redis_client()
     key = client if isinstance(client, RedisCluster) else client.connection_pool
-    found = _nodes.get(key)
-    if found is None:
+    client_nodes = _nodes.get(key)
+    if client_nodes is None:
         with _creation:
-            kind = Cluster if isinstance(client, RedisCluster) else OneServer
-            found = _nodes.setdefault(key, kind(client))
-    return found
+            nodes_class = Cluster if isinstance(client, RedisCluster) else OneServer
+            client_nodes = _nodes.setdefault(key, nodes_class(client))
+    return client_nodes

@@ -1,6 +1,6 @@
-"""Waiting for the replicas of a Redis Cluster, which replicates asynchronously.
+"""Waits for the replicas of a Redis Cluster, which replicates asynchronously.
 
-A worker acknowledges its messages when a replica has what it wrote. So no change of a timeline dies
+A worker acknowledges its messages when a replica has its writes. So no change of a timeline dies
 with a master: the message is handled again after the failover.
 """
 
@@ -10,40 +10,47 @@ from common.errors import NodeDown
 from common.redis.nodes import NodeConnection, nodes, pack, thread_connections
 
 _SECONDS = 1.0
-# Replicas that came back are known after this.
+# A replica that has come back is noticed within this time.
 _KNOWN_SECONDS = 10.0
 
 
 def wait() -> None:
-    """Waits until a replica of each node has what this thread wrote there.
+    """Waits until a replica of each node has this thread's writes.
 
-    Raises `NodeDown` if a node or its replica does not answer. A node without replicas, and a
+    Raises `NodeDown` if a node or its replica does not respond. A node without replicas, and a
     server that is not in a cluster, is not waited for.
     """
     if not any(connection.has_written for connection in thread_connections()):
         return
     nodes().refresh(after_seconds=_KNOWN_SECONDS)
-    written = [one for one in thread_connections() if one.has_written and _has_replica(one)]
-    asked = [connection for connection in written if _ask(connection)]
+    writers = [
+        connection
+        for connection in thread_connections()
+        if connection.has_written and _has_replica(connection)
+    ]
+    waiters = [connection for connection in writers if _ask(connection)]
     for connection in thread_connections():
         connection.has_written = connection.has_closed_after_writing = False
-    replicated = {id(connection) for connection in asked if _is_replicated(connection)}
-    late = [connection for connection in written if id(connection) not in replicated]
-    if late:  # a replica may have died
+    replicated_ids = {id(connection) for connection in waiters if _is_replicated(connection)}
+    late_writers = [connection for connection in writers if id(connection) not in replicated_ids]
+    if late_writers:  # a replica may have died
         nodes().refresh()
-        late = [connection for connection in late if _has_replica(connection)]
-    if late:
-        raise NodeDown(f"no replica of {late[0].node.address} has what was written there")
+        late_writers = [connection for connection in late_writers if _has_replica(connection)]
+    if late_writers:
+        raise NodeDown(f"no replica of {late_writers[0].node.address} has what was written there")
 
 
 def _has_replica(connection: NodeConnection) -> bool:
-    """As last known, for a node that has no slots any more: another one may have taken over."""
-    known = {node: node.has_replica for node in nodes().all()}
-    return known.get(connection.node, connection.node.has_replica)
+    """Returns whether the connection's node has a replica.
+
+    A node without slots keeps its last known value, because its replica may have taken over.
+    """
+    has_replica_by_node = {node: node.has_replica for node in nodes().all()}
+    return has_replica_by_node.get(connection.node, connection.node.has_replica)
 
 
 def _ask(connection: NodeConnection) -> bool:
-    """Redis waits for what was written on the same connection only."""
+    """Sends WAIT and returns whether it could. WAIT covers only the same connection's writes."""
     if connection.has_closed_after_writing:
         return False
     try:

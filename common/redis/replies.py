@@ -1,4 +1,4 @@
-"""The meaning of an error that Redis replies, for its command."""
+"""Classifies Redis' error replies."""
 
 from enum import Enum, auto
 from typing import Any
@@ -11,9 +11,9 @@ from common.redis.connection import is_refusal
 class Trouble(Enum):
     """Why a command has no final reply."""
 
-    LOST = auto()  # the connection broke, or the node did not answer in time
+    LOST = auto()  # the connection broke, or the node did not reply in time
     REFUSED = auto()  # the node takes no writes for now
-    # codes of errors
+    # Redis' error codes
     MOVED = auto()
     ASK = auto()
     TRYAGAIN = auto()
@@ -21,12 +21,12 @@ class Trouble(Enum):
     NOSCRIPT = auto()
 
 
-# After these the command may succeed at once, on the node that the error names or on the same one.
+# After these failures a retry may succeed at once, on the same node or where the error points.
 REPEATABLE = frozenset({Trouble.MOVED, Trouble.ASK, Trouble.TRYAGAIN, Trouble.NOSCRIPT})
 
 
 def classify(reply: Any) -> Trouble | None:
-    """None for a final reply, which may be an error."""
+    """Returns the kind of failure, or None for a final reply, which may be an error."""
     if not isinstance(reply, Exception):
         return None
     if not isinstance(reply, redis.ResponseError):

@@ -12,7 +12,7 @@ from common.redis.lanes import Command
 
 
 class Script:
-    """All keys of a call must be in one slot of a cluster.
+    """A Lua script. In a cluster, all keys of a call must be in one slot.
 
     A script must be harmless when it runs twice: it runs again after a broken connection.
     """
@@ -26,11 +26,11 @@ class Script:
             return run(*self.command(keys, args))
 
     def command(self, keys: Sequence[Value], args: Sequence[Value] = ()) -> Command:
-        """For `common.redis.commands.run_all`."""
+        """Returns the call as a command for `common.redis.commands.run_all`."""
         return ("EVALSHA", self.sha, len(keys), *keys, *args)
 
 
 def read_script(name: str) -> str:
-    """The source of a file: `read_script("feed/trim")` reads feed/scripts/trim.lua."""
+    """Returns a script's source: `read_script("feed/trim")` reads feed/scripts/trim.lua."""
     package, _, script = name.partition("/")
     return (files(package) / "scripts" / f"{script}.lua").read_text("utf-8")

@@ -14,7 +14,7 @@ _STEMS = {
 OTHER_WORDS = frozenset(
     {"hell", "id", "ill", "its", "lets", "shed", "shell", "wed", "well", "were", "whore"}
 )
-# By the spelling without the apostrophe: "cant" is "can't".
+# The keys are the spellings without the apostrophe: "cant" is "can't".
 CONTRACTIONS = {
     stem + ending: f"{stem}'{ending}"
     for ending, stems in _STEMS.items()

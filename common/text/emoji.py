@@ -1,7 +1,7 @@
 """Emoji sequences by Unicode's grammar (UTS #51).
 
 New versions of Unicode change nothing here: `Extended_Pictographic` includes code points reserved
-for future emoji, and new sequences join existing ones.
+for future emoji, and new sequences join existing emoji.
 """
 
 import re

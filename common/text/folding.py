@@ -36,7 +36,7 @@ _CIRCLED = range(0x24D0, 0x24EA)
 _FULL_WIDTH = range(0xFF01, 0xFF5F)
 _GREEK = range(0x370, 0x400)
 
-_HALF_WIDTH = re.compile("[\uff61-\uffdc]+")  # of katakana and Korean
+_HALF_WIDTH = re.compile("[\uff61-\uffdc]+")  # half-width katakana and Korean
 _INVISIBLE = (
     "\u00ad"  # the soft hyphen
     "\u034f\u061c\u180e\u200b\u200c\u200e\u200f\u202a-\u202e\u2060-\u206f\ufeff"
@@ -56,7 +56,7 @@ _DROPPED = re.compile(
 
 
 def fold(text: str) -> str:
-    """In lower case, without accents and invisible characters. May be empty."""
+    """Returns the text in lower case, without accents and invisible characters. It may be empty."""
     if text.isascii():
         return text.lower()
     text = _HALF_WIDTH.sub(lambda match: unicodedata.normalize("NFKC", match[0]), text)
@@ -66,8 +66,8 @@ def fold(text: str) -> str:
 @lru_cache(maxsize=10_000)
 def _fold(character: str) -> str:
     character = character.lower()
-    if known := _TABLE.get(character):
-        return known
+    if replacement := _TABLE.get(character):
+        return replacement
     code = ord(character[0])
     is_styled = code in _CIRCLED or code in _FULL_WIDTH
     parts = unicodedata.normalize("NFKD" if is_styled else "NFD", character)

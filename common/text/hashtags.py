@@ -7,7 +7,7 @@ from common.text.links import find_urls
 from common.text.normalizing import to_normal_form
 from common.text.spans import Span, drop_starting_in
 
-# A longer word is text. A letter with its accents counts once, as in a tweet.
+# A longer word is not a hashtag. A letter with its accents counts once, as in a tweet.
 MAX_LENGTH = 280
 
 _SIGN = re.compile("[#＃]")  # noqa: RUF001 a sign of East Asian keyboards
@@ -23,8 +23,8 @@ _REST = re.compile(r"[\w\-.~:/?#\[\]@!$&*+,;=%]*")
 
 
 def find_hashtags(text: str) -> list[Span]:
-    """The start, at the sign, and the end of each hashtag."""
-    hashtags = [found for sign in _SIGN.finditer(text) if (found := _read(text, sign.start()))]
+    """Returns the span of each hashtag, including its sign."""
+    hashtags = [span for sign in _SIGN.finditer(text) if (span := _read(text, sign.start()))]
     return list(drop_starting_in(hashtags, find_addresses(text))) if hashtags else []
 
 
@@ -52,16 +52,16 @@ def _is_allowed(character: str) -> bool:
 
 
 def find_addresses(text: str) -> list[Span]:
-    """The URLs with a path, with their fragments, in order."""
+    """Returns the spans of the URLs that have a path, including their fragments, in order."""
     if "/" not in text and "?" not in text:  # saves the search for links
         return []
     spans = [match.span() for match in _ADDRESS.finditer(text)]
     spans += [
         (start, end) for start, end in find_urls(text) if _HAS_PATH.match(text, start, end + 1)
     ]
-    addresses: list[Span] = []
+    urls: list[Span] = []
     for start, end in sorted(spans):
-        if not addresses or end > addresses[-1][1]:
+        if not urls or end > urls[-1][1]:
             rest = _REST.match(text, end)
-            addresses.append((start, rest.end() if rest else end))
-    return addresses
+            urls.append((start, rest.end() if rest else end))
+    return urls

@@ -3,8 +3,8 @@
 import re
 
 # White space; control characters; Unicode's Default_Ignorable_Code_Point (DerivedCoreProperties.txt
-# of Unicode 14, with unassigned ones); and characters with an empty glyph: annotation marks, the
-# blank braille pattern, a note without a head.
+# of Unicode 14, with unassigned code points); and characters with an empty glyph: annotation marks,
+# the blank braille pattern, a note without a head.
 _INVISIBLE = re.compile(
     r"[\s\x00-\x1f\x7f-\x9f\u00ad\u034f\u061c\u115f\u1160\u17b4\u17b5\u180b-\u180f\u200b-\u200f"
     r"\u202a-\u202e\u2060-\u206f\u3164\ufe00-\ufe0f\ufeff\uffa0\ufff0-\ufff8"
@@ -18,16 +18,16 @@ _NOT_IN_A_LINE = re.compile(
 
 
 def is_invisible(text: str) -> bool:
-    """Whether the text has only invisible characters. Empty text is not invisible."""
+    """Returns whether the text has only invisible characters. Empty text is not invisible."""
     return _INVISIBLE.fullmatch(text) is not None
 
 
 def breaks_line(text: str) -> bool:
-    """Whether the text would break the line that shows it, or reverse its direction."""
+    """Returns whether the text would break the line that shows it, or reverse its direction."""
     return _NOT_IN_A_LINE.search(text) is not None
 
 
 def to_line(text: str) -> str:
-    """Makes one line of a stranger's text. It is empty if nothing in it is visible."""
+    """Converts untrusted text to one line, which is empty if nothing in it is visible."""
     line = " ".join(_NOT_IN_A_LINE.sub("", " ".join(text.split())).split())
     return "" if is_invisible(line) else line

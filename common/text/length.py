@@ -1,6 +1,6 @@
 """The length of a tweet by twitter-text's weights.
 
-A link counts 23, an emoji 2, a character of most scripts 1 and a Chinese, Japanese or Korean one 2.
+A link counts 23, an emoji 2, a character of most scripts 1 and a CJK character 2.
 """
 
 import re
@@ -18,7 +18,7 @@ _LIGHT = re.compile("[\0-\u10ff\u2000-\u200d\u2010-\u201f\u2032-\u2037]")
 # The longest content that is parsed. 140 of the longest emoji (11 code points each) fit, and so
 # does a URL of some 3,700 characters.
 MAX_CHARACTERS = 4000
-# The tweets of a thread that is posted in one go.
+# A thread that is posted in one request has at most this many tweets.
 MAX_PARTS = 25
 
 # Most tweets are ASCII without a match: they have neither links nor emoji, and each character
@@ -27,7 +27,7 @@ _MAY_BE_LINK = re.compile(r"\.\w")
 
 
 def measure(content: str) -> int:
-    """The sum of the weights. Takes linear time."""
+    """Returns the sum of the weights, in linear time."""
     content = with_lf(content)
     if content.isascii() and not _MAY_BE_LINK.search(content):
         return len(content)
@@ -40,6 +40,6 @@ def measure(content: str) -> int:
 
 
 def _measure_words(text: str) -> int:
-    rest, emojis = emoji.SEQUENCE.subn("", text)
-    light = len(_LIGHT.findall(rest))
-    return _EMOJI_WEIGHT * emojis + light + 2 * (len(rest) - light)
+    rest, emoji_count = emoji.SEQUENCE.subn("", text)
+    single_weight_count = len(_LIGHT.findall(rest))
+    return _EMOJI_WEIGHT * emoji_count + single_weight_count + 2 * (len(rest) - single_weight_count)

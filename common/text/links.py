@@ -1,7 +1,8 @@
 """The links in a text, as twitter-text finds them, in time linear in the text's length.
 
 A link has a domain: one or more labels, each followed by a dot, and a top-level domain of
-twitter-text's table. A label may have hyphens inside, and each label but the last underscores.
+twitter-text's table. A label may have hyphens inside, and each label but the last may have
+underscores.
 
 `find_urls` adds the URLs of private networks, which twitter-text does not know.
 """
@@ -35,9 +36,9 @@ _LATIN_LABELS = re.compile(rf"(?:[-a-z0-9{ACCENTED}]+\.)+", re.IGNORECASE)
 _NOT_CONTINUED = "(?![-+@0-9a-z])"
 _LATIN_TOP_LEVEL = re.compile(f"[a-z]+{_NOT_CONTINUED}", re.IGNORECASE)
 
-# IGNORECASE matches these letters with ASCII ones, which `str.lower` does not make of them.
+# IGNORECASE matches these letters with ASCII letters, but `str.lower` does not convert them.
 _LIKE_ASCII = str.maketrans("İıſ", "iis")
-# Allowed after any character but an ASCII letter, a digit or one of these signs.
+# A protocol may follow any character but an ASCII letter, a digit or one of these signs.
 _PROTOCOL = re.compile(
     rf"(?<![a-z0-9@＠$#＃{_INVALID}])https?://\Z",  # noqa: RUF001
     re.IGNORECASE,
@@ -55,7 +56,7 @@ _PATH = rf"/(?:(?:{_PATH_PUNCTUATION}|{_PAIR})*{_PATH_LETTER}+)*(?:{_PAIR})*"
 _QUERY = r"\?(?:[!?*'@();:+$%\[\].,~|]*[-a-z0-9_&=#/]+)+"
 _AFTER_DOMAIN = re.compile(rf"(?::[0-9]+)?(?P<path>{_PATH})?(?:{_QUERY})?", re.IGNORECASE)
 
-# A short link of twitter-text's own ends after its slug and its query.
+# A t.co short link ends after its slug and its query.
 _SHORT_LINK = re.compile(rf"https?://t\.co/(?P<slug>[a-z0-9]+)(?:{_QUERY})?", re.IGNORECASE)
 _MAX_SLUG = 40
 
@@ -77,69 +78,77 @@ _PRIVATE = frozenset(
 
 
 def find_urls(text: str) -> list[Span]:
-    """The links that readers can follow. In a tweet's length, only `find_links` count as links."""
+    """Returns the links that readers can follow. A tweet's length uses `find_links` instead."""
     links = find_links(text)
-    if "://" not in text or not (private := list(_find_private_urls(text))):
+    if "://" not in text or not (private_urls := list(_find_private_urls(text))):
         return links
     urls: list[Span] = []
-    for start, end in sorted([*links, *private], key=lambda span: (span[0], -span[1])):
+    for start, end in sorted([*links, *private_urls], key=lambda span: (span[0], -span[1])):
         if not urls or start >= urls[-1][1]:
             urls.append((start, end))
     return urls
 
 
 def _find_private_urls(text: str) -> Iterator[Span]:
-    read = 0
-    while found := _ANY_HOST.search(text, read):
-        read = found.end()
-        if _is_private(found["host"], has_more=bool(_PORT_OR_PATH.match(text, read))):
-            rest = _AFTER_DOMAIN.match(text, read)
+    position = 0
+    while match := _ANY_HOST.search(text, position):
+        position = match.end()
+        if _is_private(match["host"], has_more=bool(_PORT_OR_PATH.match(text, position))):
+            rest = _AFTER_DOMAIN.match(text, position)
             assert rest is not None  # each of its parts is optional
-            read = rest.end()
-            if read - found.start() <= _MAX_URL:
-                yield found.start(), read
+            position = rest.end()
+            if position - match.start() <= _MAX_URL:
+                yield match.start(), position
 
 
 def _is_private(host: str, *, has_more: bool) -> bool:
-    """Any name outside the public top-level domains counts if a port or a path follows it."""
-    last = host.rpartition(".")[2].lower()
-    if host.startswith("[") or last.isdigit():
+    """Returns whether the host is an IP address or a name in a private network.
+
+    Any name outside the public top-level domains counts if a port or a path follows it.
+    """
+    last_label = host.rpartition(".")[2].lower()
+    if host.startswith("[") or last_label.isdigit():
         try:
             return (ip_address(host.strip("[]")).version == 6) == host.startswith("[")
         except ValueError:
             return False
-    is_public = "." in host and _match_top_level(last, 0) == len(last)
-    return last in _PRIVATE or (has_more and not is_public)
+    is_public = "." in host and _match_top_level(last_label, 0) == len(last_label)
+    return last_label in _PRIVATE or (has_more and not is_public)
 
 
 def find_links(text: str) -> list[Span]:
-    """The start and the end of each link, with or without a protocol."""
+    """Returns the start and the end of each link, with or without a protocol."""
     links: list[Span] = []
-    read = 0  # the end of the last URL
-    for found in _RUN.finditer(text):
-        if "." not in found[0].strip("."):
+    position = 0  # the end of the last URL
+    for match in _RUN.finditer(text):
+        if "." not in match[0].strip("."):
             continue
-        run = _Run(text, *found.span())
+        run = _Run(text, *match.span())
         # Like twitter-text, it takes the character before a URL from the text after `read`.
-        while domain := run.find_domain(run.start if run.start > read or not read else read + 1):
+        while domain := run.find_domain(
+            run.start if run.start > position or not position else position + 1
+        ):
             start, end = domain
             protocol = None
             if start == run.start:
-                earliest = max(start - _LONGEST_PROTOCOL, read + 1 if read else 0)
+                earliest = max(start - _LONGEST_PROTOCOL, position + 1 if position else 0)
                 protocol = _PROTOCOL.search(text, earliest, start)
             rest = _AFTER_DOMAIN.match(text, end)
             assert rest is not None  # each of its parts is optional
-            read = rest.end()
-            if _is_valid(text[start:end], protocol, read - start):
+            position = rest.end()
+            if _is_valid(text[start:end], protocol, position - start):
                 if protocol:
-                    links += _find_short_link(text, protocol.start(), read)
+                    links += _find_short_link(text, protocol.start(), position)
                 elif not start or text[start - 1] not in "-_./":
                     links += _find_bare_links(text, domain, rest)
     return links
 
 
 def _is_valid(domain: str, protocol: re.Match[str] | None, length: int) -> bool:
-    """`length` is that of the URL without its protocol, which twitter-text counts twice."""
+    """Returns whether the domain is valid and the URL is not too long.
+
+    `length` excludes the protocol, which twitter-text counts twice.
+    """
     if len(domain) > _MAX_DOMAIN:
         return False
     try:
@@ -151,15 +160,15 @@ def _is_valid(domain: str, protocol: re.Match[str] | None, length: int) -> bool:
 
 
 def _find_short_link(text: str, start: int, end: int) -> list[Span]:
-    """The URL with a protocol, which is short if it is one of twitter-text's own."""
-    short = _SHORT_LINK.match(text, start, end)
-    if short is None:
+    """Returns the span of a URL with a protocol. A t.co link ends after its slug and query."""
+    short_link = _SHORT_LINK.match(text, start, end)
+    if short_link is None:
         return [(start, end)]
-    return [short.span()] if len(short["slug"]) <= _MAX_SLUG else []
+    return [short_link.span()] if len(short_link["slug"]) <= _MAX_SLUG else []
 
 
 def _find_bare_links(text: str, domain: Span, rest: re.Match[str]) -> list[Span]:
-    """Without a protocol, only Latin domains are links. The last one has the URL's rest."""
+    """Returns the links without a protocol: only Latin domains. The last link gets the path."""
     links = list(_find_latin_domains(text, *domain))
     if links and rest["path"]:
         links[-1] = (links[-1][0], rest.end())
@@ -182,12 +191,12 @@ class _Run:
         self._ends = self._find_ends()
 
     def find_domain(self, begin: int) -> Span | None:
-        """The first domain that starts at `begin` or later, with as many labels as possible."""
+        """Returns the first domain at `begin` or later, with as many labels as possible."""
         for index in range(bisect_left(self._dots, begin), len(self._dots)):
             dot = self._dots[index]
             end = self._ends[index]
             low = max(begin, self._label_start(index))
-            if end is None:  # the label is the last one
+            if end is None:  # this is the last label
                 end = self._top_levels[index]
                 low = max(low, self._text.rfind("_", low, dot) + 1)
             if end is not None and self._text[dot - 1] not in "-_":
@@ -197,7 +206,7 @@ class _Run:
         return None
 
     def _find_ends(self) -> list[int | None]:
-        """For each dot, the end of the longest domain with at least one label after the dot."""
+        """Returns, for each dot, the end of the longest domain that has a label after the dot."""
         ends: list[int | None] = [None] * len(self._dots)
         for index in range(len(self._dots) - 2, -1, -1):
             label = self._text[self._dots[index] + 1 : self._dots[index + 1]]
@@ -212,14 +221,14 @@ class _Run:
 
     def _find_start(self, low: int, dot: int) -> int | None:
         # At the start of a text, twitter-text tries the second character before the first.
-        found = (low == 0 and _START.match(self._text, 1, dot)) or _START.search(
+        match = (low == 0 and _START.match(self._text, 1, dot)) or _START.search(
             self._text, low, dot
         )
-        return found.start() if found else None
+        return match.start() if match else None
 
 
 def _find_latin_domains(text: str, start: int, end: int) -> Iterator[Span]:
-    """The domains between `start` and `end` whose labels are Latin letters, digits and hyphens."""
+    """Yields the domains in the range whose labels are Latin letters, digits and hyphens."""
     while labels := _LATIN_LABELS.search(text, start, end):
         start = labels.end()
         for dot in range(labels.end() - 1, labels.start(), -1):
@@ -230,20 +239,20 @@ def _find_latin_domains(text: str, start: int, end: int) -> Iterator[Span]:
 
 
 def _match_top_level(text: str, start: int) -> int | None:
-    """The end of the longest top-level domain that starts here."""
-    latin_names, others = _read_top_levels()
-    latin = _LATIN_TOP_LEVEL.match(text, start)
-    if latin and latin[0].translate(_LIKE_ASCII).lower() in latin_names:
-        return latin.end()
-    other = others.match(text, start)
-    return other.end() if other else None
+    """Returns the end of the longest top-level domain that starts here."""
+    latin_names, non_ascii_pattern = _read_top_levels()
+    latin_match = _LATIN_TOP_LEVEL.match(text, start)
+    if latin_match and latin_match[0].translate(_LIKE_ASCII).lower() in latin_names:
+        return latin_match.end()
+    non_ascii_match = non_ascii_pattern.match(text, start)
+    return non_ascii_match.end() if non_ascii_match else None
 
 
 @cache
 def _read_top_levels() -> tuple[frozenset[str], re.Pattern[str]]:
-    """The top-level domains of ASCII letters in lower case, and an expression for the others."""
+    """Returns the ASCII top-level domains in lower case, and a pattern for all others."""
     names = Path(__file__).with_name("top_level_domains.txt").read_text("utf-8").split()
-    others = sorted((name for name in names if not name.isascii()), key=len, reverse=True)
+    non_ascii_names = sorted((name for name in names if not name.isascii()), key=len, reverse=True)
     return frozenset(filter(str.isascii, names)), re.compile(
-        rf"(?:{'|'.join(others)}){_NOT_CONTINUED}|xn--[-0-9a-z]+", re.IGNORECASE
+        rf"(?:{'|'.join(non_ascii_names)}){_NOT_CONTINUED}|xn--[-0-9a-z]+", re.IGNORECASE
     )

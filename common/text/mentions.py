@@ -1,7 +1,7 @@
 """Finds the `@` words of a text, such as "@alice" and "@alice@example.com", in linear time.
 
 The scanner takes each word whole. In a public text, a word ends where twitter-text ends it, so
-"@bobです" is `bob`. In a restricted text a mention makes a reader, so the letters of all scripts
+"@bobです" is `bob`. In a restricted text a mention grants access, so the letters of all scripts
 belong to the word.
 """
 
@@ -42,16 +42,16 @@ _IN_ADDRESS = re.compile("(?<=[a-z0-9])", _FLAGS)
 class AtWord(NamedTuple):
     start: int  # at the sign
     end: int
-    name: str  # as typed, so it may be no username
+    name: str  # as typed, so it may not be a valid username
     host: str | None  # as typed; None without a second sign
 
     @property
     def usernames(self) -> list[str]:
-        """The name and its beginnings before a dot or hyphen that are valid, longest first."""
+        """The valid usernames among the name and its prefixes before `.` or `-`, longest first."""
         names, end = [], len(self.name)
-        while found := _USERNAME.match(self.name, 0, end):
-            names.append(found[0])
-            end = max(found[0].rfind("."), found[0].rfind("-"), 0)
+        while match := _USERNAME.match(self.name, 0, end):
+            names.append(match[0])
+            end = max(match[0].rfind("."), match[0].rfind("-"), 0)
         return names
 
     @property
@@ -67,10 +67,10 @@ def find_at_words(text: str, *, is_restricted: bool, with_attached: bool = False
     """
     if not any(sign in text for sign in _SIGNS):
         return []
-    scanned = _UNUSUAL.sub(_find_stand_in, text) if is_restricted else text
+    scanned_text = _UNUSUAL.sub(_find_stand_in, text) if is_restricted else text
     words = {
         match.span(): _read_word(text, match)
-        for match in _WORD.finditer(scanned)
+        for match in _WORD.finditer(scanned_text)
         if _may_start(text, match.start(), is_restricted=is_restricted)
         or (with_attached and not _IN_ADDRESS.match(text, match.start()))
     }
@@ -104,6 +104,7 @@ def _read_word(text: str, match: re.Match[str]) -> AtWord:
 def _may_start(text: str, sign: int, *, is_restricted: bool) -> bool:
     if not _MAY_PRECEDE.match(text, sign):
         return sign >= 2 and _RETWEET.match(text, sign - 2) is not None
-    # Scripts with upper and lower case put spaces between words, so "josé@bob" is an address.
+    # Scripts with upper and lower case put spaces between words, so "josé@bob" is an e-mail
+    # address.
     before = text[sign - 1 : sign] if sign else ""
     return not (is_restricted and (before.islower() or before.isupper() or _ACCENTED.match(before)))

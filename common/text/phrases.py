@@ -30,7 +30,7 @@ _UNDERSCORE = re.compile(r"(?<=\w)_(?=\w)")
 
 
 def normalise(text: str) -> str:
-    """Folded, with one space between words. May be empty.
+    """Returns the folded text with one space between words. It may be empty.
 
     Each emoji becomes a word, because the halves of two flags could be a third flag.
     """
@@ -41,11 +41,12 @@ def normalise(text: str) -> str:
 
 
 def contains(text: str, phrase: str, *, whole_word: bool) -> bool:
-    """Both are normalised. The phrase may have hyphens, or none, or be a hashtag in the text.
+    """Returns whether the text contains the phrase. Both must be normalised.
 
-    Other punctuation is never skipped, so "andor" is not in "and/or".
+    In the text, the phrase may appear with hyphens, without them, or as a hashtag. Other
+    punctuation is never skipped, so "andor" is not in "and/or".
     """
-    if _squeeze(phrase) not in _squeeze(text):  # nearly always
+    if _squeeze(phrase) not in _squeeze(text):  # the usual case
         return False
     if _occurs(text, phrase, whole_word) or _occurs_joined(text, phrase):
         return True
@@ -56,15 +57,15 @@ def contains(text: str, phrase: str, *, whole_word: bool) -> bool:
 
 @lru_cache(4096)
 def _squeeze(text: str) -> str:
-    """All spellings of a text give the same. Memoized, because a page repeats texts and phrases."""
+    """Maps all spellings of a text to one. It is memoized, as a page repeats texts and phrases."""
     return text.translate(_SEPARATORS)
 
 
 def _occurs_joined(text: str, phrase: str) -> bool:
-    """Finds "e-mail" by "email" and the reverse. Only whole words count: "home-mail" is none."""
+    """Finds "e-mail" by "email" and the reverse. Only whole words count, so "home-mail" fails."""
     text, phrase = _JOINING_HYPHEN.sub("", text), _JOINING_HYPHEN.sub("", phrase)
-    plain = _APOSTROPHE.sub("", phrase)
-    forms = {phrase} if plain in OTHER_WORDS else {phrase, plain}
+    plain_phrase = _APOSTROPHE.sub("", phrase)
+    forms = {phrase} if plain_phrase in OTHER_WORDS else {phrase, plain_phrase}
     return any(_occurs(text, form, whole_word=True) for form in forms)
 
 
@@ -73,13 +74,13 @@ def _occurs_as_words(text: str, phrase: str, whole_word: bool) -> bool:
     words = _BETWEEN_WORDS.sub(" ", phrase)
     if " " not in words:
         return False
-    spaced = _UNDERSCORE.sub(" ", _BETWEEN_WORDS.sub(" ", text))
+    spaced_text = _UNDERSCORE.sub(" ", _BETWEEN_WORDS.sub(" ", text))
     hashtag = "#" + words.removeprefix("#").replace(" ", "")
-    return _occurs(spaced, words, whole_word) or _occurs(text, hashtag, whole_word)
+    return _occurs(spaced_text, words, whole_word) or _occurs(text, hashtag, whole_word)
 
 
 def _occurs(text: str, phrase: str, whole_word: bool) -> bool:
-    """The anchor of a link is no hashtag."""
+    """Returns whether the exact phrase occurs. A link's anchor does not count as a hashtag."""
     start = text.find(phrase)
     anchors = _find_anchors(text) if start >= 0 and phrase.startswith("#") else ()
     while start >= 0:
@@ -92,13 +93,15 @@ def _occurs(text: str, phrase: str, whole_word: bool) -> bool:
 
 @lru_cache(256)
 def _find_anchors(text: str) -> frozenset[int]:
-    """The positions of the # in URLs. That of "example.com#top" follows the link."""
+    """Returns the positions of `#` in URLs, or directly after them, as in "example.com#top"."""
     spans = [*find_addresses(text), *((end, end + 1) for _, end in find_urls(text))]
-    return frozenset(at for span in spans for at in range(*span) if text.startswith("#", at))
+    return frozenset(
+        position for span in spans for position in range(*span) if text.startswith("#", position)
+    )
 
 
 def _is_edge(text: str, position: int) -> bool:
-    """Whether a word may begin or end before this character."""
+    """Returns whether a word may begin or end before this character."""
     if position in (0, len(text)):
         return True
     pair = text[position - 1 : position + 1]

@@ -1,16 +1,18 @@
-"""Parts of a text, each by its start and its end."""
+"""Spans of a text: pairs of a start and an end."""
 
 from collections.abc import Iterable, Iterator
 
 Span = tuple[int, int]
 
 
-def drop_starting_in(spans: Iterable[Span], others: Iterable[Span]) -> Iterator[Span]:
-    """The spans that start in none of the others. Starts and ends ascend in both."""
-    following = iter(others)
-    other = next(following, None)
+def drop_starting_in(spans: Iterable[Span], exclusions: Iterable[Span]) -> Iterator[Span]:
+    """Yields the spans that start outside all `exclusions`. Both must be sorted by start and
+    end.
+    """
+    remaining_exclusions = iter(exclusions)
+    exclusion = next(remaining_exclusions, None)
     for span in spans:
-        while other and other[1] <= span[0]:
-            other = next(following, None)
-        if not other or span[0] < other[0]:
+        while exclusion and exclusion[1] <= span[0]:
+            exclusion = next(remaining_exclusions, None)
+        if not exclusion or span[0] < exclusion[0]:
             yield span

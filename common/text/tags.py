@@ -15,12 +15,12 @@ class Hashtag(NamedTuple):
 
 
 def hashtags(text: str) -> list[str]:
-    """Folded, without their signs, each once."""
+    """Returns the distinct hashtags, folded and without their signs."""
     return list(dict.fromkeys(hashtag.name for hashtag in find_hashtags(text)))
 
 
 def require_hashtag(text: str) -> str:
-    """The folded hashtag, from its name without a sign. Raises `NotFound` for any other text."""
+    """Folds a hashtag's name, given without a sign. Raises `NotFound` for any other text."""
     match find_hashtags(f"#{text}"):
         case [Hashtag(name, 0, end)] if end == len(text) + 1:
             return name
@@ -28,7 +28,7 @@ def require_hashtag(text: str) -> str:
 
 
 def find_hashtags(text: str) -> list[Hashtag]:
-    """A hashtag of characters that folding drops is none."""
+    """Returns the text's hashtags, except those that are empty after folding."""
     return [
         Hashtag(name, start, end)
         for start, end in text_hashtags.find_hashtags(text)
@@ -37,5 +37,5 @@ def find_hashtags(text: str) -> list[Hashtag]:
 
 
 def _compose(text: str) -> str:
-    """Keyboards send a letter and its marks as one character or as several."""
+    """Normalizes to NFC, because keyboards send an accented letter as one character or several."""
     return to_normal_form("NFC", text)

@@ -26,7 +26,7 @@ class TweetUrl(NamedTuple):
 
 
 def parse_tweet_url(text: str) -> TweetUrl | None:
-    """Accepts every host, because a site may have several names."""
+    """Parses a tweet's URL on any host, because a site may have several names."""
     match = _URL.fullmatch(text)
     if match is None or (tweet_id := parse_id(match["id"].lstrip("0"))) is None:
         return None
@@ -34,6 +34,6 @@ def parse_tweet_url(text: str) -> TweetUrl | None:
 
 
 def parse_profile_url(text: str) -> ProfileUrl | None:
-    """Also accepts the URL of a profile's tab, on every host."""
+    """Parses the URL of a profile or of one of its tabs, on any host."""
     match = _PROFILE_URL.fullmatch(text)
     return ProfileUrl(match["host"].lower(), match["name"]) if match else None

@@ -1,9 +1,9 @@
--- Appends records to the log, and drops those that are too old or too many.
+-- Appends records to the log, and trims the log by age and by length.
 -- KEYS: the log, its state, a key that only this call has. ARGV: a new epoch, '1' to begin it in any case,
--- the seconds for which a record is kept, the most records, the seconds until an unused log expires, then
+-- the seconds for which a record is kept, the maximum length, the seconds until an unused log expires, then
 -- the fields of each record.
 local log, state = KEYS[1], KEYS[2]
-if not redis.call('SET', KEYS[3], '', 'NX', 'EX', ARGV[3]) then return 0 end -- sent again, and done
+if not redis.call('SET', KEYS[3], '', 'NX', 'EX', ARGV[3]) then return 0 end -- a retry of a completed call
 if ARGV[2] == '1' then redis.call('HDEL', state, 'epoch', 'floor') end -- open.lua needs 'run'
 redis.call('HSETNX', state, 'epoch', ARGV[1])
 for i = 6, #ARGV, 4 do

@@ -1,5 +1,5 @@
--- Notes that the counts of tweets changed. KEYS: the notes. ARGV: the seconds for which they are kept, then
--- the tweets.
+-- Records that the counts of tweets changed.
+-- KEYS: the changed tweets. ARGV: their retention in seconds, then the tweets' ids.
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 for i = 2, #ARGV do redis.call('ZADD', KEYS[1], string.format('%.0f', now), ARGV[i]) end
