@@ -1,4 +1,4 @@
-"""The drawn avatars and banners of `web.avatars` as PNG, because apps show no SVG."""
+"""The default avatars and banners of `web.avatars` as PNG, because apps cannot show SVG."""
 
 import math
 from functools import lru_cache
@@ -9,8 +9,9 @@ from PIL import Image, ImageDraw
 from web.avatars import Colour, colours_of, face_of, hills_of
 
 _INK = "#1b1f24"
-_SCALE = 8  # pixels for each unit of an avatar. They are halved in the end, which smooths edges.
-# From OKLab's cone responses to linear sRGB: https://www.w3.org/TR/css-color-4/#color-conversion-code
+_SCALE = 8  # pixels per SVG unit; the image is then halved, which smooths its edges
+# From OKLab's cone responses to linear sRGB:
+# https://www.w3.org/TR/css-color-4/#color-conversion-code
 _TO_CONES = ((0.39634, 0.21580), (-0.10556, -0.06385), (-0.08948, -1.29149))
 _TO_RGB = (
     (4.07674, -3.30771, 0.23097),
@@ -23,35 +24,35 @@ _Point = tuple[float, float]
 
 @lru_cache(256)
 def draw_avatar(user_id: int) -> bytes:
-    face, (back, body) = face_of(user_id), map(_to_rgb, colours_of(user_id))
-    image = Image.new("RGB", (48 * _SCALE, 48 * _SCALE), back)
+    shape, (background, body) = face_of(user_id), map(_to_rgb, colours_of(user_id))
+    image = Image.new("RGB", (48 * _SCALE, 48 * _SCALE), background)
     pen = ImageDraw.Draw(image)
 
     outline = []
-    inner = 48 - 2 * face.radius
+    inner = 48 - 2 * shape.radius
     for quarter, (right, down) in enumerate(((1, 1), (0, 1), (0, 0), (1, 0))):
-        x, y = face.x + face.radius + right * inner, face.y + face.radius + down * inner
+        x, y = shape.x + shape.radius + right * inner, shape.y + shape.radius + down * inner
         for angle in map(math.radians, range(90 * quarter, 90 * quarter + 91, 5)):
-            outline.append((x + face.radius * math.cos(angle), y + face.radius * math.sin(angle)))
-    pen.polygon([_place(point, face.turn) for point in outline], body)
+            outline.append((x + shape.radius * math.cos(angle), y + shape.radius * math.sin(angle)))
+    pen.polygon([_place(point, shape.turn) for point in outline], body)
 
     steps = [step / 12 for step in range(13)]
-    curve = [(24 + face.width * (t - 0.5), 28 + 2 * face.smile * t * (1 - t)) for t in steps]
-    mouth = [_place(point, face.tilt, face.dx, face.dy) for point in curve]
-    if face.mouth != "none":
+    curve = [(24 + shape.width * (t - 0.5), 28 + 2 * shape.smile * t * (1 - t)) for t in steps]
+    mouth = [_place(point, shape.tilt, shape.dx, shape.dy) for point in curve]
+    if shape.mouth != "none":
         pen.polygon(mouth, _INK)
     pen.line(mouth, _INK, round(1.6 * _SCALE), "curve")
     for end in (mouth[0], mouth[-1]):
         pen.circle(end, 0.75 * _SCALE, _INK)
-    for x in (24 - face.gap, 24 + face.gap):
-        pen.circle(_place((x, 22), face.tilt, face.dx, face.dy), 1.7 * _SCALE, _INK)
+    for x in (24 - shape.gap, 24 + shape.gap):
+        pen.circle(_place((x, 22), shape.tilt, shape.dx, shape.dy), 1.7 * _SCALE, _INK)
     return _encode(image)
 
 
 @lru_cache(64)
 def draw_banner(user_id: int) -> bytes:
-    (back, body), (far, near) = map(_to_rgb, colours_of(user_id)), hills_of(user_id)
-    image = Image.new("RGB", (1200, 400), back)  # higher than on our pages, as apps show it
+    (background, body), (far, near) = map(_to_rgb, colours_of(user_id)), hills_of(user_id)
+    image = Image.new("RGB", (1200, 400), background)  # taller than on our pages, as apps show it
     pen = ImageDraw.Draw(image, "RGBA")
     pen.circle((2 * far, 684), 460, (*body, 89))
     pen.circle((2 * near, 604), 340, body)
@@ -59,15 +60,18 @@ def draw_banner(user_id: int) -> bytes:
 
 
 def _place(point: _Point, degrees: int, dx: int = 0, dy: int = 0) -> _Point:
-    """Turns the point around the middle, moves it, and gives it in pixels."""
-    turn = complex(math.cos(math.radians(degrees)), math.sin(math.radians(degrees)))
-    placed = (complex(point[0] - 24, point[1] - 24) * turn + complex(24 + dx, 24 + dy)) * _SCALE
+    """Rotates the point around the centre, moves it, and converts it to pixels."""
+    rotation = complex(math.cos(math.radians(degrees)), math.sin(math.radians(degrees)))
+    placed = (complex(point[0] - 24, point[1] - 24) * rotation + complex(24 + dx, 24 + dy)) * _SCALE
     return placed.real, placed.imag
 
 
 def _to_rgb(colour: Colour) -> tuple[int, ...]:
-    a, b = (colour.chroma * part(math.radians(colour.hue)) for part in (math.cos, math.sin))
-    cones = [(colour.lightness / 100 + of_a * a + of_b * b) ** 3 for of_a, of_b in _TO_CONES]
+    a, b = (colour.chroma * function(math.radians(colour.hue)) for function in (math.cos, math.sin))
+    cones = [
+        (colour.lightness / 100 + weight_a * a + weight_b * b) ** 3
+        for weight_a, weight_b in _TO_CONES
+    ]
     linear = [min(max(math.fsum(map(float.__mul__, row, cones)), 0), 1) for row in _TO_RGB]
     return tuple(
         round(255 * (12.92 * c if c < 0.0031308 else 1.055 * c ** (1 / 2.4) - 0.055))

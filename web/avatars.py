@@ -1,4 +1,4 @@
-"""The addresses of people's avatars. Without a picture, avatar and banner are drawn from the id."""
+"""The URLs of avatars, and the default avatar and banner, which are drawn from the user's id."""
 
 import random
 from functools import lru_cache
@@ -29,7 +29,7 @@ _SVG = """<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 48 48" width="96"
 
 
 def avatar_of(user: Json) -> str:
-    """JSON that an older process has cached lacks the field."""
+    """Returns the avatar's URL. JSON that an older process has cached lacks `avatar_url`."""
     return user.get("avatar_url") or drawn_avatar_of(user["id"])
 
 
@@ -49,10 +49,10 @@ class Colour(NamedTuple):
 
 
 class Face(NamedTuple):
-    """The measures of an avatar of 48 by 48, in the order in which they are drawn by lot."""
+    """The geometry of a 48 by 48 avatar. Its values are picked at random in this order."""
 
     gap: int  # from the middle to an eye
-    width: int  # of the mouth
+    width: int  # the mouth's width
     x: int
     y: int
     radius: int
@@ -61,56 +61,58 @@ class Face(NamedTuple):
     dy: int
     tilt: int
     smile: int
-    mouth: str  # its filling
+    mouth: str  # the mouth's fill colour
 
 
 @lru_cache(1024)
 def draw(user_id: int) -> str:
-    """An SVG of about 700 bytes."""
-    face, (back, body) = face_of(user_id), colours_of(user_id)
+    """Returns an SVG of about 700 bytes."""
+    shape, (background, body) = face_of(user_id), colours_of(user_id)
     return _SVG.format(
-        back=back,
+        back=background,
         body=body,
-        left=24 - face.gap,
-        right=24 + face.gap,
-        mouth_left=24 - face.width / 2,
-        half=face.width / 2,
-        **face._asdict(),
+        left=24 - shape.gap,
+        right=24 + shape.gap,
+        mouth_left=24 - shape.width / 2,
+        half=shape.width / 2,
+        **shape._asdict(),
     )
 
 
 def draw_banner(user_id: int) -> SafeString:
-    """An SVG element in the colours of the avatar."""
-    (back, body), (far, near) = colours_of(user_id), hills_of(user_id)
-    return format_html(_BANNER, back=str(back), body=str(body), far=far, near=near)
+    """Returns an SVG element in the colours of the avatar."""
+    (background, body), (far, near) = colours_of(user_id), hills_of(user_id)
+    return format_html(_BANNER, back=str(background), body=str(body), far=far, near=near)
 
 
 def face_of(user_id: int) -> Face:
-    pick = random.Random(user_id)  # noqa: S311 a drawing
+    generator = random.Random(user_id)  # noqa: S311 not used for security
     return Face(
-        gap=pick.randint(5, 8),
-        width=pick.randint(6, 10),
-        x=pick.randint(-8, 8),
-        y=pick.randint(6, 12),
-        radius=pick.choice((10, 16, 24)),
-        turn=pick.randint(-40, 40),
-        dx=pick.randint(-3, 3),
-        dy=pick.randint(-1, 4),
-        tilt=pick.randint(-8, 8),
-        smile=pick.randint(3, 6),
-        mouth=pick.choice(("none", "#1b1f24")),
+        gap=generator.randint(5, 8),
+        width=generator.randint(6, 10),
+        x=generator.randint(-8, 8),
+        y=generator.randint(6, 12),
+        radius=generator.choice((10, 16, 24)),
+        turn=generator.randint(-40, 40),
+        dx=generator.randint(-3, 3),
+        dy=generator.randint(-1, 4),
+        tilt=generator.randint(-8, 8),
+        smile=generator.randint(3, 6),
+        mouth=generator.choice(("none", "#1b1f24")),
     )
 
 
 def hills_of(user_id: int) -> tuple[int, int]:
-    """The middles of the banner's far hill and near hill."""
-    pick = random.Random(user_id)  # noqa: S311 a drawing
-    return pick.randint(260, 400), pick.randint(460, 580)
+    """Returns the x coordinates of the banner's far hill and near hill."""
+    generator = random.Random(user_id)  # noqa: S311 not used for security
+    return generator.randint(260, 400), generator.randint(460, 580)
 
 
 def colours_of(user_id: int) -> tuple[Colour, Colour]:
-    """A deep background and a light body, on which the eyes show. The id is the body's hue."""
-    pick = random.Random(f"colours {user_id}")  # noqa: S311 a drawing
+    """Returns a dark background colour and a light body colour, whose hue follows the id."""
+    generator = random.Random(f"colours {user_id}")  # noqa: S311 not used for security
     hue = user_id % 360
     back_hue = (5 * hue + 250) % 360  # similar bodies get different backgrounds
-    return Colour(pick.randint(38, 58), 0.11, back_hue), Colour(pick.randint(74, 86), 0.13, hue)
+    return Colour(generator.randint(38, 58), 0.11, back_hue), Colour(
+        generator.randint(74, 86), 0.13, hue
+    )

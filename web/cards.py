@@ -1,4 +1,4 @@
-"""The HTML of tweets. A tweet's card depends on its JSON alone, so processes remember it."""
+"""The HTML of tweets. A tweet's card depends on its JSON alone, so it is memoized."""
 
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
@@ -19,15 +19,15 @@ _UNDO: dict[Undo, str] = {
     "undo_repost": "Undo repost",
     "remove_bookmark": "Remove bookmark",
 }
-# Cards that a process remembers, some 6 kB each.
+# The number of cards that a process memoizes. Each takes about 6 kB.
 _MEMOIZED = 4096
 
 
 def show_cards(tweets: Iterable[Json | None], *, viewer_id: int | None, **options: str) -> Markup:
-    """With the options of `show_card`."""
-    shown = list(tweets)
-    add_linked(shown)
-    names = {} if options.get("among") else find_parent_authors(shown)
+    """Renders a card for each tweet, and passes `options` to `show_card`."""
+    page = list(tweets)
+    add_linked(page)
+    names = {} if options.get("placement") else find_parent_authors(page)
     cards = [
         show_card(
             tweet,
@@ -35,17 +35,19 @@ def show_cards(tweets: Iterable[Json | None], *, viewer_id: int | None, **option
             answered=names.get(tweet["parent_user_id"], "") if tweet else "",
             **options,
         )
-        for tweet in shown
+        for tweet in page
     ]
     return Markup("".join(cards))  # noqa: S704 cards are HTML
 
 
 def find_parent_authors(tweets: Sequence[Json | None]) -> dict[str, str]:
-    """The usernames of those whom the tweets reply to, by id. Most are authors on the page."""
-    shown = list(filter(None, tweets))
-    names = {tweet["user_id"]: tweet["author"]["username"] for tweet in shown if tweet["author"]}
-    others = {tweet["parent_user_id"] for tweet in shown} - {None, *names}
-    return names | {id: user["username"] for id, user in find_users(others).items()}
+    """Returns the usernames of the parents' authors by id. Most are already on the page."""
+    visible_tweets = list(filter(None, tweets))
+    names = {
+        tweet["user_id"]: tweet["author"]["username"] for tweet in visible_tweets if tweet["author"]
+    }
+    missing_ids = {tweet["parent_user_id"] for tweet in visible_tweets} - {None, *names}
+    return names | {id: user["username"] for id, user in find_users(missing_ids).items()}
 
 
 def show_card(
@@ -56,10 +58,10 @@ def show_card(
     label: str = "",
     answered: str = "",
 ) -> Markup:
-    """`among` is `thread` for a tweet among others of its thread, and `focus` for the page's own.
+    """Renders one tweet, or a placeholder for None, which is a tweet that the viewer may not see.
 
-    `answered` is the username of the author whom it replies to. None is a tweet that the viewer may
-    not see.
+    `placement` is `thread` for a tweet that is shown within its thread, and `focus` for the main
+    tweet of a thread's page.
     """
     if tweet is None:
         return _render("web/unavailable.html", b"null", is_own=False)
@@ -68,7 +70,7 @@ def show_card(
 
 
 def show_unavailable(tweet_ids: Iterable[str], undo: Undo) -> Markup:
-    """Tweets that the visitor marked and may not see any more, each with a button to undo that."""
+    """Renders placeholders for marked tweets that are now hidden, each with an undo button."""
     template = get_template("web/unavailable.html")
     label = _UNDO[undo]
     cards = [template.render({"id": id, "undo": undo, "label": label}) for id in tweet_ids]
@@ -84,7 +86,7 @@ def _render(
     template: str,
     json: bytes,
     is_own: bool,
-    among: str = "",
+    placement: str = "",
     label: str = "",
     answered: str = "",
 ) -> Markup:
@@ -93,8 +95,8 @@ def _render(
         "tweet": tweet,
         "is_message": tweet is not None and is_in_chat(tweet),
         "is_own": is_own,
-        "in_thread": bool(among),
-        "is_focus": among == "focus",
+        "in_thread": bool(placement),
+        "is_focus": placement == "focus",
         "label": label,
         "answered": answered,
     }

@@ -10,20 +10,20 @@ import orjson
 from common.times import parse_time
 from hydration.shapes import Json
 
-# After such a pause, the next message shows its time. chat_log.js has the same.
+# After a pause of this length, the next message shows its time. chat_log.js has the same value.
 _PAUSE = timedelta(minutes=15)
 _TEXT = ("content", "content_warning", "sensitive", "media", "poll", "quoted", "linked", "filtered")
 
 
 def present_row(chat: Json) -> Json:
-    """A chat of the list. `num_gone` counts its members who are suspended or deleted."""
+    """Prepares a chat for the list. `num_gone` counts its suspended and deleted members."""
     last = chat["last_tweet"]
     num_gone = len(last["recipient_ids"]) - len(chat["users"])
     return chat | {"last_tweet": without_names(last), "num_gone": num_gone}
 
 
 def present_chat(chat: Json) -> Json:
-    """An open chat, with its members divided by whether the visitor can write to them."""
+    """Prepares the open chat. Divides its members by whether the visitor can write to them."""
     users, unreachable_ids = chat["users"], chat["unreachable_ids"]
     member_ids = sorted({*(user["id"] for user in users), *unreachable_ids})
     return chat | {
@@ -37,7 +37,7 @@ def present_chat(chat: Json) -> Json:
 def present_messages(
     chat: Json, tweets: Sequence[Json], *, viewer_id: str, revealed_ids: Collection[str]
 ) -> list[Json]:
-    """The messages of a page, oldest first.
+    """Returns the messages of a page, oldest first.
 
     The media of somebody whom the visitor doesn't follow are withheld, unless the message is among
     `revealed_ids`. The page then has no URL of them, so no browser loads them.
@@ -45,23 +45,23 @@ def present_messages(
     trusted_ids = {viewer_id, *chat["followed_ids"]}
     shown_ids = {tweet["id"] for tweet in tweets}
     messages = []
-    for tweet, before in reversed(list(pairwise([*tweets, None]))):
+    for tweet, previous in reversed(list(pairwise([*tweets, None]))):
         assert tweet
         sent_at = parse_time(tweet["created_at"])
-        is_later = not before or sent_at - parse_time(before["created_at"]) >= _PAUSE
+        is_later = not previous or sent_at - parse_time(previous["created_at"]) >= _PAUSE
         is_trusted = tweet["user_id"] in trusted_ids or tweet["id"] in revealed_ids
-        text = [is_trusted, bool(chat["unreachable_ids"]), *map(tweet.get, _TEXT)]
+        content_values = [is_trusted, bool(chat["unreachable_ids"]), *map(tweet.get, _TEXT)]
         messages.append(
             {
                 "tweet": without_names(tweet),
                 "sent_at": sent_at,
                 "is_own": tweet["user_id"] == viewer_id,
                 "is_later": is_later,
-                "is_joined": before and not is_later and before["user_id"] == tweet["user_id"],
+                "is_joined": previous and not is_later and previous["user_id"] == tweet["user_id"],
                 "is_trusted": is_trusted,
                 "withheld": [] if is_trusted else _list_media(tweet),
                 "links_parent": tweet["parent_id"] and tweet["parent_id"] not in shown_ids,
-                "text_checksum": checksum(text),
+                "text_checksum": checksum(content_values),
             }
         )
     return messages
@@ -77,21 +77,21 @@ def _list_media(tweet: Json) -> list[Json]:
 
 
 def without_names(tweet: Json) -> Json:
-    """Without the mentions that it begins with, unless they are all that it says.
+    """Returns the tweet without its leading mentions, unless it has nothing else.
 
     Only a message that was sent without `recipient_ids` has mentions.
     """
-    content, cut = tweet["content"], 0
+    content, offset = tweet["content"], 0
     for mention in tweet["entities"]["mentions"]:
         rest = content[mention["end"] :]
-        if mention["start"] == cut and (rest[:1].isspace() or (not rest and tweet["media"])):
-            cut = len(content) - len(rest.lstrip())
+        if mention["start"] == offset and (rest[:1].isspace() or (not rest and tweet["media"])):
+            offset = len(content) - len(rest.lstrip())
     entities = {
         kind: [
-            one | {"start": one["start"] - cut, "end": one["end"] - cut}
-            for one in found
-            if one["start"] >= cut
+            entity | {"start": entity["start"] - offset, "end": entity["end"] - offset}
+            for entity in entities_of_kind
+            if entity["start"] >= offset
         ]
-        for kind, found in tweet["entities"].items()
+        for kind, entities_of_kind in tweet["entities"].items()
     }
-    return tweet | {"content": content[cut:], "entities": entities}
+    return tweet | {"content": content[offset:], "entities": entities}

@@ -25,118 +25,123 @@ _CHECK = "not sent yet: check the To line"
 class Address(NamedTuple):
     """The parent, visibility and recipients of a form's tweet or thread."""
 
-    reply_to: str  # empty for none
-    visibility: str  # empty for the usual one
+    reply_to: str  # empty if the tweet is not a reply
+    visibility: str  # empty for the default
     to: Sequence[Recipient] = ()
 
     @property
     def recipient_ids(self) -> list[str]:
-        return [one.id for one in self.to]
+        return [recipient.id for recipient in self.to]
 
 
-def read_part(request: Request, attached: list[Json]) -> Json:
-    """The tweet in the API's fields, without audience and parent. Its files join `attached`."""
-    said = request.POST
-    uploading.attach_files(request, attached)
-    uploading.describe(attached)
-    poll = read_poll(said)
+def read_part(request: Request, attachments: list[Json]) -> Json:
+    """Returns the tweet in the API's fields, without its audience and parent.
+
+    Uploads the form's files, and appends them to `attachments`.
+    """
+    form = request.POST
+    uploading.attach_files(request, attachments)
+    uploading.describe(attachments)
+    poll = read_poll(form)
     check_poll(poll)
     options = {
-        "quote_of": said.get("quote"),
-        "content_warning": said.get("content_warning", "").strip(),
-        "language": said.get("language"),
-        "media_ids": [one["id"] for one in attached],
+        "quote_of": form.get("quote"),
+        "content_warning": form.get("content_warning", "").strip(),
+        "language": form.get("language"),
+        "media_ids": [attachment["id"] for attachment in attachments],
         "poll": poll,
-        "sensitive": bool(attached and said.get("sensitive")),
-        "without_preview": bool(said.get("without_preview")),
+        "sensitive": bool(attachments and form.get("sensitive")),
+        "without_preview": bool(form.get("without_preview")),
     }
-    content = said.get("content", "").replace("\r\n", "\n").strip()
-    unshown = _read_unshown(said)
-    if attached:  # the form shows the checkbox now
-        unshown.pop("sensitive", None)
-    chosen = {name: value for name, value in options.items() if value}
-    return {"content": content} | unshown | chosen
+    content = form.get("content", "").replace("\r\n", "\n").strip()
+    hidden_attributes = _read_unshown(form)
+    if attachments:  # the form shows the checkbox now
+        hidden_attributes.pop("sensitive", None)
+    filled_options = {name: value for name, value in options.items() if value}
+    return {"content": content} | hidden_attributes | filled_options
 
 
 def read_address(request: Request) -> Address:
     """Refuses a message with an empty To line. `fill_again` fills that from the text's names.
 
-    A message that is not for the author of the answered tweet is no reply.
+    A message whose recipients do not include the parent's author is posted without a parent.
     """
-    said, viewer_id = request.POST, request.viewer_id
-    address = Address(said.get("reply", ""), said.get("visibility", ""))
-    if address.visibility != "mentioned":
-        return address
-    address = address._replace(to=recipients.read_line(said, viewer_id))
-    if not address.to:
-        recipients.take_leading(said.get("content", ""), viewer_id)
+    form, viewer_id = request.POST, request.viewer_id
+    destination = Address(form.get("reply", ""), form.get("visibility", ""))
+    if destination.visibility != "mentioned":
+        return destination
+    destination = destination._replace(to=recipients.read_line(form, viewer_id))
+    if not destination.to:
+        recipients.take_leading(form.get("content", ""), viewer_id)
         raise Invalid.of_field("check", _CHECK)
-    parent = _find_tweet(address.reply_to, may_be_gone=True)
-    is_reply = parent and parent["user_id"] in (str(viewer_id), *address.recipient_ids)
-    return address if is_reply else address._replace(reply_to="")
+    parent = _find_tweet(destination.reply_to, may_be_gone=True)
+    is_reply = parent and parent["user_id"] in (str(viewer_id), *destination.recipient_ids)
+    return destination if is_reply else destination._replace(reply_to="")
 
 
 def dump_unshown(request: Request, part: Json) -> str:
-    """The attributes of a draft's part that the form cannot show, for its hidden field `unshown`.
+    """Returns the attributes of a draft's post that the form cannot show, for a hidden field.
 
     The form carries them, so they also survive if the draft is changed or deleted elsewhere.
     """
-    shown = {name for name in TYPED if name in part}
+    visible_fields = {name for name in TYPED if name in part}
     if not part.get("media_ids"):
-        shown.discard("sensitive")  # its checkbox appears only beside attachments
+        visible_fields.discard("sensitive")  # its checkbox appears only beside attachments
     if languages.choose(request, part.get("language", "")) != part.get("language"):
-        shown.discard("language")  # the menu lacks it, and shows "Other"
-    unshown = {name: part[name] for name in ATTRIBUTE_FIELDS if name in part and name not in shown}
-    return orjson.dumps(unshown).decode() if unshown else ""
+        visible_fields.discard("language")  # the menu lacks it, and shows "Other"
+    hidden_attributes = {
+        name: part[name] for name in ATTRIBUTE_FIELDS if name in part and name not in visible_fields
+    }
+    return orjson.dumps(hidden_attributes).decode() if hidden_attributes else ""
 
 
-def find_key(said: QueryDict, part: Json, address: Address) -> str | None:
-    """The key of the page and all that was typed make the idempotency key.
+def find_key(form: QueryDict, part: Json, destination: Address) -> str | None:
+    """Derives the idempotency key from the form's own key and all its values.
 
-    So a form that is sent twice posts once, also if the first answer was an error, and a changed
-    text is another tweet. Scripts send line breaks as LF, browsers as CRLF. Pictures and recipients
-    count by their ids alone.
+    A form that is sent twice therefore posts once, even if the first response was an error, while a
+    changed text makes another tweet. Line breaks are normalized, because scripts send LF and
+    browsers send CRLF. Only the ids of attachments and recipients count.
     """
-    by_id = ("file_", "alt_", "media_", recipients.FIELD)
-    fields = [pair for pair in said.items() if not pair[0].startswith(by_id)]
-    ids = [*part.get("media_ids", ()), *sorted(address.recipient_ids)]
+    ignored_prefixes = ("file_", "alt_", "media_", recipients.FIELD)
+    fields = [pair for pair in form.items() if not pair[0].startswith(ignored_prefixes)]
+    ids = [*part.get("media_ids", ()), *sorted(destination.recipient_ids)]
     text = urlencode(fields).replace("%0D%0A", "%0A") + ",".join(ids)
-    return sha256(text.encode()).hexdigest() if said.get("key") else None
+    return sha256(text.encode()).hexdigest() if form.get("key") else None
 
 
 def fill(
     request: Request,
-    said: Mapping[str, Any],
+    form: Mapping[str, Any],
     *,
     is_locked: bool | None,
     may_be_gone: bool = True,
     draft: Json | None = None,
 ) -> Json:
-    """The composer's context with these texts and tweets, but without pictures and poll."""
+    """Returns the composer's context with the form's texts, but without attachments and poll."""
     return composer(
         request,
-        reply_to=_find_tweet(said.get("reply"), may_be_gone),
-        quoted=_find_tweet(said.get("quote"), may_be_gone),
+        reply_to=_find_tweet(form.get("reply"), may_be_gone),
+        quoted=_find_tweet(form.get("quote"), may_be_gone),
         is_locked=is_locked,
-        typed={name: said[name] for name in TYPED if name in said},
+        typed={name: form[name] for name in TYPED if name in form},
         draft=draft,
     )
 
 
 def fill_again(
     request: Request,
-    said: QueryDict,
-    attached: list[Json],
+    form: QueryDict,
+    attachments: list[Json],
     *,
     is_locked: bool | None = None,
     draft: Json | None = None,
 ) -> Json:
-    """The composer's context with all of a form that was refused, or could not be sent."""
-    context = fill(request, said, is_locked=is_locked, draft=draft)
-    context |= uploading.show_again(said, attached) | _fill_line(request, said)
-    if request.method == "POST" and "key" in said:
-        context["key"] = said["key"]
-    return context | {"poll": read_poll(said), "unshown": said.get("unshown", "")}
+    """Returns the composer's context with everything from a refused or unsent form."""
+    context = fill(request, form, is_locked=is_locked, draft=draft)
+    context |= uploading.show_again(form, attachments) | _fill_line(request, form)
+    if request.method == "POST" and "key" in form:
+        context["key"] = form["key"]
+    return context | {"poll": read_poll(form), "unshown": form.get("unshown", "")}
 
 
 def ask_locked(request: Request) -> bool:
@@ -148,20 +153,20 @@ def ask_locked(request: Request) -> bool:
         return was_locked(request)
 
 
-def _fill_line(request: Request, said: QueryDict) -> Json:
+def _fill_line(request: Request, form: QueryDict) -> Json:
     """The names that begin a message become its To line, if that is empty."""
-    to, typed = recipients.read_ticked(said), said.get(recipients.TYPED, "")
-    if said.get("visibility") == "mentioned" and not (to or typed.strip()):
+    to, typed_names = recipients.read_ticked(form), form.get(recipients.TYPED, "")
+    if form.get("visibility") == "mentioned" and not (to or typed_names.strip()):
         with suppress(ServiceError, *OUTAGES):
-            to, content = recipients.take_leading(said.get("content", ""), request.viewer_id)
+            to, content = recipients.take_leading(form.get("content", ""), request.viewer_id)
             return {"to": to, "content": content, "opening": ""}
-    return {"to": to, "to_names": typed}
+    return {"to": to, "to_names": typed_names}
 
 
-def _read_unshown(said: QueryDict) -> Json:
+def _read_unshown(form: QueryDict) -> Json:
     """Reads the result of `dump_unshown`. The operation validates the values."""
     with suppress(orjson.JSONDecodeError):
-        if isinstance(values := orjson.loads(said.get("unshown") or "{}"), dict):
+        if isinstance(values := orjson.loads(form.get("unshown") or "{}"), dict):
             return {name: value for name, value in values.items() if name in ATTRIBUTE_FIELDS}
     raise Malformed.of_field("unshown", "must be a JSON object")
 

@@ -1,4 +1,4 @@
-"""The HTML of what users write. Only this module marks their text as safe, after escaping it."""
+"""Renders users' text as HTML. Only this module marks it as safe, after escaping it."""
 
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping
@@ -21,13 +21,13 @@ _EMPTY_LINES = re.compile(r"\n(\s*\n){2,}")  # one is enough to separate paragra
 
 
 def show_content(tweet: Json) -> SafeString:
-    """The content with its mentions, hashtags and links. While tweets is down, search has none."""
+    """Renders the text with its links. Search results have no entities while tweets is down."""
     html = "".join(_parts(tweet["content"] or "", tweet["entities"] or {}, _LINKS))
     return mark_safe(_EMPTY_LINES.sub("\n\n", html))  # noqa: S308 escaped
 
 
 def show_text(text: str, usernames: Collection[str]) -> SafeString:
-    """A text whose entities are not stored, such as a bio. Mentions of other names stay text."""
+    """Renders a text without stored entities, such as a bio. Links only the given usernames."""
 
     def mention(link: Json, text: str) -> str:
         return (_mention if link["username"].lower() in usernames else _isolate)(link, text)
@@ -37,13 +37,13 @@ def show_text(text: str, usernames: Collection[str]) -> SafeString:
 
 
 def show_unlinked(text: str) -> SafeString:
-    """A text without links. As in a tweet, its entities don't decide its direction."""
+    """Renders a text without links. As in a tweet, its entities don't decide its direction."""
     html = "".join(_parts(text, _find_entities(text), dict.fromkeys(_LINKS, _isolate)))
     return mark_safe(html)  # noqa: S308 escaped
 
 
 def find_mentioned(user: Json) -> Collection[str]:
-    """The usernames in lower case of those whom a profile mentions and the visitor may see."""
+    """Returns the lower-case usernames that a profile mentions and the visitor may see."""
     texts = [user["bio"], *(field["value"] for field in user["fields"])]
     names = {text[start + 1 : end].lower() for text in texts for start, end in find_mentions(text)}
     return get_users_named(names).keys()
@@ -61,15 +61,15 @@ def _find_entities(text: str) -> Json:
 
 
 def _parts(
-    content: str, entities: Json, show: Mapping[str, Callable[[Json, str], str]]
+    content: str, entities: Json, renderers: Mapping[str, Callable[[Json, str], str]]
 ) -> Iterator[str]:
-    found = [(link, kind) for kind, links in entities.items() for link in links]
+    links_with_kinds = [(link, kind) for kind, links in entities.items() for link in links]
     position = 0
-    for link, kind in sorted(found, key=lambda pair: pair[0]["start"]):
+    for link, kind in sorted(links_with_kinds, key=lambda pair: pair[0]["start"]):
         if link["start"] < position:  # a mention inside a link
             continue
         yield escape(content[position : link["start"]])
-        yield show[kind](link, content[link["start"] : link["end"]])
+        yield renderers[kind](link, content[link["start"] : link["end"]])
         position = link["end"]
     yield escape(content[position:])
 
@@ -95,7 +95,7 @@ _LINKS = {"mentions": _mention, "hashtags": _hashtag, "urls": _url}
 
 
 def external_link(url: str) -> SafeString:
-    """Looks shortened and is copied whole. Passes on neither reputation nor the referring page.
+    """Renders a link that looks shortened but is copied whole. It has `nofollow` and no referrer.
 
     A link to a tweet of this site opens in the same tab.
     """
@@ -105,18 +105,18 @@ def external_link(url: str) -> SafeString:
         target = url if url.lower().startswith(("http://", "https://")) else f"http://{url}"
         attributes = _EXTERNAL
     rest = _URL_START.sub("", url, count=1)
-    shown = rest.rstrip("/")
-    is_long = len(shown) > _SHOWN_URL
+    label = rest.rstrip("/")
+    is_long = len(label) > _SHOWN_URL
     if is_long:
-        shown = shown[: _SHOWN_URL - 1]
+        label = label[: _SHOWN_URL - 1]
     return format_html(
         '<a href="{}" class="{}" dir="auto"{}>{}{}{}</a>',
         target,
         "shortened" if is_long else "",
         attributes,
         _unseen(url.removesuffix(rest)),
-        shown,
-        _unseen(rest.removeprefix(shown)),
+        label,
+        _unseen(rest.removeprefix(label)),
     )
 
 

@@ -12,7 +12,7 @@ from web import recipients
 from web.lookups import find_users
 
 _FIELD = re.compile(r"(?:parts\[(?P<index>\d+)\]\.?)?(?P<name>\w*): ")
-# The subjects of the API's problems that have none, by field.
+# The API's errors have no subject, as in "must not be empty". These words supply it for each field.
 _SUBJECTS = {
     "content": "the text ",
     "content_warning": "the warning ",
@@ -24,7 +24,7 @@ _SUBJECTS = {
 
 
 def present(draft: Json, zone: ZoneInfo) -> Json:
-    """Adds its `page`, its `local_time`, its To line `to`, and the `pictures` of each part."""
+    """Adds the draft's URL, local time and recipients, and the attachments of each post."""
     return present_all([draft], zone)[0]
 
 
@@ -34,26 +34,26 @@ def present_all(drafts: Sequence[Json], zone: ZoneInfo) -> list[Json]:
 
 
 def lacks_recipients(draft: Json) -> bool:
-    """It is a message whose recipients would follow from its text."""
+    """Returns whether the draft is a direct message without explicit recipients."""
     is_message = "mentioned" in (draft["visibility"], draft["widest_visibility"])
     return is_message and not draft["recipient_ids"]
 
 
 def _present(draft: Json, zone: ZoneInfo, users: Mapping[str, Json]) -> Json:
-    media = {one["id"]: one for one in draft["media"]}
-    parts = [
-        part | {"pictures": [media.get(id, {"id": id}) for id in part.get("media_ids", ())]}
-        for part in draft["parts"]
+    media = {attachment["id"]: attachment for attachment in draft["media"]}
+    posts = [
+        post | {"pictures": [media.get(id, {"id": id}) for id in post.get("media_ids", ())]}
+        for post in draft["parts"]
     ]
     time, failure = draft["scheduled_at"], draft["failure"]
     to = recipients.of_ids(draft["recipient_ids"] or (), users)
     if failure:
         failure = recipients.explain_refusal(failure, to) or _explain(
-            failure, is_thread=len(parts) > 1
+            failure, is_thread=len(posts) > 1
         )
     return draft | {
         "page": page_of(draft),
-        "parts": parts,
+        "parts": posts,
         "local_time": time and parse_time(time).astimezone(zone),
         "failure": failure,
         "to": to,
@@ -74,14 +74,14 @@ def explain(error: ServiceError, *, is_thread: bool) -> str:
 
 
 def find_place(error: ServiceError) -> int:
-    """The index of the part that the error names, else 0."""
+    """Returns the index of the post that the error names, or 0."""
     field = _FIELD.match(_first_problem(error))
     return int(field["index"] or 0) if field else 0
 
 
 @contextmanager
 def explaining(*, is_thread: bool) -> Iterator[None]:
-    """Raises errors of the API's fields again in a person's words."""
+    """Re-raises the API's field errors in words for the page."""
     try:
         yield
     except ServiceError as error:
@@ -91,13 +91,15 @@ def explaining(*, is_thread: bool) -> Iterator[None]:
 
 
 def _first_problem(error: ServiceError) -> str:
-    return next((f"{name}: {found[0]}" for name, found in error.fields.items()), error.message)
+    return next(
+        (f"{name}: {problems[0]}" for name, problems in error.fields.items()), error.message
+    )
 
 
 def _explain(problem: str, *, is_thread: bool) -> str:
-    """`parts[1].content: must not be empty` as `in part 2, the text must not be empty`."""
+    """Turns `parts[1].content: must not be empty` into `in part 2, the text must not be empty`."""
     field = _FIELD.match(problem)
     if field is None:
         return problem
-    place = f"in part {int(field['index']) + 1}, " if is_thread and field["index"] else ""
-    return place + _SUBJECTS.get(field["name"], "") + problem[field.end() :]
+    prefix = f"in part {int(field['index']) + 1}, " if is_thread and field["index"] else ""
+    return prefix + _SUBJECTS.get(field["name"], "") + problem[field.end() :]

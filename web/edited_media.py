@@ -1,4 +1,4 @@
-"""The pictures in the form that edits a tweet."""
+"""The attachments in the form that edits a tweet."""
 
 from django.http import QueryDict
 
@@ -9,16 +9,25 @@ from web import uploading
 from web.visitors import Request
 
 
-def list_rows(tweet: Json, typed: QueryDict) -> list[Json]:
-    """The rows of attachments.html. A form without `lists_media` only describes the pictures."""
-    present = {one["id"]: one for one in tweet["media"]}
-    attached = uploading.list_attached(typed)
-    if "lists_media" not in typed:
-        alts = {one["id"]: one["alt"] for one in attached}
-        return [one | {"alt": alts.get(id, one["alt"])} for id, one in present.items()]
+def list_rows(tweet: Json, form: QueryDict) -> list[Json]:
+    """Returns the rows of attachments.html. A form without `lists_media` only edits
+    descriptions.
+    """
+    current_by_id = {attachment["id"]: attachment for attachment in tweet["media"]}
+    attachments = uploading.list_attached(form)
+    if "lists_media" not in form:
+        alts = {attachment["id"]: attachment["alt"] for attachment in attachments}
+        return [
+            attachment | {"alt": alts.get(id, attachment["alt"])}
+            for id, attachment in current_by_id.items()
+        ]
     return [
-        (present.get(one["id"]) or {"preview_url": uploading.find_preview(one["id"])}) | one
-        for one in _in_chosen_order(attached, typed)
+        (
+            current_by_id.get(attachment["id"])
+            or {"preview_url": uploading.find_preview(attachment["id"])}
+        )
+        | attachment
+        for attachment in _in_chosen_order(attachments, form)
     ]
 
 
@@ -32,9 +41,12 @@ def prepare(request: Request, tweet: Json, rows: list[Json]) -> Json:
         for row in rows:
             if "preview_url" not in row:
                 row["preview_url"] = uploading.find_preview(row["id"])
-    ids, present = [row["id"] for row in rows], [one["id"] for one in tweet["media"]]
-    uploading.describe([row for row in rows if row["id"] not in present])
-    changes: Json = {"media_ids": ids} if ids != present else {}
+    ids, current_ids = (
+        [row["id"] for row in rows],
+        [attachment["id"] for attachment in tweet["media"]],
+    )
+    uploading.describe([row for row in rows if row["id"] not in current_ids])
+    changes: Json = {"media_ids": ids} if ids != current_ids else {}
     if rows and ("sensitive" in request.POST) != tweet["sensitive"]:
         changes["sensitive"] = not tweet["sensitive"]
     return changes
@@ -43,15 +55,19 @@ def prepare(request: Request, tweet: Json, rows: list[Json]) -> Json:
 def describe(tweet: Json, rows: list[Json]) -> None:
     """Saves the changed descriptions. The edit shows them at once, before the worker would."""
     alts = {row["id"]: row["alt"] for row in rows}
-    changed = [one["id"] for one in tweet["media"] if alts.get(one["id"], one["alt"]) != one["alt"]]
-    for id in changed:
+    changed_ids = [
+        attachment["id"]
+        for attachment in tweet["media"]
+        if alts.get(attachment["id"], attachment["alt"]) != attachment["alt"]
+    ]
+    for id in changed_ids:
         media.update_media(id, alt=alts[id])
-    if changed:
+    if changed_ids:
         tweets.edit(tweet["id"], content_warning=tweet["content_warning"])
 
 
-def _in_chosen_order(attached: list[Json], typed: QueryDict) -> list[Json]:
-    """Without scripts, each row has a position. A picture that was moved there pushes the other."""
-    pairs = zip(typed.getlist("media_id"), typed.getlist("media_place"), strict=False)
-    keys = {id: (place, -index) for index, (id, place) in enumerate(pairs)}
-    return sorted(attached, key=lambda one: keys.get(one["id"], ("", 0)))
+def _in_chosen_order(attachments: list[Json], form: QueryDict) -> list[Json]:
+    """Sorts by the positions that a form without scripts sends. In a tie, the later row wins."""
+    pairs = zip(form.getlist("media_id"), form.getlist("media_place"), strict=False)
+    keys = {id: (position, -index) for index, (id, position) in enumerate(pairs)}
+    return sorted(attachments, key=lambda attachment: keys.get(attachment["id"], ("", 0)))

@@ -11,7 +11,7 @@ from django.utils.safestring import SafeString
 from web.visitors import COOKIE_LIFETIME
 
 _COOKIE = "language"
-# Django's languages without their regional forms, and large ones that it lacks.
+# Django's languages without their regional forms, and major languages that it lacks.
 _KNOWN = {code: name for code, name in LANGUAGES if "-" not in code} | {
     "am": "Amharic",
     "gu": "Gujarati",
@@ -25,9 +25,9 @@ _CODE_END = re.compile("[-,;]")
 
 
 def choose(request: HttpRequest, typed: str | None) -> str:
-    """The form's language, else that of the last tweet, else the browser's. May be empty."""
-    accepted = _CODE_END.split(request.META.get("HTTP_ACCEPT_LANGUAGE", ""), maxsplit=1)[0]
-    code = request.COOKIES.get(_COOKIE, accepted) if typed is None else typed
+    """Returns the language of the form, the last tweet or the browser. It may be empty."""
+    browser_code = _CODE_END.split(request.META.get("HTTP_ACCEPT_LANGUAGE", ""), maxsplit=1)[0]
+    code = request.COOKIES.get(_COOKIE, browser_code) if typed is None else typed
     return code if code in _NAMES else ""
 
 
@@ -36,6 +36,8 @@ def remember(response: HttpResponse, code: str) -> None:
 
 
 @cache
-def show_options(chosen: str) -> SafeString:
-    rows = ((code, " selected" if code == chosen else "", name) for code, name in _NAMES.items())
+def show_options(selected_code: str) -> SafeString:
+    rows = (
+        (code, " selected" if code == selected_code else "", name) for code, name in _NAMES.items()
+    )
     return format_html_join("", '<option value="{}"{}>{}</option>', rows)

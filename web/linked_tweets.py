@@ -26,13 +26,13 @@ def add_linked(tweets: Iterable[Json | None]) -> None:
 
     During an outage, a link stays only a link.
     """
-    linking = [(tweet, id) for tweet in _walk(tweets) if (id := _find_linked_id(tweet))]
+    links = [(tweet, id) for tweet in _walk(tweets) if (id := _find_linked_id(tweet))]
     with suppress(Unavailable, TooMany, Unauthenticated):
-        for batch in batched(linking, MAX_LIMIT):
+        for batch in batched(links, MAX_LIMIT):
             ids = ",".join(id for _, id in batch)
             linked_by = ",".join(tweet["user_id"] for tweet, _ in batch)
-            found = operations.look_up_linked(ids, linked_by)["tweets"]
-            for (tweet, _), linked in zip(batch, found, strict=True):
+            linked_tweets = operations.look_up_linked(ids, linked_by)["tweets"]
+            for (tweet, _), linked in zip(batch, linked_tweets, strict=True):
                 if linked:
                     tweet["linked"] = linked
 
@@ -44,7 +44,7 @@ def _walk(tweets: Iterable[Json | None]) -> Iterator[Json]:
 
 
 def _find_linked_id(tweet: Json) -> str | None:
-    """That of the first such link. A quote shows only the tweet that it quotes."""
+    """Returns the id in the first link to another tweet of this site, or None for a quote."""
     links = (tweet["entities"] or {}).get("urls")
     if not links or tweet.get("quote_of"):
         return None

@@ -13,7 +13,7 @@ from tweets import operations as tweets
 
 
 def find_users(ids: Iterable[str]) -> dict[str, Json]:
-    """By id. Empty while accounts is down or refuses the visitor: no page depends on them."""
+    """Returns the users by id, or nothing if accounts fails. Pages work without them."""
     try:
         responses = [accounts.look_up_users(ids=batch) for batch in _join(ids)]
     except (Unavailable, TooMany, Unauthenticated):
@@ -22,14 +22,14 @@ def find_users(ids: Iterable[str]) -> dict[str, Json]:
 
 
 def get_users_named(names: Iterable[str]) -> dict[str, Json]:
-    """By username in lower case, without those whom the visitor may not see."""
-    possible = (name for name in names if re.fullmatch(USERNAME, name))
-    responses = [accounts.look_up_users(usernames=batch) for batch in _join(possible)]
+    """Returns the users that the visitor may see, by lower-case username."""
+    valid_names = (name for name in names if re.fullmatch(USERNAME, name))
+    responses = [accounts.look_up_users(usernames=batch) for batch in _join(valid_names)]
     return {user["username"].lower(): user for response in responses for user in response["users"]}
 
 
 def get_tweets(ids: Iterable[str]) -> list[Json]:
-    """In the order given, without those that the visitor may not see."""
+    """Returns the tweets that the visitor may see, in the order of `ids`."""
     return [tweet for batch in _join(ids) for tweet in tweets.look_up_tweets(batch)["tweets"]]
 
 

@@ -17,7 +17,7 @@ _IS_OTHERS = Forbidden("this page was opened by another account: load it again, 
 
 
 class Sessions:
-    """Sets `request.visitor`. The view calls services in the visitor's name.
+    """Sets `request.visitor`. The view calls services on behalf of the visitor.
 
     A form does nothing if somebody else has logged in since its page was opened.
     """
@@ -36,7 +36,7 @@ class Sessions:
         except (ServiceError, *OUTAGES):
             token, request.awaits_token = None, True
         if request.awaits_token and "X-Visitor" in request.headers:
-            return show_error(request, IS_DOWN)  # the open page keeps what its visitor sees
+            return show_error(request, IS_DOWN)  # the open page stays as it is
         if token:
             request.visitor = read_visitor(token)
             request.viewer_id = request.visitor.id
@@ -62,6 +62,6 @@ class Sessions:
 
 
 def _is_others(request: Request) -> bool:
-    """Whether the form is from a page of somebody who was signed in before the visitor."""
+    """Returns whether the form is from a page of somebody who was signed in before the visitor."""
     sender = request.headers.get("X-Visitor") or request.POST.get("visitor")
     return bool(sender and request.viewer_id and sender != str(request.viewer_id))

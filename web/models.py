@@ -8,7 +8,7 @@ class Session(models.Model):
     key = models.CharField(primary_key=True, max_length=64)
     # the tokens that accounts gave it, encrypted by the cookie's secret
     tokens = models.BinaryField()
-    # the access token expires then
+    # when the access token expires
     expires_at = models.DateTimeField()
     # written by earlier versions only
     refreshing_until = models.DateTimeField(null=True)

@@ -1,4 +1,4 @@
-"""Template filters for a tweet's pictures. JSON of older processes has no `media`."""
+"""Template filters for a tweet's attachments. JSON of older processes has no `media`."""
 
 from string import ascii_lowercase, ascii_uppercase, digits
 
@@ -7,51 +7,54 @@ from hydration.shapes import Json
 _NOUNS = {"gif": "GIF", "video": "Video"}
 # https://github.com/woltapp/blurhash/blob/master/Algorithm.md
 _BASE83 = f"{digits}{ascii_uppercase}{ascii_lowercase}#$%*+,-.:;=?@[]^_{{|}}~"
-# The shapes that a single picture keeps, as width by height. Others are cropped.
+# A single attachment is cropped if its ratio of width to height is outside this range.
 _TALLEST, _WIDEST = 0.8, 3.0
 # Beyond this ratio of its sides, the short side of a preview is too small for a card.
 _LONGEST = 2
 
 
-def noun(picture: Json) -> str:
-    return _NOUNS.get(picture["kind"], "Picture")
+def noun(attachment: Json) -> str:
+    return _NOUNS.get(attachment["kind"], "Picture")
 
 
 def name_pictures(tweet: Json) -> str:
-    """Words in place of the pictures. The description of a sensitive one stays hidden."""
-    pictures = tweet.get("media")
-    if not pictures:
+    """Returns a text in place of the attachments. A sensitive tweet's description is left out."""
+    attachments = tweet.get("media")
+    if not attachments:
         return ""
-    name = f"{len(pictures)} pictures" if len(pictures) > 1 else noun(pictures[0])
-    alt = pictures[0]["alt"]
+    name = f"{len(attachments)} pictures" if len(attachments) > 1 else noun(attachments[0])
+    alt = attachments[0]["alt"]
     return f"{name}: {alt}" if alt and not tweet["sensitive"] else name
 
 
 def open_pictures(tweet: Json) -> list[Json]:
-    """Those that other sites may show without asking the reader."""
+    """Returns the attachments that other sites may show without a warning."""
     return [] if tweet["sensitive"] or tweet["content_warning"] else tweet.get("media", [])
 
 
-def card_source(picture: Json, is_large: bool = False) -> str:
-    """The address of the image in a card."""
-    short, long = sorted((picture["width"], picture["height"]))
-    return str(picture["url" if is_large or long > _LONGEST * short else "preview_url"])
+def card_source(attachment: Json, is_large: bool = False) -> str:
+    """Returns the URL of the image in a card."""
+    short, long = sorted((attachment["width"], attachment["height"]))
+    return str(attachment["url" if is_large or long > _LONGEST * short else "preview_url"])
 
 
-def frame_ratio(picture: Json) -> float:
-    ratio: float = picture["width"] / picture["height"]
+def frame_ratio(attachment: Json) -> float:
+    ratio: float = attachment["width"] / attachment["height"]
     return round(min(max(ratio, _TALLEST), _WIDEST), 3)
 
 
-def focus_classes(picture: Json) -> str:
-    """The focus in tenths from the left and the top. The pages' policy forbids inline styles."""
-    focus = picture["focus"]
+def focus_classes(attachment: Json) -> str:
+    """Returns CSS classes for the focus, in tenths from the left and the top.
+
+    The Content-Security-Policy forbids inline styles.
+    """
+    focus = attachment["focus"]
     return f"x{round(5 + 5 * focus['x'])} y{round(5 - 5 * focus['y'])}"
 
 
-def average_colour(picture: Json) -> str:
-    """Characters 3 to 6 of a blurhash hold it."""
+def average_colour(attachment: Json) -> str:
+    """Decodes the colour from characters 3 to 6 of the blurhash."""
     value = 0
-    for character in picture["blurhash"][2:6]:
+    for character in attachment["blurhash"][2:6]:
         value = value * len(_BASE83) + _BASE83.find(character)
     return f"#{value:06x}"

@@ -7,12 +7,12 @@ from common.errors import Invalid
 from grpc_services.words import MAX_POLL_OPTIONS, MIN_POLL_OPTIONS
 from hydration.shapes import Json
 
-_OPTIONS = tuple(f"poll_{place}" for place in range(1, MAX_POLL_OPTIONS + 1))
+_OPTIONS = tuple(f"poll_{number}" for number in range(1, MAX_POLL_OPTIONS + 1))
 _FLAGS = ("multiple", "hide_totals")
 
 
 def read_poll(form: Mapping[str, Any]) -> Json | None:
-    """None if no option is filled in. The operation validates the rest."""
+    """Returns None if no option is filled in. The operation validates the rest."""
     options = [text for name in _OPTIONS if (text := form.get(name, "").strip())]
     if not options:
         return None
@@ -31,7 +31,7 @@ def check_poll(poll: Json | None) -> None:
 
 
 def editable_poll(tweet: Json) -> Json | None:
-    """The tweet's poll as an edit would send it unchanged. None unless it is open."""
+    """Returns the poll as an edit would send it unchanged, or None unless it is open."""
     poll = tweet.get("poll")
     if not poll or poll["ended"]:
         return None
@@ -39,10 +39,10 @@ def editable_poll(tweet: Json) -> Json | None:
     return {"options": options} | {name: poll[name] for name in _FLAGS}
 
 
-def count_lost_voters(tweet: Json, asked: Json | None, *, is_new_question: bool) -> int:
-    """The number of people whose votes an edit would reset. `asked` is the edit's poll."""
+def count_lost_voters(tweet: Json, new_poll: Json | None, *, is_new_question: bool) -> int:
+    """Counts the people whose votes an edit would reset."""
     current = editable_poll(tweet)
-    if not current or not asked:
+    if not current or not new_poll:
         return 0
-    is_changed = is_new_question or any(asked.get(name) != current[name] for name in current)
+    is_changed = is_new_question or any(new_poll.get(name) != current[name] for name in current)
     return int(tweet["poll"]["num_voters"]) if is_changed else 0

@@ -10,26 +10,29 @@ from web.visitors import Request
 _PICTURES = ("avatar", "header")
 
 
-def read_pictures(typed: QueryDict, user: Json) -> dict[str, str]:
-    """The ids of the form's uploads by purpose; "" removes one. `user` gets their previews."""
-    chosen = {}
+def read_pictures(form: QueryDict, user: Json) -> dict[str, str]:
+    """Returns the uploads' ids by purpose, and sets their preview URLs in `user`.
+
+    An empty id removes the image.
+    """
+    image_ids = {}
     for purpose in _PICTURES:
-        if f"{purpose}_removed" in typed:
-            chosen[purpose] = ""
-        elif media_id := typed.get(f"{purpose}_id"):
-            chosen[purpose], user[f"{purpose}_url"] = media_id, find_preview(media_id)
-    return chosen
+        if f"{purpose}_removed" in form:
+            image_ids[purpose] = ""
+        elif media_id := form.get(f"{purpose}_id"):
+            image_ids[purpose], user[f"{purpose}_url"] = media_id, find_preview(media_id)
+    return image_ids
 
 
 def upload_pictures(request: Request, chosen: dict[str, str], user: Json) -> None:
     """Adds the files that a browser without scripts sends. Their crop is centred."""
-    refused = {}
+    errors = {}
     for purpose in request.FILES.keys() & _PICTURES:
         try:
             uploaded = upload_file(request.FILES[purpose], purpose=purpose)
         except Invalid as error:
-            refused[f"{purpose}_id"] = [error.message]
+            errors[f"{purpose}_id"] = [error.message]
         else:
             chosen[purpose], user[f"{purpose}_url"] = uploaded["id"], uploaded["preview_url"]
-    if refused:
-        raise Invalid("", fields=refused)
+    if errors:
+        raise Invalid("", fields=errors)

@@ -10,11 +10,11 @@ from web.visitors import SEARCHES_COOKIE, SEARCHES_PATH, Request, cookie_name
 
 MAX_SEARCHES = 6
 _KEPT = timedelta(days=30)
-_MAX_COOKIE = 2000  # bytes
+_MAX_COOKIE = 2000
 
 
 def read(request: Request) -> list[str]:
-    """The last one first. Those of another session have another signature."""
+    """Returns the searches, newest first. Another session's cookie fails the signature check."""
     if request.visitor is None:
         return []
     try:
@@ -24,12 +24,12 @@ def read(request: Request) -> list[str]:
 
 
 def add(request: Request, response: HttpResponse, text: str) -> None:
-    others = (one for one in read(request) if one.casefold() != text.casefold())
+    others = (search for search in read(request) if search.casefold() != text.casefold())
     _write(request, response, [text, *others][:MAX_SEARCHES])
 
 
 def remove(request: Request, response: HttpResponse, text: str) -> None:
-    if others := [one for one in read(request) if one != text]:
+    if others := [search for search in read(request) if search != text]:
         _write(request, response, others)
     else:
         clear(response)
@@ -40,7 +40,7 @@ def clear(response: HttpResponse) -> None:
 
 
 def _write(request: Request, response: HttpResponse, texts: Sequence[str]) -> None:
-    """Leaves out the oldest ones that don't fit."""
+    """Sets the cookie, without the oldest searches if it would be too long."""
     for number in range(len(texts), 0, -1):
         value = signing.dumps(texts[:number], salt=_salt(request), compress=True)
         if len(value) <= _MAX_COOKIE:

@@ -44,42 +44,44 @@ def of_ids(ids: Iterable[str], users: Mapping[str, Json]) -> list[Recipient]:
 
 
 def of_parent(parent: Json, viewer_id: int | None) -> list[Recipient]:
-    """Everybody in the tweet that is answered, its author first."""
-    mentioned = {one["user_id"]: one for one in parent["entities"]["mentions"]}
-    users = {one["id"]: one for one in (parent["author"], *parent.get("recipients", ())) if one}
+    """Returns the author of the parent, followed by its recipients or mentions."""
+    mentioned = {mention["user_id"]: mention for mention in parent["entities"]["mentions"]}
+    users = {user["id"]: user for user in (parent["author"], *parent.get("recipients", ())) if user}
     ids = [parent["user_id"], *parent.get("recipient_ids", mentioned)]
     return _others(of_ids(ids, mentioned | users), viewer_id)
 
 
 def of_texts(texts: Sequence[str], parent: Json | None, viewer_id: int | None) -> list[Recipient]:
-    """For a draft whose recipients follow from its texts: those whom all parts are meant for."""
+    """Infers a draft's recipients from its texts: the users for whom every post is meant."""
     first, *later = map(find_whole_names, texts)
     users = [parent and parent["author"], *get_users_named(first[:MAX_RECIPIENTS]).values()]
     people = [Recipient(user["id"], user["username"]) for user in users if user]
     for names in filter(None, later):
-        people = [one for one in people if one.username.lower() in names]
+        people = [recipient for recipient in people if recipient.username.lower() in names]
     return _others(people, viewer_id)
 
 
 def are_mixed(texts: Sequence[str], people: Sequence[Recipient]) -> bool:
-    """Whether the result of `of_texts` leaves out somebody whom a part of the thread names."""
-    named = {name for text in texts for name in find_whole_names(text)}
-    return len(texts) > 1 and not named <= {one.username.lower() for one in people}
+    """Returns whether a post of the thread mentions somebody who is not among `people`."""
+    mentioned_names = {name for text in texts for name in find_whole_names(text)}
+    return len(texts) > 1 and not mentioned_names <= {
+        recipient.username.lower() for recipient in people
+    }
 
 
-def read_ticked(said: QueryDict) -> list[Recipient]:
-    return [Recipient(*value.split(":", 1)) for value in said.getlist(FIELD)]
+def read_ticked(form: QueryDict) -> list[Recipient]:
+    return [Recipient(*value.split(":", 1)) for value in form.getlist(FIELD)]
 
 
-def read_line(said: QueryDict, viewer_id: int | None) -> list[Recipient]:
-    """The ticked and the typed recipients. Raises `Invalid`."""
-    people = _others([*read_ticked(said), *get_named(said.get(TYPED, ""), viewer_id)], viewer_id)
+def read_line(form: QueryDict, viewer_id: int | None) -> list[Recipient]:
+    """Returns the ticked and the typed recipients. Raises `Invalid`."""
+    people = _others([*read_ticked(form), *get_named(form.get(TYPED, ""), viewer_id)], viewer_id)
     _check_number(len(people))
     return people
 
 
 def get_named(text: str, viewer_id: int | None) -> list[Recipient]:
-    """The people of a list of names. Raises `Invalid`, in the same words for any hidden account."""
+    """Resolves a list of usernames. Raises the same `Invalid` for hidden and unknown users."""
     names = [word.lstrip(_SIGNS).rstrip(".:;!?") for word in text.replace(",", " ").split()]
     names = list(dict.fromkeys(filter(None, names)))
     _check_number(len(names))
@@ -96,7 +98,7 @@ def get_named(text: str, viewer_id: int | None) -> list[Recipient]:
 
 
 def take_leading(content: str, viewer_id: int | None) -> tuple[list[Recipient], str]:
-    """The people whose names begin the text, and the rest of it. Raises `Invalid` without any."""
+    """Returns the users named at the start of the text, and the rest. Raises `Invalid` for none."""
     leading = _LEADING.match(content)
     assert leading  # it may be empty
     if not (people := get_named(leading[0], viewer_id)):
@@ -116,17 +118,21 @@ def naming_refused(people: Sequence[Recipient]) -> Iterator[None]:
 
 
 def explain_refusal(fields: str, people: Sequence[Recipient]) -> str | None:
-    """None unless the text names a field `recipient_ids[i]`."""
-    places = set(map(int, _REFUSED.findall(fields)))
-    refused = (one for place, one in enumerate(people) if place in places)
-    names = ", ".join(one.name if one.username else "an unavailable account" for one in refused)
+    """Returns a message that names each user in a field `recipient_ids[i]`, or None."""
+    indexes = set(map(int, _REFUSED.findall(fields)))
+    refused = (recipient for index, recipient in enumerate(people) if index in indexes)
+    names = ", ".join(
+        recipient.name if recipient.username else "an unavailable account" for recipient in refused
+    )
     if not names:
         return None
     return f"{names} cannot get this message. To go on without them, remove them from the To line"
 
 
 def _others(people: Iterable[Recipient], viewer_id: int | None) -> list[Recipient]:
-    return list({one.id: one for one in people if one.id != str(viewer_id)}.values())
+    return list(
+        {recipient.id: recipient for recipient in people if recipient.id != str(viewer_id)}.values()
+    )
 
 
 def _check_number(number: int) -> None:

@@ -12,7 +12,7 @@ _GAP = Markup('<a class="rest" href="/t/{}">Show this thread</a>')
 
 
 def show_stories(feed: Json, *, viewer_id: int | None) -> Markup:
-    """Takes an answer of `GET /feed?view=conversations`."""
+    """Renders a response of `GET /feed?view=conversations`."""
     tweets = {tweet["id"]: tweet for tweet in feed["tweets"]}
     add_linked(feed["tweets"])
     names = find_parent_authors(feed["tweets"])
@@ -20,11 +20,16 @@ def show_stories(feed: Json, *, viewer_id: int | None) -> Markup:
     conversations = feed.get("conversations") or [
         {"tweet_ids": [id], "gaps_after": []} for id in tweets
     ]
-    stories = [
-        _show_story([tweets[id] for id in one["tweet_ids"]], one["gaps_after"], names, viewer_id)
-        for one in conversations
+    blocks = [
+        _show_story(
+            [tweets[id] for id in conversation["tweet_ids"]],
+            conversation["gaps_after"],
+            names,
+            viewer_id,
+        )
+        for conversation in conversations
     ]
-    return Markup("".join(stories))  # noqa: S704 cards are HTML
+    return Markup("".join(blocks))  # noqa: S704 cards are HTML
 
 
 def _show_story(
@@ -33,18 +38,18 @@ def _show_story(
     names: Mapping[str, str],
     viewer_id: int | None,
 ) -> str:
-    """A line joins the tweets of a chain. A reply that begins a chain says whom it answers."""
+    """A line joins the tweets of a chain. A reply that begins a chain names its parent's author."""
     chains: list[list[str]] = []
-    above = ""
+    previous_id = ""
     for tweet in tweets:
-        if tweet["parent_id"] == above or above in gaps_after:
+        if tweet["parent_id"] == previous_id or previous_id in gaps_after:
             chains[-1].append(show_card(tweet, viewer_id=viewer_id, among="thread"))
         else:
-            answered = names.get(tweet["parent_user_id"], "")
-            chains.append([show_card(tweet, viewer_id=viewer_id, answered=answered)])
-        above = tweet["id"]
-        if above in gaps_after:
-            chains[-1].append(_GAP.format(above))
+            parent_username = names.get(tweet["parent_user_id"], "")
+            chains.append([show_card(tweet, viewer_id=viewer_id, answered=parent_username)])
+        previous_id = tweet["id"]
+        if previous_id in gaps_after:
+            chains[-1].append(_GAP.format(previous_id))
     if len(tweets) == 1:
         return chains[0][0]
     joined = "".join(f"<div>{''.join(chain)}</div>" for chain in chains)

@@ -53,13 +53,13 @@ class _JoinLines(Extension):
 
 
 def environment(**options: Any) -> Environment:
-    """Called once in a process, by Django's backend, which turns escaping on.
+    """Builds the environment. Django's backend calls this once, and turns escaping on.
 
     A field that a tweet or a person lacks is shown as nothing. Jinja2 applies filters to constants
     when it compiles a template, so the names of static files and most icons cost a page nothing.
     """
-    made = _Environment(**options | {"undefined": ChainableUndefined, "extensions": [_JoinLines]})
-    made.filters |= {
+    jinja = _Environment(**options | {"undefined": ChainableUndefined, "extensions": [_JoinLines]})
+    jinja.filters |= {
         "address": address,
         "audience": audience,
         "average_colour": pictures.average_colour,
@@ -90,18 +90,18 @@ def environment(**options: Any) -> Environment:
         "unlinked": show_unlinked,
     }
     # Importing a macro in each template would take a fiftieth of a page's time.
-    made.globals["fresh"] = vars(made.get_template("web/fresh.html").module)["fresh"]
-    made.globals["next_link"] = vars(made.get_template("web/next_link.html").module)["next_link"]
-    made.globals["gallery"] = vars(made.get_template("web/gallery.html").module)["gallery"]
-    poll_fields = vars(made.get_template("web/poll_fields.html").module)["poll_fields"]
-    made.globals |= {"poll_fields": poll_fields, "no_poll_fields": poll_fields()}
-    made.globals["limits"] = media_limits
-    return made
+    jinja.globals["fresh"] = vars(jinja.get_template("web/fresh.html").module)["fresh"]
+    jinja.globals["next_link"] = vars(jinja.get_template("web/next_link.html").module)["next_link"]
+    jinja.globals["gallery"] = vars(jinja.get_template("web/gallery.html").module)["gallery"]
+    poll_fields = vars(jinja.get_template("web/poll_fields.html").module)["poll_fields"]
+    jinja.globals |= {"poll_fields": poll_fields, "no_poll_fields": poll_fields()}
+    jinja.globals["limits"] = media_limits
+    return jinja
 
 
 @cache
 def icon(name: str, label: str = "") -> SafeString:
-    """Decorative, unless it has a label."""
+    """Renders an icon. Screen readers skip it unless it has a label."""
     if label:
         return format_html(
             '<i class="i {}" role="img" aria-label="{}" title="{}"></i>', name, label, label
@@ -128,7 +128,7 @@ def address(tweet: Json) -> str:
 
 
 def place_of(tweet: Json) -> str:
-    """The chat of a message, or the page of another tweet."""
+    """Returns the URL of a direct message's chat, or of any other tweet's page."""
     chat_id = tweet.get("conversation_id")
     return f"/messages/{chat_id}" if chat_id else address(tweet)
 
@@ -138,13 +138,13 @@ def byline(user: Json | None) -> str:
 
 
 def warning_of(tweet: Json) -> str:
-    """The words that hide the text, if any. A sensitive tweet with pictures hides those instead."""
+    """Returns the warning that hides the text, if any. With media, `sensitive` hides only them."""
     hides_text = tweet.get("sensitive") and not tweet.get("media")
     return tweet.get("content_warning") or ("Sensitive" if hides_text else "")
 
 
 def preview(tweet: Json) -> str:
-    """The content for a short look, or the warning that hides it."""
+    """Returns a plain-text summary of the tweet, or the warning that hides it."""
     if warning := warning_of(tweet):
         return f"Content warning: {warning}"
     text: str = tweet["content"] or pictures.name_pictures(tweet)
@@ -152,7 +152,7 @@ def preview(tweet: Json) -> str:
 
 
 def shorten(number: int | None) -> str:
-    """1234 as 1.2K; nothing for 0, as buttons show it."""
+    """Formats 1234 as 1.2K, and 0 as an empty string."""
     if not number:
         return ""
     for size, letter in ((1_000_000, "M"), (1_000, "K")):

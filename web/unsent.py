@@ -1,6 +1,6 @@
-"""Forms whose text outlives an ended session and an outage: the browser keeps it for later.
+"""Saves the text of a form that could not be sent, because of an ended session or an outage.
 
-It is in a cookie, because an address would be in the history of the browser and in logs. A text
+The text is in a cookie, because a URL would end up in the browser's history and in logs. A text
 that is too long for the cookie stays in the open page, which can send it again.
 """
 
@@ -20,27 +20,28 @@ from web.visitors import Request
 
 _COOKIE = "unsent"
 _KEPT_SECONDS = 3600
-_MAX_COOKIE = 2800  # bytes; by default nginx allows 4 kB for all headers of a response
-# A field of a kept form. The pressed button is lost, too, so a composer only shows such a form.
+_MAX_COOKIE = 2800  # by default nginx allows 4 kB for all headers of a response
+# Marks a saved form whose files were lost. The pressed button is lost too, so the composer shows
+# such a form again instead of posting it.
 LOST_FILES = "lost_files"
 _ADD_FILES_AGAIN = "Your text is kept. Add your files and their descriptions again."
 _LOG_IN_BESIDE = "Your session has ended. Log in in another tab, then send this again."
 
 
 def form_page(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
-    """A page with a form, for people who are signed in. Sets `request.unsent` for it."""
+    """Decorates a view like `signed_in`, and restores a saved form in `request.unsent`."""
 
     @signed_in
-    def show_page(request: Request, **kwargs: Any) -> HttpResponse:
+    def signed_in_view(request: Request, **kwargs: Any) -> HttpResponse:
         if LOST_FILES in request.unsent and request.method != "POST":
             messages.info(request, _ADD_FILES_AGAIN)
         return view(request, **kwargs)
 
     @wraps(view)
-    def answer(request: Request, **kwargs: Any) -> HttpResponse:
+    def wrapper(request: Request, **kwargs: Any) -> HttpResponse:
         request.form_path = request.path
         request.unsent = QueryDict() if is_part(request) else _read(request)
-        response = show_page(request, **kwargs)
+        response = signed_in_view(request, **kwargs)
         if _must_wait(request, response):
             if request.method == "POST":
                 return _keep(request, request.POST, response)
@@ -48,12 +49,12 @@ def form_page(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
             response.delete_cookie(_COOKIE)
         return response
 
-    vars(answer)["keeps_text"] = True
-    return answer
+    vars(wrapper)["keeps_text"] = True
+    return wrapper
 
 
 def refuse_upload(request: Request, error: ServiceError) -> HttpResponse:
-    """The response to a form whose files were refused before its view ran.
+    """Returns the response to a form whose files were refused before its view ran.
 
     Only the fields that precede the files are kept, so templates put the file fields last.
     """
@@ -76,7 +77,10 @@ def refuse_upload(request: Request, error: ServiceError) -> HttpResponse:
 
 
 def _must_wait(request: Request, response: HttpResponse) -> bool:
-    """Until the log-in, or the end of an outage. During an outage scripts keep the text."""
+    """Returns whether the form must wait for a log-in or for the end of an outage.
+
+    During an outage, a script keeps the text itself.
+    """
     if response.status_code in TEMPORARY:
         return not is_part(request)
     return response.status_code == 401 or response.get("Location", "").startswith("/login?")
@@ -101,7 +105,7 @@ def _show_unsent(request: Request, form: QueryDict, **context: Any) -> HttpRespo
 
 
 def _dump(request: Request, form: QueryDict) -> str:
-    """The cookie's value. Empty if the form is too long."""
+    """Returns the cookie's value, which is empty if the form is too long."""
     value = signing.dumps([request.path, form.urlencode()], compress=True)
     return value if len(value) < _MAX_COOKIE else ""
 
@@ -113,7 +117,9 @@ def _set_cookie(response: HttpResponse, value: str) -> HttpResponse:
 
 
 def _read(request: Request) -> QueryDict:
-    """The kept form if it belongs to this page and was the visitor's, else an empty one."""
+    """Returns the saved form if it belongs to this page and visitor, and otherwise an empty
+    form.
+    """
     try:
         path, text = signing.loads(request.COOKIES.get(_COOKIE, ""), max_age=_KEPT_SECONDS)
     except signing.BadSignature:

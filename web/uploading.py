@@ -11,7 +11,7 @@ from hydration.shapes import Json
 from media import operations as media
 from web.visitors import Request
 
-_PLACES = range(1, media_limits.MAX_PER_TWEET + 1)  # of the file fields
+_PLACES = range(1, media_limits.MAX_PER_TWEET + 1)
 
 
 def upload_file(file: Any, **options: Any) -> Json:
@@ -26,80 +26,83 @@ def upload_file(file: Any, **options: Any) -> Json:
     return uploaded
 
 
-def list_attached(said: QueryDict) -> list[Json]:
-    """The `id` and the typed `alt` of each upload that a composer names, in its order."""
-    pairs = zip(said.getlist("media_id"), said.getlist("media_alt"), strict=False)
-    removed = said.getlist("media_removed")
-    attached = [{"id": id, "alt": _clean(alt)} for id, alt in pairs if id not in removed]
-    if len(attached) > media_limits.MAX_PER_TWEET:
+def list_attached(form: QueryDict) -> list[Json]:
+    """Returns the `id` and the typed `alt` of each upload that a composer names, in its order."""
+    pairs = zip(form.getlist("media_id"), form.getlist("media_alt"), strict=False)
+    removed = form.getlist("media_removed")
+    attachments = [{"id": id, "alt": _clean(alt)} for id, alt in pairs if id not in removed]
+    if len(attachments) > media_limits.MAX_PER_TWEET:
         raise Invalid(f"a tweet has at most {media_limits.MAX_PER_TWEET} pictures")
-    return attached
+    return attachments
 
 
-def attach_files(request: Request, attached: list[Json]) -> None:
-    """Appends the composer's files. Raises an error of one only after the others are appended."""
-    refused: list[ServiceError] = []
-    for place in _PLACES:
-        file = request.FILES.get(f"file_{place}")
+def attach_files(request: Request, attachments: list[Json]) -> None:
+    """Uploads the form's files and appends them. If one fails, it raises after trying the rest."""
+    errors: list[ServiceError] = []
+    for number in _PLACES:
+        file = request.FILES.get(f"file_{number}")
         if file is None:
             continue
-        alt = _clean(request.POST.get(f"alt_{place}", ""))
-        key = _find_key(request.POST.get("key"), place, file)
+        alt = _clean(request.POST.get(f"alt_{number}", ""))
+        key = _find_key(request.POST.get("key"), number, file)
         try:
             uploaded = upload_file(file, idempotency_key=key)
         except Unauthenticated:
             raise
         except ServiceError as error:
-            refused.append(type(error)(f"“{file.name}”: {error.message}"))
+            errors.append(type(error)(f"“{file.name}”: {error.message}"))
         else:
-            attached.append({"id": uploaded["id"], "alt": alt})
-    if refused:
-        raise refused[0]
+            attachments.append({"id": uploaded["id"], "alt": alt})
+    if errors:
+        raise errors[0]
 
 
-def describe(attached: list[Json]) -> None:
+def describe(attachments: list[Json]) -> None:
     """Saves the descriptions. Raises `Invalid` if an upload can't be posted now."""
-    for place, one in enumerate(attached, 1):
+    for number, attachment in enumerate(attachments, 1):
         try:
-            current = media.get_media(one["id"])["media"]
+            current = media.get_media(attachment["id"])["media"]
         except NotFound:
-            raise Invalid(f"picture {place} has expired: remove it, and add it again") from None
+            raise Invalid(f"picture {number} has expired: remove it, and add it again") from None
         if current["state"] == "failed":
             raise Invalid(current["error"])
         if current["state"] == "processing":
             raise Invalid("your video or GIF is still being processed: send this again in a moment")
-        if (current["alt"] or "") != one["alt"]:
-            media.update_media(one["id"], alt=one["alt"])
+        if (current["alt"] or "") != attachment["alt"]:
+            media.update_media(attachment["id"], alt=attachment["alt"])
 
 
-def show_again(said: QueryDict, attached: list[Json]) -> Json:
-    """The pictures' part of composer.html's context. `alts` are of files that were not accepted."""
-    typed = [_clean(said.get(f"alt_{place}", "")) for place in _PLACES]
-    used = {one["alt"] for one in attached}
+def show_again(form: QueryDict, attachments: list[Json]) -> Json:
+    """Returns the attachments for composer.html, and the `alts` of the refused files."""
+    typed_alts = [_clean(form.get(f"alt_{number}", "")) for number in _PLACES]
+    used_alts = {attachment["alt"] for attachment in attachments}
     return {
-        "attached": [one | {"preview_url": find_preview(one["id"])} for one in attached],
-        "alts": [alt for alt in typed if alt and alt not in used],
+        "attached": [
+            attachment | {"preview_url": find_preview(attachment["id"])}
+            for attachment in attachments
+        ],
+        "alts": [alt for alt in typed_alts if alt and alt not in used_alts],
     }
 
 
 def find_preview(media_id: str) -> str | None:
-    """None also while media is down, because the form must be shown with its text."""
+    """Returns None on any error, because the form must still be shown with its text."""
     try:
-        address: str | None = media.get_media(media_id)["media"]["preview_url"]
+        url: str | None = media.get_media(media_id)["media"]["preview_url"]
     except ServiceError:
         return None
-    return address
+    return url
 
 
 def _clean(alt: str) -> str:
     return alt.replace("\r\n", "\n").strip()
 
 
-def _find_key(form_key: str | None, place: int, file: Any) -> str | None:
+def _find_key(form_key: str | None, number: int, file: Any) -> str | None:
     """A form that is sent twice gets the same uploads, and so makes one tweet."""
     if not form_key:
         return None
-    digest = sha256(f"{form_key} {place} ".encode())
+    digest = sha256(f"{form_key} {number} ".encode())
     for chunk in file.chunks():
         digest.update(chunk)
     file.seek(0)

@@ -61,7 +61,7 @@ register_converter(Id, "draft")
 _PERSON = "@<username:name>"
 _TWEET = f"{_PERSON}/<tweet:tweet_id>"
 
-# Views by purpose. Reading changes nothing.
+# The views are grouped by the methods that they accept. These accept only GET and HEAD.
 READ: Mapping[str, Callable[..., HttpResponseBase]] = {
     "": timelines.index,
     "home": timelines.home,
@@ -120,7 +120,7 @@ LISTS: Mapping[str, tuple[Callable[..., HttpResponseBase], str]] = {
     f"{_PERSON}/following": (people.related, "following"),
     f"{_TWEET}/likes": (people.reactors, "likes"),
     f"{_TWEET}/reposts": (people.reactors, "reposts"),
-    **{address: (app_links.forward, address) for address in app_links.PAGES},
+    **{route: (app_links.forward, route) for route in app_links.PAGES},
 }
 FORMS = {
     "explore": explore.explore,
@@ -192,27 +192,27 @@ ACTIONS = {
 
 
 def _routes(
-    accept: Callable[[Any], Any], views: Mapping[str, Callable[..., HttpResponseBase]]
+    decorator: Callable[[Any], Any], views: Mapping[str, Callable[..., HttpResponseBase]]
 ) -> list[URLPattern]:
-    return [path(address, accept(view)) for address, view in views.items()]
+    return [path(route, decorator(view)) for route, view in views.items()]
 
 
 def _require_press(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
-    """Only forms call such a view. To whoever types its address, there is no such page."""
-    act = require_POST(view)
+    """Accepts only POST. A visitor who opens the URL gets a 404 instead of a 405."""
+    post_view = require_POST(view)
 
     @wraps(view)
-    def answer(request: HttpRequest, **kwargs: Any) -> HttpResponseBase:
+    def wrapper(request: HttpRequest, **kwargs: Any) -> HttpResponseBase:
         if request.method in ("GET", "HEAD"):
             raise Http404
-        return act(request, **kwargs)
+        return post_view(request, **kwargs)
 
-    return answer
+    return wrapper
 
 
 urlpatterns = [
     *_routes(require_safe, READ),
-    *(path(address, require_safe(view), {"kind": kind}) for address, (view, kind) in LISTS.items()),
+    *(path(route, require_safe(view), {"kind": kind}) for route, (view, kind) in LISTS.items()),
     *_routes(require_http_methods(["GET", "HEAD", "POST"]), FORMS),
     *_routes(_require_press, ACTIONS),
 ]

@@ -1,11 +1,11 @@
 """Visitors: browsers that are signed in by a cookie.
 
 The cookie holds a secret. Its hash finds the session, and it decrypts the session's tokens: neither
-the database nor the browser's scripts know them. A little before they expire, each request gets new
-ones. Requests that do so at once get the same refresh token.
+the database nor the browser's scripts know them. Shortly before the access token expires, a request
+refreshes it. Concurrent requests get the same new refresh token.
 
-Each process remembers access tokens for some seconds. That extends no session: services refuse the
-token of one that ended elsewhere.
+Each process caches access tokens for some seconds. That extends no session, because the services
+refuse the token of a session that has ended.
 """
 
 import hashlib
@@ -45,7 +45,7 @@ _REMEMBERED = timedelta(seconds=30)
 
 
 class Tokens(NamedTuple):
-    """As accounts' answer to a log-in has them."""
+    """The tokens in the response to a log-in."""
 
     token: str
     refresh: str
@@ -57,7 +57,7 @@ class Visitor:
 
     id: int
     username: str
-    email_state: str = ""  # empty if it needs no reminder; as old as the access token
+    email_state: str = ""  # from the access token; empty if no reminder is needed
 
     @property
     def page(self) -> str:
@@ -68,11 +68,11 @@ class Request(HttpRequest):
     """A request that came through `web.middleware.Sessions`."""
 
     visitor: Visitor | None
-    viewer_id: int | None  # the visitor's
+    viewer_id: int | None  # the visitor's id
     token: str | None  # the visitor's access token, which no page shows
-    awaits_token: bool  # signed in, but accounts gives no new token now: sees what strangers see
-    form_path: str  # the page of the form that is sent, if it has a text: see `web.unsent`
-    unsent: QueryDict  # what was typed on the page when the session had ended: see `web.unsent`
+    awaits_token: bool  # the token cannot be refreshed now, so the visitor counts as anonymous
+    form_path: str  # the page of the submitted form, if `web.unsent` saves its text
+    unsent: QueryDict  # the form that `web.unsent` saved for this page
     position: str  # where live updates of the page begin; empty if it has none
     asked_at: int  # when the request came, in milliseconds since 1970
     unread: int | None  # the number of notifications at that position, if it is known
@@ -84,7 +84,7 @@ def cookie_name(request: HttpRequest) -> str:
 
 
 def sign_in(request: HttpRequest, response: HttpResponse, answer: Json) -> None:
-    """Begins a session with the tokens that accounts answered."""
+    """Begins a session with the tokens from the response to a log-in."""
     secret, tokens = secrets.token_urlsafe(32), Tokens(answer["token"], answer["refresh"])
     Session.objects.create(key=_find_key(secret), **_fields(secret, tokens))
     response.set_cookie(
@@ -106,9 +106,13 @@ def forget_account(response: HttpResponse) -> None:
         response.delete_cookie(name)
 
 
-def remember_unread_chats(request: Request, response: HttpResponse, exist: bool) -> HttpResponse:
-    """The cookie lets every page show the mark of Messages without a query. Scripts renew it."""
-    if exist:
+def remember_unread_chats(
+    request: Request, response: HttpResponse, has_unread: bool
+) -> HttpResponse:
+    """The cookie lets every page show the unread badge of Messages without a query. Scripts renew
+    it.
+    """
+    if has_unread:
         response.set_cookie("chats", str(request.viewer_id), httponly=True, samesite="Lax")
     else:
         response.delete_cookie("chats")
@@ -128,7 +132,7 @@ def remember_locked(response: HttpResponse, is_locked: bool) -> None:
 
 
 def was_locked(request: HttpRequest) -> bool:
-    """Out of date after a change on another device."""
+    """Reads the cookie, which is out of date after a change on another device."""
     return bool(request.COOKIES.get("locked"))
 
 
@@ -147,12 +151,12 @@ def was_moderator(request: Request) -> bool:
 
 
 def own_avatar_url(request: Request) -> str:
-    """An address that leads to the visitor's picture, so a page needs no query for it."""
+    """Returns a URL that redirects to the visitor's avatar, so that a page needs no query."""
     return f"/avatars/me?v={request.viewer_id}.{request.COOKIES.get('face', '')}"
 
 
 def renew_avatar(response: HttpResponse) -> None:
-    """Changes `own_avatar_url`, so this browser shows a new picture at once."""
+    """Changes `own_avatar_url`, so this browser shows a new avatar at once."""
     response.set_cookie(
         "face", secrets.token_hex(4), max_age=AVATAR_SECONDS, httponly=True, samesite="Lax"
     )
@@ -188,22 +192,22 @@ def prune_sessions() -> int:
 
 
 def find_token(request: HttpRequest) -> str | None:
-    """The access token of the browser's session. None if there is none, or if it has ended."""
+    """Returns the access token of the browser's session, or None if it has no valid session."""
     secret = request.COOKIES.get(cookie_name(request))
     if not secret:
         return None
     key = _find_key(secret)
-    if remembered := caches["process"].get(key):
-        return str(remembered)
+    if cached_token := caches["process"].get(key):
+        return str(cached_token)
     session = Session.objects.filter(key=key).first()
     if session is None:
         return None
-    lasts = session.expires_at - _EARLY - timezone.now()
-    if lasts <= timedelta():
+    time_left = session.expires_at - _EARLY - timezone.now()
+    if time_left <= timedelta():
         with acting(token=None, address=client_address(request)):
             return _refresh(secret, session)
     token = read_tokens(secret, session).token
-    caches["process"].set(key, token, min(lasts, _REMEMBERED).total_seconds())
+    caches["process"].set(key, token, min(time_left, _REMEMBERED).total_seconds())
     return token
 
 
@@ -231,14 +235,14 @@ def _refresh(secret: str, session: Session) -> str | None:
 
 
 def _ask_for_tokens(refresh: str) -> Json:
-    """Asks twice, because the first answer may be lost: both have the same refresh token."""
+    """Retries once, in case the response was lost. Both calls return the same refresh token."""
     with suppress(Unavailable):
         return accounts.refresh_session(refresh)
     return accounts.refresh_session(refresh)
 
 
 def _fields(secret: str, tokens: Tokens) -> dict[str, Any]:
-    """The session's fields after it got these tokens."""
+    """Returns the session's fields after it got these tokens."""
     text = f"{tokens.token} {tokens.refresh}"
     return {
         "tokens": _cipher(secret).encrypt(text.encode()),
@@ -248,7 +252,7 @@ def _fields(secret: str, tokens: Tokens) -> dict[str, Any]:
 
 
 def read_tokens(secret: str, session: Session) -> Tokens:
-    """Only the cookie's secret decrypts them."""
+    """Decrypts the session's tokens with the cookie's secret."""
     token, refresh = _cipher(secret).decrypt(bytes(session.tokens)).decode().split()
     return Tokens(token, refresh)
 
@@ -268,6 +272,6 @@ def read_visitor(token: str) -> Visitor:
 
 
 def _claims(token: str) -> dict[str, Any]:
-    """Unverified: accounts gave us the token, and each service verifies it."""
+    """Decodes the token without verifying it. It came from accounts, and services verify it."""
     claims: dict[str, Any] = jwt.decode(token, options={"verify_signature": False})
     return claims

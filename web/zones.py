@@ -15,13 +15,15 @@ _REGIONS = ("Africa", "America", "Asia", "Atlantic", "Australia", "Europe", "Ind
 
 @cache
 def list_names() -> tuple[str, ...]:
-    """With former names, because browsers still report some, such as Asia/Calcutta."""
+    """Includes former names, because browsers still report some, such as Asia/Calcutta."""
     return ("UTC", *sorted(name for name in available_timezones() if "/" in name))
 
 
 @cache
 def group_by_region() -> dict[str, list[tuple[str, str]]]:
-    """Each zone's name and label. A label begins with the city, so typing it selects the zone."""
+    """Returns each zone's name and label. A label begins with the city, so typing it selects the
+    zone.
+    """
     groups: dict[str, list[tuple[str, str]]] = {region: [] for region in (*_REGIONS, "Other")}
     for name in list_names():
         region, *places = name.replace("_", " ").split("/")
@@ -48,9 +50,9 @@ def read_time(local: str, name: str) -> datetime:
     zone = ZoneInfo(name)
     try:
         moment = datetime.fromisoformat(local).replace(tzinfo=zone)
-        on_clocks = moment.astimezone(UTC).astimezone(zone)
+        round_trip = moment.astimezone(UTC).astimezone(zone)
     except (ValueError, OverflowError):
         raise Invalid("enter a date and a time, such as 2027-03-01 09:00") from None
-    if on_clocks != moment:
+    if round_trip != moment:
         raise Invalid("clocks skip this time when summer time begins; choose another one")
     return moment

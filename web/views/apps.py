@@ -1,4 +1,4 @@
-"""Third-party apps: the page on which a user allows one, and the list of the allowed ones."""
+"""Third-party apps: the consent page, and the list of authorized apps."""
 
 from collections.abc import Sequence
 from functools import wraps
@@ -39,7 +39,10 @@ _SHOWING_MESSAGES = (
 
 
 def keeps_opener(view: View) -> View:
-    """For the pages on the way to consent. Otherwise a web app takes its popup for closed."""
+    """Keeps `window.opener` on the way to the consent page.
+
+    Otherwise a web app would conclude that its popup was closed.
+    """
 
     @wraps(view)
     def respond(request: Request, **kwargs: Any) -> HttpResponse:
@@ -55,9 +58,9 @@ def keeps_opener(view: View) -> View:
 @keeps_opener
 @page
 def authorize(request: Request) -> HttpResponse:
-    """Asks every time, so an app never gets a token without a press."""
+    """Asks every time, so an app never gets a token without a click."""
     parameters = request.GET.dict()
-    asked = accounts.read_app_request(parameters)
+    app_request = accounts.read_app_request(parameters)
     request.form_path = request.get_full_path()  # a log-in leads back here
     if not request.visitor:
         return to_log_in(request)
@@ -66,11 +69,14 @@ def authorize(request: Request) -> HttpResponse:
         sign_out(request, response)
         return response
 
-    name, uri = asked["app"]["name"], asked["redirect_uri"]
+    name, uri = app_request["app"]["name"], app_request["redirect_uri"]
     if request.method != "POST":
         destination = None if uri in _OUT_OF_BAND else _name_destination(uri)
         return _show(
-            request, app=asked["app"], abilities=describe(asked["scopes"]), destination=destination
+            request,
+            app=app_request["app"],
+            abilities=describe(app_request["scopes"]),
+            destination=destination,
         )
     decision = accounts.decide_app_request(parameters, allow="allow" in request.POST)
     if uri in _OUT_OF_BAND:
@@ -96,12 +102,14 @@ def remove(request: Request, app_id: int) -> HttpResponse:
 
 
 def describe(scopes: Sequence[str]) -> list[str]:
-    """One sentence for each kind of access. Scopes that grant nothing have none."""
+    """Returns one sentence for each kind of access. Scopes that grant nothing have none."""
     sentences = [sentence for scope, sentence in _WHOLE_SCOPES.items() if scope in scopes]
     for kind, verb in (("read", "Read"), ("write", "Create and change")):
-        parts: list[Any] = [words for name, words in SUBJECTS.items() if f"{kind}:{name}" in scopes]
-        if parts and kind not in scopes:
-            sentences.append(f"{verb} your {get_text_list(parts, 'and')}")
+        subjects: list[Any] = [
+            words for name, words in SUBJECTS.items() if f"{kind}:{name}" in scopes
+        ]
+        if subjects and kind not in scopes:
+            sentences.append(f"{verb} your {get_text_list(subjects, 'and')}")
     shows_messages = any(covers(scopes, scope) for scope in _SHOWING_MESSAGES)
     if shows_messages and not covers(scopes, "read:statuses"):
         sentences.append("Read the tweets that this involves, including direct messages")
@@ -109,7 +117,7 @@ def describe(scopes: Sequence[str]) -> list[str]:
 
 
 def _name_destination(uri: str) -> str:
-    """The host of a website, which a user name before it could disguise, or an app's whole URI."""
+    """Returns an app's whole URI, or only a website's host, which `user@` could disguise."""
     scheme, _, rest = uri.partition("://")
     if scheme.lower() not in ("http", "https"):
         return uri

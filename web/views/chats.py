@@ -33,11 +33,11 @@ def chats(request: Request) -> HttpResponse:
 
 
 def read_list(open_id: str, *, cursor: str | None = None) -> Json:
-    """The context of chats_part.html, and the mark in the navigation."""
-    found = tweets.list_conversations(cursor=cursor)
+    """Returns the context of chats_part.html, and of the unread badge."""
+    page = tweets.list_conversations(cursor=cursor)
     return {
-        "chats": [present_row(chat) for chat in found["conversations"] if chat["last_tweet"]],
-        "chats_cursor": found["next"],
+        "chats": [present_row(chat) for chat in page["conversations"] if chat["last_tweet"]],
+        "chats_cursor": page["next"],
         "is_first_page": not cursor,
         "open_id": open_id,
         "unread_messages": _has_unread(),
@@ -46,7 +46,7 @@ def read_list(open_id: str, *, cursor: str | None = None) -> Json:
 
 @signed_in
 def unread(request: Request) -> HttpResponse:
-    """For the mark in the navigation."""
+    """Tells the navigation's badge whether there are unread chats."""
     has_unread = _has_unread()
     return remember_unread_chats(request, JsonResponse({"unread": has_unread}), has_unread)
 
@@ -66,35 +66,35 @@ def change(request: Request, chat_id: int, action: str) -> HttpResponse:
 
 @signed_in
 def choose(request: Request) -> HttpResponse:
-    """Offers those whom the visitor follows or searches for. `with` has those chosen before."""
+    """Offers followed users or search results. The parameter `with` lists the chosen users."""
     query = request.GET.get("q", "").strip().removeprefix("@")[:50]
-    found = (
+    page = (
         accounts.search_people(query)
         if query
         else accounts.list_following_of(str(request.viewer_id), cursor=request.GET.get("cursor"))
     )
     names = request.GET.get("with", "").replace(",", " ").split()
-    chosen = list(dict.fromkeys(names))[:MAX_RECIPIENTS]
+    chosen_names = list(dict.fromkeys(names))[:MAX_RECIPIENTS]
     people = [
         user
-        for user in found["users"]
-        if user["username"] not in chosen and user["id"] != str(request.viewer_id)
+        for user in page["users"]
+        if user["username"] not in chosen_names and user["id"] != str(request.viewer_id)
     ]
     return show_list(
         request,
         "chat_new.html",
         "chat_new.html",
-        cursor=None if query else found["next"],
+        cursor=None if query else page["next"],
         people=people,
         query=query,
-        chosen=chosen,
+        chosen=chosen_names,
         tweet_id=find_shared_id(request),
-        is_full=len(chosen) == MAX_RECIPIENTS,
+        is_full=len(chosen_names) == MAX_RECIPIENTS,
     )
 
 
 def find_shared_id(request: Request) -> int | None:
-    """The tweet of "Send in a message", which the URLs carry from its menu to the chat."""
+    """Returns the id of the tweet that the visitor shares with "Send in a message"."""
     return parse_id(request.GET.get("tweet", ""))
 
 

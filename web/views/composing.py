@@ -59,7 +59,7 @@ def compose(request: Request) -> HttpResponse:
 
 @signed_in
 def lengths(request: Request) -> HttpResponse:
-    """The length of each word, for the counter. A POST keeps the words out of logs."""
+    """Returns the length of each word, for the counter. A POST keeps the words out of logs."""
     words = request.POST.get("words", "")
     if len(words) > MAX_CHARACTERS:
         raise Invalid(f"words: must be at most {MAX_CHARACTERS} characters long")
@@ -68,28 +68,28 @@ def lengths(request: Request) -> HttpResponse:
 
 @signed_in
 def preview_link(request: Request) -> HttpResponse:
-    """For the button "Preview link". Its script asks again while the status is 202."""
-    found = media.preview_link(request.POST.get("content", ""))
-    if found["state"] != "ready":
-        return HttpResponse(status=202 if found["state"] == "waiting" else 204)
-    return show(request, "link_preview.html", link=found["link_preview"])
+    """Serves the button "Preview link". Its script asks again while the status is 202."""
+    response = media.preview_link(request.POST.get("content", ""))
+    if response["state"] != "ready":
+        return HttpResponse(status=202 if response["state"] == "waiting" else 204)
+    return show(request, "link_preview.html", link=response["link_preview"])
 
 
 @signed_in
 def name_recipients(request: Request) -> HttpResponse:
-    """For the To line: the people with these `names`, or those whose names begin the `content`."""
-    said, rest = request.POST, ""
-    if "names" in said:
-        to = recipients.get_named(said["names"], request.viewer_id)
+    """Renders the To line for `names`, or for the names at the start of `content`."""
+    form, rest = request.POST, ""
+    if "names" in form:
+        to = recipients.get_named(form["names"], request.viewer_id)
     else:
-        to, rest = recipients.take_leading(said.get("content", ""), request.viewer_id)
-    html = render_to_string("web/recipients.html", {"to": to, "answered": said.get("answered")})
+        to, rest = recipients.take_leading(form.get("content", ""), request.viewer_id)
+    html = render_to_string("web/recipients.html", {"to": to, "answered": form.get("answered")})
     return JsonResponse({"html": html, "rest": rest})
 
 
 @signed_in
 def complete(request: Request) -> HttpResponse:
-    """Options for the composer: people for `@al`, hashtags for `#sn`, and emoji for `:thumbs`."""
+    """Suggests people for `@al`, hashtags for `#sn`, and emoji for `:thumbs`."""
     text = request.GET.get("text", "")
     sign, name = text[:1], text[1:]
     return show(
@@ -104,42 +104,44 @@ def complete(request: Request) -> HttpResponse:
 
 
 def _post(request: Request) -> HttpResponse:
-    """Answers with the new card, or goes to the next page. A refused text is shown again."""
-    said = request.POST
-    attached = uploading.list_attached(said)
-    if LOST_FILES in said:
-        return show(request, "compose.html", **fill_again(request, said, attached))
+    """Responds with the new card, or goes to the next page. A refused text is shown again."""
+    form = request.POST
+    attachments = uploading.list_attached(form)
+    if LOST_FILES in form:
+        return show(request, "compose.html", **fill_again(request, form, attachments))
     try:
-        part = read_part(request, attached)
-        address = read_address(request)
-        with recipients.naming_refused(address.to):
-            response = (drafting.begin if said.get("do") else _post_now)(request, part, address)
+        fields = read_part(request, attachments)
+        destination = read_address(request)
+        with recipients.naming_refused(destination.to):
+            response = (drafting.begin if form.get("do") else _post_now)(
+                request, fields, destination
+            )
     except Unauthenticated:
         raise
     except ServiceError as error:
         if is_part(request):
             raise
-        context, errors = fill_again(request, said, attached), problems(error, "content")
+        context, errors = fill_again(request, form, attachments), problems(error, "content")
         return show(request, "compose.html", status=422, errors=errors, **context)
-    languages.remember(response, said.get("language", ""))
+    languages.remember(response, form.get("language", ""))
     return response
 
 
-def _post_now(request: Request, part: Json, address: Address) -> HttpResponse:
-    post = partial(tweets.reply, address.reply_to) if address.reply_to else tweets.post
-    visibility: Any = address.visibility or None  # the operation validates it
+def _post_now(request: Request, fields: Json, destination: Address) -> HttpResponse:
+    post = partial(tweets.reply, destination.reply_to) if destination.reply_to else tweets.post
+    visibility: Any = destination.visibility or None  # the operation validates it
     try:
         tweet = post(
-            **part,
+            **fields,
             visibility=visibility,
-            recipient_ids=address.recipient_ids or None,
-            idempotency_key=find_key(request.POST, part, address),
+            recipient_ids=destination.recipient_ids or None,
+            idempotency_key=find_key(request.POST, fields, destination),
         )["tweet"]
     except NotFound:
-        if not (address.to and address.reply_to):
+        if not (destination.to and destination.reply_to):
             raise
         # A block hides the parent. Without it, the refusal names the person.
-        return _post_now(request, part, address._replace(reply_to=""))
+        return _post_now(request, fields, destination._replace(reply_to=""))
     response = _show_posted(request, tweet)
     if not visibility and tweet["visibility"] == "followers" and not tweet["parent_id"]:
         remember_locked(response, True)
@@ -149,7 +151,7 @@ def _post_now(request: Request, part: Json, address: Address) -> HttpResponse:
 def _show_posted(request: Request, tweet: Json) -> HttpResponse:
     if is_part(request):  # only a thread shows a new reply at once
         add_linked([tweet])
-        among = "thread" if tweet["parent_id"] else ""
-        card = show_card(tweet, viewer_id=request.viewer_id, among=among)
+        placement = "thread" if tweet["parent_id"] else ""
+        card = show_card(tweet, viewer_id=request.viewer_id, among=placement)
         return HttpResponse(card, headers={"X-Posted": place_of(tweet)})
     return redirect(place_of(tweet))

@@ -38,7 +38,9 @@ def design(request: Request) -> HttpResponse:
 
 
 def _samples(theme: str, number: int) -> Json:
-    """The samples of one theme. Each theme has ids of its own, because a page has each id once."""
+    """Returns the samples of one theme. Each theme has ids of its own, because a page has each id
+    once.
+    """
     first, second = ({"id": str(1 + 2 * number + n)} for n in range(2))
     tag = {"tag": "winter", "start": 15, "end": 22}
     tagged = TWEET_EXAMPLE | first
@@ -59,6 +61,5 @@ def _samples(theme: str, number: int) -> Json:
 
 
 def _find(file: str, pattern: str) -> list[str]:
-    """Names in a stylesheet."""
     text = Path(str(finders.find(f"web/{file}"))).read_text()
     return re.findall(pattern, text, re.MULTILINE)

@@ -33,31 +33,31 @@ from web.visitors import Request
 @signed_in
 def overview(request: Request, kind: str) -> HttpResponse:
     read = tweets.list_scheduled if kind == "scheduled" else tweets.list_drafts
-    found, zone = read(cursor=request.GET.get("cursor")), zones.choose(request)
-    drafts = present_all(found[kind], zone)
+    page, zone = read(cursor=request.GET.get("cursor")), zones.choose(request)
+    drafts = present_all(page[kind], zone)
     return show_list(
-        request, "drafts.html", "drafts_part.html", cursor=found["next"], drafts=drafts, kind=kind
+        request, "drafts.html", "drafts_part.html", cursor=page["next"], drafts=drafts, kind=kind
     )
 
 
 @signed_in
 def schedule(request: Request, draft_id: str) -> HttpResponse:
-    said, zone = request.POST, zones.choose(request)
+    form, zone = request.POST, zones.choose(request)
     draft = present(tweets.get_draft(draft_id)["draft"], zone)
 
     def save() -> HttpResponse:
-        if "cancel" in said:
+        if "cancel" in form:
             tweets.change_draft(draft_id, scheduled_at="")
             messages.success(request, "It is a draft again, and won't be posted.")
             return redirect("/drafts")
         if lacks_recipients(draft):
             return _ask_for_recipients(request, draft)
-        moment = zones.read_time(said.get("time", ""), said.get("zone", ""))
+        moment = zones.read_time(form.get("time", ""), form.get("zone", ""))
         with explaining(is_thread=len(draft["parts"]) > 1), naming_refused(draft["to"]):
             tweets.change_draft(draft_id, scheduled_at=format_time(moment))
         messages.success(request, "It is scheduled.")
         response = redirect("/drafts/scheduled")
-        zones.remember(response, said["zone"])
+        zones.remember(response, form["zone"])
         return response
 
     soon = (timezone.now() + timedelta(hours=2)).replace(minute=0)
@@ -68,9 +68,9 @@ def schedule(request: Request, draft_id: str) -> HttpResponse:
         save,
         draft=draft,
         back=list_of(draft),
-        suggested=None if said else format_time(suggested),
-        time=said.get("time", f"{suggested:%Y-%m-%dT%H:%M}"),
-        zone=said.get("zone", zone.key),
+        suggested=None if form else format_time(suggested),
+        time=form.get("time", f"{suggested:%Y-%m-%dT%H:%M}"),
+        zone=form.get("zone", zone.key),
         zones=zones.group_by_region(),
     )
 
@@ -93,33 +93,35 @@ def post_now(request: Request, draft_id: str) -> HttpResponse:
         if lacks_recipients(draft := tweets.get_draft(draft_id)["draft"]):
             return _ask_for_recipients(request, draft)
     try:
-        return post(request, draft_id, key=f"post draft {draft_id}")
+        return publish(request, draft_id, key=f"post draft {draft_id}")
     except NotFound:
         messages.error(request, "This draft has already been posted or deleted.")
         return redirect("/drafts")
 
 
-def post(
+def publish(
     request: Request, draft_id: str, *, key: str | None, known: Sequence[Recipient] = ()
 ) -> HttpResponse:
-    """Goes to the new tweet, or opens the refused part. Raises `NotFound` if the draft is gone.
+    """Posts the draft, and redirects to the tweet or to the post that was refused.
 
-    `known` has the names that the form showed.
+    Raises `NotFound` if the draft is gone. `form_recipients` supplies the names for an error.
     """
     try:
-        posted = tweets.post_draft(draft_id, idempotency_key=key)["tweets"]
+        new_tweets = tweets.post_draft(draft_id, idempotency_key=key)["tweets"]
     except Unauthenticated:
         raise
     except ServiceError as error:
         draft = present(tweets.get_draft(draft_id)["draft"], zones.choose(request))
-        shown = {one.id: one for one in known}
+        by_id = {recipient.id: recipient for recipient in known}
         refusal = explain_refusal(
-            " ".join(error.fields), [shown.get(one.id, one) for one in draft["to"]]
+            " ".join(error.fields),
+            [by_id.get(recipient.id, recipient) for recipient in draft["to"]],
         )
         reason = refusal or explain(error, is_thread=len(draft["parts"]) > 1)
         messages.error(request, f"Saved, but not posted: {reason}.")
         return redirect(f"/drafts/{draft_id}?part={find_place(error)}")
-    return redirect(place_of(posted[0]) if posted else "/home")  # a repeat may find them deleted
+    # a repeat may find them deleted
+    return redirect(place_of(new_tweets[0]) if new_tweets else "/home")
 
 
 def _ask_for_recipients(request: Request, draft: Json) -> HttpResponse:

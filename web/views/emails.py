@@ -12,15 +12,15 @@ from web.visitors import Request, end_session, sign_in
 
 @signed_in
 def email(request: Request) -> HttpResponse:
-    typed = request.POST.get("email", "")
+    new_email = request.POST.get("email", "")
 
     def save() -> HttpResponse:
-        accounts.change_email(email=typed, password=request.POST.get("password", ""))
+        accounts.change_email(email=new_email, password=request.POST.get("password", ""))
         messages.success(request, "A link is on its way to the new address.")
         return redirect("/settings/email")
 
-    facts = accounts.get_email() | {"sends_email": accounts.get_site()["sends_email"]}
-    return submit(request, "settings_email.html", save, typed=typed, **facts)
+    context = accounts.get_email() | {"sends_email": accounts.get_site()["sends_email"]}
+    return submit(request, "settings_email.html", save, typed=new_email, **context)
 
 
 @signed_in
@@ -61,7 +61,7 @@ def confirm(request: Request) -> HttpResponse:
 
 @page
 def release(request: Request) -> HttpResponse:
-    """Waits for a press, because mail scanners open links."""
+    """Asks for a confirmation, because mail scanners open links."""
     link = _read_link(request)
 
     def save() -> HttpResponse:

@@ -20,7 +20,6 @@ _TABS = ("top", "newest", "people")
 _LONGEST_NAME = 50
 # `times.js` stores the time zone in which it shows the dates of tweets.
 _ZONE_COOKIE = "browser_zone"
-# Numbers of people.
 _SUGGESTED = 5
 _ABOVE_TWEETS = 3
 _IN_THEIR_TAB = 50
@@ -31,35 +30,35 @@ def explore(request: Request) -> HttpResponse:
     """POST removes a recent search, or all of them."""
     if request.method == "POST":
         return _forget(request)
-    words = " ".join(request.GET.get("q", "").split())
-    if not words:
+    query = " ".join(request.GET.get("q", "").split())
+    if not query:
         return _show_news(request)
-    if (url := parse_tweet_url(words)) and url.host == request.get_host().lower():
-        return redirect(f"/t/{url.tweet_id}")  # also a tweet that no search finds
-    if (profile := parse_profile_url(words)) and profile.host == request.get_host().lower():
+    if (url := parse_tweet_url(query)) and url.host == request.get_host().lower():
+        return redirect(f"/t/{url.tweet_id}")  # works even for a tweet that is not indexed
+    if (profile := parse_profile_url(query)) and profile.host == request.get_host().lower():
         return redirect(f"/@{profile.username}")
     if request.visitor is None:
-        return show(request, "search.html", words=words)
-    response = _show_results(request, words)
+        return show(request, "search.html", words=query)
+    response = _show_results(request, query)
     if not is_part(request):
-        recent_searches.add(request, response, words)
+        recent_searches.add(request, response, query)
     return response
 
 
 def _show_news(request: Request) -> HttpResponse:
     is_trending = request.GET.get("tab") == "trending"
     read = tweets.list_trending_tweets if is_trending else tweets.list_public
-    found = read(cursor=request.GET.get("cursor"))
-    others: dict[str, Any] = {"is_trending": is_trending}
+    tweet_page = read(cursor=request.GET.get("cursor"))
+    context: dict[str, Any] = {"is_trending": is_trending}
     if is_part(request):
-        return show_tweets(request, "explore.html", found, **others)
-    others |= {
+        return show_tweets(request, "explore.html", tweet_page, **context)
+    context |= {
         "trends": tweets.list_trends()["trends"][:8],
         "recent": recent_searches.read(request),
     }
     if request.visitor:
-        others["suggestions"] = accounts.suggest(limit=_SUGGESTED)["suggestions"]
-    return show_tweets(request, "explore.html", found, **others)
+        context["suggestions"] = accounts.suggest(limit=_SUGGESTED)["suggestions"]
+    return show_tweets(request, "explore.html", tweet_page, **context)
 
 
 def _show_results(request: Request, words: str) -> HttpResponse:
@@ -86,8 +85,8 @@ def _show_results(request: Request, words: str) -> HttpResponse:
     context |= {name: results.get(name) for name in ("partial", "unknown_operators")}
     if tab == "top" and not cursor:
         context["people"] = _find_people(words, _ABOVE_TWEETS)
-    found = {"tweets": results["results"], "next": results["next"]}
-    return show_tweets(request, "search.html", found, total=results["total"], **context)
+    tweet_page = {"tweets": results["results"], "next": results["next"]}
+    return show_tweets(request, "search.html", tweet_page, total=results["total"], **context)
 
 
 def _find_zone(request: Request) -> str:
@@ -96,7 +95,7 @@ def _find_zone(request: Request) -> str:
 
 
 def _find_people(words: str, limit: int) -> list[Json]:
-    """A hashtag or an excluded word is no name with a letter wrong."""
+    """Skips hashtags and excluded words, which the fuzzy search would take for misspelt names."""
     if len(words) > _LONGEST_NAME or words.startswith(("#", "-")):
         return []
     return list(accounts.search_people(words, limit=limit)["users"])

@@ -24,28 +24,28 @@ _PLACES = {
     "public": "Explore, hashtags and search",
 }
 _NEW: Json = {"whole_word": True, "contexts": list(_PLACES), "action": "hide"}
-_KEEP = "keep"  # in place of a duration: the filter ends when it would have
+_KEEP = "keep"  # this choice leaves the filter's end unchanged
 
 
 @form_page
 def overview(request: Request) -> HttpResponse:
-    """From a tweet's menu, it shows that tweet, offers its first hashtag, and leads back."""
+    """Lists the muted words. If opened from a tweet, it offers that tweet's first hashtag."""
 
     def save() -> HttpResponse:
-        made = accounts.create_filter(**_read_fields(request))["filter"]
-        messages.success(request, f"You muted “{made['phrase']}”.")
+        new_filter = accounts.create_filter(**_read_fields(request))["filter"]
+        messages.success(request, f"You muted “{new_filter['phrase']}”.")
         return back(request, _PAGE)
 
     tweet = _find_tweet(request)
-    tags = [f"#{one['tag']}" for one in tweet["entities"]["hashtags"]] if tweet else []
+    tags = [f"#{hashtag['tag']}" for hashtag in tweet["entities"]["hashtags"]] if tweet else []
     origin = find_origin(request) if tweet or request.POST else ""
-    found = accounts.list_filters(cursor=request.GET.get("cursor"), limit=MAX_LIMIT)
+    page = accounts.list_filters(cursor=request.GET.get("cursor"), limit=MAX_LIMIT)
     return submit(
         request,
         "filters.html",
         save,
-        filters=found["filters"],
-        cursor=found["next"],
+        filters=page["filters"],
+        cursor=page["next"],
         tweet=tweet,
         next=origin,
         back=origin,
@@ -82,23 +82,23 @@ def _find_tweet(request: Request) -> Json | None:
 
 
 def _form(request: Request, stored: Json) -> Json:
-    """The context of `filter_fields.html`."""
-    kept = {_KEEP: "As before"} if stored.get("until") else {}
+    """Returns the context of `filter_fields.html`."""
+    keep_option = {_KEEP: "As before"} if stored.get("until") else {}
     return {
         "form": _read_typed(request) if request.POST or request.unsent else stored,
         "places": _PLACES,
-        "durations": (kept | DURATIONS).items(),
+        "durations": (keep_option | DURATIONS).items(),
     }
 
 
 def _read_typed(request: Request) -> Json:
-    typed = request.POST or request.unsent
+    form = request.POST or request.unsent
     return {
-        "phrase": typed.get("phrase", ""),
-        "whole_word": "whole_word" in typed,
-        "contexts": typed.getlist("contexts"),
-        "action": typed.get("effect"),  # a field named `action` would hide the form's attribute
-        "duration": typed.get("duration", ""),
+        "phrase": form.get("phrase", ""),
+        "whole_word": "whole_word" in form,
+        "contexts": form.getlist("contexts"),
+        "action": form.get("effect"),  # a field named `action` would hide the form's attribute
+        "duration": form.get("duration", ""),
     }
 
 

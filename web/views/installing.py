@@ -22,7 +22,7 @@ def manifest(request: HttpRequest) -> HttpResponse:
         }
         for name, size, purpose in _ICONS
     ]
-    described = {
+    content = {
         "id": "/home",
         "name": settings.SITE_NAME,
         "short_name": settings.SITE_NAME,
@@ -34,7 +34,7 @@ def manifest(request: HttpRequest) -> HttpResponse:
         "icons": icons,
     }
     return JsonResponse(
-        described,
+        content,
         content_type="application/manifest+json",
         headers={"Cache-Control": "public, max-age=86400"},
     )

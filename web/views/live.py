@@ -11,7 +11,8 @@ from web.visitors import Request
 
 @signed_in
 def ticket(request: Request) -> HttpResponse:
-    """Issues a ticket for one connection to live updates. Answers 204 if this server has none.
+    """Issues a ticket for one connection to live updates. Responds with 204 if this server has
+    none.
 
     In production the proxy sends /live to a server of its own.
     """

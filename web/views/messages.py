@@ -29,7 +29,7 @@ _PAGE_SIZE = 30
 @takes_files
 @form_page
 def begin(request: Request, names: str) -> HttpResponse:
-    """The chat with these people, which is empty if it does not exist yet."""
+    """Opens the chat with these people, which is empty if it does not exist yet."""
     if _is_sending(request):
         return _open_with(request, request.POST["to"].split(","))
     user_ids = _get_user_ids(names.split(",")) - {str(request.viewer_id)}
@@ -48,7 +48,7 @@ def chat(request: Request, chat_id: int) -> HttpResponse:
 
 @signed_in
 def send(request: Request) -> HttpResponse:
-    """For outbox.js, which keeps a message until it is sent, also after the session has ended."""
+    """Sends a message for outbox.js, which keeps it until then, even if the session ends."""
     tweet = _send(request, request.POST.get("to", "").split(","), [])
     return JsonResponse({"id": tweet["id"]})
 
@@ -56,9 +56,9 @@ def send(request: Request) -> HttpResponse:
 def _get_user_ids(names: Sequence[str]) -> set[str]:
     if len(names) > MAX_RECIPIENTS:
         raise Invalid(f"Choose at most {MAX_RECIPIENTS} people.")
-    visible = get_users_named(names)
-    user_ids = {user["id"] for user in visible.values()}
-    for name in {name.lower() for name in names} - visible.keys():
+    visible_users = get_users_named(names)
+    user_ids = {user["id"] for user in visible_users.values()}
+    for name in {name.lower() for name in names} - visible_users.keys():
         user = accounts.get_user(name)["user"]
         if user["relation"]["blocking"]:
             raise Invalid(f"You block @{user['username']}. Unblock them to write a message.")
@@ -67,52 +67,52 @@ def _get_user_ids(names: Sequence[str]) -> set[str]:
 
 
 def _is_sending(request: Request) -> bool:
-    """Such a form keeps its text, even if its chat or one of its people is gone by now."""
+    """Returns whether a message is submitted. Its text is kept even if the chat is gone."""
     return "to" in request.POST and "carry" not in request.POST
 
 
 def _open_with(request: Request, user_ids: Collection[str]) -> HttpResponse:
     chat = tweets.find_conversation(",".join(user_ids))["conversation"]
     try:
-        found = _read_page(request, chat["id"])
+        response = _read_page(request, chat["id"])
     except NotFound:
         return _show_or_send(request, chat)
     if request.method != "POST" and not request.unsent and not is_part(request):
         tweet_id = find_shared_id(request)
         return redirect(f"/messages/{chat['id']}" + (f"?tweet={tweet_id}" if tweet_id else ""))
-    return _open(request, found)
+    return _open(request, response)
 
 
 def _read_page(request: Request, chat_id: str) -> Json:
     return tweets.get_conversation(chat_id, cursor=request.GET.get("cursor"), limit=_PAGE_SIZE)
 
 
-def _open(request: Request, found: Json) -> HttpResponse:
+def _open(request: Request, response: Json) -> HttpResponse:
     """The first page marks the chat as read. A muted chat never says that it is unread."""
     cursor = request.GET.get("cursor")
-    chat, page = found["conversation"], found["tweets"]
+    chat, page = response["conversation"], response["tweets"]
     if (chat["unread"] or chat["muted"]) and page and not cursor:
         tweets.mark_conversation_read(chat["id"], page[0]["id"])
-    return _show_or_send(request, chat, page, found["next"])
+    return _show_or_send(request, chat, page, response["next"])
 
 
 def _show_or_send(
-    request: Request, found: Json, page: Sequence[Json] = (), cursor: str | None = None
+    request: Request, conversation: Json, page: Sequence[Json] = (), cursor: str | None = None
 ) -> HttpResponse:
     """A form with `carry` comes from another chat. Its text is shown here, and not sent."""
-    chat, typed = present_chat(found), request.POST or request.unsent
-    attached: list[Json] = []
+    chat, form = present_chat(conversation), request.POST or request.unsent
+    attachments: list[Json] = []
     error = ""
     try:
         if request.method != "POST":
-            attached = uploading.list_attached(typed)
-        elif "carry" in typed:
-            attached = uploading.list_attached(typed)
-            uploading.attach_files(request, attached)
+            attachments = uploading.list_attached(form)
+        elif "carry" in form:
+            attachments = uploading.list_attached(form)
+            uploading.attach_files(request, attachments)
         else:
             # A name in the URL may have changed hands since the form was shown.
-            recipient_ids = typed.get("to", ",".join(chat["member_ids"])).split(",")
-            tweet = _send(request, recipient_ids, attached)
+            recipient_ids = form.get("to", ",".join(chat["member_ids"])).split(",")
+            tweet = _send(request, recipient_ids, attachments)
             return redirect(f"/messages/{tweet['conversation_id']}")
     except ServiceError as refusal:
         if isinstance(refusal, Unauthenticated) or is_part(request):
@@ -133,40 +133,43 @@ def _show_or_send(
     }
     if is_part(request):
         return show(request, "chat_part.html", **context)
-    context |= read_list(chat["id"]) | uploading.show_again(typed, attached)
+    context |= read_list(chat["id"]) | uploading.show_again(form, attachments)
     response = show(
         request,
         "chat.html",
         status=422 if error else 200,
         error=error,
-        content=typed.get("content", _link_to_shared(request)),
-        sensitive="sensitive" in typed,
+        content=form.get("content", _link_to_shared(request)),
+        sensitive="sensitive" in form,
         max_length=MAX_MESSAGE_LENGTH,
-        key=typed.get("key") or f"{random.getrandbits(64):016x}",  # as the composer's
+        key=form.get("key") or f"{random.getrandbits(64):016x}",  # as in the composer
         **context,
     )
     return remember_unread_chats(request, response, context["unread_messages"])
 
 
 def _link_to_shared(request: Request) -> str:
-    """Only fills the form. The link shows its tweet to nobody who could not read it before."""
+    """Returns the shared tweet's URL for the form. A link gives nobody new access to the tweet."""
     tweet_id = find_shared_id(request)
     return request.build_absolute_uri(f"/t/{tweet_id}") if tweet_id else ""
 
 
-def _send(request: Request, recipient_ids: list[str], attached: list[Json]) -> Json:
-    """Fills `attached`, so that a refused form keeps its uploads. The same form posts once."""
-    typed = request.POST
-    attached += uploading.list_attached(typed)
-    uploading.attach_files(request, attached)
-    uploading.describe(attached)
-    content = typed.get("content", "").replace("\r\n", "\n").strip()
-    if not content and not attached:
+def _send(request: Request, recipient_ids: list[str], attachments: list[Json]) -> Json:
+    """Fills `attachments`, so that a refused form keeps its uploads. The same form posts once."""
+    form = request.POST
+    attachments += uploading.list_attached(form)
+    uploading.attach_files(request, attachments)
+    uploading.describe(attachments)
+    content = form.get("content", "").replace("\r\n", "\n").strip()
+    if not content and not attachments:
         raise Invalid("write a message, or add a picture")
     options: Json = {"recipient_ids": recipient_ids}
-    if attached:
-        options |= {"media_ids": [one["id"] for one in attached], "sensitive": "sensitive" in typed}
-    key = typed.get("key") and sha256(orjson.dumps([typed["key"], content, options])).hexdigest()
+    if attachments:
+        options |= {
+            "media_ids": [attachment["id"] for attachment in attachments],
+            "sensitive": "sensitive" in form,
+        }
+    key = form.get("key") and sha256(orjson.dumps([form["key"], content, options])).hexdigest()
     try:
         tweet: Json = tweets.post(content, idempotency_key=key or None, **options)["tweet"]
     except Invalid as error:

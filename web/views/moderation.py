@@ -30,7 +30,7 @@ _SUSPENDED = "/suspended"
 _COOKIE = "suspension"
 _TWEET_LINK = re.compile(r"(?:^|/)([0-9]{1,19})/?(?:[?#].*)?$")
 _OFFERED = 20  # as many tweets as a report takes
-_READ = 100  # the chats, and the messages of one, among which the form looks for the user's
+_READ = 100  # the form searches this many chats and messages for the reported user
 # The heading of each kind of action, and its consequence.
 _KINDS = {
     "warn": ("You were warned", "Your account works as before."),
@@ -55,11 +55,11 @@ _KINDS = {
 @signed_in
 def choose(request: Request) -> HttpResponse:
     """Asks for a username, because a block hides the profile and its menu."""
-    typed = request.GET.get("username", "")
-    name = typed.strip().removeprefix("@")
+    value = request.GET.get("username", "")
+    name = value.strip().removeprefix("@")
     if re.fullmatch(USERNAME, name):
         return redirect(f"/@{name}/report")
-    return show(request, "report_whom.html", typed=typed)
+    return show(request, "report_whom.html", typed=value)
 
 
 @form_page
@@ -69,22 +69,22 @@ def report(request: Request, name: str) -> HttpResponse:
         user = accounts.get_user(name)["user"]
     except NotFound:  # the user may block the visitor
         user = {"id": None, "username": name}
-    typed = request.POST or request.unsent or request.GET
+    form = request.POST or request.unsent or request.GET
     context: Json = {"user": user, "back": f"/@{name}" if user["id"] else "/report"}
     if "sent" in request.GET:
         return show(request, "reported.html", **context)
     context["next"] = find_origin(request)
-    first = typed.get("tweet", "")
-    chosen = typed.getlist("tweet_ids") if "key" in typed else [first]
+    reported_id = form.get("tweet", "")
+    chosen_ids = form.getlist("tweet_ids") if "key" in form else [reported_id]
 
     def save() -> HttpResponse:
         moderation.report(
             user_id=user["id"],
             username=name,
-            reason=typed.get("reason", ""),
-            tweet_ids=[*typed.getlist("tweet_ids"), *_read_link(typed.get("link", ""))],
-            text=typed.get("text", ""),
-            idempotency_key=typed.get("key"),
+            reason=form.get("reason", ""),
+            tweet_ids=[*form.getlist("tweet_ids"), *_read_link(form.get("link", ""))],
+            text=form.get("text", ""),
+            idempotency_key=form.get("key"),
         )
         if is_part(request):
             return show(request, "reported.html", **context)
@@ -95,13 +95,13 @@ def report(request: Request, name: str) -> HttpResponse:
         "report.html",
         save,
         reasons=moderation.REASONS.items(),
-        offered=_offer_tweets(request, user, first),
-        first=first,
-        chosen=chosen,
-        reason=typed.get("reason"),
-        text=typed.get("text", ""),
-        link=typed.get("link", ""),
-        key=typed.get("key") or secrets.token_urlsafe(),
+        offered=_offer_tweets(request, user, reported_id),
+        first=reported_id,
+        chosen=chosen_ids,
+        reason=form.get("reason"),
+        text=form.get("text", ""),
+        link=form.get("link", ""),
+        key=form.get("key") or secrets.token_urlsafe(),
         **context,
     )
 
@@ -109,42 +109,42 @@ def report(request: Request, name: str) -> HttpResponse:
 def _read_link(text: str) -> list[str]:
     if not text.strip():
         return []
-    if found := _TWEET_LINK.search(text.strip()):
-        return [found[1]]
+    if match := _TWEET_LINK.search(text.strip()):
+        return [match[1]]
     raise Invalid.of_field("link", "this is not the link of a tweet")
 
 
 def _offer_tweets(request: Request, user: Json, first: str) -> list[Json]:
-    """After a block, these are the messages in the visitor's chats.
+    """Returns the user's tweets that the report can include. After a block, these are messages.
 
     A visitor who blocks the user also gets the tweets that everybody can read without an account.
     """
-    found, name = [], user["username"].lower()
+    candidates, name = [], user["username"].lower()
     is_blocking = (user.get("relation") or {}).get("blocking")
     if first:
         with suppress(NotFound):
-            found.append(tweets.get_thread(first, limit=1)["tweet"])
-    chat_id = found[0].get("conversation_id") if found else None
+            candidates.append(tweets.get_thread(first, limit=1)["tweet"])
+    chat_id = candidates[0].get("conversation_id") if candidates else None
     is_hidden = not user["id"] or is_blocking
     if chat_id := chat_id or (is_hidden and _find_chat_id(name)):
         with suppress(NotFound):
-            found += tweets.get_conversation(chat_id, limit=_READ)["tweets"]
+            candidates += tweets.get_conversation(chat_id, limit=_READ)["tweets"]
     if not is_hidden:
-        found += tweets.list_of_user(user["id"], limit=_OFFERED)["tweets"]
+        candidates += tweets.list_of_user(user["id"], limit=_OFFERED)["tweets"]
     elif is_blocking:
         with acting(token=None, address=client_address(request)):
             with suppress(NotFound):
-                found[:0] = [tweets.get_thread(first, limit=1)["tweet"]] if first else []
-            found += tweets.list_of_user(user["id"], limit=_OFFERED)["tweets"]
-    theirs = {one["id"]: one for one in found if _is_named(one["author"], name)}
-    return list(theirs.values())[:_OFFERED]
+                candidates[:0] = [tweets.get_thread(first, limit=1)["tweet"]] if first else []
+            candidates += tweets.list_of_user(user["id"], limit=_OFFERED)["tweets"]
+    users_tweets = {tweet["id"]: tweet for tweet in candidates if _is_named(tweet["author"], name)}
+    return list(users_tweets.values())[:_OFFERED]
 
 
 def _find_chat_id(name: str) -> str | None:
-    """The visitor's most recent chat with this user."""
+    """Returns the visitor's most recent chat with this user."""
     chats = tweets.list_conversations(limit=_READ)["conversations"]
-    shared = (one for one in chats if any(_is_named(user, name) for user in one["users"]))
-    return next((one["id"] for one in shared), None)
+    shared_chats = (chat for chat in chats if any(_is_named(user, name) for user in chat["users"]))
+    return next((chat["id"] for chat in shared_chats), None)
 
 
 def _is_named(user: Json | None, name: str) -> bool:
@@ -182,14 +182,14 @@ def queue(request: Request) -> HttpResponse:
 
 @signed_in
 def count(request: Request) -> HttpResponse:
-    """For the number in the navigation."""
+    """Renders the number of open cases for the navigation."""
     return show(request, "waiting.html", waiting=count_waiting())
 
 
 @signed_in
 def own_reports(request: Request) -> HttpResponse:
-    found = moderation.list_reports(cursor=request.GET.get("cursor") or None)
-    return show(request, "own_reports.html", reasons=moderation.REASONS, **found)
+    reports = moderation.list_reports(cursor=request.GET.get("cursor") or None)
+    return show(request, "own_reports.html", reasons=moderation.REASONS, **reports)
 
 
 def enter_suspended(request: Request, *, email: str, password: str) -> HttpResponse:
@@ -214,36 +214,36 @@ def suspended(request: Request) -> HttpResponse:
     if token and not request.visitor and "leave" not in request.POST:
         with suppress(Unauthenticated):
             read = partial(moderation.list_actions_suspended, token=token)
-            answer = partial(moderation.answer_action_suspended, token=token)
-            return _show_decisions(request, read, answer)
+            appeal = partial(moderation.answer_action_suspended, token=token)
+            return _show_decisions(request, read, appeal)
     response = redirect("/login?next=/settings/moderation")
     response.delete_cookie(_COOKIE, path=_SUSPENDED)
     return response
 
 
 def _find_time(tweet_id: str) -> str | None:
-    """None for an imported tweet that is older than ids: all those have ids of the first day."""
+    """Returns None for an imported tweet from before the ids' epoch, whose id has no true time."""
     moment = created_at(int(tweet_id))
     return None if moment.date() == EPOCH.date() else format_time(moment)
 
 
 def _show_decisions(
-    request: Request, read: Callable[..., Json], answer: Callable[..., Json], **context: object
+    request: Request, read: Callable[..., Json], appeal: Callable[..., Json], **context: object
 ) -> HttpResponse:
-    found = read(cursor=request.GET.get("cursor") or None)
-    typed = request.POST or (request.unsent if request.visitor else QueryDict())
-    action_id, text = typed.get("action_id", ""), typed.get("text", "")
+    actions = read(cursor=request.GET.get("cursor") or None)
+    form = request.POST or (request.unsent if request.visitor else QueryDict())
+    action_id, text = form.get("action_id", ""), form.get("text", "")
 
     def save() -> HttpResponse:
-        answer(action_id, text=text)
+        appeal(action_id, text=text)
         return redirect(request.get_full_path())
 
     return submit(
         request,
         "decisions.html",
         save,
-        actions=found["actions"],
-        cursor=found["next"],
+        actions=actions["actions"],
+        cursor=actions["next"],
         kinds=_KINDS,
         posted_at=_find_time,
         now=format_time(timezone.now()),

@@ -36,28 +36,28 @@ _ANSWERS = {
 
 @signed_in
 def policy(request: Request) -> HttpResponse:
-    sent: dict[str, Any] = {rule: request.POST[rule] for rule in _RULES if rule in request.POST}
+    changes: dict[str, Any] = {rule: request.POST[rule] for rule in _RULES if rule in request.POST}
 
     def save() -> HttpResponse:
-        notifications.change_policy(**sent)
+        notifications.change_policy(**changes)
         messages.success(request, "Your filter is saved.")
         return redirect(request.path)
 
-    chosen = notifications.get_policy()["policy"] | sent
+    values = notifications.get_policy()["policy"] | changes
     return submit(
-        request, "notification_policy.html", save, rules=_RULES, verdicts=_VERDICTS, chosen=chosen
+        request, "notification_policy.html", save, rules=_RULES, verdicts=_VERDICTS, chosen=values
     )
 
 
 @signed_in
 def overview(request: Request) -> HttpResponse:
-    found = notifications.list_requests(cursor=request.GET.get("cursor"))
+    page = notifications.list_requests(cursor=request.GET.get("cursor"))
     return show_list(
         request,
         "notification_requests.html",
         "notification_requests_part.html",
-        cursor=found["next"],
-        requests=found["requests"],
+        cursor=page["next"],
+        requests=page["requests"],
         is_first_page=not request.GET.get("cursor"),
     )
 
@@ -65,17 +65,17 @@ def overview(request: Request) -> HttpResponse:
 @signed_in
 def read(request: Request, request_id: int) -> HttpResponse:
     """Reading the held notifications does not accept them."""
-    waiting = notifications.get_request(str(request_id))["request"]
-    found = notifications.list_notifications(
-        actor_id=waiting["actor"]["id"], held="true", cursor=request.GET.get("cursor")
+    held_request = notifications.get_request(str(request_id))["request"]
+    page = notifications.list_notifications(
+        actor_id=held_request["actor"]["id"], held="true", cursor=request.GET.get("cursor")
     )
     return show_list(
         request,
         "notification_request.html",
         "notices.html",
-        cursor=found["next"],
-        items=present_items(request, found["notifications"]),
-        asking=waiting,
+        cursor=page["next"],
+        items=present_items(request, page["notifications"]),
+        asking=held_request,
     )
 
 
@@ -83,9 +83,9 @@ def read(request: Request, request_id: int) -> HttpResponse:
 def answer(request: Request, request_id: int, action: str) -> HttpResponse:
     if action not in _ANSWERS:
         raise NotFound("there is no such page")
-    operation, words = _ANSWERS[action]
+    operation, message = _ANSWERS[action]
     if operation([str(request_id)])["answered"]:
-        messages.success(request, words)
+        messages.success(request, message)
     return back(request, _LIST)
 
 

@@ -43,34 +43,34 @@ def upload(request: Request) -> HttpResponse:
         if not files:
             raise Invalid.of_field("file", "is missing: choose one")
         names = ("kind", "visibility")
-        chosen: dict[str, Any] = {name: request.POST.get(name) or None for name in names}
-        chosen["deleted_tweets"] = request.POST.get("deleted_tweets") or "skip"
+        options: dict[str, Any] = {name: request.POST.get(name) or None for name in names}
+        options["deleted_tweets"] = request.POST.get("deleted_tweets") or "skip"
         with uploads.stored(files[0], is_archive=True) as key, acting_after_upload(request):
-            archives.start_import(key, files[0].name or "", **chosen)
+            archives.start_import(key, files[0].name or "", **options)
 
     return _submit(request, "import", start) if request.method == "POST" else redirect(_PAGE)
 
 
 @signed_in
 def job(request: Request, job_id: int) -> HttpResponse:
-    """Shows its problems, or for a script its progress. The form removes it."""
+    """Shows a job's problems, or its progress for a script. POST removes the job."""
     if request.method == "POST":
         archives.remove_job(str(job_id))
         return redirect(_PAGE)
     if is_part(request):
         return _show_progress(request, str(job_id))
-    found = archives.get_job(str(job_id))["job"]
+    stored_job = archives.get_job(str(job_id))["job"]
     page = archives.list_problems(str(job_id), request.GET.get("cursor"), MAX_LIMIT)
     template = "settings_job.html"
     return show_list(
-        request, template, template, cursor=page["next"], job=found, problems=page["problems"]
+        request, template, template, cursor=page["next"], job=stored_job, problems=page["problems"]
     )
 
 
 def _show_progress(request: Request, job_id: str) -> HttpResponse:
     try:
         return show(request, "job.html", job=archives.get_job(job_id)["job"])
-    except NotFound:  # another tab removed it; after an error this one would go on asking
+    except NotFound:  # another tab removed the job; an error would keep this tab polling
         return HttpResponse()
 
 

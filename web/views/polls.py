@@ -11,7 +11,7 @@ from web.visitors import Request
 
 @signed_in
 def vote(request: Request, tweet_id: str) -> HttpResponse:
-    """Answers with the poll as it is now, or goes back to the page."""
+    """Responds with the poll as it is now, or goes back to the page."""
     try:
         # a set, because a page may show the poll twice
         choices = sorted(set(map(int, request.POST.getlist(f"choice_{tweet_id}"))))

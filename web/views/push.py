@@ -61,9 +61,11 @@ def choose(request: Request) -> HttpResponse:
         return redirect(_PAGE)
 
     if request.method == "POST":
-        chosen = request.POST.getlist("choice")
+        chosen_names = request.POST.getlist("choice")
     else:
-        chosen = [name for name, choice in _CHOICES.items() if _is_chosen(choice, subscription)]
+        chosen_names = [
+            name for name, choice in _CHOICES.items() if _is_chosen(choice, subscription)
+        ]
     return submit(
         request,
         "settings_notifications.html",
@@ -71,7 +73,7 @@ def choose(request: Request) -> HttpResponse:
         is_offered=settings.PUSH,
         is_on=subscription is not None,
         choices=_CHOICES,
-        chosen=chosen,
+        chosen=chosen_names,
         key=notifications.get_push_key()["public_key"] if settings.PUSH else "",
     )
 

@@ -21,7 +21,7 @@ from web.views.apps import keeps_opener
 from web.views.moderation import enter_suspended
 from web.visitors import Request, sign_in, sign_out
 
-_CODE_LENGTH = 100  # of an invitation, at most
+_CODE_LENGTH = 100
 
 
 @keeps_opener
@@ -31,16 +31,18 @@ def sign_up(request: Request) -> HttpResponse:
         :_CODE_LENGTH
     ]
     try:
-        facts = accounts.get_site(invitation=invitation if invitation.isprintable() else "?")
+        site_context = accounts.get_site(invitation=invitation if invitation.isprintable() else "?")
     except Unavailable:  # the form keeps what was typed, and accounts decides when it is back
-        facts = {}
-    facts["is_sent"] = "sent" in request.GET
-    if facts.get("is_invited", bool(invitation)):
-        facts |= {"registration": "open", "code": invitation}
-    elif invitation and facts["registration"] != "open":
-        facts["has_old_invitation"] = True
+        site_context = {}
+    site_context["is_sent"] = "sent" in request.GET
+    if site_context.get("is_invited", bool(invitation)):
+        site_context |= {"registration": "open", "code": invitation}
+    elif invitation and site_context["registration"] != "open":
+        site_context["has_old_invitation"] = True
     names = ("username", "email", "password", "reason", "invitation")
-    return _enter(request, "signup.html", accounts.register, names, start="/welcome", **facts)
+    return _enter(
+        request, "signup.html", accounts.register, names, start="/welcome", **site_context
+    )
 
 
 @keeps_opener
@@ -51,7 +53,7 @@ def log_in(request: Request) -> HttpResponse:
 
 @page
 def forgot(request: Request) -> HttpResponse:
-    """Asks for the address, and with the mailed link for a new password."""
+    """Asks for the e-mail address. With the mailed link, it asks for a new password."""
     if link := request.POST.get("link") or request.GET.get("link"):
         return _choose_password(request, link)
     if request.method != "POST":
@@ -87,32 +89,32 @@ def _choose_password(request: Request, link: str) -> HttpResponse:
 def _enter(
     request: Request,
     template: str,
-    enter: Callable[..., Json],
+    operation: Callable[..., Json],
     names: tuple[str, ...],
     *,
     start: str,
-    **facts: object,
+    **site_context: object,
 ) -> HttpResponse:
-    """A refused form is shown again with what was typed, but for the password."""
+    """Handles the log-in or the sign-up. A refused form keeps all values but the password."""
     if request.visitor:
         return redirect("/home")
-    purpose = _read_purpose(request)
-    # The links between the log-in and the sign-up keep the purpose.
-    context: Json = {**facts, **purpose, "onward": f"?{urlencode(purpose)}" if purpose else ""}
+    intent = _read_purpose(request)
+    # The links between the log-in and the sign-up keep `next` and `follow`.
+    context: Json = {**site_context, **intent, "onward": f"?{urlencode(intent)}" if intent else ""}
     if request.method != "POST":
         return show(request, template, **context)
-    typed = {name: request.POST.get(name, "") for name in names}
+    values = {name: request.POST.get(name, "") for name in names}
     try:
-        session = enter(**typed)
+        session = operation(**values)
     except ServiceError as error:
         if error.message == SUSPENDED:
-            return enter_suspended(request, email=typed["email"], password=typed["password"])
-        typed["password"] = ""
-        return show(request, template, status=422, errors=problems(error), **context, **typed)
+            return enter_suspended(request, email=values["email"], password=values["password"])
+        values["password"] = ""
+        return show(request, template, status=422, errors=problems(error), **context, **values)
     if "awaits_approval" in session:
         return redirect("/signup?sent=1")
-    if "follow" in purpose:
-        _follow(request, purpose["follow"], token=session["token"])
+    if "follow" in intent:
+        _follow(request, intent["follow"], token=session["token"])
     response = back(request, "/welcome" if _is_new_applicant(session["user"]) else start)
     sign_in(request, response, session)
     return response
@@ -126,11 +128,11 @@ def _is_new_applicant(user: Json) -> bool:
 
 
 def _read_purpose(request: Request) -> dict[str, str]:
-    """The page that comes `next`, and the person to `follow`, if the request names them."""
-    said = {name: request.POST.get(name) or request.GET.get(name) for name in ("next", "follow")}
-    if not re.fullmatch(USERNAME, said["follow"] or ""):
-        del said["follow"]
-    return {name: value for name, value in said.items() if value}
+    """Returns the page that comes `next`, and the person to `follow`, if the request names them."""
+    values = {name: request.POST.get(name) or request.GET.get(name) for name in ("next", "follow")}
+    if not re.fullmatch(USERNAME, values["follow"] or ""):
+        del values["follow"]
+    return {name: value for name, value in values.items() if value}
 
 
 def _follow(request: Request, name: str, *, token: str) -> None:

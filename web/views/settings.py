@@ -29,31 +29,31 @@ def overview(request: Request) -> HttpResponse:
 @form_page
 def profile(request: Request) -> HttpResponse:
     user = accounts.get_account()["user"]
-    if typed := request.POST or request.unsent:
-        names, values = typed.getlist("field_name"), typed.getlist("field_value")
+    if form := request.POST or request.unsent:
+        names, values = form.getlist("field_name"), form.getlist("field_value")
         pairs = zip_longest(names, values, fillvalue="")
         fields = [{"name": name, "value": value} for name, value in pairs if name or value]
-        user |= {name: typed.get(name, "") for name in _TEXTS}
+        user |= {name: form.get(name, "") for name in _TEXTS}
         if user["website"] and "://" not in user["website"]:
             user["website"] = f"https://{user['website']}"
-        user |= {"fields": fields, "bot": "bot" in typed}
-    chosen = read_pictures(typed, user)
+        user |= {"fields": fields, "bot": "bot" in form}
+    image_ids = read_pictures(form, user)
 
     def save() -> HttpResponse:
-        upload_pictures(request, chosen, user)
+        upload_pictures(request, image_ids, user)
         if not all(field["name"] for field in user["fields"]):
             raise Invalid("", fields={"fields": ["give each fact a name"]})
         names = (*_TEXTS, "fields", "bot")
-        pictures = {f"{purpose}_id": id for purpose, id in chosen.items()}
-        accounts.update_profile(**{name: user[name] for name in names} | pictures)
+        image_fields = {f"{purpose}_id": id for purpose, id in image_ids.items()}
+        accounts.update_profile(**{name: user[name] for name in names} | image_fields)
         messages.success(request, "Your profile is saved.")
         response = redirect(f"/@{user['username']}")
         renew_avatar(response)
         return response
 
-    empty = range(_MAX_FIELDS - len(user["fields"]))
+    empty_rows = range(_MAX_FIELDS - len(user["fields"]))
     return submit(
-        request, "settings_profile.html", save, user=user, chosen=chosen, empty_fields=empty
+        request, "settings_profile.html", save, user=user, chosen=image_ids, empty_fields=empty_rows
     )
 
 
@@ -77,7 +77,7 @@ def privacy(request: Request) -> HttpResponse:
 
 
 def _read_switch(request: Request, name: str) -> bool | None:
-    """None if the form lacks the switch, as that of an earlier version does.
+    """Returns None if the form lacks the switch, as a form from an earlier version does.
 
     A hidden input before the checkbox sends the empty value.
     """
@@ -114,18 +114,17 @@ def delete(request: Request) -> HttpResponse:
 
 @page
 def theme(request: Request) -> HttpResponse:
-    """The browser keeps it, so it needs no account."""
+    """Saves the theme in a cookie, so it needs no account."""
     response = back(request, "/settings")
-    chosen = request.POST.get("theme", "")
-    if chosen and chosen in _THEMES:
-        response.set_cookie("theme", chosen, max_age=365 * 24 * 3600, samesite="Lax")
+    theme_name = request.POST.get("theme", "")
+    if theme_name and theme_name in _THEMES:
+        response.set_cookie("theme", theme_name, max_age=365 * 24 * 3600, samesite="Lax")
     else:
         response.delete_cookie("theme")
     return response
 
 
 def _leave(request: Request, target: str) -> HttpResponse:
-    """The session has ended."""
     response = redirect(target)
     sign_out(request, response)
     return response

@@ -18,7 +18,7 @@ def site_page(request: Request, kind: str) -> HttpResponse:
 
 
 def _split_blocks(text: str) -> list[tuple[str, list[str]]]:
-    """Runs of lines of one kind, without their marks."""
+    """Groups consecutive lines of the same kind, and removes their prefixes."""
     runs = groupby(map(str.strip, text.splitlines()), lambda line: _MARKS.get(line[:2], "text"))
     return [
         (kind, [line if kind == "text" else line[2:] for line in lines])

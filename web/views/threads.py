@@ -24,19 +24,19 @@ from web.visitors import Request
 
 _SORTS = {"oldest": "Oldest", "newest": "Newest", "top": "Most liked"}
 _DEPTH = 3
-# Direct replies at first, and after "Show more replies". A branch is loaded from its beginning, so
-# the second number exceeds what a branch can show at first.
+# The number of direct replies on the first page, and after "Show more replies". A branch is loaded
+# from its beginning, so the second number exceeds what a branch can show at first.
 _FIRST, _MORE = 12, 40
 
 
 @page
 def by_id(request: Request, tweet_id: str) -> HttpResponse:
-    """A script gets the tweet's card."""
+    """Redirects to the tweet's page. A script gets the tweet's card instead."""
     tweet = _get_thread(tweet_id, limit=1)["tweet"]
     if is_part(request):
         add_linked([tweet])
-        among = "thread" if "thread" in request.GET else ""
-        return HttpResponse(show_card(tweet, viewer_id=request.viewer_id, among=among))
+        placement = "thread" if "thread" in request.GET else ""
+        return HttpResponse(show_card(tweet, viewer_id=request.viewer_id, among=placement))
     if tweet["author"]:
         return redirect(address(tweet))
     return thread(request, name="", tweet_id=tweet_id)
@@ -46,35 +46,37 @@ def by_id(request: Request, tweet_id: str) -> HttpResponse:
 def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
     """With `branch`, a script gets the replies for the page of a tweet further up.
 
-    While accounts is down, the tweet may have no author, whose name the address would have.
+    While accounts is down, the tweet may have no author, and so no canonical URL.
     """
     sort: Any = request.GET.get("sort", "oldest")
     cursor = request.GET.get("cursor")
-    is_rest = bool(cursor) or "branch" in request.GET
-    limit = _MORE if is_rest else _FIRST
-    found = _get_thread(tweet_id, sort=sort, cursor=cursor, limit=limit, depth=_DEPTH)
-    tweet, viewer_id = found["tweet"], request.viewer_id
+    is_later_page = bool(cursor) or "branch" in request.GET
+    limit = _MORE if is_later_page else _FIRST
+    response = _get_thread(tweet_id, sort=sort, cursor=cursor, limit=limit, depth=_DEPTH)
+    tweet, viewer_id = response["tweet"], request.viewer_id
     if tweet["author"] and address(tweet) != request.path and not is_part(request):
         return redirect(address(tweet))
-    add_linked([tweet, *found["ancestors"], *found["replies"]])
+    add_linked([tweet, *response["ancestors"], *response["replies"]])
     tweet = mark_read_only(tweet)
-    parts, replies = ([], found["replies"]) if is_rest else _split(found["replies"], tweet)
-    above = found["ancestors"]
-    highest = next(filter(None, above), None)
+    continuation, replies = (
+        ([], response["replies"]) if is_later_page else _split(response["replies"], tweet)
+    )
+    ancestors = response["ancestors"]
+    top_ancestor = next(filter(None, ancestors), None)
     return show_list(
         request,
         "thread.html",
         "replies.html",
-        cursor=found["next"],
+        cursor=response["next"],
         tweet=tweet,
-        above=list(_mark_gaps(above, tweet)),
-        earlier=address(highest) if found["ancestors_more"] and highest else "",
+        above=list(_mark_gaps(ancestors, tweet)),
+        earlier=address(top_ancestor) if response["ancestors_more"] and top_ancestor else "",
         card=partial(_show_beside, tweet, viewer_id=viewer_id),
-        parts=parts,
+        parts=continuation,
         replies=replies,
-        more=found.get("more", 0),
+        more=response.get("more", 0),
         sort=sort,
-        sorts=_SORTS.items() if len(replies) > 1 and not is_rest else (),
+        sorts=_SORTS.items() if len(replies) > 1 and not is_later_page else (),
         **composer(request, reply_to=tweet),
     )
 
@@ -106,19 +108,19 @@ def _show_beside(focus: Json, tweet: Json, *, viewer_id: int | None, among: str 
 
 
 def _split(replies: Iterable[Json], tweet: Json) -> tuple[list[Json], list[Json]]:
-    """The parts by which the author continues the tweet, in reading order, and other replies."""
-    parts, others = [], []
+    """Returns the posts in which the author continues the tweet, and the other replies."""
+    continuation, others = [], []
     for reply in replies:
         if reply["user_id"] == reply["parent_user_id"] == tweet["user_id"]:
-            later, answers = _split(reply.get("replies", ()), tweet)
-            parts += [reply | {"replies": answers}, *later]
+            later_posts, nested_replies = _split(reply.get("replies", ()), tweet)
+            continuation += [reply | {"replies": nested_replies}, *later_posts]
         else:
             others.append(reply)
-    return parts, others
+    return continuation, others
 
 
 def _mark_gaps(above: Iterable[Json | None], tweet: Json) -> Iterator[tuple[Json | None, bool]]:
-    """Each ancestor, and whether it is deleted. Missing tweets in a row are one gap."""
-    for one, below in pairwise([*above, tweet]):
-        if one or below:
-            yield one, bool(below and below["parent_deleted"])
+    """Yields each ancestor, and whether it is deleted. Missing tweets in a row are one gap."""
+    for ancestor, child in pairwise([*above, tweet]):
+        if ancestor or child:
+            yield ancestor, bool(child and child["parent_deleted"])

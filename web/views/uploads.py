@@ -1,4 +1,4 @@
-"""Uploads of scripts, which have a session and no token for the API."""
+"""Receives uploads from the pages' scripts, which have a session but no token for the API."""
 
 from django.http import HttpResponse, JsonResponse
 
@@ -15,12 +15,12 @@ from web.visitors import Request
 def upload(request: Request) -> HttpResponse:
     if "file" not in request.FILES:
         raise Invalid("choose a file")
-    said = request.POST
+    form = request.POST
     uploaded = upload_file(
         request.FILES["file"],
-        purpose=said.get("purpose", "tweet"),
-        crop=said.get("crop") or None,
-        idempotency_key=said.get("key"),
+        purpose=form.get("purpose", "tweet"),
+        crop=form.get("crop") or None,
+        idempotency_key=form.get("key"),
     )
     return JsonResponse({"media": uploaded})
 

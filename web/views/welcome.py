@@ -20,38 +20,40 @@ _OFFERED = 8
 @form_page
 def profile(request: Request) -> HttpResponse:
     user = accounts.get_account()["user"]
-    typed = request.POST or request.unsent
+    form = request.POST or request.unsent
     has_name = user["display_name"] != user["username"]
-    name = typed.get("display_name", user["display_name"] if has_name else "")
-    chosen = read_pictures(typed, user)
+    name = form.get("display_name", user["display_name"] if has_name else "")
+    image_ids = read_pictures(form, user)
 
     def save() -> HttpResponse:
-        upload_pictures(request, chosen, user)
-        changes: Json = {f"{purpose}_id": id for purpose, id in chosen.items()}
+        upload_pictures(request, image_ids, user)
+        changes: Json = {f"{purpose}_id": id for purpose, id in image_ids.items()}
         accounts.update_profile(display_name=name, **changes)
         response = redirect("/welcome/people")
         renew_avatar(response)
         return response
 
-    return submit(request, "welcome.html", save, user=user, chosen=chosen, name=name)
+    return submit(request, "welcome.html", save, user=user, chosen=image_ids, name=name)
 
 
 @signed_in
 def people(request: Request) -> HttpResponse:
-    offered = accounts.suggest(limit=_OFFERED)["suggestions"]
-    if len(offered) < _OFFERED:
-        offered += _find_authors({str(request.viewer_id), *(one["user"]["id"] for one in offered)})
-    return show(request, "welcome_people.html", offered=offered[:_OFFERED])
+    suggestions = accounts.suggest(limit=_OFFERED)["suggestions"]
+    if len(suggestions) < _OFFERED:
+        suggestions += _find_authors(
+            {str(request.viewer_id), *(suggestion["user"]["id"] for suggestion in suggestions)}
+        )
+    return show(request, "welcome_people.html", offered=suggestions[:_OFFERED])
 
 
-def _find_authors(known_ids: set[str]) -> list[Json]:
-    """Those of the newest tweets, because nobody has followers yet on a young site."""
+def _find_authors(excluded_ids: set[str]) -> list[Json]:
+    """Suggests the authors of the newest tweets, because a new site has no follows to go by."""
     follows = accounts.list_following(limit=MAX_LIMIT)["result"]
-    known_ids |= {follow["following_id"] for follow in follows}
+    excluded_ids |= {follow["following_id"] for follow in follows}
     newest = tweets.list_public(limit=MAX_LIMIT)["tweets"]
     authors = {tweet["user_id"]: tweet["author"] for tweet in newest if tweet["author"]}
     return [
         {"user": author | {"relation": {"following": False}}}
         for id, author in authors.items()
-        if id not in known_ids
+        if id not in excluded_ids
     ]
