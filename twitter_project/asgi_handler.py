@@ -9,7 +9,7 @@ from twitter_project.threaded_wsgi import Receive, Scope, Send, ThreadedWSGI, en
 
 class Handler:
     def __init__(self, wsgi_application: Any, threads: int) -> None:
-        """`threads` answer HTTP requests, and the handshakes of WebSockets."""
+        """`threads` is the number of threads for HTTP requests and WebSocket handshakes."""
         self._http = ThreadedWSGI(wsgi_application, threads)
         self._connect: Any = LiveConsumer.as_asgi()
         self._connect_in_dialect: Any = DialectConsumer.as_asgi()
@@ -21,13 +21,13 @@ class Handler:
             await self._answer_handshake(scope, receive, send)
 
     async def _answer_handshake(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """A WebSocket opens by a GET. Its view accepts or refuses it, after all middleware."""
+        """Passes a WebSocket's GET through the middleware to its view, which may refuse it."""
         status, headers, content = await self._http.ask(scope)
         subscriber = getattr(content, "subscriber", None)
         if subscriber is not None:
             connect = self._connect_in_dialect if subscriber.client else self._connect
             await connect({**scope, "subscriber": subscriber}, receive, send)
             return
-        answer = {"status": status, "headers": encode_headers(headers)}
-        await send({"type": "websocket.http.response.start", **answer})
+        response_head = {"status": status, "headers": encode_headers(headers)}
+        await send({"type": "websocket.http.response.start", **response_head})
         await send({"type": "websocket.http.response.body", "body": b"".join(content)})

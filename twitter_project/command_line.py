@@ -63,7 +63,7 @@ def _execute(arguments: list[str]) -> None:
 
 
 def _protect_site(file: Path, command: str | None) -> None:
-    """For a command that reaches a real site only because it was run in that site's folder."""
+    """Refuses harmful commands that reach a real site only because they run in its folder."""
     try:
         folders.refuse_root(file)
     except CommandError as error:

@@ -1,16 +1,16 @@
-"""Files on granian's WSGI server, where a stream occupies its thread until the client has it."""
+"""Sends files on granian's WSGI server, where a download occupies a thread until it ends."""
 
 from django.http import FileResponse, HttpResponse, HttpResponseBase, JsonResponse
 
 from common.http import transfers
 from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
 
-# Most pictures, and the ranges that video players get, are sent from memory without a thread.
+# Most images, and the ranges that video players get, are sent from memory without a thread.
 _MAX_BUFFERED_BYTES = 2 * 1024 * 1024
 
 
 def spare_threads(file: FileResponse) -> HttpResponseBase:
-    """The response to send instead, so that slow clients can't occupy all threads."""
+    """Returns the response to send for a file, so that slow clients can't occupy all threads."""
     if not transfers.shares_threads():
         return file
     if int(file.get("Content-Length", "0")) <= _MAX_BUFFERED_BYTES:

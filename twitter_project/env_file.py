@@ -21,9 +21,9 @@ _loaded: Path | None = None
 
 
 def path() -> Path:
-    """The file that ENV_FILE names, else `.env` beside manage.py or in the data folder."""
-    if named := os.environ.get("ENV_FILE"):
-        return Path(named)
+    """Returns the file that ENV_FILE names, else `.env` beside manage.py or in the data folder."""
+    if configured_path := os.environ.get("ENV_FILE"):
+        return Path(configured_path)
     return (folders.BASE_DIR if folders.IS_CHECKOUT else folders.find_data_folder()) / ".env"
 
 
@@ -34,20 +34,22 @@ def load(*, may_be_missing: bool = False) -> None:
     are meant for the containers. `may_be_missing` is for commands that create the file.
     """
     global _loaded
-    named = os.environ.get("ENV_FILE")
-    if named == "":
+    configured_path = os.environ.get("ENV_FILE")
+    if configured_path == "":
         return
     file = path()
     try:
         text = file.read_text(encoding="utf-8-sig")
     except (OSError, UnicodeError) as error:
         if isinstance(error, FileNotFoundError | NotADirectoryError):
-            if may_be_missing or not named:
+            if may_be_missing or not configured_path:
                 return
-        elif not named and SETTINGS in os.environ:
+        elif not configured_path and SETTINGS in os.environ:
             return  # systemd, for example, has read a file that only root may read
         raise _explain_unreadable(file, error) from None
-    if not named and not re.search(rf"^\s*(export\s+)?{SETTINGS}\s*=", text, re.MULTILINE):
+    if not configured_path and not re.search(
+        rf"^\s*(export\s+)?{SETTINGS}\s*=", text, re.MULTILINE
+    ):
         return
     # A service has its variables already, perhaps from a line that only systemd can read.
     for name, value in read(file, skip_malformed=SETTINGS in os.environ).items():
@@ -56,12 +58,12 @@ def load(*, may_be_missing: bool = False) -> None:
 
 
 def loaded() -> Path | None:
-    """The file that `load` has read, if any."""
+    """Returns the file that `load` has read, if any."""
     return _loaded
 
 
 def read(file: Path, *, skip_malformed: bool = False) -> dict[str, str]:
-    """The file's variables. As in systemd, a `$` in a value is an ordinary character."""
+    """Returns the file's variables. As in systemd, a `$` in a value is an ordinary character."""
     with file.open(encoding="utf-8-sig") as stream:
         lines = list(parse_stream(stream))
     for line in lines:
@@ -75,7 +77,7 @@ def read(file: Path, *, skip_malformed: bool = False) -> dict[str, str]:
 
 
 def render(variables: Mapping[str, str]) -> str:
-    """The text of a file that `read`, a shell and systemd all read alike."""
+    """Returns the text of a file that `read`, a shell and systemd all read alike."""
     return "".join(f"{name}={_quote(name, value)}\n" for name, value in variables.items())
 
 

@@ -15,7 +15,7 @@ from web.visitors import Request
 
 
 def not_found(request: HttpRequest, exception: Exception | None = None) -> HttpResponseBase:
-    """A page's address with a slash at its end leads to the page, also for link previews."""
+    """Responds with 404, but redirects a page's URL with a trailing slash, also for crawlers."""
     page = f"/{request.path_info.strip('/')}"
     match = is_valid_path(page) if page != request.path_info else None
     if match and (_is_browser(request) or match.func.__module__.startswith("web.")):
@@ -27,29 +27,31 @@ def not_found(request: HttpRequest, exception: Exception | None = None) -> HttpR
 def forbidden(
     request: HttpRequest, exception: Exception | None = None, *, reason: str = ""
 ) -> HttpResponseBase:
-    """Also the view for forms of other sites, and for the admin's that are older than a log-in."""
+    """Responds with 403, also to cross-site forms and to admin forms from before a log-in."""
     error = errors.Forbidden(
         "this form is out of date or came from another site: load the page again, and retry"
     )
     return _answer(request, exceptions.forbidden(request), error)
 
 
-def too_large(request: HttpRequest, json: HttpResponse) -> HttpResponseBase:
-    """For a body or a query that was not read."""
+def too_large(request: HttpRequest, json_response: HttpResponse) -> HttpResponseBase:
+    """Responds to a request whose body or query is too large to be read."""
     request.POST = request.GET = QueryDict()
     error = errors.Malformed("that was too long to send: go back and shorten it")
-    response = _answer(request, json, error)
-    response.status_code = json.status_code
+    response = _answer(request, json_response, error)
+    response.status_code = json_response.status_code
     return response
 
 
 def _answer(
-    request: HttpRequest, json: HttpResponse, error: errors.ServiceError
+    request: HttpRequest, json_response: HttpResponse, error: errors.ServiceError
 ) -> HttpResponseBase:
     if not _is_browser(request):
-        return json
+        return json_response
     # Django calls this outside the middleware of the pages.
-    response = Sessions(lambda it: show_error(cast(Request, it), error))(request)
+    response = Sessions(lambda page_request: show_error(cast(Request, page_request), error))(
+        request
+    )
     for name, value in WEB_HEADERS.items():
         response.headers[name] = value
     return response

@@ -12,10 +12,10 @@ BASE_DIR = Path(__file__).resolve().parent.parent
 IS_CHECKOUT = (BASE_DIR / "manage.py").exists()
 
 
-def find_data_folder(named: str | None = None) -> Path:
-    """`named` is the value of DATA_DIR, if the caller has read it."""
-    if named := named or os.environ.get("DATA_DIR"):
-        return Path(named)
+def find_data_folder(data_dir: str | None = None) -> Path:
+    """Returns the data folder. `data_dir` is the value of DATA_DIR, if the caller has read it."""
+    if data_dir := data_dir or os.environ.get("DATA_DIR"):
+        return Path(data_dir)
     if IS_CHECKOUT:
         return BASE_DIR / "var"
     from platformdirs import user_data_path
@@ -28,12 +28,14 @@ def find_data_folder(named: str | None = None) -> Path:
 
 def refuse_root(path: Path) -> None:
     """Raises if root runs a command on another user's site, which could not use root's files."""
-    resolved = path.resolve()
-    nearest = next(step for step in (resolved, *resolved.parents) if os.path.exists(step))
-    if os.geteuid() == 0 and (owner := nearest.stat().st_uid) != 0:
+    resolved_path = path.resolve()
+    existing_path = next(
+        ancestor for ancestor in (resolved_path, *resolved_path.parents) if os.path.exists(ancestor)
+    )
+    if os.geteuid() == 0 and (owner := existing_path.stat().st_uid) != 0:
         name = name_user(owner)
         raise CommandError(
-            f"{nearest} belongs to {name}: "
+            f"{existing_path} belongs to {name}: "
             f"run this command as the site's user, with `sudo -u {name}`"
         )
 

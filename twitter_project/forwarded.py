@@ -1,4 +1,4 @@
-"""The client's address and scheme from `Forwarded` (RFC 7239), where PROXY_HEADERS says so."""
+"""Reads the client's IP address and scheme from `Forwarded` (RFC 7239): see PROXY_HEADERS."""
 
 from typing import Any
 

@@ -27,7 +27,7 @@ ADMIN_HEADERS = {
 }
 
 
-# Unlike `no-store`, this lets the browser keep a page that one left, and show it for "back".
+# Unlike `no-store`, `no-cache` lets the browser keep a page for its back button.
 WEB_HEADERS = {
     "Content-Security-Policy": (
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
@@ -58,8 +58,8 @@ def route_headers(headers: Mapping[str, str]) -> Decorator:
 
 def add_headers(request: HttpRequest, response: HttpResponseBase) -> None:
     match = request.resolver_match
-    of_route = getattr(match.func, "route_headers", None) if match else None
-    headers = {**API_HEADERS, **of_route} if of_route else API_HEADERS
+    extra_headers = getattr(match.func, "route_headers", None) if match else None
+    headers = {**API_HEADERS, **extra_headers} if extra_headers else API_HEADERS
     add_own_headers(response, headers)
     if request.is_secure():  # over plain HTTP browsers ignore it and log an error
         response.setdefault("Cross-Origin-Opener-Policy", "same-origin")

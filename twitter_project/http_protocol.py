@@ -16,7 +16,7 @@ from uvicorn.protocols.http.httptools_impl import (
 
 from twitter_project.threaded_wsgi import SEND_WHOLE, Headers
 
-# A connection may be idle for so long, and a request's headers must end within as long again.
+# A connection may be idle for this long, and a request's headers may take as long again.
 WAIT_SECONDS = 30.0
 # The parser queues all requests that a client sends ahead, at some kilobytes each.
 MAX_PIPELINED = 100
@@ -33,10 +33,10 @@ class Protocol(HttpToolsProtocol):
     _timer: asyncio.TimerHandle
     _waiting_since = 0.0
     _is_in_head = False
-    _head_bytes = 0  # of the request line and the complete headers
+    _head_bytes = 0  # counts the request line and the complete headers
     _pending_bytes = 0  # received since the parser last yielded a request or a part of a body
-    _refusal: int | None = None  # its status
-    _running: RequestResponseCycle | None = None  # `cycle` is the last one that has arrived
+    _refusal: int | None = None  # the HTTP status of the refusal
+    _running: RequestResponseCycle | None = None  # `cycle` is the last request that has arrived
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         super().connection_made(transport)
@@ -79,7 +79,7 @@ class Protocol(HttpToolsProtocol):
     def _decline_upgrade(self) -> bytes:
         """Returns the request's head without `Upgrade`, for a new parser.
 
-        curl and Java offer HTTP/2 in this header. httptools takes the body for the new protocol.
+        curl and Java offer HTTP/2 in this header. httptools mistakes the body for the new protocol.
         """
         version = self.parser.get_http_version().encode()
         lines = [b"%s %s HTTP/%s" % (self.parser.get_method(), self.url, version)]
@@ -136,7 +136,7 @@ class Protocol(HttpToolsProtocol):
         super()._start_asgi_task(cycle, app)
 
     def _send_whole(self, status: int, headers: Headers, body: bytes) -> bool:
-        """Sends an ordinary response in one write. Returns False for one that uvicorn must send."""
+        """Sends an ordinary response in one write. Returns False if uvicorn must send it."""
         cycle = self._running
         assert cycle is not None
         lines = list(map(": ".join, headers))
@@ -160,7 +160,9 @@ class Protocol(HttpToolsProtocol):
         return True
 
     def on_response_complete(self) -> None:
-        """Unlike uvicorn's, it starts no timer: a connection has one for all its requests."""
+        """Starts the next request. Unlike uvicorn, it starts no timer: the connection has its
+        own.
+        """
         self._running, self._waiting_since = None, self.loop.time()
         if self.transport.is_closing():
             return
@@ -171,12 +173,12 @@ class Protocol(HttpToolsProtocol):
             self._send_refusal(self._refusal)
 
     def _close_if_overdue(self) -> None:
-        """Without the deadline, clients that send nothing more would occupy all connections."""
-        waited = 0.0 if self._running else self.loop.time() - self._waiting_since
-        if waited >= WAIT_SECONDS:
+        """Closes an idle connection, so that silent clients cannot occupy all connections."""
+        idle_seconds = 0.0 if self._running else self.loop.time() - self._waiting_since
+        if idle_seconds >= WAIT_SECONDS:
             self.transport.close()
         else:
-            self._timer = self.loop.call_later(WAIT_SECONDS - waited, self._close_if_overdue)
+            self._timer = self.loop.call_later(WAIT_SECONDS - idle_seconds, self._close_if_overdue)
 
     def _refuse(self, status: int) -> None:
         """Ends the connection with this status, after the responses to earlier requests."""

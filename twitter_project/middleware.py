@@ -19,18 +19,21 @@ from twitter_project.request_telemetry import observe
 from twitter_project.routes import Handler
 from twitter_project.views import HealthView, ReadyView
 
-# Allowed Host headers that a process remembers. A pattern in ALLOWED_HOSTS allows any number.
+# A process caches this many allowed Host headers. A pattern in ALLOWED_HOSTS allows any number.
 _MAX_HOSTS = 1000
 
 
 class EveryRequest:
-    """From the outside in: security headers, probes, telemetry, CORS, HTTPS, limits, the host."""
+    """Applies security headers, probes, telemetry, CORS, HTTPS, limits and the host check.
+
+    The steps are nested in that order, from the outside in.
+    """
 
     def __init__(self, get_response: Handler) -> None:
         self._get_response = get_response
         self._probes = {"/health": HealthView.as_view(), "/ready": ReadyView.as_view()}
         self._https = SecurityMiddleware(get_response)
-        # The steps outside of these get an error as a response.
+        # Exceptions become responses here, so that the outer steps see a response.
         self._answer = cast(Handler, convert_exception_to_response(self._redirect_or_answer))
         if settings.CORS_ALLOWED_ORIGINS:
             from twitter_project.cors import ApiCors
@@ -47,7 +50,7 @@ class EveryRequest:
         return response
 
     def _probe(self, request: HttpRequest) -> HttpResponseBase | None:
-        """Answers /health and /ready before the Host header is checked or HTTPS required.
+        """Serves /health and /ready before the Host header is checked or HTTPS required.
 
         Load balancers and Kubernetes probe a process by its IP address, which ALLOWED_HOSTS lacks.
         """
@@ -63,7 +66,7 @@ class EveryRequest:
         return self._https.process_response(request, response)  # adds HSTS
 
     def _check_and_answer(self, request: HttpRequest) -> HttpResponseBase:
-        """Sets Content-Length, too."""
+        """Checks the host, calls the view and sets Content-Length."""
         self._check_host(request)
         response = self._get_response(request)
         if isinstance(response, HttpResponse) and "Content-Length" not in response.headers:
@@ -73,7 +76,7 @@ class EveryRequest:
         return response
 
     def _check_host(self, request: HttpRequest) -> None:
-        """Raises `DisallowedHost`. Remembers allowed ones, because Django parses each anew."""
+        """Raises `DisallowedHost`. Caches allowed hosts, because Django parses each anew."""
         host = request.META.get("HTTP_HOST")
         if host not in self._allowed_hosts:
             request.get_host()

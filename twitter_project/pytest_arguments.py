@@ -17,14 +17,14 @@ _VERBOSITY = re.compile(r"(?:-v|--verbosity[= ]?) ?([0-3])")
 
 
 def translate(words: Sequence[str], root: Path) -> list[str]:
-    """For a pytest that runs in `root`. Words that Django would not know stay as they are."""
+    """Returns the arguments for a pytest that runs in `root`. Unknown words stay as they are."""
     result: list[str] = []
     for word in words:
-        before = result[-1] if result else ""
+        previous_word = result[-1] if result else ""
         name, equals, value = word.partition("=")
-        if before in _WITH_VALUE and not word.startswith("-"):
+        if previous_word in _WITH_VALUE and not word.startswith("-"):
             result.append(word)
-        elif level := _VERBOSITY.fullmatch(f"{before} {word}"):
+        elif level := _VERBOSITY.fullmatch(f"{previous_word} {word}"):
             result[-1] = f"--verbosity={int(level[1]) - 1}"  # Django's usual level is 1, pytest's 0
         elif level := _VERBOSITY.fullmatch(word):
             result.append(f"--verbosity={int(level[1]) - 1}")
@@ -36,7 +36,7 @@ def translate(words: Sequence[str], root: Path) -> list[str]:
 
 
 def _locate(label: str, root: Path) -> str:
-    """The path of a label, with `::` before a class or function. An app means its unit tests."""
+    """Returns a label's path, with `::` before a class or function. An app means its unit tests."""
     if re.fullmatch(r"\w+(\.\w+)*|\w+/", label):
         parts = label.rstrip("/").split(".")
         for folder in (root / "tests/unit", root):

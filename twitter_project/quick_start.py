@@ -1,4 +1,4 @@
-"""Spares a starting process work that is of no use to it. The module needs no settings."""
+"""Skips unnecessary work while a process starts. The module needs no settings."""
 
 import atexit
 import gc
@@ -18,7 +18,7 @@ _SLOTS_OF_LARGE_FRAME = 2**14
 
 
 def put_off_collection() -> None:
-    """Imports make objects that stay. The garbage collector skips them until they are all there.
+    """Defers garbage collection until the imports are done, because their objects all stay.
 
     With Python's defaults it would spend a third of a short command on them, also at the exit.
     """

@@ -3,7 +3,7 @@
 granian starts a request when its headers have arrived. The thread that reads the body then waits
 for the client without a deadline, and nothing can interrupt it: granian ends a request only when no
 thread reads from it. Clients that send headers and no body could occupy all threads. So one thread
-never waits for a body: it answers other requests, such as `/health`, and refuses further bodies
+never waits for a body: it serves other requests, such as `/health`, and refuses further bodies
 with 503 until one of the awaited bodies has arrived.
 
 A large upload is left to its route, which knows the sender (`common.http.multipart`).
@@ -23,7 +23,7 @@ _MAX_LENGTH_DIGITS = 15
 # How long a body waits for a reader. A body that has arrived is read within microseconds.
 _WAIT_SECONDS = 0.25
 
-# Set after a body has waited in vain, until a body arrives. Meanwhile further bodies are refused at
+# Set when a body's wait times out, until a body arrives. Meanwhile further bodies are refused at
 # once, since each would occupy the free thread for the time of its wait.
 _is_stalled = Event()
 _readers = Semaphore(1_000_000)  # no limit in practice, for servers with a thread per request
@@ -32,7 +32,7 @@ _readers = Semaphore(1_000_000)  # no limit in practice, for servers with a thre
 def leave_one_free(threads: int, *, for_files_too: bool) -> None:
     """Lets all but one of these threads wait for bodies. A single thread has to wait itself.
 
-    Uploads and downloads that have no threads of their own get half of these.
+    Uploads and downloads that have no threads of their own get half of the threads.
     """
     global _readers
     _readers = Semaphore(max(threads - 1, 1))
@@ -51,7 +51,7 @@ class Refused(Exception):
 
 
 def is_upload(method: str, content_type: str, path: str) -> bool:
-    # Mastodon's apps change a profile's pictures by PATCH.
+    # Mastodon's apps change profile images by PATCH.
     may_have_files = method == "POST" or (method in ("PATCH", "PUT") and path.startswith("/api/"))
     if not may_have_files or content_type.partition(";")[0].strip().lower() != multipart.MULTIPART:
         return False
@@ -61,7 +61,7 @@ def is_upload(method: str, content_type: str, path: str) -> bool:
 def expect_unknown_length(environ: dict[str, Any]) -> None:
     """Lets Django read a chunked body, which has no Content-Length, up to a limit.
 
-    Django takes such a body for empty. granian's stream ends with the body; on servers that don't
+    Django treats such a body as empty. granian's stream ends with the body; on servers that don't
     promise this (`wsgi.input_terminated`), `read` refuses it.
     """
     if _lacks_length(environ) and environ.get("wsgi.input_terminated"):

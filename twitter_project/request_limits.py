@@ -22,18 +22,18 @@ def limit(request: HttpRequest, answer: Handler) -> HttpResponseBase:
     return response
 
 
-def _read_and_answer(request: HttpRequest, answer: Handler) -> HttpResponseBase:
+def _read_and_answer(request: HttpRequest, get_response: Handler) -> HttpResponseBase:
     if len(request.META.get("QUERY_STRING", "")) > settings.MAX_QUERY_BYTES:
         body = error_body("too_large", "the query is too long")
         return errors.too_large(request, JsonResponse(body, status=414))
     try:
         request_bodies.read(request)
-    except request_bodies.Refused as refused:
-        body = error_body(refused.code, str(refused))
-        headers = {"Retry-After": str(RETRY_AFTER_SECONDS)} if refused.status == 503 else {}
-        response = JsonResponse(body, status=refused.status, headers=headers)
-        return errors.too_large(request, response) if refused.status == 413 else response
-    return answer(request)
+    except request_bodies.Refused as refusal:
+        body = error_body(refusal.code, str(refusal))
+        headers = {"Retry-After": str(RETRY_AFTER_SECONDS)} if refusal.status == 503 else {}
+        response = JsonResponse(body, status=refusal.status, headers=headers)
+        return errors.too_large(request, response) if refusal.status == 413 else response
+    return get_response(request)
 
 
 def _too_many(verdict: Verdict) -> JsonResponse:

@@ -21,30 +21,30 @@ _REQUEST_ID = re.compile(r"[A-Za-z0-9._-]{8,64}", re.ASCII)
 log = logging.getLogger(__name__)
 
 
-def observe(request: HttpRequest, answer: Handler) -> HttpResponseBase:
+def observe(request: HttpRequest, get_response: Handler) -> HttpResponseBase:
     """Counts, traces and logs the request under the id that its response has in X-Request-ID."""
     request_id = _request_id(request)
     with log_context(request_id, request):
-        response = (_trace if tracing.is_on() else _measure)(request, answer)
+        response = (_trace if tracing.is_on() else _measure)(request, get_response)
     response.headers["X-Request-ID"] = request_id
     return response
 
 
-def _measure(request: HttpRequest, answer: Handler) -> HttpResponseBase:
+def _measure(request: HttpRequest, get_response: Handler) -> HttpResponseBase:
     if not (settings.MONITOR_LISTEN or settings.ACCESS_LOG):
-        return answer(request)
-    started = perf_counter()
-    response = answer(request)
-    seconds = perf_counter() - started
+        return get_response(request)
+    started_at = perf_counter()
+    response = get_response(request)
+    seconds = perf_counter() - started_at
     http_requests(_method(request), route(request), response.status_code).observe(seconds)
     if settings.ACCESS_LOG:
         _log(request, response, seconds)
     return response
 
 
-def _trace(request: HttpRequest, answer: Handler) -> HttpResponseBase:
+def _trace(request: HttpRequest, get_response: Handler) -> HttpResponseBase:
     with tracing.span(_method(request), "server") as span:
-        response = _measure(request, answer)
+        response = _measure(request, get_response)
         span.update_name(f"{_method(request)} {route(request)}")
         span.set_attribute("http.request.method", _method(request))
         span.set_attribute("http.route", route(request))
@@ -53,15 +53,15 @@ def _trace(request: HttpRequest, answer: Handler) -> HttpResponseBase:
 
 
 def route(request: HttpRequest) -> str:
-    """The URL pattern, not the path: ids would make a time series each."""
+    """Returns the URL pattern. With the path, each id would make a time series."""
     match = request.resolver_match
     return f"/{match.route}" if match else _OTHER
 
 
 def _request_id(request: HttpRequest) -> str:
-    given: str = request.META.get("HTTP_X_REQUEST_ID", "")
-    if given and _REQUEST_ID.fullmatch(given):
-        return given
+    client_id: str = request.META.get("HTTP_X_REQUEST_ID", "")
+    if client_id and _REQUEST_ID.fullmatch(client_id):
+        return client_id
     # unique, not secret: the system's generator would release the GIL
     return f"{random.getrandbits(64):016x}"
 

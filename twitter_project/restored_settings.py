@@ -26,50 +26,68 @@ _PLACES = re.compile(
 @dataclass(frozen=True, kw_only=True)
 class Chosen:
     file: Path  # the installation's `.env`
-    new_text: str | None  # of that file, if the restore creates it
-    differences: list[str]  # the variables that the existing file and the backup's set differently
+    new_text: str | None  # that file's text, if the restore creates it
+    differences: list[str]  # the variables that differ between the existing file and the backup
 
 
 def set_up(backup: Path, manifest: Manifest) -> Chosen:
     """Loads the settings, and writes no `.env` yet: the restore may still be refused."""
     if file := env_file.loaded():
         _refuse_half_a_site(env_file.read(file))
-    chosen = _choose(backup / ENV, manifest)
+    choice = _choose(backup / ENV, manifest)
     folders.refuse_root(folders.find_data_folder())
     if not apps.ready:
-        # No other process runs, so this one does the work of all services.
+        # No other process runs, so this process does the work of all services.
         os.environ |= {name: "" for name in os.environ if name.endswith("_GRPC")}
         if "SERVICES" in os.environ:
             os.environ["SERVICES"] = _ALL_SERVICES
         command_line.set_up()
-    return chosen
+    return choice
 
 
-def _choose(stored_file: Path, manifest: Manifest) -> Chosen:
+def _choose(backup_file: Path, manifest: Manifest) -> Chosen:
     file = env_file.path()
-    if not stored_file.exists() or os.environ.get("ENV_FILE") == "":
+    if not backup_file.exists() or os.environ.get("ENV_FILE") == "":
         return Chosen(file=file, new_text=None, differences=[])
-    stored = env_file.read(stored_file)
+    backup_variables = env_file.read(backup_file)
     if os.path.lexists(file):
-        own = env_file.read(file) if env_file.loaded() else os.environ
-        differences = sorted(name for name in stored if stored[name] != own.get(name))
+        site_variables = env_file.read(file) if env_file.loaded() else os.environ
+        differences = sorted(
+            name for name in backup_variables if backup_variables[name] != site_variables.get(name)
+        )
         return Chosen(file=file, new_text=None, differences=differences)
 
-    # The site must later start with the same values as this command, so the shell's are written.
-    variables = ({env_file.SETTINGS: _PRODUCTION} if manifest.is_production else {}) | stored
-    variables |= {n: v for n, v in os.environ.items() if n in variables or _PLACES.fullmatch(n)}
+    # The site must later start with the same values as this command, so shell values are saved.
+    variables = (
+        {env_file.SETTINGS: _PRODUCTION} if manifest.is_production else {}
+    ) | backup_variables
+    variables |= {
+        name: value
+        for name, value in os.environ.items()
+        if name in variables or _PLACES.fullmatch(name)
+    }
     os.environ |= variables
-    text = stored_file.read_text("utf-8-sig") if variables == stored else env_file.render(variables)
+    text = (
+        backup_file.read_text("utf-8-sig")
+        if variables == backup_variables
+        else env_file.render(variables)
+    )
     return Chosen(file=file, new_text=text, differences=[])
 
 
-def _refuse_half_a_site(own: Mapping[str, str]) -> None:
-    """With another DATA_DIR, the restore would not notice that the site of `.env` is running."""
+def _refuse_half_a_site(site_variables: Mapping[str, str]) -> None:
+    """Refuses another DATA_DIR with the servers of `.env`, whose site might be running
+    unnoticed.
+    """
     folder = folders.find_data_folder().resolve()
-    usual = Path(own.get("DATA_DIR") or folders.BASE_DIR / "var").resolve()
-    shared = [name for name in _SHARED if own.get(name) and own[name] == os.environ.get(name)]
-    if shared and folder not in (usual, env_file.path().resolve().parent):
+    site_folder = Path(site_variables.get("DATA_DIR") or folders.BASE_DIR / "var").resolve()
+    shared_names = [
+        name
+        for name in _SHARED
+        if site_variables.get(name) and site_variables[name] == os.environ.get(name)
+    ]
+    if shared_names and folder not in (site_folder, env_file.path().resolve().parent):
         raise CommandError(
-            f"DATA_DIR differs from that of {env_file.path()}, but {shared[0]} is still that "
+            f"DATA_DIR differs from that of {env_file.path()}, but {shared_names[0]} is still that "
             "site's: unset DATA_DIR, or for a trial also set ENV_FILE to an empty value"
         )

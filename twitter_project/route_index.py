@@ -1,4 +1,4 @@
-"""Finds a request's route among the few that begin like its path.
+"""Finds a request's route among the few that share its path's prefix.
 
 Django tries several hundred routes one after the other, which can take longer than the view.
 """
@@ -14,7 +14,7 @@ _MAX_MEMOIZED_LENGTH = 200
 
 
 def resolve(root: URLResolver, path: str) -> ResolverMatch:
-    """Gives the same result as `root.resolve`.
+    """Returns the same result as `root.resolve`.
 
     Requests share the result, so a converter's value must depend on the path alone.
     """
@@ -23,8 +23,8 @@ def resolve(root: URLResolver, path: str) -> ResolverMatch:
 
 @lru_cache(512)
 def _find(root: URLResolver, path: str) -> ResolverMatch:
-    beginning = _compile_beginnings(root).match(path, 1)
-    return _narrow(root, beginning[0] if beginning else "").resolve(path)
+    prefix = _compile_beginnings(root).match(path, 1)
+    return _narrow(root, prefix[0] if prefix else "").resolve(path)
 
 
 @cache
@@ -35,24 +35,24 @@ def _compile_beginnings(root: URLResolver) -> re.Pattern[str]:
 
 def _list_beginnings(group: URLResolver) -> Iterator[str]:
     for route in group.url_patterns:
-        yield (own := _beginning_of(route))
-        if isinstance(route, URLResolver) and own == str(route.pattern):
-            yield from (own + nested for nested in _list_beginnings(route))
+        yield (route_prefix := _beginning_of(route))
+        if isinstance(route, URLResolver) and route_prefix == str(route.pattern):
+            yield from (route_prefix + nested_prefix for nested_prefix in _list_beginnings(route))
 
 
 @cache
-def _narrow(group: URLResolver, beginning: str) -> URLResolver:
-    """Copies the group without the routes that cannot match a path with this beginning."""
-    kept: list[URLPattern | URLResolver] = []
+def _narrow(group: URLResolver, prefix: str) -> URLResolver:
+    """Copies the group without the routes that cannot match a path with this prefix."""
+    routes: list[URLPattern | URLResolver] = []
     for route in group.url_patterns:
-        own = _beginning_of(route)
-        if not beginning.startswith(own):
+        route_prefix = _beginning_of(route)
+        if not prefix.startswith(route_prefix):
             continue
-        if isinstance(route, URLResolver) and own == str(route.pattern):
-            kept.append(_narrow(route, beginning.removeprefix(own)))
+        if isinstance(route, URLResolver) and route_prefix == str(route.pattern):
+            routes.append(_narrow(route, prefix.removeprefix(route_prefix)))
         else:
-            kept.append(route)
-    return URLResolver(group.pattern, kept, group.default_kwargs, group.app_name, group.namespace)
+            routes.append(route)
+    return URLResolver(group.pattern, routes, group.default_kwargs, group.app_name, group.namespace)
 
 
 def _beginning_of(route: URLPattern | URLResolver) -> str:

@@ -12,13 +12,13 @@ from django.utils.deprecation import MiddlewareMixin
 Handler = Callable[[HttpRequest], HttpResponseBase]
 View = Callable[..., Any]
 Decorator = Callable[[View], View]
-Included = tuple[Any, str | None, str | None]  # of `include()`, and of a site's `urls`
+Included = tuple[Any, str | None, str | None]  # the result of `include()`, or a site's `urls`
 
 
 def route_middleware(*middleware: Callable[..., Any]) -> Decorator:
     """Runs this middleware around the view, in this order.
 
-    An exception of the view passes it: Django makes the response of it later.
+    A view's exception propagates through it. Django converts that to a response later.
     """
 
     def decorate(view: View) -> View:
@@ -31,15 +31,19 @@ def route_middleware(*middleware: Callable[..., Any]) -> Decorator:
 
 
 def _around(factory: Callable[..., Any]) -> Decorator:
-    """For middleware without hooks. It is made for each request, with the view's arguments."""
+    """Adapts middleware without hooks. It is created for each request, with the view's
+    arguments.
+    """
 
     def decorate(view: View) -> View:
         @wraps(view)
-        def answer(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-            response: HttpResponseBase = factory(lambda it: view(it, *args, **kwargs))(request)
+        def wrapper(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+            response: HttpResponseBase = factory(
+                lambda inner_request: view(inner_request, *args, **kwargs)
+            )(request)
             return response
 
-        return answer
+        return wrapper
 
     return decorate
 
@@ -54,18 +58,22 @@ def decorated(included: Included, *decorators: Decorator) -> Included:
 def _decorate(
     routes: Sequence[URLPattern | URLResolver], decorators: Sequence[Decorator]
 ) -> list[URLPattern | URLResolver]:
-    made: list[URLPattern | URLResolver] = []
+    decorated_routes: list[URLPattern | URLResolver] = []
     for route in routes:
         if isinstance(route, URLResolver):
-            nested = _decorate(route.url_patterns, decorators)
-            made.append(
+            nested_routes = _decorate(route.url_patterns, decorators)
+            decorated_routes.append(
                 URLResolver(
-                    route.pattern, nested, route.default_kwargs, route.app_name, route.namespace
+                    route.pattern,
+                    nested_routes,
+                    route.default_kwargs,
+                    route.app_name,
+                    route.namespace,
                 )
             )
             continue
         view: View = route.callback
         for decorate in reversed(decorators):
             view = decorate(view)
-        made.append(URLPattern(route.pattern, view, route.default_args, route.name))
-    return made
+        decorated_routes.append(URLPattern(route.pattern, view, route.default_args, route.name))
+    return decorated_routes

@@ -67,26 +67,26 @@ class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]
             owner = User.objects.with_email(name).first()
             self.cleaned_data["username"] = owner.username if owner else name.removeprefix("@")
         # skips OTPAdminAuthenticationForm, which always asks for a code
-        cleaned: dict[str, Any] = super(OTPAdminAuthenticationForm, self).clean()
+        cleaned_data: dict[str, Any] = super(OTPAdminAuthenticationForm, self).clean()
         user = self.get_user()
         if user and (settings.ADMIN_TWO_FACTOR or user_has_device(user)):
             self._check_code(user)
-        return cleaned
+        return cleaned_data
 
     def _check_code(self, user: Any) -> None:
         """Commits the device's count of failures even if the code is wrong."""
-        wrong: ValidationError | None = None
+        code_error: ValidationError | None = None
         with atomic("accounts"):
             try:
                 self.clean_otp(user)
             except ValidationError as error:
-                wrong = error
-        if wrong:
+                code_error = error
+        if code_error:
             self.user_cache = None
-            raise wrong
+            raise code_error
 
     def _chosen_device(self, user: Any) -> Any:
-        """A user has one device, made by `manage.py enrol_staff`."""
+        """Returns the user's only device, which `manage.py enrol_staff` created."""
         return next(iter(devices_for_user(user, for_verify=True)), None)
 
     def _update_form(self, user: Any) -> None:
@@ -116,9 +116,12 @@ class OwnPasswordForm(AdminPasswordChangeForm):
 
     def save(self, commit: bool = True) -> User:
         """Ends all sessions of the user but this one, which the view renews."""
-        new = self.cleaned_data["new_password1"]
-        changed = services.set_password(user_id=self.user.id, new_password=new)
-        self.user.password, self.user.session_epoch = changed.password, changed.session_epoch
+        new_password = self.cleaned_data["new_password1"]
+        updated_user = services.set_password(user_id=self.user.id, new_password=new_password)
+        self.user.password, self.user.session_epoch = (
+            updated_user.password,
+            updated_user.session_epoch,
+        )
         return self.user
 
 
@@ -134,14 +137,14 @@ class Site(AdminSite):
     login_template = "twitter_project/admin_login.html"
 
     def each_context(self, request: HttpRequest) -> dict[str, Any]:
-        """`waiting` is read when the page is rendered, after the view's transaction has ended."""
+        """Adds `waiting`, which is read at rendering, after the view's transaction has ended."""
         return super().each_context(request) | {
             "waiting": SimpleLazyObject(partial(_find_waiting, request)),
             "microblog_version": describe_version(),
         }
 
     def get_app_list(self, request: HttpRequest, app_label: str | None = None) -> list[Any]:
-        """The moderators' pages come first."""
+        """Lists the moderators' pages first."""
         order = {label: position for position, label in enumerate(_APPS)}
         apps = super().get_app_list(request, app_label)
         return sorted(apps, key=lambda app: order.get(app["app_label"], len(order)))
@@ -149,7 +152,7 @@ class Site(AdminSite):
     def password_change(  # type: ignore[override]  # the stubs lack the redirect
         self, request: HttpRequest, extra_context: dict[str, Any] | None = None
     ) -> HttpResponseBase:
-        """Django's, with OwnPasswordForm."""
+        """Runs Django's view with `OwnPasswordForm`."""
         request.current_app = self.name
         view = PasswordChangeView.as_view(
             form_class=partial(OwnPasswordForm, request=request),
@@ -159,7 +162,7 @@ class Site(AdminSite):
         return view(request)
 
     def get_log_entries(self, request: HttpRequest) -> "QuerySet[LogEntry]":
-        """Without deleted tweets, whose entries have their text: older ones may be of messages."""
+        """Omits deleted tweets, because older entries may hold the text of direct messages."""
         return super().get_log_entries(request).exclude(content_type__app_label="tweets")
 
     def has_permission(self, request: HttpRequest) -> bool:
@@ -172,16 +175,16 @@ class Site(AdminSite):
 
 
 def _find_waiting(request: HttpRequest) -> dict[str, int]:
-    """Empty while moderation is down."""
+    """Counts the items that wait for moderators. The result is empty while moderation is down."""
     try:
-        waiting = count_waiting(cast(User, request.user))
+        counts = count_waiting(cast(User, request.user))
     except Unavailable:
         return {}
-    return waiting._asdict() | {"cases": waiting.reports + waiting.appeals}
+    return counts._asdict() | {"cases": counts.reports + counts.appeals}
 
 
 def _refuse_bad_ids(view: View) -> View:
-    """Answers 400 to a bulk action on a malformed id, which Django would pass to the database."""
+    """Refuses a bulk action on a malformed id with 400. Django would pass it to the database."""
 
     @wraps(view)
     def checked(request: HttpRequest, *args: Any, **kwargs: Any) -> Any:

@@ -23,11 +23,11 @@ from django.utils.cache import get_conditional_response, set_response_etag
 from whitenoise.compress import Compressor
 from whitenoise.middleware import WhiteNoiseMiddleware
 
-KEPT_VERSIONS = 3  # of each folder, for pages that were opened before an upgrade
+KEPT_VERSIONS = 3  # kept per folder, for pages that were opened before an upgrade
 _HASH_LENGTH = 12
 _HASH = re.compile(rf"\.[0-9a-f]{{{_HASH_LENGTH}}}(?=/|$)")
 _IGNORED = [".*", "*~"]
-# The files are public, and the user who collects them may not be the one who serves them.
+# The files are public, and different users may collect and serve them.
 _FILE_MODE, _FOLDER_MODE = 0o644, 0o755
 # Only a sheet of the same folder matches, so its relative URLs stay valid.
 _IMPORT = re.compile(rb'^@import url\("([\w-]+\.css)"\);', re.MULTILINE)
@@ -42,7 +42,9 @@ def _read_joined(source: Path) -> bytes:
 
 
 class HashedStorage(StaticFilesStorage):
-    """Gives the plain name of a file whose current version `collectstatic` has not copied."""
+    """Falls back to the plain name of a file whose current version `collectstatic` has not
+    copied.
+    """
 
     def __init__(self, **options: Any) -> None:
         super().__init__(
@@ -55,22 +57,24 @@ class HashedStorage(StaticFilesStorage):
         if folder not in self._sources:
             return super().url(name)
         if folder not in self._served_names:
-            hashed = self._hash(folder)
-            self._served_names[folder] = hashed if self._is_complete(folder, hashed) else folder
+            hashed_name = self._hash(folder)
+            self._served_names[folder] = (
+                hashed_name if self._is_complete(folder, hashed_name) else folder
+            )
         return super().url(self._served_names[folder] + slash + rest)
 
     def post_process(
         self, paths: object, dry_run: bool = False, **options: Any
     ) -> Iterator[tuple[str, str, bool]]:
-        """`collectstatic` calls it after it has copied the files under their plain names."""
+        """Creates the hashed folders, after `collectstatic` has copied the plain files."""
         if dry_run:
             return
         for folder in self._sources:
-            hashed = self._hash(folder)
-            if not self._is_complete(folder, hashed):
-                self._copy(folder, hashed)
-                yield folder, hashed, True
-            self._prune(folder, hashed)
+            hashed_name = self._hash(folder)
+            if not self._is_complete(folder, hashed_name):
+                self._copy(folder, hashed_name)
+                yield folder, hashed_name, True
+            self._prune(folder, hashed_name)
 
     @cached_property
     def _sources(self) -> dict[str, dict[str, Path]]:
@@ -89,33 +93,38 @@ class HashedStorage(StaticFilesStorage):
             digest.update(name.encode() + hashlib.sha256(_read_joined(source)).digest())
         return f"{folder}.{digest.hexdigest()[:_HASH_LENGTH]}"
 
-    def _is_complete(self, folder: str, hashed: str) -> bool:
-        """`collectstatic --clear` deletes the files and leaves the folders."""
-        return all(Path(self.location, hashed, name).exists() for name in self._sources[folder])
+    def _is_complete(self, folder: str, hashed_name: str) -> bool:
+        """Returns whether all files exist. `collectstatic --clear` leaves empty folders."""
+        return all(
+            Path(self.location, hashed_name, name).exists() for name in self._sources[folder]
+        )
 
-    def _copy(self, folder: str, hashed: str) -> None:
-        """Writes aside and renames, because browsers would keep half a file for a year."""
-        aside, target = Path(self.location, f".{folder}.unfinished"), Path(self.location, hashed)
-        shutil.rmtree(aside, ignore_errors=True)
+    def _copy(self, folder: str, hashed_name: str) -> None:
+        """Writes to a staging folder and renames it, as browsers cache half a file for a year."""
+        staging, target = (
+            Path(self.location, f".{folder}.unfinished"),
+            Path(self.location, hashed_name),
+        )
+        shutil.rmtree(staging, ignore_errors=True)
         compressor = Compressor(use_brotli=False, quiet=True)
         for name, source in self._sources[folder].items():
-            (aside / name).parent.mkdir(parents=True, exist_ok=True)
-            (aside / name).write_bytes(_read_joined(source))
+            (staging / name).parent.mkdir(parents=True, exist_ok=True)
+            (staging / name).write_bytes(_read_joined(source))
             if compressor.should_compress(name) and not name.endswith(".map"):
-                compressor.compress(str(aside / name))
-        for path in (aside, *aside.rglob("*")):
+                compressor.compress(str(staging / name))
+        for path in (staging, *staging.rglob("*")):
             path.chmod(_FOLDER_MODE if path.is_dir() else _FILE_MODE)
         shutil.rmtree(target, ignore_errors=True)
-        aside.rename(target)
+        staging.rename(target)
 
     def _prune(self, folder: str, current: str) -> None:
-        older = [
+        older_versions = [
             path
             for path in Path(self.location).glob(f"{folder}.*")
             if path.name != current and _HASH.sub("", path.name) == folder
         ]
-        older.sort(key=lambda path: path.stat().st_mtime_ns, reverse=True)
-        for path in older[KEPT_VERSIONS - 1 :]:
+        older_versions.sort(key=lambda path: path.stat().st_mtime_ns, reverse=True)
+        for path in older_versions[KEPT_VERSIONS - 1 :]:
             shutil.rmtree(path)
 
 
@@ -125,7 +134,7 @@ class StaticFiles(WhiteNoiseMiddleware):  # type: ignore[misc]
     FOREVER = 365 * 24 * 3600
 
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
-        """For a version that it lacks, it serves its own file, which is cached for a minute.
+        """Serves a file. For an unknown version it serves its own, which is cached for a minute.
 
         During an upgrade, a page may come from a process with another version.
         """
@@ -133,16 +142,16 @@ class StaticFiles(WhiteNoiseMiddleware):  # type: ignore[misc]
         for candidate in (path, _HASH.sub("", path, count=1)):
             if file := self.files.get(candidate):
                 if not self.immutable_file_test("", candidate):
-                    if joined := self._serve_joined(candidate, request):
-                        return joined
+                    if joined_response := self._serve_joined(candidate, request):
+                        return joined_response
                     # `git pull` may have changed the file's size since it was listed.
                     file = self.find_file(candidate) or file
                 try:
                     return cast(HttpResponseBase, self.serve(file, request))
                 except FileNotFoundError:  # `collectstatic` has deleted it
                     continue
-        otherwise = super().__call__ if self.autorefresh else self.get_response
-        return cast(HttpResponseBase, otherwise(request))
+        fallback = super().__call__ if self.autorefresh else self.get_response
+        return cast(HttpResponseBase, fallback(request))
 
     def _serve_joined(self, url: str, request: HttpRequest) -> HttpResponse | None:
         """Joins a style sheet from its current sources. Returns None for a file without imports."""

@@ -28,7 +28,7 @@ class ThreadPool:
         self._backlog: deque[_Call] = deque()
 
     def run(self, function: Callable[..., T], *arguments: Any) -> asyncio.Future[T]:
-        """Calls begin in their order. One that is cancelled while it waits does not begin."""
+        """Schedules a call. Calls begin in order, unless they are cancelled while they wait."""
         future: asyncio.Future[T] = asyncio.get_running_loop().create_future()
         call = (future, function, arguments)
         with self._lock:
@@ -59,8 +59,8 @@ class ThreadPool:
         try:
             if not future.cancelled():
                 result = function(*arguments)
-        except BaseException as raised:
-            error = raised
+        except BaseException as exception:
+            error = exception
         with self._lock:
             if self._backlog:
                 inbox.put(self._backlog.popleft())

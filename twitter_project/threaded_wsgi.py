@@ -2,7 +2,7 @@
 
 Long-lived connections need an ASGI server, and HTTP is many times faster by WSGI than by Django's
 ASGI handler. So a process that serves both hands its HTTP requests to the WSGI
-application, which reads bodies and streams answers as on a WSGI server.
+application, which reads bodies and streams responses as on a WSGI server.
 
 Uploads have a pool of their own, and so have downloads of stored files: a hanging storage stops no
 other request. Apart from uploads, a client that sends or reads slowly occupies no thread.
@@ -34,22 +34,23 @@ Send = Callable[[dict[str, Any]], Awaitable[None]]
 Application = Callable[[dict[str, Any], Callable[..., Any]], Iterable[bytes]]
 Headers = list[tuple[str, str]]
 
-# The key in a scope of our own server's shortcut for a response (`http_protocol.py`).
+# This scope key holds our own server's fast path for sending a response (`http_protocol.py`).
 SEND_WHOLE = "microblog.send_whole"
 
-# A client that reads or sends nothing for so long is disconnected. A small body has so long in all.
+# A client that reads or sends nothing for this long is disconnected. A small body must arrive
+# within this time.
 STALLED_SECONDS = 30.0
-# A thread reads the parts of a streamed answer for so long, or until it has so many bytes.
+# A thread reads the chunks of a streamed response for this long, or until it has this many bytes.
 _READ_SECONDS = 0.01
 _READ_BYTES = 256 * 1024
 # Two threads are left to refuse uploads.
 _UPLOAD_THREADS = media_limits.MAX_ARRIVING + 2
 # Each of these threads may hold a connection to the database.
 _FILE_THREADS = 4
-# Further requests for files get 503 while so many wait for a thread or for the storage.
+# Further requests for files get 503 while this many wait for a thread or for the storage.
 MAX_WAITING_FILES = 500
-# Refused uploads are read for so long. They take turns with a pause, so that hundreds of them leave
-# the event loop to other requests.
+# Refused uploads are read for this long. They take turns with a pause, so that hundreds of them
+# leave the event loop to other requests.
 _LINGER_SECONDS = 5.0
 _DROP_PAUSE_SECONDS = 0.002
 
@@ -85,7 +86,8 @@ class ThreadedWSGI:
         send_whole = scope.pop(SEND_WHOLE, None)  # it refers to the scope, which makes a cycle
         length = _content_length(scope)
         is_upload = length != 0 and _is_upload(scope)
-        # It is not asked for yet, so a client that expects `100 Continue` sends no refused file.
+        # A large body is read lazily, so a client that expects `100 Continue` sends no refused
+        # file.
         is_large = is_upload and (length is None or length > settings.MAX_BODY_BYTES)
         body = _Upload(receive) if is_large else await _read_body(length, receive)
         if scope["method"] == "GET" and self._file_paths.search(scope["path"]):
@@ -112,7 +114,7 @@ class ThreadedWSGI:
             await _send_parts(content, pool, receive, send)
 
     async def ask(self, scope: Scope) -> Answer:
-        """The application's answer to a request without a body, as soon as a thread is free."""
+        """Returns the response to a request without a body, as soon as a thread is free."""
         return await self._pool.run(self._run, scope, BytesIO())
 
     async def _open_file(self, scope: Scope, body: Any) -> Answer:
@@ -126,20 +128,21 @@ class ThreadedWSGI:
             self._waiting_files -= 1
 
     def _run(self, scope: Scope, body: Any) -> Answer:
-        started: list[Any] = []
+        status_and_headers: list[Any] = []
         content = self._application(
-            make_environ(scope, body), lambda status, headers: started.extend((status, headers))
+            make_environ(scope, body),
+            lambda status, headers: status_and_headers.extend((status, headers)),
         )
-        status, headers = started
+        status, headers = status_and_headers
         return Answer(int(status[:3]), headers, content)
 
-    async def _refuse_upload(self, answer: Answer, receive: Receive, send: Send) -> None:
-        """Answers at once, and drops the rest of the body for some seconds.
+    async def _refuse_upload(self, response: Answer, receive: Receive, send: Send) -> None:
+        """Responds at once, and drops the rest of the body for some seconds.
 
-        Closing a connection with unread bytes resets it, and the client may lose the answer.
+        Closing a connection with unread bytes resets it, and the client may lose the response.
         """
-        await _send_head(answer.status, [*answer.headers, ("Connection", "close")], send)
-        await _send_part(b"".join(answer.content), send)
+        await _send_head(response.status, [*response.headers, ("Connection", "close")], send)
+        await _send_part(b"".join(response.content), send)
         with suppress(TimeoutError):
             async with asyncio.timeout(_LINGER_SECONDS):
                 while (await receive()).get("more_body"):
@@ -159,13 +162,13 @@ async def _send_head(status: int, headers: Headers, send: Send) -> None:
 
 
 async def _send_parts(response: Any, pool: ThreadPool, receive: Receive, send: Send) -> None:
-    parts: Iterator[bytes] = iter(response)
+    chunks: Iterator[bytes] = iter(response)
     disconnect = asyncio.create_task(_wait_for_disconnect(receive))
     try:
-        while part := await pool.run(_join_next, parts):
+        while chunk := await pool.run(_join_next, chunks):
             if disconnect.done():
                 return
-            await _send_part(part, send)
+            await _send_part(chunk, send)
         await send({"type": "http.response.body"})
     finally:
         disconnect.cancel()
@@ -183,41 +186,41 @@ def _is_upload(scope: Scope) -> bool:
     return request_bodies.is_upload(scope["method"], content_type, scope["path"])
 
 
-def _join_next(parts: Iterator[bytes]) -> bytes:
-    """Empty at the end."""
-    found: list[bytes] = []
-    size, until = 0, time.monotonic() + _READ_SECONDS
-    for part in parts:
-        found.append(part)
-        size += len(part)
-        if size >= _READ_BYTES or (size and time.monotonic() > until):
+def _join_next(chunks: Iterator[bytes]) -> bytes:
+    """Returns the next few chunks as one, or empty bytes at the end."""
+    batch: list[bytes] = []
+    size, deadline = 0, time.monotonic() + _READ_SECONDS
+    for chunk in chunks:
+        batch.append(chunk)
+        size += len(chunk)
+        if size >= _READ_BYTES or (size and time.monotonic() > deadline):
             break
-    return b"".join(found)
+    return b"".join(batch)
 
 
 async def _send_until_disconnected(response: Any, receive: Receive, send: Send) -> None:
-    """Sends the parts of an asynchronous stream, without a thread."""
+    """Sends the chunks of an asynchronous stream, without a thread."""
 
     async def send_all() -> None:
-        async with aclosing(response.streaming_content) as parts:
-            async for part in parts:
-                await _send_part(part, send)
+        async with aclosing(response.streaming_content) as chunks:
+            async for chunk in chunks:
+                await _send_part(chunk, send)
         await send({"type": "http.response.body"})
 
-    sending = asyncio.create_task(send_all())
-    waiting = asyncio.create_task(_wait_for_disconnect(receive))
+    send_task = asyncio.create_task(send_all())
+    disconnect_task = asyncio.create_task(_wait_for_disconnect(receive))
     try:
-        await asyncio.wait({sending, waiting}, return_when=asyncio.FIRST_COMPLETED)
+        await asyncio.wait({send_task, disconnect_task}, return_when=asyncio.FIRST_COMPLETED)
     finally:
-        for task in (sending, waiting):
+        for task in (send_task, disconnect_task):
             task.cancel()
-        await asyncio.gather(sending, waiting, return_exceptions=True)
+        await asyncio.gather(send_task, disconnect_task, return_exceptions=True)
         response.close()
 
 
-async def _send_part(part: bytes, send: Send) -> None:
+async def _send_part(chunk: bytes, send: Send) -> None:
     async with asyncio.timeout(STALLED_SECONDS):
-        await send({"type": "http.response.body", "body": part, "more_body": True})
+        await send({"type": "http.response.body", "body": chunk, "more_body": True})
 
 
 async def _wait_for_disconnect(receive: Receive) -> None:
@@ -226,7 +229,7 @@ async def _wait_for_disconnect(receive: Receive) -> None:
 
 
 def make_environ(scope: Scope, body: Any) -> dict[str, Any]:
-    """As granian's WSGI server makes it: of equal names, the last header counts."""
+    """Builds the environment as granian does: if a header is repeated, its last value counts."""
     server, client = scope.get("server") or ("", 0), scope.get("client") or ("", 0)
     environ: dict[str, Any] = {
         **_CONSTANT,
@@ -260,11 +263,11 @@ async def _read_body(length: int | None, receive: Receive) -> Any:
     if length == 0:
         return BytesIO()
     limit = settings.MAX_BODY_BYTES
-    wanted = limit + 1 if length is None else length if length <= limit else 1
+    bytes_to_read = limit + 1 if length is None else length if length <= limit else 1
     body = bytearray()
     try:
         async with asyncio.timeout(STALLED_SECONDS):
-            while len(body) < wanted:
+            while len(body) < bytes_to_read:
                 message = await receive()
                 if message["type"] == "http.disconnect":
                     return _BrokenBody()
@@ -284,7 +287,7 @@ class _BrokenBody(RawIOBase):
 
 
 def _content_length(scope: Scope) -> int | None:
-    """None if it is unknown."""
+    """Returns the body's length, or None if it is unknown."""
     headers = dict(scope["headers"])
     length = headers.get(b"content-length")
     if length is None:

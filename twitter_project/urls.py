@@ -38,7 +38,9 @@ _BY_TRAFFIC = (
 
 
 def _list_api_of_apps() -> list[Any]:
-    """Mastodon's API is below one pattern, so other requests pay one comparison for it."""
+    """Returns Mastodon's API routes. They share one prefix, so other requests pay one
+    comparison.
+    """
     patterns = []
     if "live" in settings.SERVICES:
         connect = import_string("live.dialects.connect")

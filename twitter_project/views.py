@@ -32,16 +32,16 @@ _DOCS_POLICY = (
 
 
 def _read_only(view: View) -> View:
-    """Django's `require_safe`, with an error in the API's shape."""
+    """Works like Django's `require_safe`, with an error in the API's format."""
 
     @wraps(view)
-    def answer(request: HttpRequest, **kwargs: str) -> Any:
+    def wrapper(request: HttpRequest, **kwargs: str) -> Any:
         if request.method in ("GET", "HEAD"):
             return view(request, **kwargs)
         body = error_body("method_not_allowed", f'Method "{request.method}" not allowed.')
         return JsonResponse(body, status=405, headers={"Allow": "GET, HEAD"})
 
-    return answer
+    return wrapper
 
 
 @route_headers({"Content-Security-Policy": _DOCS_POLICY})
@@ -66,7 +66,7 @@ _schema_lock = threading.Lock()
 
 @cache
 def _schema() -> bytes:
-    """Cached: it is the same for all requests, and slow to generate."""
+    """Generates the schema once, because it is slow and the same for all requests."""
     generator = SchemaGenerator()  # type: ignore[no-untyped-call]
     return orjson.dumps(generator.get_schema(request=None, public=True))  # type: ignore[no-untyped-call]
 
@@ -92,7 +92,7 @@ class ReadySerializer(serializers.Serializer[Any]):
 
 
 class MonitoringView(APIView):
-    """For load balancers and monitoring, which have no account."""
+    """A view for load balancers and monitoring, which have no account."""
 
     authentication_classes = ()
     permission_classes = (AllowAny,)
@@ -108,7 +108,7 @@ class HealthView(MonitoringView):
         examples=[OpenApiExample("alive", value={"status": "ok"})],
     )
     def get(self, request: Request) -> Response:
-        """Liveness, without I/O."""
+        """Reports liveness, without I/O."""
         return Response({"status": "ok"})
 
 
@@ -140,14 +140,16 @@ class ReadyView(MonitoringView):
         ],
     )
     def get(self, request: Request) -> Response:
-        """503 only while its own database is down or the server is stopping."""
-        own = probes.databases()
-        is_up = probes.ask({**own, **probes.others()})
-        status = _status(is_up, own=set(own))
+        """Responds with 503 only while its own database is down or the server is stopping."""
+        database_probes = probes.databases()
+        is_up = probes.ask({**database_probes, **probes.others()})
+        status = _status(is_up, own=set(database_probes))
         is_unready = status in ("down", "stopping")
-        parts = {name: "ok" if is_part_up else "down" for name, is_part_up in is_up.items()}
+        backends = {
+            name: "ok" if is_backend_up else "down" for name, is_backend_up in is_up.items()
+        }
         return Response(
-            {"status": status, "parts": parts},
+            {"status": status, "parts": backends},
             status=503 if is_unready else 200,
             headers={"Retry-After": str(RETRY_AFTER_SECONDS)} if is_unready else None,
         )

@@ -1,4 +1,4 @@
-"""The HTTP application, and the background threads of embedded parts."""
+"""The HTTP application, and the background threads of embedded backends."""
 
 import gc
 import logging
@@ -41,7 +41,7 @@ logging.logThreads = logging.logProcesses = logging.logMultiprocessing = False
 _ = get_resolver().url_patterns  # imports the views, which the first request would wait for
 if "search" in settings.SERVICES:
     with quick_start.hidden("aiohttp", "httpx", "requests"):  # Elasticsearch's other transports
-        import_string(settings.SEARCH_INDEX["BACKEND"])  # which the first search would wait for
+        import_string(settings.SEARCH_INDEX["BACKEND"])  # speeds up the first search
 # Objects loaded here live as long as the process: exempt them from garbage collection.
 gc.collect()
 gc.freeze()

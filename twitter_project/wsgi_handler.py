@@ -40,7 +40,7 @@ class Handler(WSGIHandler):
     ) -> Iterable[bytes]:
         """Returns a list where it can: granian sends it at once, and calls back for an iterable.
 
-        The server's own wrapper of a file is no response of Django's.
+        For a file, Django may return the server's own wrapper, which has no `streaming` attribute.
         """
         response: Any = super().__call__(environ, start_response)
         if getattr(response, "streaming", True):

@@ -20,40 +20,42 @@ _OF_OTHER_SERVERS = re.compile(r"ELASTICSEARCH_URL|[A-Z]+_DATABASE_URL")
 
 
 def check_owner(folder: Path) -> None:
-    """The service runs as the user who runs init, and must be able to read init's files."""
-    existing = next(path for path in (folder, *folder.parents) if path.exists())
-    owner = existing.stat().st_uid
+    """Refuses another user's folder: the service runs as init's user, and must read its files."""
+    existing_path = next(path for path in (folder, *folder.parents) if path.exists())
+    owner = existing_path.stat().st_uid
     if owner == os.geteuid():
         return
     if owner == 0:  # for example after a command that root ran
         user = name_user(os.geteuid())
-        raise CommandError(f"{existing} belongs to root; give it to {user} with `chown -R`")
+        raise CommandError(f"{existing_path} belongs to root; give it to {user} with `chown -R`")
     name = name_user(owner)
-    raise CommandError(f"{existing} belongs to {name}; run init with `sudo -u {name}`")
+    raise CommandError(f"{existing_path} belongs to {name}; run init with `sudo -u {name}`")
 
 
-def check_shell(environment: Mapping[str, str], written: Mapping[str, str]) -> None:
-    """`written` has the variables of `.env`, if it exists."""
+def check_shell(environment: Mapping[str, str], file_variables: Mapping[str, str]) -> None:
+    """Refuses shell variables that conflict with the site. `file_variables` come from `.env`."""
     for name, value in environment.items():
         if value and _OF_SEVERAL_PROCESSES.fullmatch(name):
             raise CommandError(f"{name}: init installs a site of one process; unset the variable")
-        if written.get(name, value) != value:
+        if file_variables.get(name, value) != value:
             raise CommandError(f"{name}: differs between your shell and .env; unset it")
-        if value and name not in written and _OF_OTHER_SERVERS.fullmatch(name):
+        if value and name not in file_variables and _OF_OTHER_SERVERS.fullmatch(name):
             raise CommandError(f"{name}: is set in your shell, but not for the site; unset it")
 
 
-def check_env_file(file: Path, written: Mapping[str, str], questions: Questions) -> None:
-    """An existing file must be that of a site in one process, and agree with the flags."""
-    if written.get(env_file.SETTINGS) != PRODUCTION or not written.get("SINGLE_PROCESS"):
+def check_env_file(file: Path, file_variables: Mapping[str, str], questions: Questions) -> None:
+    """Refuses an existing file unless it is for a single-process site and agrees with the flags."""
+    if file_variables.get(env_file.SETTINGS) != PRODUCTION or not file_variables.get(
+        "SINGLE_PROCESS"
+    ):
         raise CommandError(
             f"{file} exists, but lacks {env_file.SETTINGS}={PRODUCTION} or SINGLE_PROCESS=on; "
             "move it away, or install in another folder"
         )
     for flag, name in OF_FLAGS.items():
-        given = questions.find_flag(flag)
-        stored = written.get(name, NO_MAIL if name == "EMAIL_URL" else "")
-        if given is not None and _simplify(str(given)) != _simplify(stored):
+        flag_value = questions.find_flag(flag)
+        stored_value = file_variables.get(name, NO_MAIL if name == "EMAIL_URL" else "")
+        if flag_value is not None and _simplify(str(flag_value)) != _simplify(stored_value):
             raise CommandError(
                 f"{flag}: differs from {name} in {file}, which init never changes; "
                 "edit that file, or leave out the flag"
@@ -61,12 +63,12 @@ def check_env_file(file: Path, written: Mapping[str, str], questions: Questions)
 
 
 def _simplify(value: str) -> str:
-    """Without the differences between a flag and its stored form, such as a URL's password."""
+    """Removes the differences between a flag and its stored form, such as a URL's password."""
     return re.sub(r"(://[^/:]*):.*@", r"\1@", value).replace("%40", "@").lower().strip(" .")
 
 
 def check_no_data(data: Path, media: Path) -> None:
-    """A new site must not adopt the files of the demo or of another site.
+    """Refuses folders with files of the demo or another site, which a new site must not adopt.
 
     Any command without `.env` leaves keys and an empty database, which do no harm.
     """

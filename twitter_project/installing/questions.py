@@ -16,7 +16,7 @@ Check = Callable[[str, str], str]
 
 @dataclass(frozen=True)
 class Questions:
-    options: Mapping[str, Any]  # of the command
+    options: Mapping[str, Any]  # the command's options
     environment: Mapping[str, str]
     has_terminal: bool
 
@@ -25,7 +25,7 @@ class Questions:
         return value
 
     def ask(self, flag: str, question: str, check: Check, default: str | None = None) -> str:
-        """At a terminal, it repeats the question until the answer passes the check."""
+        """Returns the checked value. At a terminal, it asks again until the input is valid."""
         if (value := self.find_flag(flag)) is not None:
             return check(flag, value)
         if not self.has_terminal:
@@ -36,7 +36,7 @@ class Questions:
         return _repeat(lambda: check(flag, input(prompt).strip() or default or ""))
 
     def ask_password(self, variable: str, question: str, check: Check) -> str:
-        """No flag takes a password, because other users can read a command line."""
+        """Reads a password from a variable or the terminal. Other users could read a flag."""
         if value := self.environment.get(variable):
             return check(variable, value)
         if not self.has_terminal:

@@ -66,7 +66,7 @@ def check_mail_server() -> None:
 
 
 def turn_off_snapshots() -> str | None:
-    """After a crash, a snapshot would bring back outdated timelines and cached tweets.
+    """Turns off Redis' snapshots, which would restore outdated timelines and tweets after a crash.
 
     Changes only a Redis without any keys, which no other program uses. Returns a line for the
     operator, unless snapshots were off.

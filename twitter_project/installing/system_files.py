@@ -15,7 +15,7 @@ _HOMES = ("/home", "/root", "/run/user")  # ProtectHome=yes hides these
 
 @dataclass(frozen=True)
 class Installation:
-    """All paths are absolute."""
+    """The values for the templates. All paths are absolute."""
 
     user: str
     python: Path
@@ -34,15 +34,15 @@ class Installation:
 
 
 def render(installation: Installation) -> dict[str, str]:
-    """The text of each file, by its path below /etc."""
-    words = {
+    """Returns the text of each file, by its path below /etc."""
+    values = {
         "user": installation.user,
         "command": _join(installation.python, installation.script),
         "backups": _join(installation.backups),
         "optional_backups": _join(f"-{installation.backups}"),
         "sandbox": _render_sandbox(installation),
     }
-    files = {f"systemd/system/{unit}": _fill(unit, words) for unit in _UNITS}
+    files = {f"systemd/system/{unit}": _fill(unit, values) for unit in _UNITS}
     site = {"domains": ", ".join(installation.domains), "port": str(installation.port)}
     return files | {"caddy/Caddyfile": _fill("Caddyfile", site)}
 
@@ -55,29 +55,29 @@ def find_default_backups(env_file: Path) -> Path | None:
 
 def _render_sandbox(installation: Installation) -> str:
     code, data = installation.script.parent, installation.data_folders
-    needed = [
+    needed_paths = [
         installation.python.resolve(),
         code,
         installation.env_file,
         installation.backups,
         *data,
     ]
-    needs_home = any(path.is_relative_to(home) for path in needed for home in _HOMES)
-    optional = [f"-{installation.etc}", f"-{installation.static_files}"]
-    words = {
+    needs_home = any(path.is_relative_to(home) for path in needed_paths for home in _HOMES)
+    optional_paths = [f"-{installation.etc}", f"-{installation.static_files}"]
+    values = {
         "user": installation.user,
         "code": str(code).replace("%", "%%"),
         "env_file": _join(f"ENV_FILE={installation.env_file}"),
         "home": "read-only" if needs_home else "yes",
         "writable": _join(*data),
         # These may be inside the data folder. With a minus sign, the path may be missing.
-        "read_only": _join(code, installation.env_file, *optional),
+        "read_only": _join(code, installation.env_file, *optional_paths),
     }
-    return _fill("sandbox.conf", words)
+    return _fill("sandbox.conf", values)
 
 
-def _fill(template: str, words: dict[str, str]) -> str:
-    return Template((_TEMPLATES / template).read_text()).substitute(words).rstrip() + "\n"
+def _fill(template: str, values: dict[str, str]) -> str:
+    return Template((_TEMPLATES / template).read_text()).substitute(values).rstrip() + "\n"
 
 
 def _join(*words: object) -> str:

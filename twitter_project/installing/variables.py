@@ -34,7 +34,7 @@ _INHERITED = re.compile(r"PORT|S3_\w+")
 
 
 def ask(questions: Questions) -> dict[str, str]:
-    """Includes new secrets."""
+    """Asks the operator, and returns the site's variables with newly generated secrets."""
     servers = {
         "DATABASE_URL": _choose_url(questions, "--database-url", "postgres"),
         "REDIS_URL": _choose_url(questions, "--redis-url", "redis"),
@@ -57,7 +57,7 @@ def ask(questions: Questions) -> dict[str, str]:
 
 
 def check_domain(name: str, value: str) -> str:
-    """Returns it in lower case."""
+    """Returns the domain in lower case."""
     if not value.isascii():
         raise ImproperlyConfigured(f"{name}: must be in ASCII; use the form that begins with xn--")
     domain = value.lower().removesuffix(".")
@@ -76,7 +76,7 @@ def _check_name(name: str, value: str) -> str:
 
 
 def _choose_url(questions: Questions, flag: str, scheme: str) -> str:
-    """The settings check the rest of the URL."""
+    """Returns a server's URL and checks its scheme. The settings check the rest of the URL."""
     variable = OF_FLAGS[flag]
     if url := questions.find_flag(flag):
         _refuse_password(flag, url, f"set {variable} to the URL instead")
@@ -144,13 +144,17 @@ def _inherit(environment: Mapping[str, str]) -> dict[str, str]:
     paths = {name: Path(environment[name]) for name in _PATHS if environment.get(name)}
     if not folders.IS_CHECKOUT:  # the default depends on variables that the service lacks
         paths["DATA_DIR"] = folders.find_data_folder()
-    others = {name: value for name, value in environment.items() if _INHERITED.fullmatch(name)}
-    inherited = {name: str(path.absolute()) for name, path in paths.items()} | others
-    return {name: value for name, value in inherited.items() if value}
+    other_variables = {
+        name: value for name, value in environment.items() if _INHERITED.fullmatch(name)
+    }
+    variables = {name: str(path.absolute()) for name, path in paths.items()} | other_variables
+    return {name: value for name, value in variables.items() if value}
 
 
 def _generate_secrets() -> dict[str, str]:
-    """One process makes no gRPC calls over the network, so it needs no GRPC_TOKEN_KEYS."""
+    """Generates the keys. One process makes no remote gRPC calls, so it needs no
+    GRPC_TOKEN_KEYS.
+    """
     keys = local_keys.generate()
     return {
         "SECRET_KEY": keys["secret_key"],

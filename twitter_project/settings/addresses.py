@@ -22,7 +22,7 @@ def check_url(name: str, url: str, schemes: Collection[str]) -> SplitResult:
     """Raises unless the URL has one of the schemes, a host and, if any, a valid port."""
     try:
         parts = urlsplit(url)
-        port = parts.port  # raises for one that is not a number
+        port = parts.port  # raises for a port that is not a number
     except ValueError:
         raise ImproperlyConfigured(f"{name}: is not a URL; {_ENCODE}") from None
     if parts.scheme not in schemes:
@@ -46,24 +46,26 @@ def check_one_host(name: str, url: str) -> None:
 
 
 def read_origin(name: str, origin: str) -> str:
-    """The origin as a browser sends it: in lower case, and without a slash or a default port."""
+    """Returns the origin as a browser sends it: in lower case, without a slash or a default
+    port.
+    """
     origin = origin.strip().lower().removesuffix("/")
-    found = _ORIGIN.fullmatch(origin)
-    if not found:
+    match = _ORIGIN.fullmatch(origin)
+    if not match:
         raise ImproperlyConfigured(
             f"{name}: must list origins such as https://app.example.com, without a path or a *"
         )
-    return origin.removesuffix({"http": ":80", "https": ":443"}.get(found["scheme"], ""))
+    return origin.removesuffix({"http": ":80", "https": ":443"}.get(match["scheme"], ""))
 
 
 def check_grpc_target(name: str, target: str) -> None:
-    """Raises unless it is `host:port`, or has one of gRPC's schemes before one or more of them."""
+    """Raises unless the target is `host:port`, or a gRPC scheme with one or more such addresses."""
     if target.startswith(("unix:", "unix-abstract:")):
         return
     addresses = _TARGET.fullmatch(target)
     for address in addresses["addresses"].split(",") if addresses else [target]:
-        found = _ADDRESS.fullmatch(address)
-        if not found or int(found["port"]) not in _PORTS:
+        match = _ADDRESS.fullmatch(address)
+        if not match or int(match["port"]) not in _PORTS:
             raise ImproperlyConfigured(
                 f"{name}: must be HOST:PORT, dns:///HOST:PORT or ipv4:HOST:PORT,HOST:PORT"
             )

@@ -1,6 +1,6 @@
-"""Settings that every environment shares, one file for each noun.
+"""Settings that every environment shares, one file for each topic.
 
-Every real part has a URL in the environment; a part whose URL is unset is embedded.
+Every external backend has a URL in the environment; a backend whose URL is unset is embedded.
 """
 
 from pathlib import Path
@@ -60,7 +60,7 @@ INSTALLED_APPS = [
 # Pages have no session in Django's sense.
 MESSAGE_STORAGE = "django.contrib.messages.storage.cookie.CookieStorage"
 
-# The first that has a template renders it. Only pages of `web` are Jinja2's.
+# The first engine that has a template renders it. Only the pages of `web` use Jinja2.
 TEMPLATES = [
     {
         "BACKEND": "django.template.backends.jinja2.Jinja2",
@@ -81,8 +81,8 @@ TEMPLATES = [
 ]
 STATIC_ROOT: Path | None = None
 
-# Functions that make this process's embedded parts. They run before any other thread starts: two
-# threads that both used a part first would make two of it. Redis is made by its import.
+# Functions that make this process's embedded backends. They run before any other thread starts: two
+# threads that both used a backend first would create it twice. Redis is made by its import.
 EMBEDDED_PARTS: list[str] = []
 if EMBEDDED_DATABASE:
     EMBEDDED_PARTS.append("messaging.wakeup.backend")

@@ -1,4 +1,4 @@
-"""`DATABASE_URL` serves all services; `<SERVICE>_DATABASE_URL` gives one a database of its own."""
+"""`DATABASE_URL` serves all services; `<SERVICE>_DATABASE_URL` gives a service its own database."""
 
 from typing import Any
 
@@ -12,7 +12,7 @@ _SQLITE = "sqlite:///"
 
 
 def read_database_url(name: str, url: str) -> dict[str, Any]:
-    """The entry of `DATABASES` for this URL. Errors name the variable and never show the URL."""
+    """Returns the entry of `DATABASES` for this URL. Errors name the variable, never the URL."""
     if url.startswith(_SQLITE):
         return {
             "ENGINE": "django.db.backends.sqlite3",
@@ -29,7 +29,7 @@ def read_database_url(name: str, url: str) -> dict[str, Any]:
         tls.check_authority(name, parameters["sslrootcert"])
     # A postgres:// URL has no scheme that asks for TLS, so TLS_CA_FILE asks for it. The URL's own
     # sslmode and sslrootcert take precedence.
-    verified = {"sslmode": "verify-full", "sslrootcert": TLS_CA_FILE} if TLS_CA_FILE else {}
+    tls_options = {"sslmode": "verify-full", "sslrootcert": TLS_CA_FILE} if TLS_CA_FILE else {}
     return {
         "ENGINE": "common.postgresql",  # Django's own, with a cheaper health check
         "CONN_MAX_AGE": 600,
@@ -47,14 +47,14 @@ def read_database_url(name: str, url: str) -> dict[str, Any]:
             "keepalives_interval": 10,
             "keepalives_count": 3,
             "tcp_user_timeout": 30_000,  # milliseconds
-            **verified,
+            **tls_options,
             **parameters,
         },
     }
 
 
 def _read_libpq_url(name: str, url: str) -> dict[str, str]:
-    """The URL's parameters as libpq reads them. Of several hosts, libpq picks the writable one."""
+    """Parses the URL as libpq does. If it has several hosts, libpq picks the writable host."""
     from psycopg2 import ProgrammingError  # SQLite needs no psycopg2
     from psycopg2.extensions import parse_dsn
 
@@ -84,8 +84,8 @@ SERVICE_DATABASES = {"messaging": "default"}
 _aliases = {DATABASE_URL: "default"}
 for _service in ALL_SERVICES:
     _name = f"{_service.upper()}_DATABASE_URL"
-    _of_host = f"{SERVICE_HOSTS.get(_service, _service).upper()}_DATABASE_URL"
-    _url: str = env.str(_name, "") or env.str(_of_host, "") or DATABASE_URL
+    _host_variable = f"{SERVICE_HOSTS.get(_service, _service).upper()}_DATABASE_URL"
+    _url: str = env.str(_name, "") or env.str(_host_variable, "") or DATABASE_URL
     if _url not in _aliases:
         _aliases[_url] = _service
         DATABASES[_service] = read_database_url(_name, _url)
@@ -93,8 +93,8 @@ for _service in ALL_SERVICES:
 DATABASE_ROUTERS = ["common.db.ServiceRouter"]
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
-# How long a statement of a request or an RPC may take, and how long one of the relay or a worker.
-# Commands that end by themselves have no deadline.
+# The first deadline is for the statements of requests and RPCs, the second for those of the relay
+# and the workers. Commands that end by themselves have no deadline.
 DATABASE_DEADLINE_SECONDS: float = read_seconds("DATABASE_DEADLINE_SECONDS", 5.0)
 DATABASE_PATIENCE_SECONDS: float = read_seconds("DATABASE_PATIENCE_SECONDS", 30.0)
 

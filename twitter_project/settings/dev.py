@@ -1,4 +1,4 @@
-"""Development: local keys, and embedded parts unless the environment names real ones."""
+"""Development: local keys, and embedded backends unless the environment names servers."""
 
 from .base import *
 from .local_keys import keys

@@ -29,7 +29,9 @@ if unknown := set(SERVICES) - set(ALL_SERVICES):
 if "web" in SERVICES and "media" not in SERVICES and not env.str("MEDIA_GRPC", ""):
     SERVICES.append("media")
 SERVICES += [
-    guest for guest, host in SERVICE_HOSTS.items() if host in SERVICES and guest not in SERVICES
+    hosted_service
+    for hosted_service, host in SERVICE_HOSTS.items()
+    if host in SERVICES and hosted_service not in SERVICES
 ]
 
 # The authority that signed the servers' certificates, for every URL that asks for TLS.

@@ -25,8 +25,8 @@ GRPC_LISTEN = {
     "search": env.str("SEARCH_GRPC_LISTEN", "127.0.0.1:50055"),
     "media": env.str("MEDIA_GRPC_LISTEN", "127.0.0.1:50056"),
 }
-# Services authenticate each other by these (grpc_services/credentials.py): the first key signs,
-# all of them verify.
+# Services authenticate each other by these keys (grpc_services/credentials.py): the first key
+# signs, all of them verify.
 GRPC_TOKEN_KEYS: list[str] = env.list("GRPC_TOKEN_KEYS", [])
 if any(len(_key) < 32 for _key in GRPC_TOKEN_KEYS):
     raise ImproperlyConfigured("GRPC_TOKEN_KEYS: each key must have at least 32 characters")
@@ -67,4 +67,6 @@ for _service, _target in GRPC_TARGETS.items():
     if _target:
         check_grpc_target(GRPC_VARIABLES[_service], _target)
 GRPC_CHANNELS = {_service: _channel(_target) for _service, _target in GRPC_TARGETS.items()}
-GRPC_CHANNELS |= {_guest: GRPC_CHANNELS[_host] for _guest, _host in SERVICE_HOSTS.items()}
+GRPC_CHANNELS |= {
+    _hosted_service: GRPC_CHANNELS[_host] for _hosted_service, _host in SERVICE_HOSTS.items()
+}

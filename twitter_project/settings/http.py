@@ -10,10 +10,10 @@ from common.rates import Rate
 from .addresses import read_origin
 from .environment import env
 
-PORT: int = env.int("PORT", 8000, validate=validate.Range(0, 65535))  # of `manage.py serve`
+PORT: int = env.int("PORT", 8000, validate=validate.Range(0, 65535))  # for `manage.py serve`
 
-SITE_NAME: str = env.str("SITE_NAME", "Microblog")  # of the web client
-# The address that links in e-mails begin with. `serve` and `runserver` set their own by default.
+SITE_NAME: str = env.str("SITE_NAME", "Microblog")  # shown by the web client
+# The URL that links in e-mails begin with. `serve` and `runserver` set their own by default.
 SITE_URL: str = env.str("SITE_URL", "").rstrip("/")
 REGISTRATION: str = env.str(
     "REGISTRATION", "open", validate=validate.OneOf(["open", "approval", "closed"])
@@ -50,27 +50,27 @@ WHITENOISE_MIMETYPES = {"prefetch_rules.json": "application/speculationrules+jso
 RATES: dict[str, str | None] = {
     scope: env.str(f"{scope.upper()}_RATE", rate)
     for scope, rate in {
-        "address": "6000/min",  # all requests of one address
-        # by user, or by address of anonymous clients, or by session where a refresh token
-        # is sent
+        "address": "6000/min",  # all requests of one IP address
+        # These count by user, by IP address for anonymous clients, or by session where a refresh
+        # token is sent.
         "read": "600/min",
         "search": "120/min",
         "write": "120/min",
         "tweet": "60/min",
         "login": "120/min",
         "register": "60/min",
-        "app": "60/hour",  # registrations of third-party apps, by address
-        # Links for forgotten passwords: to one e-mail address, and asked for by one client.
+        "app": "60/hour",  # registrations of third-party apps, by IP address
+        # Links for forgotten passwords: by client, and by e-mail address.
         "forgot": "20/hour",
         "forgot_account": "5/hour",
-        # Links that confirm an address: by client; by account, and by e-mail address.
+        # Links that confirm an e-mail address: by client; by account, and by e-mail address.
         "confirm": "20/hour",
         "confirm_account": "5/hour",
         "application": "10/hour",  # by client, where registration is by approval
-        # Wrong passwords: of an account from one address, of an account from all addresses that it
-        # doesn't know, of an account by clients that are signed in to it, and of one address for
-        # all accounts. A bucket gives twice its rate in its first hour, so an account is open to
-        # at most 100 guesses an hour.
+        # Wrong passwords count, in this order: per account and IP address, per account from all
+        # unknown IP addresses, per account from its signed-in clients, and per IP address. A bucket
+        # gives twice its rate in its first hour, so an account is open to at most 100 guesses an
+        # hour.
         "guess": "20/hour",
         "guess_account": "20/hour",
         "guess_signed_in": "10/hour",
@@ -86,17 +86,17 @@ if not env.bool("RATE_LIMITS", True):  # for load tests
     RATES = dict.fromkeys(RATES)
 
 NUM_PROXIES: int = env.int("NUM_PROXIES", 0, validate=validate.Range(0))
-# Where proxies write the client's address and scheme: in X-Forwarded-For and X-Forwarded-Proto, or
-# in Forwarded (RFC 7239). WSGI can't distinguish X_Forwarded_For from X-Forwarded-For; Forwarded
-# has no such double.
+# Where proxies write the client's IP address and scheme: in X-Forwarded-For and X-Forwarded-Proto,
+# or in Forwarded (RFC 7239). WSGI can't distinguish X_Forwarded_For from X-Forwarded-For; Forwarded
+# has no such ambiguity.
 PROXY_HEADERS: str = env.str(
     "PROXY_HEADERS", "x-forwarded", validate=validate.OneOf(["x-forwarded", "forwarded"])
 )
 
-# Proxies must hold back as much, or a client that stalls occupies a thread: `tune.bufsize` in
+# Proxies must buffer this much, or a client that stalls occupies a thread: `tune.bufsize` in
 # deploy/stack/haproxy.cfg.
 MAX_BODY_BYTES = 64 * 1024
-MAX_HEADER_BYTES = 32 * 1024  # request line and headers; the server refuses longer ones
+MAX_HEADER_BYTES = 32 * 1024  # request line and headers; the server refuses more
 DATA_UPLOAD_MAX_MEMORY_SIZE = 1024 * 1024  # for the texts of a form that is sent as an upload
 MAX_QUERY_BYTES = 10_000  # a search for 500 characters takes up to 6,000, a cursor some hundreds
 

@@ -20,7 +20,7 @@ class Keys(TypedDict):
 
 
 def keys(path: Path) -> Keys:
-    """The keys in this file. Of processes that start together, the first one writes it."""
+    """Returns the keys in this file. If processes start together, the first one writes it."""
     try:
         return _keep(path)
     except OSError as error:
@@ -39,20 +39,20 @@ def _keep(path: Path) -> Keys:
             file.flush()
             with contextlib.suppress(FileExistsError):
                 os.link(file.name, path)
-    kept: Keys = json.loads(path.read_text())
-    return kept
+    stored_keys: Keys = json.loads(path.read_text())
+    return stored_keys
 
 
 def generate() -> Keys:
-    private = Ed25519PrivateKey.generate()
+    private_key = Ed25519PrivateKey.generate()
     return {
         "secret_key": secrets.token_urlsafe(50),
-        "signing_key": private.private_bytes(
+        "signing_key": private_key.private_bytes(
             serialization.Encoding.PEM,
             serialization.PrivateFormat.PKCS8,
             serialization.NoEncryption(),
         ).decode(),
-        "verifying_key": private.public_key()
+        "verifying_key": private_key.public_key()
         .public_bytes(serialization.Encoding.PEM, serialization.PublicFormat.SubjectPublicKeyInfo)
         .decode(),
     }

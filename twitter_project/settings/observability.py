@@ -1,4 +1,4 @@
-"""Logs, metrics, traces, and the parts that /ready probes."""
+"""Logs, metrics, traces, and the backends that /ready probes."""
 
 import sys
 from logging import getLevelNamesMapping
@@ -14,7 +14,7 @@ from .search import ELASTICSEARCH_URL
 
 # Where this process serves its health and its metrics: a port of loopback, or HOST:PORT.
 MONITOR_LISTEN: str = env.str("MONITOR_LISTEN", "")
-# OpenTelemetry reads its own variables; tracing is off without this one.
+# OpenTelemetry reads its own variables; tracing is off without an endpoint.
 TRACING: bool = bool(env.str("OTEL_EXPORTER_OTLP_ENDPOINT", ""))
 TRACED_AS: str = env.str("OTEL_SERVICE_NAME", "") or " ".join(["microblog", *sys.argv[1:2]])
 # The share of requests that are traced, with all that follows from them.
@@ -38,7 +38,7 @@ PROBES = {
     "search": _probe("elasticsearch", ELASTICSEARCH_URL, otherwise="embedded_search"),
     "accounts": _probe("grpc", GRPC_TARGETS["accounts"], service="accounts"),
     "tweets": _probe("grpc", GRPC_TARGETS["tweets"], service="tweets"),
-    # only gateways, and writes with pictures, call these
+    # only gateways, and writes with media, call these
     **{
         f"{_service}_server": _probe("grpc", GRPC_TARGETS[_service], service=_service)
         for _service in ("feed", "search", "notifications", "media")
@@ -46,7 +46,7 @@ PROBES = {
     },
 }
 
-# The relay's /metrics has these besides its own: of parts that all processes share.
+# The relay's /metrics also has these collectors, which measure backends that all processes share.
 SHARED_COLLECTORS = [
     "messaging.backlog.Backlog",
     *(["common.redis.cluster_metrics.ClusterMetrics"] if REDIS_IS_CLUSTER else []),
@@ -90,7 +90,8 @@ LOGGING: dict[str, Any] = {
         "elastic_transport": {"level": "ERROR"},
         "django_redis": {"level": "ERROR"},
         "authlib": {"level": "WARNING"},  # its debug lines have tokens
-        # Not the 4xx that clients cause, and a 5xx once: where its exception was raised.
+        # This skips the 4xx that clients cause, and logs a 5xx once, where its exception was
+        # raised.
         "django.request": {"level": "ERROR", "filters": ["has_exception"]},
         "django.security.DisallowedHost": {"level": "CRITICAL"},
     },

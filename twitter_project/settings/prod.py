@@ -1,4 +1,4 @@
-"""Production: it starts only with real parts and secrets, all from the environment."""
+"""Production: it starts only with real servers and secrets, all from the environment."""
 
 from django.core.exceptions import ImproperlyConfigured
 from environs import validate
@@ -20,7 +20,7 @@ def _need(name: str) -> str:
 
 
 def _need_key(name: str, kind: str) -> str:
-    """A key in PEM, or its middle line alone: a `.env` file has one line for each variable."""
+    """Returns a key in PEM. The variable may hold only its middle line, to fit a `.env` file."""
     key = _need(name)
     if key == "none" or "-----BEGIN" in key:
         return key
@@ -67,8 +67,8 @@ STATIC_ROOT = DATA_DIR / "static"  # filled by `manage.py collectstatic`
 STORAGES["staticfiles"] = {"BACKEND": "twitter_project.static_files.HashedStorage"}
 SECURE_SSL_REDIRECT = env.bool("SECURE_SSL_REDIRECT", True)
 SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https")
-# Browsers refuse plain HTTP for so long, whatever the site sends later. So by default only for the
-# host itself, and for a day.
+# Browsers refuse plain HTTP for this long, whatever the site sends later. So by default it holds
+# only for the host itself, and for a day.
 SECURE_HSTS_SECONDS = env.int("SECURE_HSTS_SECONDS", 24 * 3600, validate=validate.Range(0))
 SECURE_HSTS_INCLUDE_SUBDOMAINS = env.bool("SECURE_HSTS_INCLUDE_SUBDOMAINS", False)
 SECURE_HSTS_PRELOAD = env.bool("SECURE_HSTS_PRELOAD", False)

@@ -1,7 +1,7 @@
 """The forms of REDIS_URL: one server, or nodes of a Redis Cluster.
 
-`redis+cluster://[user:password@]host:port,host:port,...` names a cluster, `rediss+cluster://` one
-that speaks TLS. Not every node must be listed: the client asks one that answers for the others.
+`redis+cluster://[user:password@]host:port,host:port,...` names a cluster, and `rediss+cluster://`
+adds TLS. Not every node must be listed: the client discovers the rest from any node that responds.
 """
 
 import re
@@ -20,7 +20,7 @@ def is_cluster(url: str) -> bool:
 
 
 def read_nodes(name: str, url: str, authority: str | None) -> list[str]:
-    """A `redis://` or `rediss://` URL for each node that the URL lists."""
+    """Returns a `redis://` or `rediss://` URL for each node that the URL lists."""
     nodes = _split(url) if is_cluster(url) else [url]
     for node in nodes:
         _check(name, node, is_cluster=is_cluster(url))
@@ -28,7 +28,7 @@ def read_nodes(name: str, url: str, authority: str | None) -> list[str]:
 
 
 def _split(url: str) -> list[str]:
-    """Not by `urlsplit`: since a security fix, it refuses an IPv6 address among several hosts."""
+    """Returns a URL per host. Since a security fix, `urlsplit` refuses IPv6 among several hosts."""
     scheme, _, rest = url.partition(f"{_CLUSTER}://")
     location, *path = re.split(r"(?=[/?#])", rest, maxsplit=1)
     user, at, hosts = location.rpartition("@")
@@ -36,7 +36,7 @@ def _split(url: str) -> list[str]:
 
 
 def _check(name: str, url: str, *, is_cluster: bool) -> None:
-    from redis import ConnectionPool  # embedded parts need no client
+    from redis import ConnectionPool  # embedded backends need no client
 
     schemes = _SCHEMES if is_cluster else (*_SCHEMES, f"redis{_CLUSTER}", f"rediss{_CLUSTER}")
     parts = check_url(name, url, schemes)

@@ -12,7 +12,7 @@ PASSWORD_HASHERS = [
 ]
 MAX_FOLLOWING: int = env.int("MAX_FOLLOWING", 7500)  # lowering it removes no follows
 REQUIRE_CONFIRMED_EMAIL: bool = env.bool("REQUIRE_CONFIRMED_EMAIL", False)  # before posting
-# Lets third-party apps ask for a user's password instead of opening the page of consent.
+# Lets third-party apps ask for a user's password instead of opening the consent page.
 OAUTH_PASSWORD_GRANT: bool = env.bool("OAUTH_PASSWORD_GRANT", False)
 
 # False refuses blocks, locked accounts and tweets that are not for everyone: see common/privacy.py.
@@ -31,11 +31,11 @@ SIMPLE_JWT: dict[str, Any] = {
 
 ADMIN_PATH: str = env.str("ADMIN_PATH", "admin").strip("/") + "/"
 DEMO_LOGINS = True  # whether the demo's accounts log in with their public password
-ADMIN_TWO_FACTOR = False  # True: all staff need a code; False: those who have a device
+ADMIN_TWO_FACTOR = False  # True: all staff need a code; False: only staff with a device
 OTP_TOTP_ISSUER = "microblog admin"
 OTP_ADMIN_HIDE_SENSITIVE_DATA = True
 SESSION_COOKIE_SAMESITE = "Strict"
-# Lax: a link from another site would else replace the secret, and refuse the forms of open pages.
+# With Strict, a link from another site would replace the secret and break the forms of open pages.
 CSRF_COOKIE_SAMESITE = "Lax"
 SESSION_COOKIE_AGE = 12 * 3600
 SESSION_EXPIRE_AT_BROWSER_CLOSE = True

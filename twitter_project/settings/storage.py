@@ -1,4 +1,4 @@
-"""Where pictures and videos are stored: in a folder, or in a bucket of S3."""
+"""Where images and videos are stored: in a folder, or in a bucket of S3."""
 
 from pathlib import Path
 from typing import Any

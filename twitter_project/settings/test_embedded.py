@@ -1,4 +1,4 @@
-"""Tests on embedded parts: one process and no servers."""
+"""Tests on embedded backends: one process and no servers."""
 
 import atexit
 import os

@@ -1,7 +1,7 @@
 """TLS to PostgreSQL, Redis, RabbitMQ and Elasticsearch, where their URLs ask for it.
 
-TLS_CA_FILE names the authority for all servers; a URL may name its own by its client's parameter.
-Clients verify certificate and host name unless a URL says otherwise.
+TLS_CA_FILE names the certificate authority for all servers; a URL may name its own by its client's
+parameter. Clients verify certificate and host name unless a URL says otherwise.
 """
 
 import ssl
@@ -26,15 +26,19 @@ def check_authority(name: str, file: object) -> None:
 
 
 def with_authority(name: str, url: str, file: str | None) -> str:
-    """The URL with the file as its authority, if it asks for TLS and names no authority itself."""
+    """Adds the CA file to a URL that asks for TLS and names no authority itself."""
     parts = urlsplit(url)
     parameter = _PARAMETERS.get(parts.scheme)
     if parameter is None:
         return url
-    own = parse_qs(parts.query).get(parameter)
-    if own:
-        if named := own[0] if parameter == "ssl_ca_certs" else _cafile(name, own[0]):
-            check_authority(name, named)
+    url_values = parse_qs(parts.query).get(parameter)
+    if url_values:
+        if (
+            ca_file := url_values[0]
+            if parameter == "ssl_ca_certs"
+            else _cafile(name, url_values[0])
+        ):
+            check_authority(name, ca_file)
         return url
     if file is None:
         return url
@@ -45,7 +49,7 @@ def with_authority(name: str, url: str, file: str | None) -> str:
 
 def _cafile(name: str, options: str) -> object:
     try:
-        found = literal_eval(options)
-        return found.get("cafile") or found.get("ca_certs")
+        parsed_options = literal_eval(options)
+        return parsed_options.get("cafile") or parsed_options.get("ca_certs")
     except (ValueError, SyntaxError, AttributeError):
         raise ImproperlyConfigured(f"{name}: ssl_options must be a dict in Python syntax") from None

@@ -58,12 +58,12 @@ class Command(BaseCommand):
     def _back_up(self, folder: Path, keep: int | None, report: Report) -> None:
         history = creating.read_history(folder)
         earlier_media = history.newest and history.newest / MEDIA
-        created = creating.create(folder, env_file.loaded(), earlier_media, report)
-        manifest = created.manifest
+        backup = creating.create(folder, env_file.loaded(), earlier_media, report)
+        manifest = backup.manifest
         report.say(
-            f"Backed up {describe_count(manifest.accounts, 'account')} to {created.path}: "
+            f"Backed up {describe_count(manifest.accounts, 'account')} to {backup.path}: "
             f"{manifest.files:,} files with {describe_size(manifest.bytes)}, "
-            f"of which {describe_size(created.new_bytes)} take new space."
+            f"of which {describe_size(backup.new_bytes)} take new space."
         )
         if history.of_replaced_sites:
             with explaining("the new backup is complete, but those of the replaced site stay"):
@@ -86,5 +86,5 @@ class Command(BaseCommand):
             )
         if keep:
             with explaining("the new backup is complete, but old ones were not deleted"):
-                for old in folders.prune(folder, manifest.identity, keep):
-                    report.say(f"Deleted the old backup {old.name}.")
+                for old_backup in folders.prune(folder, manifest.identity, keep):
+                    report.say(f"Deleted the old backup {old_backup.name}.")

@@ -13,7 +13,7 @@ _TRIES = 3
 
 
 class Command(BaseCommand):
-    """Replaces Django's, which overwrites changes made to the user during the prompt."""
+    """Replaces Django's command, which overwrites changes made to the user during the prompt."""
 
     help = "Asks for a user's new password, sets it and ends all of the user's sessions."
 
@@ -34,10 +34,10 @@ class Command(BaseCommand):
         for _ in range(_TRIES):
             try:
                 password = getpass.getpass(f"New password of {user}: ")
-                repeated = getpass.getpass("Again: ")
+                confirmation = getpass.getpass("Again: ")
             except EOFError:
                 raise CommandError("run it in a terminal: the password is typed twice") from None
-            if password != repeated:
+            if password != confirmation:
                 self.stderr.write("The passwords differ.")
                 continue
             try:

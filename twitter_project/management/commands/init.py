@@ -68,7 +68,7 @@ class Command(BaseCommand):
         self._finish(installation, admin)
 
     def _install(self, file: Path) -> system_files.Installation:
-        """Each step can be repeated."""
+        """Prepares the folders, the database and the system files. Each step can be repeated."""
         for folder in (settings.DATA_DIR, settings.MEDIA_ROOT):
             folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         if note := servers.turn_off_snapshots():
@@ -87,16 +87,16 @@ class Command(BaseCommand):
         existing.check_shell(environ, {})
         data = folders.find_data_folder()
         existing.check_no_data(data, Path(environ.get("MEDIA_DIR") or data / "media"))
-        chosen = variables.ask(questions)
+        site_variables = variables.ask(questions)
         admin = administrator.ask(questions)
-        text = env_file.render(chosen)
+        text = env_file.render(site_variables)
 
-        environ.update({"EMAIL_URL": "", "EMAIL_FROM": ""} | chosen)
+        environ.update({"EMAIL_URL": "", "EMAIL_FROM": ""} | site_variables)
         command_line.set_up()
         data_lock.share()
         servers.check_database(must_be_empty=True)
         servers.check_redis(must_be_empty=True)
-        if "EMAIL_URL" in chosen:
+        if "EMAIL_URL" in site_variables:
             servers.check_mail_server()
 
         file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)  # it may be the data folder
@@ -107,9 +107,9 @@ class Command(BaseCommand):
 
     def _resume(self, file: Path, questions: Questions) -> administrator.Administrator | None:
         """Goes on with an existing `.env`. Returns None if the site has an administrator."""
-        written = env_file.read(file)
-        existing.check_env_file(file, written, questions)
-        existing.check_shell(environ, written)
+        file_variables = env_file.read(file)
+        existing.check_env_file(file, file_variables, questions)
+        existing.check_shell(environ, file_variables)
         command_line.set_up()
         data_lock.share()
         servers.check_database(must_be_empty=False)
@@ -154,7 +154,7 @@ def _describe_installation(file: Path) -> system_files.Installation:
     hosts = [host.strip(".") for host in settings.ALLOWED_HOSTS if host != "*"]
     if not hosts:
         raise CommandError(f"ALLOWED_HOSTS: names no domain; add the site's domain in {file}")
-    assert settings.STATIC_ROOT  # the production settings have one
+    assert settings.STATIC_ROOT  # the production settings set it
     return system_files.Installation(
         user=folders.name_user(os.geteuid()),
         python=Path(sys.executable),

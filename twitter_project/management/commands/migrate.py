@@ -8,7 +8,7 @@ from django.db import DatabaseError, OperationalError
 
 from upkeep.pairing import give_site_id
 
-_PAUSE_SECONDS = 2.0  # in which the requests that waited behind the migration are answered
+_PAUSE_SECONDS = 2.0  # lets the requests that waited behind the migration finish
 _TRIES = 300
 _LOCK_NOT_AVAILABLE, _DEADLOCK = "55P03", "40P01"  # PostgreSQL's codes
 _BUSY = "another transaction holds a lock that the migration needs"

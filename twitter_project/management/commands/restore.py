@@ -49,9 +49,9 @@ class Command(BaseCommand):
             action="store_true",
             help="accept a backup that lacks media files; those that the site still has are kept",
         )
-        only = parser.add_mutually_exclusive_group()
-        only.add_argument("--list", action="store_true", help="only list the backups")
-        only.add_argument("--check", action="store_true", help="only verify the backup")
+        read_only_modes = parser.add_mutually_exclusive_group()
+        read_only_modes.add_argument("--list", action="store_true", help="only list the backups")
+        read_only_modes.add_argument("--check", action="store_true", help="only verify the backup")
 
     def handle(self, *args: Any, **options: Any) -> None:
         report, folder = Report(self.stdout, self.stderr, options["verbosity"]), options["folder"]
@@ -78,7 +78,10 @@ class Command(BaseCommand):
 
 
 def _choose_and_verify(folder: Path, name: str | None, report: Report) -> tuple[Path, Manifest]:
-    """Never falls back to an older backup by itself: the operator would lose more than expected."""
+    """Returns the verified backup and its manifest.
+
+    It never falls back to an older backup, because the operator would lose more than expected.
+    """
     try:
         backup = folders.choose(folder, name)
         manifest = Manifest.read(backup)
@@ -92,9 +95,11 @@ def _choose_and_verify(folder: Path, name: str | None, report: Report) -> tuple[
 
 
 def _restore(backup: Path, manifest: Manifest, options: dict[str, Any], report: Report) -> None:
-    chosen = restored_settings.set_up(backup, manifest)
-    if chosen.new_text is not None:
-        report.say(f"There is no {chosen.file}, so the backup's is used. Variables override it.")
+    env_choice = restored_settings.set_up(backup, manifest)
+    if env_choice.new_text is not None:
+        report.say(
+            f"There is no {env_choice.file}, so the backup's is used. Variables override it."
+        )
     from upkeep.backups import restoring  # needs the settings
 
     request = restoring.Request(
@@ -105,22 +110,22 @@ def _restore(backup: Path, manifest: Manifest, options: dict[str, Any], report: 
         keep_sessions=options["keep_sessions"],
         allow_proxy=options["allow_proxy"],
         allow_missing_files=options["allow_missing_files"],
-        env=env_file.loaded() or chosen.file,
-        new_env=chosen.new_text,
+        env=env_file.loaded() or env_choice.file,
+        new_env=env_choice.new_text,
     )
-    if chosen.new_text is not None and settings.REDIS_URL and not settings.RABBITMQ_URL:
+    if env_choice.new_text is not None and settings.REDIS_URL and not settings.RABBITMQ_URL:
         _prepare_redis(report)
     restoring.restore(request, report)
-    if chosen.differences:
+    if env_choice.differences:
         report.say(
-            f"{chosen.file} was kept. The backup's {backup / ENV} has other values for "
-            f"{', '.join(chosen.differences)}."
+            f"{env_choice.file} was kept. The backup's {backup / ENV} has other values for "
+            f"{', '.join(env_choice.differences)}."
         )
     report.say(f"Restored the site as it was at {manifest.created_at}. You can start it now.")
 
 
 def _prepare_redis(report: Report) -> None:
-    """As `init` does on a new server. After the restore, it would find Redis in use."""
+    """Turns off snapshots as `init` does. After the restore, `init` would find Redis in use."""
     from twitter_project.installing import servers
 
     with suppress(*OUTAGES):  # the restore reports it
@@ -131,8 +136,8 @@ def _prepare_redis(report: Report) -> None:
 def _describe(manifest: Manifest) -> str:
     vendors = " and ".join(sorted(manifest.vendors))
     count = manifest.lost_files
-    lost = f", lacks {describe_count(count, 'media file')}" if count else ""
+    lost_note = f", lacks {describe_count(count, 'media file')}" if count else ""
     return (
         f"{manifest.site_name}, {describe_count(manifest.accounts, 'account')}, {vendors}, "
-        f"{describe_size(manifest.bytes)}{lost}"
+        f"{describe_size(manifest.bytes)}{lost_note}"
     )

@@ -10,7 +10,7 @@ from upkeep.program import PROGRAM
 
 
 class Command(sendtestemail.Command):
-    """Django's command, which also says how it ended."""
+    """Django's command, which also reports the result."""
 
     def handle(self, *args: Any, **options: Any) -> None:
         check_sender("EMAIL_FROM", settings.DEFAULT_FROM_EMAIL)

@@ -45,7 +45,7 @@ class Command(BaseCommand):
         "--migrate and --seed for this."
     )
 
-    # Whether live updates have the same port: an ASGI server then answers slightly slower.
+    # Whether this port also serves live updates. That needs ASGI, which is slightly slower.
     keeps_connections = bool(settings.BACKGROUND_THREADS) or not settings.REDIS_URL
 
     def add_arguments(self, parser: argparse.ArgumentParser) -> None:
@@ -84,14 +84,14 @@ class Command(BaseCommand):
             return super().execute(*args, **options)
 
     def handle(self, *args: Any, **options: Any) -> None:
-        from twitter_project import request_bodies  # declares metrics, so not before share_metrics
+        from twitter_project import request_bodies  # has metrics: import after share_metrics
 
         host, port = _resolve(options["host"]), options["port"]
         if options["workers"] > 1 and (settings.BACKGROUND_THREADS or not settings.REDIS_URL):
             raise CommandError("embedded parts live in one process: set their URLs, or --workers 1")
         port = find_free_port(host, port)  # before migrating and seeding
-        address = prepare(host, port, migrate=options["migrate"], seed=options["seed"])
-        greeting = greet(address, with_demo=_seeds(options["seed"]))
+        url = prepare(host, port, migrate=options["migrate"], seed=options["seed"])
+        greeting = greet(url, with_demo=_seeds(options["seed"]))
         connections.close_all()  # before the fork
         request_bodies.leave_one_free(options["threads"], for_files_too=not self.keeps_connections)
 
@@ -117,7 +117,7 @@ class Command(BaseCommand):
         load = partial(_load_application, options["threads"] if self.keeps_connections else None)
         spawn = None
         if self.keeps_connections:
-            from twitter_project import asgi_server  # others need no uvicorn
+            from twitter_project import asgi_server  # other servers need no uvicorn
 
             spawn = asgi_server.serve
         server.serve(spawn, target_loader=load, wrap_loader=False)
@@ -128,15 +128,15 @@ class Command(BaseCommand):
 
 
 def greet(address: str, *, with_demo: bool) -> str:
-    """The lines that a server prints once it listens. They name only log-ins that work."""
+    """Returns the lines that a server prints once it listens. They name only working log-ins."""
     lines = [f"Serving on {address} (the API: {address}/docs). Ctrl-C stops."]
     if settings.EMBEDDED_DATABASE:
         lines.append(f"The data is in {settings.DATA_DIR.resolve()}")
     if with_demo and find_logins(["alice"]):
-        others = " and ".join(find_logins(["bob", "carol"]))
-        too = f"; {others} too" if others else ""
+        other_names = " and ".join(find_logins(["bob", "carol"]))
+        others_note = f"; {other_names} too" if other_names else ""
         lines += [
-            f"Sign in as alice: e-mail alice@example.com, password password{too}.",
+            f"Sign in as alice: e-mail alice@example.com, password password{others_note}.",
             "Try this line:",
             f"  curl -s {address}/users/login -H 'Content-Type: application/json' "
             """-d '{"email": "alice@example.com", "password": "password"}'""",
@@ -145,27 +145,27 @@ def greet(address: str, *, with_demo: bool) -> str:
 
 
 def prepare(host: str, port: int | str, *, migrate: bool, seed: bool | None) -> str:
-    """Readies the databases for a server that will listen there. Returns its address.
+    """Readies the databases for a server that will listen there. Returns its URL.
 
     With `seed=None` it seeds only an embedded database that has never had an account.
     """
     location = f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
-    address, is_public = f"http://{location}", not is_loopback(location)
-    settings.SITE_URL = settings.SITE_URL or address
+    url, is_public = f"http://{location}", not is_loopback(location)
+    settings.SITE_URL = settings.SITE_URL or url
     data_lock.share()
     if settings.EMBEDDED_DATABASE:
-        embedded_database.claim(address)
+        embedded_database.claim(url)
     check_databases()
     if migrate:
         call_command("migrate_databases", verbosity=0)
     if _seeds(seed):
         embedded_database.seed(is_public=is_public, if_new=not seed)
     if is_public:
-        from upkeep.seeding import demo  # declares metrics, so not before share_metrics
+        from upkeep.seeding import demo  # has metrics: import after share_metrics
 
         demo.refuse_known_admin()
     connections.close_all()
-    return address
+    return url
 
 
 def _seeds(option: bool | None) -> bool:
@@ -177,7 +177,7 @@ def _seeds(option: bool | None) -> bool:
 
 
 def _drain_before_stopping(seconds: float) -> None:
-    """Makes /ready say 503 at SIGTERM and SIGINT, and granian stop so many seconds later."""
+    """Makes /ready say 503 at SIGTERM and SIGINT, and granian stop `seconds` later."""
     for number in _STOP_SIGNALS:
         stop = signal.getsignal(number)
         assert callable(stop)
@@ -190,7 +190,7 @@ def _drain_before_stopping(seconds: float) -> None:
 
 
 def _block_stop_signals_in_forks() -> None:
-    """A worker is forked with this process's handlers, which do nothing there.
+    """Blocks stop signals in new workers, whose inherited handlers do nothing.
 
     So that no signal is lost, signals stay pending in the worker until `_load_application` unblocks
     them.
@@ -202,7 +202,7 @@ def _block_stop_signals_in_forks() -> None:
 
 
 def _call_when_listening(host: str, port: int, action: Callable[[], None]) -> None:
-    """Workers listen once they have loaded the application, which takes seconds."""
+    """Calls the action once a worker listens. Loading the application takes seconds."""
 
     def poll() -> None:
         while not lifecycle.is_stopping():
@@ -217,7 +217,7 @@ def _call_when_listening(host: str, port: int, action: Callable[[], None]) -> No
 
 
 def _load_application(threads: int | None) -> Callable[..., Any]:
-    """Runs in a worker. Its import takes seconds, and granian handles signals only after it.
+    """Imports the application in a worker. granian handles signals only seconds later, after this.
 
     Until then SIGTERM ends the worker at once: it has no requests to finish. SIGINT stays blocked:
     a terminal sends it to all processes, and the main process stops the workers.
@@ -229,7 +229,7 @@ def _load_application(threads: int | None) -> Callable[..., Any]:
 
 
 def _is_alive(worker: WorkerProcess) -> bool:
-    """Replaces granian's, which would warn that it kills a worker that has just ended.
+    """Replaces granian's method, which would warn that it kills a worker that has just ended.
 
     Another of its threads may have collected the exit status, and not stored it yet.
     """
@@ -237,34 +237,34 @@ def _is_alive(worker: WorkerProcess) -> bool:
 
 
 def _ready() -> dict[str, bool]:
-    from upkeep import probes  # declares metrics, so not before share_metrics
+    from upkeep import probes  # has metrics: import after share_metrics
 
     return {**probes.ask(probes.databases()), "server": not lifecycle.is_stopping()}
 
 
 def _resolve(host: str) -> str:
-    """The host's first IPv4 address, else its first IPv6 address: granian takes no names."""
+    """Returns the host's first IPv4 address, or else IPv6 address. granian accepts no names."""
     try:
-        found = socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)
+        address_infos = socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)
     except (OSError, UnicodeError):
         raise CommandError(f"--host: {host!r} is neither an address nor a known name") from None
-    addresses = [str(address[0]) for *_, address in found]
+    addresses = [str(address[0]) for *_, address in address_infos]
     return next((address for address in addresses if ":" not in address), addresses[0])
 
 
 def find_free_port(host: str, port: int) -> int:
-    """The port itself, or for 0 one that the kernel chooses. Raises if the port is taken."""
+    """Returns the port, or the kernel's choice for port 0. Raises if the port is taken."""
     with _open_socket(host) as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:
             probe.bind((host, port))
-            free: int = probe.getsockname()[1]
+            free_port: int = probe.getsockname()[1]
         except OSError as error:
             raise CommandError(
                 f"can't listen on {host}:{port} ({error.strerror}): "
                 f"choose another with --port or PORT={port + 1}"
             ) from None
-    return free
+    return free_port
 
 
 def _open_socket(host: str) -> socket.socket:
