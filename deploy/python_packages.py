@@ -19,7 +19,7 @@ from tempfile import TemporaryDirectory
 PINS = Path(__file__).resolve().parents[1] / "requirements/dev.txt"
 _PINNED_ONLY = ("--no-deps", "--require-hashes")
 _PIP = (sys.executable, "-m", "pip", "--disable-pip-version-check")
-# uv reads none of pip's settings. These name a mirror of PyPI and the way to it.
+# uv reads none of pip's settings. These name a mirror of PyPI and how to reach it.
 _UV_VARIABLES = {"index-url": "UV_DEFAULT_INDEX", "cert": "SSL_CERT_FILE", "proxy": "HTTPS_PROXY"}
 # Lines of uv that list single packages a second time.
 _REPETITIONS = (" + ", " - ", " Downloaded ")
@@ -86,7 +86,7 @@ def _install_with_uv(requirements: Path, variables: dict[str, str]) -> bool:
 
 
 def _compile_packages() -> None:
-    """uv would skip this step after an interrupt, because it then has nothing to install."""
+    """Compiles byte code. uv would skip this after an interrupt, with nothing left to install."""
     print("compiling the packages ...", flush=True)
     command = [sys.executable, "-m", "compileall", "-qq", "-j0", sysconfig.get_path("purelib")]
     # Like pip, it ignores files that do not compile: some packages ship templates as .py files.
@@ -98,7 +98,7 @@ def _read_pip_settings() -> dict[str, str]:
     listing = subprocess.run([*_PIP, "config", "list"], capture_output=True, text=True, check=False)
     return {
         option: ast.literal_eval(value)
-        for section in ("global", "install", ":env:")  # pip prefers the later ones
+        for section in ("global", "install", ":env:")  # pip prefers the later sections
         for option, value in re.findall(rf"(?m)^{section}\.([\w-]+)=(.+)$", listing.stdout)
     }
 

@@ -10,7 +10,7 @@ from typing import Self
 
 @dataclass(frozen=True)
 class Results:
-    """Of one run of pytest."""
+    """The results of one pytest run."""
 
     passed: int = 0
     failures: list[str] = field(default_factory=list)  # each test with its error
@@ -22,7 +22,9 @@ class Results:
 
     @classmethod
     def read(cls, file: Path, *, status: int) -> Self:
-        """A run that failed without a failed test, as when it crashed, counts as one failure."""
+        """Reads the results. A crash, or any failed run without a failed test, counts as a
+        failure.
+        """
         results = cls(**json.loads(file.read_text())) if file.exists() else cls()
         if status != 0 and not results.failures:
             results.failures.append(f"pytest ended with exit status {status}: see above")
@@ -32,9 +34,9 @@ class Results:
 def summarise(
     runs: Mapping[str, Results], *, without_servers: str | None = None, notes: Sequence[str] = ()
 ) -> list[str]:
-    """The lines of the summary. `without_servers` says why the servers are missing.
+    """Returns the lines of the summary. `without_servers` says why the servers are missing.
 
-    The notes stand before the closing line.
+    The notes come before the closing line.
     """
     skips = Counter(reason for run in runs.values() for reason in run.skips)
     failures = [f"FAILED {name}: {test}" for name, run in runs.items() for test in run.failures]

@@ -33,7 +33,7 @@ class Run(Enum):
 
 
 def plan(run: Run, *, has_servers: bool = True) -> dict[str, list[str]]:
-    """Returns the arguments of each start of pytest, by the backends that it uses."""
+    """Returns the arguments of each pytest invocation, by the backends that it uses."""
     real, embedded = ["--ds", "settings.test"], ["--ds", "settings.test_embedded"]
     if run is Run.QUICK:
         folders = [f"tests/{folder}" for folder in QUICK_FOLDERS]
@@ -53,12 +53,12 @@ def plan(run: Run, *, has_servers: bool = True) -> dict[str, list[str]]:
 
 
 def _ignore(*folders: str) -> list[str]:
-    """For folders from which a run takes no test. Each worker would import them."""
+    """Returns options that skip unused folders, which each worker would otherwise import."""
     return [f"--ignore=tests/{folder}" for folder in folders]
 
 
 class Collection:
-    """A pytest that lists the tests which its arguments select. It needs no server."""
+    """A pytest process that lists the tests that its arguments select. It needs no server."""
 
     def __init__(self, process: subprocess.Popen[bytes], output: IO[str]) -> None:
         self._process, self._output = process, output

@@ -1,7 +1,7 @@
 """`make test` and `make test-system`: run the tests that `deploy/runs.py` gives to each.
 
 Starts the four servers unless they are running, and stops the servers that it started, even after a
-failure or an interrupt. Where the servers can't be had, it runs the tests that need none.
+failure or an interrupt. Where the servers are unavailable, it runs the tests that need none.
 """
 
 import argparse
@@ -39,21 +39,22 @@ _FURTHER_PROGRAMS = {
 
 def main() -> int:
     arguments = _parse_arguments()
-    chosen = Run.FULL if arguments.full else Run.SYSTEM if arguments.system else Run.QUICK
+    selected_run = Run.FULL if arguments.full else Run.SYSTEM if arguments.system else Run.QUICK
     raise_on_interrupts()
     try:
         with ExitStack() as counting, ExitStack() as servers:
-            problem = None if arguments.no_services else _start_servers(servers, chosen)
+            problem = None if arguments.no_services else _start_servers(servers, selected_run)
             system_tests: list[Collection] = []
-            if chosen is Run.QUICK:  # the cores are idle while the servers stop, so count then
+            # the cores are idle while the servers stop, so count then
+            if selected_run is Run.QUICK:
                 servers.callback(lambda: system_tests.extend(_collect_system_tests(counting)))
-            runs = plan(chosen, has_servers=problem is None)
+            runs = plan(selected_run, has_servers=problem is None)
             results = test(runs, has_coverage=arguments.coverage, stop_servers=servers.close)
             notes = [describe_system_tests(system_tests)] if system_tests else []
     except Interrupted as error:
         return error.exit_status
     except (DeployError, OSError) as error:
-        print(f"{chosen.value}: {error}", file=sys.stderr)
+        print(f"{selected_run.value}: {error}", file=sys.stderr)
         return 1
     print("", *summarise(results, without_servers=problem, notes=notes), sep="\n")
     return 1 if any(run.failures for run in results.values()) else 0
@@ -84,14 +85,14 @@ def _parse_arguments() -> argparse.Namespace:
     return parser.parse_args()
 
 
-def _start_servers(stack: ExitStack, chosen: Run) -> str | None:
-    """Keeps them running until `stack` closes. If they can't be had, returns the reason."""
+def _start_servers(stack: ExitStack, selected_run: Run) -> str | None:
+    """Runs the servers until `stack` closes. If they are unavailable, returns the reason."""
     try:
-        stack.enter_context(lifecycle.running(_FURTHER_PROGRAMS[chosen]))
+        stack.enter_context(lifecycle.running(_FURTHER_PROGRAMS[selected_run]))
     except ServersUnavailable as error:
         if programs.is_ci():
             raise
-        print(f"{chosen.value}: {error}", flush=True)
+        print(f"{selected_run.value}: {error}", flush=True)
         return str(error)
     return None
 
@@ -118,7 +119,7 @@ def describe_system_tests(collections: Sequence[Collection]) -> str:
 def test(
     runs: dict[str, list[str]], *, has_coverage: bool, stop_servers: Callable[[], None]
 ) -> dict[str, Results]:
-    """Stops the servers after the last run that needs them, while the next one starts."""
+    """Runs the tests. The servers stop while the first run that does not need them starts."""
     results = {}
 
     def try_to_stop() -> None:

@@ -53,11 +53,11 @@ def main() -> int:
     return 0
 
 
-def _become_manage(number: int, words: list[str]) -> None:
+def _become_manage(number: int, arguments: list[str]) -> None:
     lifecycle.require_root()
     if not lifecycle.is_running():
         raise DeployError("the hosts are not running: start them with `make hosts`")
-    machines.become_manage(HOSTS[number - 1], *words)
+    machines.become_manage(HOSTS[number - 1], *arguments)
 
 
 if __name__ == "__main__":

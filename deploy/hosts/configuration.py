@@ -38,23 +38,23 @@ def write_all(files: Path) -> None:
 
 
 def read_secrets() -> dict[str, str]:
-    found: dict[str, str] = json.loads(_SECRETS_FILE.read_text())
-    return found
+    values: dict[str, str] = json.loads(_SECRETS_FILE.read_text())
+    return values
 
 
 def read_pairs(file: Path, separator: str = "=") -> dict[str, str]:
-    """Of a file in which each line has a name and a value."""
+    """Parses a file in which each line has a name and a value."""
     lines = (line for line in file.read_text().splitlines() if line and not line.startswith("#"))
     return {name: value for name, _, value in (line.partition(separator) for line in lines)}
 
 
 def _describe_test_site() -> str:
-    """The lines that an operator's .env has already."""
-    made = keys(FOLDER / "keys.json")
+    """Returns the lines that an operator's .env has already."""
+    site_keys = keys(FOLDER / "keys.json")
     variables = {
-        "SECRET_KEY": made["secret_key"],
-        "JWT_SIGNING_KEY": made["signing_key"].splitlines()[1],
-        "JWT_VERIFYING_KEY": made["verifying_key"].splitlines()[1],
+        "SECRET_KEY": site_keys["secret_key"],
+        "JWT_SIGNING_KEY": site_keys["signing_key"].splitlines()[1],
+        "JWT_VERIFYING_KEY": site_keys["verifying_key"].splitlines()[1],
         "ALLOWED_HOSTS": ",".join(host.address for host in HOSTS),
         "SITE_URL": f"http://{HOSTS[0].address}",
         "SECURE_SSL_REDIRECT": "false",

@@ -18,20 +18,20 @@ REDIS_PORTS = (6379, 6380)
 _SHARED_PROXY = Path(__file__).parents[1] / "stack/haproxy.cfg"
 _PROXY_ADMIN = "8100"  # the port of HAProxy's statistics, on loopback
 _COMMENT_OR_PLACEHOLDER = re.compile(r"^#.*|\$\{(\w+)\}", re.MULTILINE)
-# A value stands in URLs, YAML, SQL and shell commands without being escaped.
+# Values are inserted into URLs, YAML, SQL and shell commands without being escaped.
 _VALUE = re.compile(r"[A-Za-z0-9._-]+")
 
 
 def fill_all(values: Mapping[str, str], files: Path = FILES) -> dict[str, str]:
-    """The text of each file of one host, by its name."""
+    """Returns the text of each file of one host, by its name."""
     texts = {file.name: file.read_text() for file in files.iterdir() if file.is_file()}
     texts["haproxy.cfg"] = f"{_SHARED_PROXY.read_text()}\n{texts['haproxy.cfg']}"
     redis = texts.pop("redis.conf")
     values = {**values, "PROXY_ADMIN": _PROXY_ADMIN}
-    filled = {name: _fill(text, values) for name, text in texts.items()}
+    filled_texts = {name: _fill(text, values) for name, text in texts.items()}
     for port in REDIS_PORTS:
-        filled[f"redis-{port}.conf"] = _fill(redis, {**values, "REDIS_PORT": str(port)})
-    return filled
+        filled_texts[f"redis-{port}.conf"] = _fill(redis, {**values, "REDIS_PORT": str(port)})
+    return filled_texts
 
 
 def write_private(file: Path, text: str) -> None:
@@ -40,9 +40,9 @@ def write_private(file: Path, text: str) -> None:
 
 
 def _fill(text: str, values: Mapping[str, str]) -> str:
-    def replace(found: re.Match[str]) -> str:
-        if (name := found[1]) is None:
-            return found[0]
+    def replace(match: re.Match[str]) -> str:
+        if (name := match[1]) is None:
+            return match[0]
         if not _VALUE.fullmatch(values.get(name, "")):
             raise DeployError(f"{name}: must be set, to letters, digits, dots and hyphens")
         return values[name]

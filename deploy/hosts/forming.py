@@ -50,7 +50,7 @@ def form() -> None:
 
 
 def describe_database(name: str) -> str:
-    """The URL of a database on the primary, as the user of the same name, without a password."""
+    """Returns a database's URL on the primary, for the user of that name, without a password."""
     hosts = ",".join(host.address for host in HOSTS)
     return f"postgres://{name}@{hosts}/{name}?target_session_attrs=read-write&connect_timeout=5"
 
@@ -84,9 +84,9 @@ def _create_bucket() -> bool:
 
 
 def _manage(host: Host, *arguments: str) -> None:
-    done = machines.manage(host, *arguments)
-    if done.returncode != 0:
-        raise DeployError(f"`manage.py {arguments[0]}` failed:\n{done.stderr[-2000:]}")
+    result = machines.manage(host, *arguments)
+    if result.returncode != 0:
+        raise DeployError(f"`manage.py {arguments[0]}` failed:\n{result.stderr[-2000:]}")
 
 
 if __name__ == "__main__":

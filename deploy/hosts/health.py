@@ -1,4 +1,4 @@
-"""Whether the three hosts could lose one of them now. Works only inside the namespaces."""
+"""Checks whether the site could lose a host right now. Works only inside the namespaces."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ from messaging.backends.rabbitmq.members import find_lagging_queues, list_quorum
 _TIMEOUT_SECONDS = 5
 _client = httpx.Client(timeout=_TIMEOUT_SECONDS, trust_env=False)
 
-# Each returns what is missing in the view of one host, or nothing.
+# A check returns the problem that one host sees, or an empty string.
 Check = Callable[[Host], str]
 
 
 def wait_for(checks: Iterable[Check], seconds: float) -> None:
-    """Raises DeployError with the first problem that is left after `seconds`."""
+    """Waits until all checks pass. After `seconds`, raises DeployError with the first problem."""
     deadline = time.monotonic() + seconds
     for check in checks:
         while problem := _find_problem(check):
@@ -37,11 +37,11 @@ def wait_for(checks: Iterable[Check], seconds: float) -> None:
 def check_postgresql(host: Host) -> str:
     members = read_members(host)
     roles = sorted(member["role"] for member in members if member["state"] in _RUNNING)
-    wanted = ["leader", "replica", "sync_standby"]
+    expected_roles = ["leader", "replica", "sync_standby"]
     if not _get(f"http://{host.address}:8008/config").get("synchronous_mode"):
-        wanted = ["leader", "replica", "replica"]
+        expected_roles = ["leader", "replica", "replica"]
     is_current = len({member.get("timeline") for member in members}) == 1
-    return "" if roles == wanted and is_current else f"the members are {members}"
+    return "" if roles == expected_roles and is_current else f"the members are {members}"
 
 
 _RUNNING = ("running", "streaming")
@@ -53,8 +53,8 @@ def check_rabbitmq(host: Host) -> str:
     if sum(node["running"] and not node.get("partitions") for node in nodes) != len(HOSTS):
         return f"the nodes are {nodes}"
     queues = list_quorum_queues(ask, "/")
-    if few := [queue.name for queue in queues if queue.members < len(HOSTS)]:
-        return f"{', '.join(few)} lack a member"
+    if incomplete_queues := [queue.name for queue in queues if queue.members < len(HOSTS)]:
+        return f"{', '.join(incomplete_queues)} lack a member"
     lagging = find_lagging_queues(ask, queues)
     return f"a member of {', '.join(lagging)} is offline or behind" if lagging else ""
 
@@ -75,7 +75,7 @@ def check_redis(host: Host) -> str:
     master, replica = (_ask_redis(host, port, "INFO", "replication") for port in REDIS_PORTS)
     if master["role"] != "master" or replica.get("master_link_status") != "up":
         return "the host lacks its master or its replica"
-    # A link counts as up for a minute after its last packet. `lag` is the seconds since that one.
+    # A link counts as up for a minute after its last packet. `lag` is the seconds since then.
     if master.get("slave0", {}).get("lag") not in (0, 1):
         return "the master's replica is behind"
     for port in REDIS_PORTS:
@@ -87,11 +87,11 @@ def check_redis(host: Host) -> str:
 
 
 def check_site(host: Host) -> str:
-    """The web, live and media servers, and the proxy."""
+    """Checks the web, live and media servers, and the proxy."""
     for port in (8000, 8001, 8002, 80):
-        answer = _get(f"http://{host.address}:{port}/ready")
-        if answer["status"] != "ok":
-            return f"port {port} answers {answer}"
+        response = _get(f"http://{host.address}:{port}/ready")
+        if response["status"] != "ok":
+            return f"port {port} answers {response}"
     return ""
 
 
@@ -99,7 +99,7 @@ WHOLE = (check_postgresql, check_rabbitmq, check_elasticsearch, check_redis, che
 
 
 def read_members(host: Host) -> list[dict[str, Any]]:
-    """Of Patroni's cluster."""
+    """Returns the members of Patroni's cluster."""
     members: list[dict[str, Any]] = _get(f"http://{host.address}:8008/cluster")["members"]
     return members
 

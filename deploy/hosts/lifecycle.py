@@ -1,4 +1,4 @@
-"""Start, stop and run: what `python -m deploy.hosts` does."""
+"""The commands of `python -m deploy.hosts`: start, stop and run."""
 
 from __future__ import annotations
 
@@ -21,25 +21,25 @@ from deploy.local.processes import ROOT
 from deploy.services import lifecycle as services
 from deploy.stack.lifecycle import print_line
 
-# It is written first and deleted last: the namespaces are ours only while it exists.
+# This file is written first and deleted last: the namespaces are ours only while it exists.
 _OWNER = FOLDER / "clone"
 _KEPT_LOGS = ROOT / ".services/log/hosts"
 _FINISH_SECONDS = 60
 
 
 def start(files: Path | None) -> None:
-    """Leaves nothing behind if it fails, except a copy of the logs."""
+    """Starts the hosts. A failure leaves nothing behind except a copy of the logs."""
     require_root()
     if FOLDER.exists():
         _require_ours()
         raise DeployError(f"{FOLDER} exists: remove the hosts with `make hosts-stop`")
-    if taken := _list_existing():
-        raise DeployError(_describe_foreign(taken))
+    if existing_names := _list_existing():
+        raise DeployError(_describe_foreign(existing_names))
     files = files or FILES
     if missing := sorted(set(os.listdir(FILES)) - set(os.listdir(files))):
         raise DeployError(f"{files} lacks {', '.join(missing)}")
     services.install(topology.NEEDED, optional=())
-    begun = time.monotonic()
+    started_at = time.monotonic()
     os.umask(0o022)  # PostgreSQL's user must be able to enter the folders
     FOLDER.mkdir()
     try:
@@ -53,14 +53,14 @@ def start(files: Path | None) -> None:
         _remove()
         raise
     addresses = ", ".join(f"http://{host.address}" for host in HOSTS)
-    print_line(f"ready after {time.monotonic() - begun:.0f} s: {addresses}")
+    print_line(f"ready after {time.monotonic() - started_at:.0f} s: {addresses}")
 
 
 def stop() -> None:
     require_root()
     if not FOLDER.exists():
-        if taken := _list_existing():
-            raise DeployError(_describe_foreign(taken))
+        if existing_names := _list_existing():
+            raise DeployError(_describe_foreign(existing_names))
         print_line("the hosts are not running")
         return
     _require_ours()
@@ -94,7 +94,7 @@ def require_root() -> None:
 
 
 def _require_ours() -> None:
-    """Any clone may remove the hosts of a clone that is gone."""
+    """Raises unless the hosts belong to this clone, or to a clone that no longer exists."""
     if not _OWNER.exists():
         if any(FOLDER.iterdir()):
             raise DeployError(f"{FOLDER} was not made by `make hosts`: move it away")
@@ -114,7 +114,10 @@ def _describe_foreign(names: Sequence[str]) -> str:
 
 
 def _run_inside(command: Sequence[str]) -> int:
-    """After an interrupt, the command may finish: a test must bring back the host that it took."""
+    """Runs the command in the clients' namespace.
+
+    After an interrupt it gets time to finish, because a test must restore the host that it stopped.
+    """
     # No proxy of the machine can be reached from there.
     environment = {
         name: value for name, value in os.environ.items() if not name.lower().endswith("_proxy")

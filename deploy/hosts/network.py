@@ -36,24 +36,26 @@ class Namespace:
         return Path("/run/netns", self.name).exists()
 
     def enter(self, *command: str | Path) -> list[str]:
-        """The command that runs `command` in this namespace."""
+        """Returns the command that runs `command` in this namespace."""
         return [str(programs.get("ip")), "netns", "exec", self.name, *map(str, command)]
 
     def list_pids(self) -> list[int]:
         return [int(pid) for pid in _ip("netns", "pids", self.name).split()]
 
     def send(self, number: signal.Signals) -> bool:
-        """Signals every process, also those that start meanwhile. False if there is none."""
-        sent: set[int] = set()
-        while pids := set(self.list_pids()) - sent:
+        """Signals all processes, including any that start meanwhile. Returns False if none
+        exist.
+        """
+        signalled_pids: set[int] = set()
+        while pids := set(self.list_pids()) - signalled_pids:
             for pid in pids:
                 with suppress(ProcessLookupError):
                     os.kill(pid, number)
-            sent |= pids
-        return bool(sent)
+            signalled_pids |= pids
+        return bool(signalled_pids)
 
     def end_processes(self) -> None:
-        self.send(signal.SIGSTOP)  # or a supervisor would restart what ends before it
+        self.send(signal.SIGSTOP)  # keeps supervisors from restarting their children
         try:
             wait_until(lambda: not self.send(signal.SIGKILL), _END_SECONDS)
         except TimeoutError:
@@ -63,7 +65,7 @@ class Namespace:
 @dataclass(frozen=True)
 class Host(Namespace):
     def unplug(self) -> None:
-        """Unlike the end of a process, this closes no connection: the peers hear nothing."""
+        """Takes the link down. This closes no connection, so the peers are not notified."""
         _ip("-n", OUTSIDE.name, "link", "set", self.name, "down")
 
     def plug_in(self) -> None:
@@ -87,7 +89,7 @@ class Host(Namespace):
 OUTSIDE = Namespace("microblog-net", "10.42.0.1")
 HOSTS = tuple(Host(f"microblog-{number}", f"10.42.0.1{number}") for number in (1, 2, 3))
 NAMESPACES = (*HOSTS, OUTSIDE)
-# As the manual says. The setting belongs to the namespace in which this runs.
+# The manual requires this setting. It applies to the namespace in which this runs.
 _RESERVE_PORTS = "echo 50051-50053 > /proc/sys/net/ipv4/ip_local_reserved_ports"
 
 
@@ -114,5 +116,5 @@ def remove() -> None:
             _ip("netns", "delete", namespace.name)
 
 
-def _ip(*words: str) -> str:
-    return commands.run(programs.get("ip"), *words)
+def _ip(*arguments: str) -> str:
+    return commands.run(programs.get("ip"), *arguments)

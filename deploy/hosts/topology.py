@@ -21,7 +21,7 @@ NEEDED = (
 
 
 def list_servers(host: Host) -> list[Program]:
-    """Also makes their folders."""
+    """Returns the host's servers, and creates their folders."""
     etc = host.folder / "etc"
     etcd = read_pairs(etc / "etcd.env") | {"ETCD_DATA_DIR": str(host.folder / "etcd")}
     _make_folder(host, "redis")
@@ -55,7 +55,7 @@ def list_processes(host: Host) -> list[Program]:
 
 
 def make_environment(host: Host) -> dict[str, str]:
-    """Of the site's processes and commands."""
+    """Returns the environment for the site's processes and commands."""
     return launching.BASE_ENVIRONMENT | {
         "PATH": f"{Path(sys.executable).parent}:{launching.BASE_ENVIRONMENT['PATH']}",
         "PYTHONUNBUFFERED": "1",
@@ -67,7 +67,7 @@ def make_environment(host: Host) -> dict[str, str]:
 
 
 def describe_storage() -> Program:
-    """The S3 server. Also makes its folder."""
+    """Returns the S3 server's program, and creates its folder."""
     credentials = [{"accessKey": BUCKET, "secretKey": read_secrets()["S3_SECRET_KEY"]}]
     identity = {"name": BUCKET, "credentials": credentials, "actions": ["Admin", "Read", "Write"]}
     OUTSIDE.folder.mkdir()
@@ -81,7 +81,7 @@ def describe_storage() -> Program:
 
 
 def _patroni(host: Host) -> Program:
-    """PostgreSQL refuses to run as root."""
+    """Runs Patroni as `nobody`, because PostgreSQL refuses to run as root."""
     folder, file = _make_folder(host, "postgres"), host.folder / "etc/patroni.yml"
     for path in (folder, file):
         shutil.chown(path, "nobody")

@@ -2,7 +2,7 @@
 
 A run claims each store before it uses it. It may claim a store that is empty, or that has the mark
 of an earlier run. The mark stays on the server until the run has emptied the store again, so the
-next run can follow one that was killed.
+next run can follow a run that was killed.
 """
 
 from collections.abc import Iterator, Sequence
@@ -41,24 +41,24 @@ class Store(Protocol):
     def url(self) -> str: ...
 
     def describe(self) -> str:
-        """Its name, and the variable that names it."""
+        """Returns the store's name and the variable that configures it."""
 
     def is_free(self) -> bool:
-        """Whether it is empty or marked. Changes nothing."""
+        """Returns whether the store is empty or marked. Changes nothing."""
 
     def mark(self) -> None:
-        """Creates it if it is missing, marks it, and empties it of an earlier run's data."""
+        """Creates the store if needed, marks it, and deletes an earlier run's data."""
 
     def release(self) -> None:
-        """Empties it and removes the mark."""
+        """Empties the store and removes the mark."""
 
 
 @contextmanager
 def claim(stores: Sequence[Store], *, are_reserved: bool = False) -> Iterator[None]:
-    """Raises DeployError before it changes anything if a store holds other data.
+    """Claims the stores. If any holds other data, raises DeployError before changing anything.
 
     `are_reserved` says that nothing else uses these names on the servers of `make services`. If
-    this clone started those, their stores need no mark.
+    this clone started those servers, their stores need no mark.
     """
     for store in stores:
         with _explained(store):
@@ -192,16 +192,16 @@ class Queues:
         return f"the virtual host {unquote(self._quoted_name())} (RABBITMQ_URL)"
 
     def is_free(self) -> bool:
-        """The queues of a healthy site are empty, too, but they have consumers."""
+        """Checks for consumers too, because the queues of a healthy site are also empty."""
         try:
             with self._connect() as connection:
-                found = {name: _find_queue(connection, name) for name in (MARK, *list_queues())}
+                queues = {name: _find_queue(connection, name) for name in (MARK, *list_queues())}
         except ProbableAccessDeniedError:  # the virtual host is missing
             if self.is_temporary:
                 return True
             raise
-        return found[MARK] is not None or not any(
-            queue.message_count or queue.consumer_count for queue in found.values() if queue
+        return queues[MARK] is not None or not any(
+            queue.message_count or queue.consumer_count for queue in queues.values() if queue
         )
 
     def mark(self) -> None:
@@ -236,7 +236,7 @@ def _purge_queues(connection: pika.BlockingConnection) -> None:
 
 
 def _find_queue(connection: pika.BlockingConnection, name: str) -> Any:
-    """The queue's numbers of messages and consumers; None if it is missing."""
+    """Returns the queue's message and consumer counts, or None if it is missing."""
     with _unless_missing(connection) as channel:
         return channel.queue_declare(name, passive=True).method
     return None
@@ -244,7 +244,7 @@ def _find_queue(connection: pika.BlockingConnection, name: str) -> Any:
 
 @contextmanager
 def _unless_missing(connection: pika.BlockingConnection) -> Iterator[BlockingChannel]:
-    """A new channel, because RabbitMQ closes one that names a missing queue."""
+    """Yields a new channel, because RabbitMQ closes a channel that names a missing queue."""
     with suppress(ChannelClosedByBroker), connection.channel() as channel:
         yield channel
 
@@ -266,8 +266,8 @@ class Index:
             if not (names := self._list_indices(client)):
                 return True
             # The statistics also count documents that searches don't find yet.
-            found = client.indices.stats(index=names, metric=["docs", "indexing"])
-            totals = found["_all"]["primaries"]
+            stats = client.indices.stats(index=names, metric=["docs", "indexing"])
+            totals = stats["_all"]["primaries"]
             return not (totals["docs"]["count"] or totals["indexing"]["index_total"])
 
     def mark(self) -> None:

@@ -1,4 +1,4 @@
-"""Runs another program to its end."""
+"""Runs another program to completion."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ _TIMEOUT_SECONDS = 60
 
 def run(*command: str | Path, stdin: str = "", **variables: str) -> str:
     """Returns its output, or raises DeployError. Errors quote the command: keep secrets out."""
-    described = " ".join([Path(command[0]).name, *map(str, command[1:])])
+    command_line = " ".join([Path(command[0]).name, *map(str, command[1:])])
     try:
-        done = subprocess.run(
+        result = subprocess.run(
             command,
             env=BASE_ENVIRONMENT | variables,
             input=stdin,
@@ -25,8 +25,8 @@ def run(*command: str | Path, stdin: str = "", **variables: str) -> str:
             check=False,
         )
     except subprocess.TimeoutExpired:
-        raise DeployError(f"`{described}` did not end within {_TIMEOUT_SECONDS} s") from None
-    if done.returncode != 0:
-        output = (done.stdout + done.stderr).strip()
-        raise DeployError(f"`{described}` failed:\n{output[-2000:]}")
-    return done.stdout
+        raise DeployError(f"`{command_line}` did not end within {_TIMEOUT_SECONDS} s") from None
+    if result.returncode != 0:
+        output = (result.stdout + result.stderr).strip()
+        raise DeployError(f"`{command_line}` failed:\n{output[-2000:]}")
+    return result.stdout

@@ -6,14 +6,14 @@ def wait_until(
     condition: Callable[[], object], seconds: float = 15.0, *, poll_seconds: float | None = None
 ) -> None:
     """Returns as soon as the condition holds; raises TimeoutError after `seconds`."""
-    begun = time.monotonic()
+    started_at = time.monotonic()
     while not condition():
-        waited = time.monotonic() - begun
-        if waited > seconds:
+        elapsed = time.monotonic() - started_at
+        if elapsed > seconds:
             raise TimeoutError(f"the condition did not hold within {seconds:g} s")
-        time.sleep(choose_pause(waited) if poll_seconds is None else poll_seconds)
+        time.sleep(choose_pause(elapsed) if poll_seconds is None else poll_seconds)
 
 
-def choose_pause(waited: float) -> float:
-    """Seconds until the next poll. Frequent polls would take the CPU from the awaited process."""
-    return min(max(waited / 10, 0.01), 0.1)
+def choose_pause(elapsed: float) -> float:
+    """Returns the seconds until the next poll. Fast polling would slow the awaited process."""
+    return min(max(elapsed / 10, 0.01), 0.1)

@@ -3,4 +3,4 @@ class DeployError(Exception):
 
 
 class ServersUnavailable(DeployError):
-    """The four servers cannot be had on this machine. The message says how to get them."""
+    """The four servers are unavailable on this machine. The message says how to get them."""

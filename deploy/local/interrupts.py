@@ -1,4 +1,4 @@
-"""Signals that ask a script to end, as an exception, so that cleanup code runs."""
+"""Turns termination signals into an exception, so that cleanup code runs."""
 
 from __future__ import annotations
 

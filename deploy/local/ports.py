@@ -1,4 +1,4 @@
-"""TCP ports of this machine: free ones, taken ones, and the process that listens on one."""
+"""Finds free TCP ports, and the process that listens on a taken port."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ def accepts(port: int) -> bool:
 
 
 def describe_listener(port: int) -> str:
-    """The process on `port` and the remedy. Names the clone whose `make services` started it."""
+    """Describes the process on `port` and how to stop it, naming the clone that started it."""
     sockets = {f"socket:[{inode}]" for inode in _listening_inodes(port)}
     for process in Path("/proc").glob("[0-9]*"):
         with suppress(OSError):

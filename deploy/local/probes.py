@@ -1,4 +1,4 @@
-"""One request to a server, to find out whether it answers."""
+"""Checks with a single request whether a server responds."""
 
 from contextlib import closing
 from http import HTTPStatus
@@ -10,7 +10,7 @@ from grpc_health.v1 import health_pb2, health_pb2_grpc
 
 
 def answers(url: str) -> bool:
-    """Whether a GET by plain HTTP succeeds. Cheap enough to poll: it loads no certificates."""
+    """Returns whether a plain HTTP GET succeeds. It loads no certificates, so polling is cheap."""
     parts = urlsplit(url)
     with closing(HTTPConnection(parts.netloc, timeout=5)) as connection:
         try:
@@ -23,12 +23,12 @@ def answers(url: str) -> bool:
 
 
 def is_serving(address: str, service: str = "") -> bool:
-    """Whether the gRPC server at `address` serves the protobuf service, by its health check."""
+    """Returns whether the health check at `address` reports the gRPC service as serving."""
     with grpc.insecure_channel(address) as channel:
         try:
-            answer = health_pb2_grpc.HealthStub(channel).Check(
+            response = health_pb2_grpc.HealthStub(channel).Check(
                 health_pb2.HealthCheckRequest(service=service), timeout=5
             )
         except grpc.RpcError:
             return False
-    return bool(answer.status == health_pb2.HealthCheckResponse.SERVING)
+    return bool(response.status == health_pb2.HealthCheckResponse.SERVING)

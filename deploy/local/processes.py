@@ -59,26 +59,26 @@ class Process:
         return self._process.poll() is None
 
     def find_in_log(self, pattern: str) -> str | None:
-        """The first group of the first match of `pattern` in the log."""
+        """Returns the first group of the first match of `pattern` in the log."""
         match = re.search(pattern, self._log.read_text(errors="replace"))
         return match[1] if match else None
 
     def describe_end(self) -> str:
-        """The exit code and the end of the log."""
+        """Returns the exit code and the end of the log."""
         output = self._log.read_text(errors="replace")[-_LAST_CHARACTERS:]
         return f"`manage.py {self.name}` ended with {self._process.returncode}:\n{output}"
 
     def wait_until(self, find: Callable[[], Any]) -> Any:
         """Polls until `find` returns something true, and returns that."""
-        begun = time.monotonic()
-        while not (found := find()):
+        started_at = time.monotonic()
+        while not (result := find()):
             if not self.is_running:
                 self._fail(f"ended with exit code {self._process.returncode}")
-            waited = time.monotonic() - begun
-            if waited > _START_SECONDS:
+            elapsed = time.monotonic() - started_at
+            if elapsed > _START_SECONDS:
                 self._fail(f"was not ready within {_START_SECONDS:.0f} s")
-            time.sleep(choose_pause(waited))
-        return found
+            time.sleep(choose_pause(elapsed))
+        return result
 
     @contextmanager
     def paused(self) -> Iterator[None]:
@@ -99,7 +99,7 @@ class Process:
         self._process.kill()
 
     def kill_all(self) -> None:
-        """Kills its own processes, too, and waits until all have ended."""
+        """Kills the process and its children, and waits for it to end."""
         children = self._find_children()
         self.kill()
         for pid in children:
@@ -108,18 +108,20 @@ class Process:
         self._process.wait()
 
     def read_memory(self) -> int:
-        """The bytes of the process and its own ones; what they share counts once."""
-        found = [
+        """Returns the bytes that the process and its children use. Shared pages count once."""
+        matches = [
             re.search(r"Pss: *(\d+) kB", Path(f"/proc/{pid}/smaps_rollup").read_text())
             for pid in (self.pid, *self._find_children())
         ]
-        return sum(int(match[1]) * 1024 for match in found if match)
+        return sum(int(match[1]) * 1024 for match in matches if match)
 
     def _find_children(self) -> list[int]:
         return [child.pid for child in psutil.Process(self.pid).children()]
 
     def wait(self) -> int:
-        """The exit code; negative after a signal. Kills a process that hangs, and fails."""
+        """Returns the exit code, negative after a signal. If the process hangs, kills it and
+        raises.
+        """
         try:
             return self._process.wait(_STOP_SECONDS)
         except subprocess.TimeoutExpired:
@@ -150,7 +152,7 @@ class Processes:
         return process
 
     def stop(self, *processes: Process) -> list[int]:
-        """Terminates all of them at once and returns their exit codes."""
+        """Terminates the processes in parallel and returns their exit codes."""
         for process in processes:
             process.terminate()
         self._running = [process for process in self._running if process not in processes]
@@ -160,7 +162,7 @@ class Processes:
         self.stop(*self._running)
 
     def read_new_output(self) -> str:
-        """The output that the logs gained since the last call."""
+        """Returns the output that the logs gained since the last call."""
         parts = []
         for log in sorted(self._folder.iterdir()):
             with log.open("rb") as file:

@@ -10,7 +10,7 @@ _CLONE = Path(__file__).resolve().parents[2]
 
 
 def find_public_data(name: str) -> Path | None:
-    """The file of this name in the folder, or None if it is not there."""
+    """Returns the file of this name in the folder, or None if it is not there."""
     folder = os.environ.get("PUBLIC_DATA_DIR") or _CLONE.parent / "shared/data"
     path = Path(folder, name)
     return path if path.is_file() else None

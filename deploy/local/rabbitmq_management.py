@@ -17,7 +17,7 @@ def manage(
 ) -> Any:
     """Returns the response's JSON, or None if it has no body. Raises `httpx.HTTPError`.
 
-    Deleting something that is missing is no error.
+    Deleting something that is missing is not an error.
     """
     server, login = pika.URLParameters(amqp_url), urlsplit(amqp_url)
     response = httpx.request(

@@ -1,4 +1,4 @@
-"""Waits until processes of the system do their work. Needs Django's settings."""
+"""Waits until processes of the system are ready. Needs Django's settings."""
 
 import socket
 from contextlib import closing, suppress
@@ -18,12 +18,12 @@ from deploy.local.processes import Process
 from grpc_services.servers import NAMES
 from messaging.worker import workers
 
-# Of URLs without a port. ELASTICSEARCH_URL must have one.
+# These apply to URLs without a port. ELASTICSEARCH_URL must name its port.
 _DEFAULT_PORTS = {"PostgreSQL": 5432, "Redis": 6379, "RabbitMQ": 5672}
 
 
 def find_server_problem() -> str | None:
-    """A configured server that accepts no connection, or refuses the log-in of its URL."""
+    """Describes the first configured server that refuses connections or its URL's credentials."""
     for name, url, log_in in (
         ("PostgreSQL", settings.DATABASE_URL, _log_in_to_postgres),
         ("Redis", settings.REDIS_NODES[0], _log_in_to_redis),
@@ -46,7 +46,7 @@ def find_server_problem() -> str | None:
 
 
 def _log_in_to_postgres() -> None:
-    """To a database that always exists."""
+    """Connects to a database that always exists."""
     connect("accounts", database="postgres").close()
 
 
@@ -61,7 +61,7 @@ def _log_in_to_rabbitmq() -> None:
 
 
 def grpc_address(server: Process, service: str) -> str:
-    """The address of a `run_grpc_server` process, once it serves."""
+    """Returns the address of a `run_grpc_server` process, once it serves."""
     port = server.wait_until(lambda: server.find_in_log(r"\(port (\d+)\)"))
     address = f"127.0.0.1:{port}"
     server.wait_until(lambda: is_serving(address, NAMES[service][0]))
@@ -69,16 +69,16 @@ def grpc_address(server: Process, service: str) -> str:
 
 
 def web_address(server: Process) -> str:
-    """The URL of a `runserver` or `serve` process, once it answers."""
-    address: str = server.wait_until(lambda: server.find_in_log(r"(http://127\.0\.0\.1:\d+)/"))
-    server.wait_until(lambda: answers(f"{address}/health"))
-    return address
+    """Returns the URL of a `runserver` or `serve` process, once it responds."""
+    url: str = server.wait_until(lambda: server.find_in_log(r"(http://127\.0\.0\.1:\d+)/"))
+    server.wait_until(lambda: answers(f"{url}/health"))
+    return url
 
 
 def monitor_address(process: Process) -> str:
-    """The URL at which the process serves its health and metrics."""
-    address: str = process.wait_until(lambda: process.find_in_log(r"metrics on (http://\S+)"))
-    return address
+    """Returns the URL at which the process serves its health and metrics."""
+    url: str = process.wait_until(lambda: process.find_in_log(r"metrics on (http://\S+)"))
+    return url
 
 
 def wait_for_relay(relay: Process) -> None:
@@ -112,7 +112,7 @@ def wait_for_worker(worker: Process, service: str) -> None:
 
 
 def connect(service: str, *, database: str | None = None) -> Any:
-    """A psycopg2 connection to the service's database, or another one on its server.
+    """Returns a psycopg2 connection to the service's database, or another database on its server.
 
     Every statement commits.
     """

@@ -38,7 +38,7 @@ class Process:
                 os.killpg(self.pid, signal.SIGKILL)
 
     def wait_for_end(self, number: signal.Signals, *, deadline: float) -> bool:
-        """Whether the process ended before `deadline`, a value of `time.monotonic()`.
+        """Returns whether the process ended before `deadline`, a value of `time.monotonic()`.
 
         Repeats the signal `number` every 2 s: Erlang loses a signal that arrives while it starts.
         """
@@ -54,7 +54,7 @@ class Process:
 
 
 def identify(pid: int) -> str | None:
-    """Differs for a later process with the same pid; None if the process has ended."""
+    """Returns a value that tells processes with the same pid apart, or None if it has ended."""
     state, start = _read_state_and_start(pid)
     return start if state and state not in ENDED else None
 
@@ -64,7 +64,7 @@ def is_zombie(pid: int) -> bool:
 
 
 def _read_state_and_start(pid: int) -> tuple[str, str]:
-    """Both are empty if there is no such process."""
+    """Returns the process's state and start time. Both are empty if it does not exist."""
     if not (PROC / "self/stat").exists():
         return _ask_ps(pid)
     try:
@@ -77,8 +77,8 @@ def _read_state_and_start(pid: int) -> tuple[str, str]:
 
 
 def _ask_ps(pid: int) -> tuple[str, str]:
-    """For systems without /proc, such as macOS. The time must read the same in every shell."""
-    done = subprocess.run(
+    """Uses `ps` where /proc is missing, as on macOS. The time format is the same in every shell."""
+    result = subprocess.run(
         ["ps", "-o", "stat=", "-o", "lstart=", "-p", str(pid)],
         env={**os.environ, "LC_ALL": "C", "TZ": "UTC"},
         stdin=subprocess.DEVNULL,
@@ -86,7 +86,7 @@ def _ask_ps(pid: int) -> tuple[str, str]:
         text=True,
         check=False,
     )
-    state, _, start = " ".join(done.stdout.split()).partition(" ")
+    state, _, start = " ".join(result.stdout.split()).partition(" ")
     return state[:1], start
 
 
@@ -127,7 +127,7 @@ def write_record(pid: int, record: Path) -> Process:
 
 
 def find_recorded(record: Path) -> Process | None:
-    """The process in `record`, if it is running."""
+    """Returns the process in `record`, if it is running."""
     try:
         fields = json.loads(record.read_text())
         process = Process(pid=int(fields["pid"]), identity=str(fields["identity"]))

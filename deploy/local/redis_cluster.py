@@ -32,7 +32,7 @@ _TRIES = 3  # another process may take a port after it was found free
 
 @dataclass(frozen=True)
 class Security:
-    """Nodes ask it of clients and of each other. The paths are a certificate's in PEM."""
+    """The password and TLS settings that nodes require. The paths name PEM files."""
 
     password: str = ""
     certificate: str = ""
@@ -67,7 +67,7 @@ class Security:
 
 
 class Node:
-    """One redis-server, running or not. A restart keeps its ports, its id and no data."""
+    """One redis-server, running or not. A restart keeps its ports and id, but loses its data."""
 
     def __init__(self, folder: Path, options: Sequence[str], security: Security) -> None:
         self._folder = folder
@@ -84,7 +84,7 @@ class Node:
 
     @property
     def pid(self) -> int:
-        """Of the process that was started last."""
+        """The pid of the process that was started last."""
         return self._process.pid if self._process else 0
 
     @property
@@ -111,14 +111,14 @@ class Node:
             )
 
     def wait_until_ready(self) -> bool:
-        """False if the process ended while starting, for example because a port is taken."""
+        """Returns False if the process ended while starting, for example on a taken port."""
         wait_until(lambda: not self.is_running or self._answers(), _START_SECONDS)
         if self.is_running:
             self.id = self.run("CLUSTER MYID")
         return self.is_running
 
     def run(self, *command: str) -> Any:
-        """The reply of this node, as redis-py parses it."""
+        """Returns the reply of this node, as redis-py parses it."""
         with self._security.connect(self.port) as client:
             return client.execute_command(*command)
 
@@ -154,7 +154,7 @@ class RedisClusterServers:
         """`replicas` is the number for each master.
 
         After `node_timeout_seconds` the other nodes regard a silent master as failed. A short time
-        makes a busy machine fail over without need.
+        makes a busy machine fail over needlessly.
         """
         self._replicas = replicas
         self._security = security
@@ -200,17 +200,17 @@ class RedisClusterServers:
         return f"{scheme}+cluster://{f':{password}@' * bool(password)}{addresses}"
 
     def masters(self) -> list[Node]:
-        """The running masters that serve slots, by their first slot."""
-        found = [(slots[0], node) for node, slots in self._slots().items() if slots]
-        return [node for _, node in sorted(found, key=lambda pair: pair[0])]
+        """Returns the running masters that serve slots, by their first slot."""
+        first_slots = [(slots[0], node) for node, slots in self._slots().items() if slots]
+        return [node for _, node in sorted(first_slots, key=lambda pair: pair[0])]
 
     def replicas_of(self, master: Node) -> list[Node]:
-        """The running replicas of this master."""
-        known = self._view(self._any_running())
+        """Returns the running replicas of this master."""
+        view = self._view(self._any_running())
         return [
             node
             for node in self.nodes
-            if node.is_running and known.get(node.address, {}).get("master_id") == master.id
+            if node.is_running and view.get(node.address, {}).get("master_id") == master.id
         ]
 
     def count_slots(self, node: Node) -> int:
@@ -229,7 +229,7 @@ class RedisClusterServers:
             raise DeployError(node.describe_end())
 
     def add_master(self) -> Node:
-        """A new master without slots."""
+        """Adds a new master without slots."""
         return self._add()
 
     def add_replica(self, master: Node) -> Node:
@@ -245,7 +245,7 @@ class RedisClusterServers:
         self.wait_healthy()
 
     def remove_node(self, node: Node, *, ends: bool = True) -> None:
-        """Moves the node's slots to the master with the fewest, and ends the node, unless told.
+        """Moves the node's slots to the master with the fewest. Kills the node if `ends` is set.
 
         `redis-cli --cluster rebalance` fails here: a master becomes a replica when its last slot
         moves, and refuses the command that names the owner of the next slot.
@@ -253,7 +253,9 @@ class RedisClusterServers:
         if slots := self.count_slots(node):
             others = [master for master in self.masters() if master is not node]
             self.move_slots(node, min(others, key=self.count_slots), slots)
-        other = next(each for each in self.nodes if each.is_running and each is not node)
+        other = next(
+            candidate for candidate in self.nodes if candidate.is_running and candidate is not node
+        )
         self._manage("del-node", other.address, node.id)
         if ends:
             node.kill()
@@ -268,12 +270,12 @@ class RedisClusterServers:
         wait_until(self.is_healthy, seconds, poll_seconds=0.05)
 
     def is_healthy(self) -> bool:
-        running = [node for node in self.nodes if node.is_running]
-        if not all(_is_serving(node) for node in running):
+        running_nodes = [node for node in self.nodes if node.is_running]
+        if not all(_is_serving(node) for node in running_nodes):
             return False
-        views = [_summarize(self._view(node)) for node in running]
+        views = [_summarize(self._view(node)) for node in running_nodes]
         owners = {name for name, (_, _, slots) in views[0].items() if slots}
-        addresses = {node.address for node in running}
+        addresses = {node.address for node in running_nodes}
         return all(view == views[0] for view in views) and owners <= addresses <= set(views[0])
 
     def _form(self) -> None:
@@ -290,7 +292,7 @@ class RedisClusterServers:
         return Node(self._folder / str(self._made), self._options, self._security)
 
     def _start(self, nodes: list[Node]) -> None:
-        """Starts the nodes at once. Replaces in `nodes` those whose ports are taken."""
+        """Starts the nodes in parallel. A node whose port is taken is replaced in `nodes`."""
         for node in nodes:
             node.start()
         for index, node in enumerate(nodes):
@@ -303,21 +305,21 @@ class RedisClusterServers:
                 raise DeployError(node.describe_end())
 
     def _add(self, *options: str) -> Node:
-        made = [self._make()]
-        known = self._any_running().address
-        self._start(made)
-        self.nodes += made
-        self._manage("add-node", made[0].address, known, *options)
+        new_nodes = [self._make()]
+        existing_address = self._any_running().address
+        self._start(new_nodes)
+        self.nodes += new_nodes
+        self._manage("add-node", new_nodes[0].address, existing_address, *options)
         self.wait_healthy()
-        return made[0]
+        return new_nodes[0]
 
     def _slots(self) -> dict[Node, list[int]]:
-        """The first slots of each range that a running node serves."""
-        known = self._view(self._any_running())
+        """Returns the slots that each running node serves."""
+        view = self._view(self._any_running())
         return {
             node: [
                 slot
-                for first, *last in known.get(node.address, {}).get("slots", [])
+                for first, *last in view.get(node.address, {}).get("slots", [])
                 for slot in range(int(first), int(last[0] if last else first) + 1)
             ]
             for node in self.nodes
@@ -329,9 +331,9 @@ class RedisClusterServers:
 
     @staticmethod
     def _view(node: Node) -> dict[str, dict[str, Any]]:
-        """The cluster as this node sees it, by address."""
-        known: dict[str, dict[str, Any]] = node.run("CLUSTER NODES")
-        return known
+        """Returns the cluster as this node sees it, by address."""
+        view: dict[str, dict[str, Any]] = node.run("CLUSTER NODES")
+        return view
 
     def _manage(self, *arguments: str) -> None:
         manage(*arguments, security=self._security)
@@ -355,7 +357,7 @@ def _is_serving(node: Node) -> bool:
 
 
 def _summarize(view: dict[str, dict[str, Any]]) -> dict[str, tuple[str, str, str]]:
-    """All nodes must agree on it: role, master and slots of each node."""
+    """Returns each node's role, master and slots. All nodes must agree on these."""
     return {
         address: (
             node["flags"].replace("myself,", ""),

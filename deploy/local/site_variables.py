@@ -15,7 +15,7 @@ _OF_A_SITE = re.compile(
 
 
 def unset() -> None:
-    """For this process and those that it starts. Call it before Django reads its settings."""
+    """Unsets them for this process and its children. Call it before Django reads its settings."""
     for name in list(filter(_OF_A_SITE.fullmatch, os.environ)):
         del os.environ[name]
     os.environ["ENV_FILE"] = ""  # commands then read no `.env`

@@ -15,19 +15,21 @@ _EXACTLY = ("--no-deps", "--require-hashes", "--requirement")
 
 
 def download_from_pypi(name: str) -> None:
-    """`source/` is its source distribution, which has its tests. `lib/` has its dependencies."""
-    with unpacking.making(programs.get_folder(name)) as made:
+    """Downloads a client's source and tests into `source/`, and its dependencies into `lib/`."""
+    with unpacking.making(programs.get_folder(name)) as staging_dir:
         dependencies, source = _PINNED / f"{name}-lib.txt", _PINNED / f"{name}.txt"
-        install_log.run(*_PIP, "install", "--target", made / "lib", *_EXACTLY, dependencies)
-        install_log.run(*_PIP, "download", "--no-binary", name, "--dest", made, *_EXACTLY, source)
-        [file] = made.glob(f"{name}-*.tar.gz")
+        install_log.run(*_PIP, "install", "--target", staging_dir / "lib", *_EXACTLY, dependencies)
+        install_log.run(
+            *_PIP, "download", "--no-binary", name, "--dest", staging_dir, *_EXACTLY, source
+        )
+        [file] = staging_dir.glob(f"{name}-*.tar.gz")
         with tarfile.open(file) as archive:
-            archive.extractall(made)  # its hash is pinned
-        (made / file.name.removesuffix(".tar.gz")).rename(made / "source")
+            archive.extractall(staging_dir)  # its hash is pinned
+        (staging_dir / file.name.removesuffix(".tar.gz")).rename(staging_dir / "source")
 
 
 def download_from_npm(package: str) -> None:
-    with unpacking.making(programs.get_folder(package)) as made:
+    with unpacking.making(programs.get_folder(package)) as staging_dir:
         for name in ("package.json", "package-lock.json"):
-            shutil.copy(_PINNED / package / name, made)
-        install_log.run(programs.get("npm"), "ci", "--ignore-scripts", "--prefix", made)
+            shutil.copy(_PINNED / package / name, staging_dir)
+        install_log.run(programs.get("npm"), "ci", "--ignore-scripts", "--prefix", staging_dir)

@@ -10,7 +10,7 @@ from deploy.local.errors import DeployError
 
 
 def is_docker_available() -> bool:
-    """Whether an engine answers and the client has `compose`."""
+    """Returns whether a Docker engine responds and the client has `compose`."""
     if shutil.which("docker") is None:
         return False
     return _succeeds(["docker", "info"]) and _succeeds(["docker", "compose", "version"])
@@ -18,12 +18,12 @@ def is_docker_available() -> bool:
 
 def _succeeds(command: list[str]) -> bool:
     try:
-        answer = subprocess.run(
+        result = subprocess.run(
             command, stdin=subprocess.DEVNULL, capture_output=True, timeout=20, check=False
         )
     except (OSError, subprocess.TimeoutExpired):
         return False
-    return answer.returncode == 0
+    return result.returncode == 0
 
 
 class Compose:
@@ -43,11 +43,11 @@ class Compose:
         self._run("pull", service)
 
     def start(self, *services: str) -> None:
-        """Returns when they are healthy."""
+        """Starts the containers, and waits until they are healthy."""
         self._run("up", "--detach", "--wait", *services)
 
     def stop(self, *services: str) -> None:
-        """Stops all if none is named. Keeps the containers and their data."""
+        """Stops the named containers, or all by default. Keeps them and their data."""
         self._run("stop", *services)
 
     def show_status(self) -> None:
@@ -55,18 +55,18 @@ class Compose:
         if self.list_running() != self._list("config", "--services"):
             raise DeployError("not all containers are running")
 
-    def _list(self, *words: str) -> set[str]:
-        answer = subprocess.run(
-            [*self.command, *words],
+    def _list(self, *arguments: str) -> set[str]:
+        result = subprocess.run(
+            [*self.command, *arguments],
             stdin=subprocess.DEVNULL,
             capture_output=True,
             text=True,
             check=False,
         )
-        return set(answer.stdout.split())
+        return set(result.stdout.split())
 
-    def _run(self, *words: str) -> None:
-        command = [*self.command, *words]
+    def _run(self, *arguments: str) -> None:
+        command = [*self.command, *arguments]
         status = subprocess.run(command, stdin=subprocess.DEVNULL, check=False).returncode
         if status != 0:
             raise DeployError(f"`{' '.join(command)}` failed with {status}: see above")

@@ -14,7 +14,7 @@ def find_installer() -> str | None:
 
 
 def create(prefix: Path, package: str) -> None:
-    """The installer's cache and records go to a temporary folder."""
+    """Creates an environment. The installer's cache and records go to a temporary folder."""
     with TemporaryDirectory(prefix="microblog-conda-") as home:
         install_log.run(
             *(str(find_installer()), "create", "--yes", "--prefix", str(prefix)),

@@ -16,16 +16,22 @@ TOOLS = ("javac", "mvn")
 def build() -> None:
     """Arranges the jars as the distribution does, and compiles the launcher and the plugin."""
     jdk, mvn = programs.get("javac").parents[1], programs.get("mvn")
-    with making(programs.get_elasticsearch_home()) as made, TemporaryDirectory() as temporary:
+    with (
+        making(programs.get_elasticsearch_home()) as staging_dir,
+        TemporaryDirectory() as temporary,
+    ):
         modules = shutil.ignore_patterns("token-filters", "transport-netty4")
-        shutil.copytree(SOURCES, made, ignore=modules, dirs_exist_ok=True)
-        lib = made / "lib"
-        netty, filters = made / "modules/transport-netty4", made / "plugins/token-filters"
+        shutil.copytree(SOURCES, staging_dir, ignore=modules, dirs_exist_ok=True)
+        lib = staging_dir / "lib"
+        netty, filters = (
+            staging_dir / "modules/transport-netty4",
+            staging_dir / "plugins/token-filters",
+        )
         shutil.copytree(SOURCES / "transport-netty4", netty)
         shutil.copytree(SOURCES / "token-filters", filters)
 
         run(
-            *(mvn, "--batch-mode", "--strict-checksums", "--file", made / "pom.xml"),
+            *(mvn, "--batch-mode", "--strict-checksums", "--file", staging_dir / "pom.xml"),
             f"-Dmaven.repo.local={temporary}/repository",  # leaves nothing in ~/.m2
             *("dependency:copy-dependencies", f"-DoutputDirectory={lib}"),
             JAVA_HOME=str(jdk),
@@ -35,6 +41,6 @@ def build() -> None:
 
         javac = [str(jdk / "bin/javac"), "--release", "17", "-cp", f"{lib}/*"]
         classes = f"{temporary}/classes"
-        run(*javac, "-d", made / "launcher", made / "Launch.java")
+        run(*javac, "-d", staging_dir / "launcher", staging_dir / "Launch.java")
         run(*javac, "-d", classes, filters / "TokenFilters.java")
         run(jdk / "bin/jar", "-cf", filters / "token-filters.jar", "-C", classes, ".")

@@ -14,7 +14,7 @@ LOG = Path(__file__).resolve().parents[2] / ".services/log/install.log"
 
 def run(*command: str | Path, folder: Path | None = None, **environment: str) -> str:
     """Returns the output. Raises DeployError if the command fails."""
-    done = subprocess.run(
+    result = subprocess.run(
         command,
         cwd=folder,
         env={**os.environ, "LC_ALL": "C.UTF-8", **environment},
@@ -27,7 +27,7 @@ def run(*command: str | Path, folder: Path | None = None, **environment: str) ->
     )
     LOG.parent.mkdir(parents=True, exist_ok=True)
     with LOG.open("a") as log:
-        log.write(f"$ {shlex.join(map(str, command))}\n{done.stdout}")
-    if done.returncode != 0:
+        log.write(f"$ {shlex.join(map(str, command))}\n{result.stdout}")
+    if result.returncode != 0:
         raise DeployError(f"{Path(command[0]).name} failed: see {LOG}")
-    return done.stdout
+    return result.stdout

@@ -21,7 +21,7 @@ from deploy.services import (
     unpacking,
 )
 
-# On the disk of a minimal Debian 12. A system that has some of the dependencies needs less.
+# Disk space on a minimal Debian 12. A system that has some of the dependencies needs less.
 _MEGABYTES = {
     "postgresql": 260,
     "redis": 10,
@@ -64,7 +64,7 @@ class Step:
 
 
 def can_have(name: str) -> bool:
-    """Whether the program is there, or `install` can try to get it."""
+    """Returns whether the program is there, or `install` can try to get it."""
     if programs.find(name) is not None:
         return True
     if name == "elasticsearch":
@@ -77,7 +77,7 @@ def can_have(name: str) -> bool:
 
 
 def install(names: Sequence[str], other_steps: Iterable[Step] = ()) -> dict[str, str]:
-    """Gets the missing programs and runs the other steps, after one question for all.
+    """Gets the missing programs and runs the other steps, after a single confirmation.
 
     Returns the problem, in one line, of each program that is still missing and of each other step
     that was not done.
@@ -127,8 +127,8 @@ def _plan(names: Sequence[str], apt: packages.Apt) -> list[Step]:
         ]
     return [
         Step(name, _MEGABYTES[name], str(programs.get_folder(name)), partial(download, name))
-        for name, brought in programs.DOWNLOADS.items()
-        if set(brought) & set(missing)
+        for name, program_names in programs.DOWNLOADS.items()
+        if set(program_names) & set(missing)
     ] + builds
 
 
@@ -151,7 +151,7 @@ def _is_agreed(steps: Sequence[Step]) -> bool:
 
 
 def _run(steps: Sequence[Step]) -> dict[str, str]:
-    """The error of each step that failed."""
+    """Returns the error of each step that failed."""
     failures = {}
     for step in steps:
         print(f"downloading {step.name} ...", flush=True)

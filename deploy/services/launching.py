@@ -17,7 +17,7 @@ BASE_ENVIRONMENT = {
 
 
 def keep_rabbitmq_in(folder: Path, erlang_options: str = "") -> dict[str, str]:
-    """The variables with which RabbitMQ reads and writes none of the system's files."""
+    """Returns the variables with which RabbitMQ reads and writes none of the system's files."""
     return {
         "HOME": str(folder),  # for the Erlang cookie
         "RABBITMQ_CONF_ENV_FILE": str(folder / "none"),
@@ -39,7 +39,7 @@ def keep_rabbitmq_in(folder: Path, erlang_options: str = "") -> dict[str, str]:
 def make_elasticsearch_command(
     folder: Path, settings: Mapping[str, object], *, megabytes: int, is_brief: bool
 ) -> list[str]:
-    """`is_brief` says that the node serves one run of the tests, and no benchmark."""
+    """Returns the command line. `is_brief` tunes Java for one test run, not for a benchmark."""
     home = programs.get("elasticsearch")
     settings = {
         **settings,

@@ -1,4 +1,4 @@
-"""Start, stop, status and install: what `python3 -m deploy.services` and `make test` do."""
+"""Starts, stops and installs the servers for `python3 -m deploy.services` and `make test`."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ STOP_SECONDS = 20
 
 @contextmanager
 def _locked() -> Iterator[None]:
-    """One start or stop at a time in a clone. Makes the folders of .services."""
+    """Allows one start or stop at a time in a clone. Makes the folders of .services."""
     for folder in (DATA, LOGS, RECORDS):
         folder.mkdir(exist_ok=True)
         if not os.access(folder, os.W_OK):
@@ -51,7 +51,7 @@ def _locked() -> Iterator[None]:
 
 @contextmanager
 def _undoing() -> Iterator[ExitStack]:
-    """An ExitStack whose callbacks no interrupt cuts short."""
+    """Yields an ExitStack whose callbacks cannot be interrupted."""
     undo = ExitStack()
     try:
         yield undo
@@ -61,22 +61,22 @@ def _undoing() -> Iterator[ExitStack]:
 
 
 @contextmanager
-def running(further: Sequence[str] = FURTHER) -> Iterator[None]:
+def running(extra_programs: Sequence[str] = FURTHER) -> Iterator[None]:
     """Runs the servers during the block, and afterwards stops those that it started.
 
-    Leaves out each server whose variable names another one. Also gets the `further` programs.
-    Raises ServersUnavailable if the servers cannot be had.
+    Skips each server whose variable points elsewhere. Also installs `extra_programs`.
+    Raises ServersUnavailable if the servers are unavailable.
     """
     services = [service for service in SERVICES if not service.is_replaced]
     with _undoing() as undo:
         with _locked():
-            required = further if programs.is_ci() else ()
-            _start(services, undo, required=required, optional=further, is_brief=True)
+            required = extra_programs if programs.is_ci() else ()
+            _start(services, undo, required=required, optional=extra_programs, is_brief=True)
         yield
 
 
 def is_started_here(port: int) -> bool:
-    """Whether `make services` or `make test` of this clone runs the server on this port."""
+    """Returns whether `make services` or `make test` of this clone runs the server on this port."""
     for service in SERVICES:
         if service.port == port:
             if DOCKER_MARKER.exists():
@@ -86,7 +86,7 @@ def is_started_here(port: int) -> bool:
 
 
 def start() -> None:
-    """Leaves out a server only if its port is taken and its variable names another one."""
+    """Starts the servers, except any whose port is taken and whose variable points elsewhere."""
     services = [s for s in SERVICES if not (s.is_replaced and ports.is_taken(s.port))]
     with _locked(), _undoing() as undo:
         _start(services, undo, optional=FURTHER)
@@ -103,7 +103,7 @@ def start_with(required: Sequence[str]) -> None:
 def install(
     required: Sequence[str] = OF_SERVERS, optional: Sequence[str] = (*FURTHER, *OF_LONG_TESTS)
 ) -> None:
-    """Gets programs: by default all that tests start, those of the servers included."""
+    """Installs programs. By default these are all that tests start, including the servers."""
     with _locked():
         _report(installation.install([*required, *optional]), required=required)
 
@@ -119,22 +119,24 @@ def _start(
     """Gets missing programs and starts the servers that are down. `undo` stops these again."""
     in_docker = not any(map(_find, _list_servers(SERVICES))) and is_docker_available()
     if in_docker:
-        up = CONTAINERS.list_running()
-        down = [service for service in services if service.container not in up]
+        running_containers = CONTAINERS.list_running()
+        down = [service for service in services if service.container not in running_containers]
         images = [_plan_pull(s) for s in down if not CONTAINERS.has_image(s.container)]
-        of_servers = [image.name for image in images]
+        server_requirements = [image.name for image in images]
         names = [*required, *optional]
     else:
         images = []
-        of_servers = [name for service in services for name in service.programs]
-        names = [*of_servers, *required, *optional]
-        if lacking := [name for name in of_servers if not installation.can_have(name)]:
-            raise _explain_unavailable(f"no Docker, no apt, and no {', '.join(lacking)}")
+        server_requirements = [name for service in services for name in service.programs]
+        names = [*server_requirements, *required, *optional]
+        if missing_names := [
+            name for name in server_requirements if not installation.can_have(name)
+        ]:
+            raise _explain_unavailable(f"no Docker, no apt, and no {', '.join(missing_names)}")
         _refuse_taken_ports([s for s in _list_servers(services) if _find(s) is None])
 
     problems = installation.install(names, images)
-    if lacking := [name for name in of_servers if name in problems]:
-        raise _explain_unavailable(problems[lacking[0]])
+    if missing_names := [name for name in server_requirements if name in problems]:
+        raise _explain_unavailable(problems[missing_names[0]])
     _report(problems, required=required)
 
     if in_docker:
@@ -182,14 +184,14 @@ def _stop_containers(*containers: str) -> None:
 
 def _start_processes(servers: list[Server], undo: ExitStack) -> None:
     DOCKER_MARKER.unlink(missing_ok=True)
-    absent = [server for server in servers if _find(server) is None]
-    if not absent and all(server.is_ready() for server in servers):
+    stopped_servers = [server for server in servers if _find(server) is None]
+    if not stopped_servers and all(server.is_ready() for server in servers):
         if servers:
             print_line("already running: " + _list_ports(servers))
         return
-    before = time.monotonic()
-    undo.callback(_stop, absent)
-    for server in absent:
+    started_at = time.monotonic()
+    undo.callback(_stop, stopped_servers)
+    for server in stopped_servers:
         server.prepare()
         spawn(
             server.command(),
@@ -200,7 +202,7 @@ def _start_processes(servers: list[Server], undo: ExitStack) -> None:
             user=server.user,
             group=server.group,
         )
-    _wait_until_ready(servers, since=before)
+    _wait_until_ready(servers, since=started_at)
 
 
 def _refuse_taken_ports(servers: list[Server]) -> None:
@@ -240,9 +242,9 @@ def stop() -> None:
     if not any(_find(server) for server in servers):
         print_line("no server is running")
         return
-    before = time.monotonic()
+    started_at = time.monotonic()
     _stop(servers)
-    print_line(f"stopped after {time.monotonic() - before:.1f} s")
+    print_line(f"stopped after {time.monotonic() - started_at:.1f} s")
 
 
 def _stop(servers: list[Server]) -> None:
@@ -281,7 +283,7 @@ def status() -> None:
 
 
 def _list_servers(services: Sequence[Service], *, is_brief: bool = False) -> list[Server]:
-    """Their processes without Docker."""
+    """Returns the processes that provide these services without Docker."""
     names = {service.name for service in services}
     if "rabbitmq" in names:
         names.add("epmd")

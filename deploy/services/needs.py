@@ -1,4 +1,4 @@
-"""The servers and the further programs that the tests need."""
+"""The servers and the other programs that the tests need."""
 
 from __future__ import annotations
 
@@ -28,8 +28,8 @@ class Service:
         """Whether its variable names another server."""
         url = os.environ.get(self.variable, "")
         hosts = url.partition("://")[2].partition("/")[0].partition("?")[0].rpartition("@")[2]
-        ours = {f"{host}:{self.port}" for host in (ports.LOOPBACK, "localhost")}
-        return bool(url) and ours.isdisjoint(hosts.lower().split(","))
+        default_hosts = {f"{host}:{self.port}" for host in (ports.LOOPBACK, "localhost")}
+        return bool(url) and default_hosts.isdisjoint(hosts.lower().split(","))
 
 
 SERVICES = (
@@ -45,7 +45,7 @@ SERVICES = (
     ),
 )
 OF_SERVERS = tuple(name for service in SERVICES for name in service.programs)
-# Tests start these programs themselves, also a PostgreSQL and a Redis that they may damage.
+# Tests start these programs themselves, including a PostgreSQL and a Redis that they may damage.
 FURTHER = (
     *("postgres", "redis-server", "redis-cli", "haproxy", "caddy", "pgbouncer"),
     *("promtool", "chromium", "fonts", "curl", "openssl", "ps"),

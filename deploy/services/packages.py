@@ -27,7 +27,8 @@ _CHOICES = {
     "systemd": ["systemd libsystemd-shared", "systemd"],
     "pgbouncer": ["pgbouncer"],
     "promtool": ["promtool", "prometheus"],
-    "chromium": ["chromium-headless-shell chromium-common libatomic1"],  # the last for Playwright
+    # Playwright needs libatomic1
+    "chromium": ["chromium-headless-shell chromium-common libatomic1"],
     "whole-chromium": ["chromium chromium-common"],
     "fonts": ["fontconfig-config fonts-dejavu-core fonts-noto-color-emoji"],
     "curl": ["curl"],
@@ -59,7 +60,7 @@ APT::Install-Recommends "false";
 
 
 def is_offered(download: str) -> bool:
-    """Asks no server."""
+    """Returns whether apt should have the download, without contacting a server."""
     if shutil.which("apt-get") is None or shutil.which("dpkg-deb") is None:
         return False
     release = programs.read_release()
@@ -68,14 +69,14 @@ def is_offered(download: str) -> bool:
 
 
 class Apt:
-    """Keeps all its files in `folder`."""
+    """An apt that keeps all its files in `folder`."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
         self._configuration = folder / "apt.conf"
 
     def fetch(self, download: str) -> list[Path]:
-        """The files of the packages, and of their dependencies that the system lacks."""
+        """Downloads the packages and their missing dependencies, and returns the files."""
         if not self._configuration.exists():
             self._update()
         target = self._folder / download
@@ -86,7 +87,7 @@ class Apt:
     def _update(self) -> None:
         (self._folder / "lists/partial").mkdir(parents=True)
         self._configuration.write_text(_CONFIGURATION.format(folder=self._folder))
-        with suppress(DeployError):  # the source that failed may be one that is not needed
+        with suppress(DeployError):  # the source that failed may not be needed
             self._run("update")
 
     def _resolve(self, download: str) -> list[str]:
@@ -95,9 +96,11 @@ class Apt:
                 plan = self._run("install", "--simulate", *choice)
                 if download == "promtool":  # only Prometheus's web pages need the dependencies
                     return choice
-                needed = re.findall(r"^Inst (\S+)", plan, re.MULTILINE)
-                return sorted({*choice, *(n for n in needed if not _LEFT_OUT.fullmatch(n))})
+                dependencies = re.findall(r"^Inst (\S+)", plan, re.MULTILINE)
+                return sorted({*choice, *(n for n in dependencies if not _LEFT_OUT.fullmatch(n))})
         raise DeployError(f"apt finds no package, or has no network: see {install_log.LOG}")
 
-    def _run(self, *words: str, folder: Path | None = None) -> str:
-        return install_log.run("apt-get", "-q", "-c", self._configuration, *words, folder=folder)
+    def _run(self, *arguments: str, folder: Path | None = None) -> str:
+        return install_log.run(
+            "apt-get", "-q", "-c", self._configuration, *arguments, folder=folder
+        )

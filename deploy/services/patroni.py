@@ -17,17 +17,17 @@ _PACKAGES = "root/usr/lib/python3/dist-packages"
 
 
 def download(libraries: Iterable[Path]) -> None:
-    """It runs on the system's Python, which PostgreSQL's user can read, unlike a clone's."""
+    """Installs Patroni for the system's Python, since PostgreSQL's user can't read a clone's."""
     folder = programs.get_folder("patroni")
-    with unpacking.making(folder) as made:
+    with unpacking.making(folder) as staging_dir:
         for package in libraries:
-            install_log.run("dpkg-deb", "--extract", package, made / "root")
+            install_log.run("dpkg-deb", "--extract", package, staging_dir / "root")
         install_log.run(
             *(sys.executable, "-m", "pip", "install", "--no-deps", "--require-hashes"),
-            *("--requirement", _PINNED, "--target", made / _PACKAGES),
+            *("--requirement", _PINNED, "--target", staging_dir / _PACKAGES),
         )
         path = shlex.quote(str(folder / _PACKAGES))
-        (made / "bin").mkdir()
-        wrapper = made / "bin/patroni"
+        (staging_dir / "bin").mkdir()
+        wrapper = staging_dir / "bin/patroni"
         wrapper.write_text(f'#!/bin/sh\nPYTHONPATH={path} exec /usr/bin/python3 -m patroni "$@"\n')
         wrapper.chmod(0o755)

@@ -1,6 +1,6 @@
 """Finds the programs that tests, benchmarks and `make stack` start. Installs nothing.
 
-A program is sought on PATH, then in the system's other folders, and then in the user's cache.
+A program is looked up on PATH, then in the system's other folders, and then in the user's cache.
 """
 
 from __future__ import annotations
@@ -66,23 +66,26 @@ _SYSTEM_FOLDERS = ("/usr/local/sbin", "/usr/sbin")  # not on an ordinary user's 
 
 
 def find(name: str) -> Path | None:
-    """The program. For `elasticsearch` and CLIENTS a folder, and for `fonts` a FONTCONFIG_FILE."""
-    found = _FINDERS.get(name, _find_on_path)(name)
-    if found is None and name in DOWNLOAD_OF:
+    """Returns the program's path, or None.
+
+    For `elasticsearch` and CLIENTS the path is a folder, and for `fonts` it is a FONTCONFIG_FILE.
+    """
+    path = _FINDERS.get(name, _find_on_path)(name)
+    if path is None and name in DOWNLOAD_OF:
         return _first([get_folder(DOWNLOAD_OF[name]) / "bin" / name])
-    return found
+    return path
 
 
 def get(name: str) -> Path:
     """Raises DeployError if the program is missing."""
-    found = find(name)
-    if found is None:
+    path = find(name)
+    if path is None:
         raise DeployError(describe_missing(name))
-    return found
+    return path
 
 
 def describe_missing(name: str) -> str:
-    """One line that names the program and says how to get it."""
+    """Returns one line that names the program and says how to get it."""
     command = "`python3 -m deploy.services install`"
     if name in BROWSERS:
         playwright = "`.venv/bin/playwright install chromium`"
@@ -109,17 +112,19 @@ def describe_missing(name: str) -> str:
 
 
 def is_ci() -> bool:
-    """Whether a missing program is an error, and no reason to skip tests."""
+    """Returns whether this is CI, where a missing program is an error instead of a skip."""
     return os.environ.get("CI", "").lower() in ("true", "1")
 
 
 def get_cache() -> Path:
-    """All clones of a user share it."""
+    """Returns the cache folder, which all of a user's clones share."""
     return Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "microblog-services"
 
 
 def get_folder(download: str) -> Path:
-    """The folder of one of DOWNLOADS, which fits only this release of the operating system."""
+    """Returns the folder of one of DOWNLOADS, which fits only this release of the operating
+    system.
+    """
     cache = get_cache()
     if download in ("postgresql", "patroni") and os.geteuid() == 0:
         # PostgreSQL refuses to run as root, and no other user can enter root's home.
@@ -130,14 +135,14 @@ def get_folder(download: str) -> Path:
 
 
 def list_library_folders(root: Path) -> list[Path]:
-    """Those among the unpacked files of a download."""
+    """Returns the folders of shared libraries in an unpacked download."""
     private = ("usr/lib/*-linux-*/pulseaudio", "usr/lib/*-linux-*/systemd")
     patterns = ("lib/*-linux-*", "usr/lib/*-linux-*", *private)
     return [folder for pattern in patterns for folder in root.glob(pattern)]
 
 
 def read_release() -> dict[str, str]:
-    """The fields of /etc/os-release, which only Linux has."""
+    """Returns the fields of /etc/os-release, which only Linux has."""
     try:
         return platform.freedesktop_os_release()
     except OSError:
@@ -145,7 +150,7 @@ def read_release() -> dict[str, str]:
 
 
 def get_elasticsearch_home() -> Path:
-    """The folder of the Elasticsearch that is built from ELASTICSEARCH_SOURCES."""
+    """Returns the folder of the Elasticsearch that is built from ELASTICSEARCH_SOURCES."""
     digest = hashlib.sha256()
     for source in sorted(path for path in ELASTICSEARCH_SOURCES.rglob("*") if path.is_file()):
         digest.update(source.relative_to(ELASTICSEARCH_SOURCES).as_posix().encode())
@@ -158,14 +163,14 @@ def _first(paths: Iterable[Path | None]) -> Path | None:
 
 
 def _find_on_path(name: str) -> Path | None:
-    found = shutil.which(name) or shutil.which(name, path=os.pathsep.join(_SYSTEM_FOLDERS))
-    return Path(found).absolute() if found else None
+    path = shutil.which(name) or shutil.which(name, path=os.pathsep.join(_SYSTEM_FOLDERS))
+    return Path(path).absolute() if path else None
 
 
 def _newest_first(folder: Path, pattern: str) -> list[Path]:
-    """By the numbers in their paths."""
-    found = folder.glob(pattern)
-    return sorted(found, key=lambda path: list(map(int, re.findall(r"\d+", str(path)))))[::-1]
+    """Returns the matching paths, sorted by their version numbers in descending order."""
+    paths = folder.glob(pattern)
+    return sorted(paths, key=lambda path: list(map(int, re.findall(r"\d+", str(path)))))[::-1]
 
 
 def _find_postgres_tool(name: str) -> Path | None:
@@ -177,15 +182,15 @@ def _find_postgres_tool(name: str) -> Path | None:
 
 
 def _find_rabbitmq_tool(name: str) -> Path | None:
-    found = _find_on_path(name)
-    if found is None or found.parent.resolve() in (Path("/usr/sbin"), Path("/usr/bin")):
+    path = _find_on_path(name)
+    if path is None or path.parent.resolve() in (Path("/usr/sbin"), Path("/usr/bin")):
         # A distribution's script in these folders would switch to RabbitMQ's own user.
         return _first([Path("/usr/lib/rabbitmq/bin") / name])
-    return found
+    return path
 
 
 def _find_jdk_tool(name: str) -> Path | None:
-    """From a JDK that has a compiler and that Elasticsearch supports."""
+    """Finds the tool in a JDK that has a compiler and that Elasticsearch supports."""
     homes = [Path(home) for home in (os.environ.get("JAVA_HOME"),) if home]
     homes += [javac.resolve().parent.parent for javac in (_find_on_path("javac"),) if javac]
     homes += sorted(Path("/usr/lib/jvm").glob("*"))
@@ -213,15 +218,15 @@ def _find_chromium(name: str) -> Path | None:
         names.insert(0, "chromium-headless-shell")
         pattern = "chromium_headless_shell-*/*/*headless[-_]shell"
     # A snap cannot read the profile that Playwright writes to /tmp.
-    found = [path for path in map(_find_on_path, names) if path and path.parts[1] != "snap"]
+    candidates = [path for path in map(_find_on_path, names) if path and path.parts[1] != "snap"]
     caches = Path.home() / "Library/Caches" if sys.platform == "darwin" else get_cache().parent
     playwright = Path(os.environ.get("PLAYWRIGHT_BROWSERS_PATH") or caches / "ms-playwright")
-    found += _newest_first(playwright, pattern)
-    found += [
+    candidates += _newest_first(playwright, pattern)
+    candidates += [
         Path(f"/Applications/{app}.app/Contents/MacOS/{app}")
         for app in ("Chromium", "Google Chrome")
     ]
-    return _first(found)
+    return _first(candidates)
 
 
 def _find_fonts(_: str) -> Path | None:
@@ -237,7 +242,7 @@ _FINDERS: dict[str, Callable[[str], Path | None]] = {
     **dict.fromkeys(("rabbitmq-server", "rabbitmqctl"), _find_rabbitmq_tool),
     **dict.fromkeys(DOWNLOADS["jdk"], _find_jdk_tool),
     "elasticsearch": lambda _: _first([get_elasticsearch_home()]),
-    "patroni": lambda _: None,  # only the cache's, because the system's may be too old
+    "patroni": lambda _: None,  # the system's version may be too old
     **dict.fromkeys(CLIENTS, lambda name: _first([get_folder(name)])),
     **dict.fromkeys(BROWSERS, _find_chromium),
     "fonts": _find_fonts,

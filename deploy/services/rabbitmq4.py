@@ -14,14 +14,14 @@ _PROGRAMS = {"rabbitmq4": "lib/rabbitmq/sbin/rabbitmq-server", "epmd4": "lib/erl
 
 
 def download() -> None:
-    """A conda environment cannot be moved, so only its wrappers appear in one step."""
+    """A conda environment cannot be moved, so only its wrappers are created atomically."""
     folder = programs.get_folder("rabbitmq4")
     prefix = folder / "environment"
-    shutil.rmtree(prefix, ignore_errors=True)  # of an interrupted download
+    shutil.rmtree(prefix, ignore_errors=True)  # left by an interrupted download
     conda.create(prefix, "rabbitmq-server=4.2")
     erlang = shlex.quote(str(prefix / "lib/erlang/bin"))
-    with unpacking.making(folder / "bin") as made:
+    with unpacking.making(folder / "bin") as staging_dir:
         for name, path in _PROGRAMS.items():
             program = shlex.quote(str(prefix / path))
-            (made / name).write_text(f'#!/bin/sh\nPATH={erlang}:$PATH exec {program} "$@"\n')
-            (made / name).chmod(0o755)
+            (staging_dir / name).write_text(f'#!/bin/sh\nPATH={erlang}:$PATH exec {program} "$@"\n')
+            (staging_dir / name).chmod(0o755)

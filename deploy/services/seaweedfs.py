@@ -4,7 +4,7 @@ from __future__ import annotations
 
 
 def list_options(address: str) -> list[str]:
-    """For an S3 server that keeps its data in the current folder, and reads `s3.json` there."""
+    """Returns options for an S3 server that has its data and `s3.json` in the current folder."""
     return [
         *("server", "-s3", "-s3.config=s3.json", "-dir=.", "-s3.port.iceberg=0"),
         *(f"-ip={address}", f"-ip.bind={address}", "-master.telemetry=false"),

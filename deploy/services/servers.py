@@ -1,7 +1,7 @@
 """The four servers and RabbitMQ's epmd: how to prepare, start, check and stop each.
 
 They listen on loopback only and use ports, names and folders of their own, so that they do not
-meet the machine's other servers.
+clash with the machine's other servers.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ from deploy.services.launching import BASE_ENVIRONMENT, keep_rabbitmq_in, make_e
 
 @dataclass(frozen=True)
 class Ports:
-    """Of one set of servers; the defaults are those of the tests."""
+    """The ports of one set of servers. The defaults are those of the tests."""
 
     postgres: int = 5433
     redis: int = 6380
@@ -68,9 +68,9 @@ class Server:
 def list_servers(
     data: Path, *, clone: Path, at: Ports = OF_TESTS, is_brief: bool = False
 ) -> list[Server]:
-    """In the order in which to start them: the slowest first, but epmd before RabbitMQ.
+    """Returns the servers in start order: the slowest first, but epmd before RabbitMQ.
 
-    `is_brief` says that they serve one run of the tests, and no benchmark.
+    `is_brief` tunes them for one test run, not for a benchmark.
     """
     return [
         _epmd(data, at),
@@ -81,34 +81,34 @@ def list_servers(
     ]
 
 
-def _epmd(data: Path, at: Ports) -> Server:
+def _epmd(data: Path, server_ports: Ports) -> Server:
     folder = data / "rabbitmq"
     return Server(
         name="epmd",
-        ports=(at.epmd,),
+        ports=(server_ports.epmd,),
         prepare=lambda: _make_folder(folder),
-        command=lambda: [_get("epmd"), "-port", str(at.epmd), "-address", ports.LOOPBACK],
-        is_ready=lambda: ports.accepts(at.epmd),
+        command=lambda: [_get("epmd"), "-port", str(server_ports.epmd), "-address", ports.LOOPBACK],
+        is_ready=lambda: ports.accepts(server_ports.epmd),
         folder=folder,
         is_helper=True,
     )
 
 
-def _rabbitmq(data: Path, at: Ports) -> Server:
+def _rabbitmq(data: Path, server_ports: Ports) -> Server:
     folder = data / "rabbitmq"
 
     def prepare() -> None:
         # If epmd were not up, Erlang would start one that nothing stops.
         deadline = time.monotonic() + 5
-        while not ports.accepts(at.epmd):
+        while not ports.accepts(server_ports.epmd):
             if time.monotonic() > deadline:
                 raise DeployError(f"epmd does not start: see {data / 'log' / 'epmd.log'}")
             time.sleep(0.02)
         (folder / "enabled_plugins").write_text("[rabbitmq_management].\n")
         (folder / "rabbitmq.conf").write_text(
-            f"listeners.tcp.local = {ports.LOOPBACK}:{at.rabbitmq}\n"
+            f"listeners.tcp.local = {ports.LOOPBACK}:{server_ports.rabbitmq}\n"
             f"management.tcp.ip = {ports.LOOPBACK}\n"
-            f"management.tcp.port = {at.rabbitmq_management}\n"
+            f"management.tcp.port = {server_ports.rabbitmq_management}\n"
             f"default_user = {USER}\n"
             f"default_pass = {PASSWORD}\n"
             "vm_memory_high_watermark.relative = 0.8\n"
@@ -116,17 +116,21 @@ def _rabbitmq(data: Path, at: Ports) -> Server:
         )
 
     def is_ready() -> bool:
-        # One request checks three things: management answers, `test` can log in, AMQP listens.
+        # One request checks three things: the API responds, `test` can log in, AMQP listens.
         credentials = base64.b64encode(f"{USER}:{PASSWORD}".encode()).decode()
         return _answers_ok(
-            at.rabbitmq_management,
-            f"/api/health/checks/port-listener/{at.rabbitmq}",
+            server_ports.rabbitmq_management,
+            f"/api/health/checks/port-listener/{server_ports.rabbitmq}",
             headers={"Authorization": f"Basic {credentials}"},
         )
 
     return Server(
         name="rabbitmq",
-        ports=(at.rabbitmq, at.rabbitmq_management, at.rabbitmq_distribution),
+        ports=(
+            server_ports.rabbitmq,
+            server_ports.rabbitmq_management,
+            server_ports.rabbitmq_distribution,
+        ),
         prepare=prepare,
         command=lambda: [_get("rabbitmq-server")],
         is_ready=is_ready,
@@ -134,14 +138,14 @@ def _rabbitmq(data: Path, at: Ports) -> Server:
         environment={
             **keep_rabbitmq_in(folder, "-kernel inet_dist_use_interface {127,0,0,1}"),
             "RABBITMQ_NODENAME": "microblog-test@localhost",
-            "RABBITMQ_DIST_PORT": str(at.rabbitmq_distribution),
+            "RABBITMQ_DIST_PORT": str(server_ports.rabbitmq_distribution),
             "ERL_EPMD_ADDRESS": ports.LOOPBACK,
-            "ERL_EPMD_PORT": str(at.epmd),
+            "ERL_EPMD_PORT": str(server_ports.epmd),
         },
     )
 
 
-def _elasticsearch(data: Path, at: Ports, *, is_brief: bool) -> Server:
+def _elasticsearch(data: Path, server_ports: Ports, *, is_brief: bool) -> Server:
     folder = data / "elasticsearch"
 
     def prepare() -> None:
@@ -152,36 +156,38 @@ def _elasticsearch(data: Path, at: Ports, *, is_brief: bool) -> Server:
         "cluster.name": "microblog-test",
         "node.name": "test",
         "network.host": ports.LOOPBACK,
-        "http.port": at.elasticsearch,
-        "transport.port": at.elasticsearch_transport,
+        "http.port": server_ports.elasticsearch,
+        "transport.port": server_ports.elasticsearch_transport,
         "discovery.type": "single-node",
     }
     return Server(
         name="elasticsearch",
-        ports=(at.elasticsearch, at.elasticsearch_transport),
+        ports=(server_ports.elasticsearch, server_ports.elasticsearch_transport),
         prepare=prepare,
         command=lambda: make_elasticsearch_command(
             folder, settings, megabytes=512, is_brief=is_brief
         ),
         is_ready=lambda: _answers_ok(
-            at.elasticsearch, "/_cluster/health?wait_for_status=yellow&timeout=1s"
+            server_ports.elasticsearch, "/_cluster/health?wait_for_status=yellow&timeout=1s"
         ),
         folder=folder,
     )
 
 
-def _redis(data: Path, at: Ports) -> Server:
+def _redis(data: Path, server_ports: Ports) -> Server:
     folder = data / "redis"
     options = {
         "--bind": ports.LOOPBACK,
-        "--port": str(at.redis),
+        "--port": str(server_ports.redis),
         "--dir": str(folder),
         "--save": "",  # a snapshot is older than the timelines: docs/operations/data.md
     }
 
     def is_ready() -> bool:
         try:
-            with socket.create_connection((ports.LOOPBACK, at.redis), timeout=1) as client:
+            with socket.create_connection(
+                (ports.LOOPBACK, server_ports.redis), timeout=1
+            ) as client:
                 client.sendall(b"PING\r\n")
                 return client.recv(16).startswith(b"+PONG")
         except OSError:
@@ -189,7 +195,7 @@ def _redis(data: Path, at: Ports) -> Server:
 
     return Server(
         name="redis",
-        ports=(at.redis,),
+        ports=(server_ports.redis,),
         prepare=lambda: _make_folder(folder),
         command=lambda: [
             _get("redis-server"),
@@ -200,7 +206,7 @@ def _redis(data: Path, at: Ports) -> Server:
     )
 
 
-def _postgres(data: Path, at: Ports, *, clone: Path) -> Server:
+def _postgres(data: Path, server_ports: Ports, *, clone: Path) -> Server:
     # PostgreSQL refuses to run as root. Another user runs it, in a folder that this user can enter.
     base = data
     if os.geteuid() == 0 and not _is_reachable_by_all(data):
@@ -210,7 +216,7 @@ def _postgres(data: Path, at: Ports, *, clone: Path) -> Server:
     user, group = _choose_postgres_user(folder)
 
     def cluster() -> Path:
-        """One per version: PostgreSQL does not read the files of another one."""
+        """Returns this version's data folder. PostgreSQL can't read another version's files."""
         version = subprocess.check_output([_get("postgres"), "-V"], env=BASE_ENVIRONMENT, text=True)
         return folder / f"data-{re.findall('[0-9]+', version)[0]}"
 
@@ -245,7 +251,7 @@ def _postgres(data: Path, at: Ports, *, clone: Path) -> Server:
 
     def run(command: list[str], stdin: str = "") -> None:
         groups: list[str] | None = None if user is None else []
-        answer = subprocess.run(
+        result = subprocess.run(
             command,
             cwd=folder,
             env=BASE_ENVIRONMENT,
@@ -258,26 +264,26 @@ def _postgres(data: Path, at: Ports, *, clone: Path) -> Server:
             text=True,
             check=False,
         )
-        if answer.returncode != 0:
+        if result.returncode != 0:
             log = data / "log" / "initdb.log"
-            log.write_text(answer.stdout)
+            log.write_text(result.stdout)
             raise DeployError(f"{Path(command[0]).name} failed: see {log}")
 
     def is_ready() -> bool:
-        address = f"postgresql://{USER}:{PASSWORD}@{ports.LOOPBACK}:{at.postgres}/{DATABASE}"
-        answer = subprocess.run(
-            [_get("psql"), "-qtA", "-c", "select 1", f"{address}?connect_timeout=2"],
+        url = f"postgresql://{USER}:{PASSWORD}@{ports.LOOPBACK}:{server_ports.postgres}/{DATABASE}"
+        result = subprocess.run(
+            [_get("psql"), "-qtA", "-c", "select 1", f"{url}?connect_timeout=2"],
             cwd="/",
             env=BASE_ENVIRONMENT,
             stdin=subprocess.DEVNULL,
             capture_output=True,
             check=False,
         )
-        return answer.stdout.strip() == b"1"
+        return result.stdout.strip() == b"1"
 
     options = {
         "listen_addresses": ports.LOOPBACK,
-        "port": str(at.postgres),
+        "port": str(server_ports.postgres),
         "unix_socket_directories": "",
         "max_connections": "200",
         "client_connection_check_interval": "5s",
@@ -286,7 +292,7 @@ def _postgres(data: Path, at: Ports, *, clone: Path) -> Server:
     }
     return Server(
         name="postgres",
-        ports=(at.postgres,),
+        ports=(server_ports.postgres,),
         prepare=prepare,
         command=lambda: [
             *(_get("postgres"), "-D", str(cluster())),
@@ -305,7 +311,10 @@ def _get(program: str) -> str:
 
 
 def _choose_postgres_user(folder: Path) -> tuple[int | None, int | None]:
-    """The ids of a user and a group for root: `postgres`, unless it is missing or came later."""
+    """Returns the uid and gid under which root runs PostgreSQL.
+
+    The user is `postgres`, unless that user is missing or `nobody` already owns the folder.
+    """
     if os.geteuid() != 0:
         return None, None
     user = pwd.getpwnam("nobody")
@@ -327,12 +336,15 @@ def _make_folder(folder: Path, *, owner: int | None = None) -> None:
 
 
 def _is_reachable_by_all(folder: Path) -> bool:
-    """`folder` does not exist in a clone whose tests use servers that another clone started."""
+    """Returns whether all users can enter the folder.
+
+    The folder may be missing if this clone's tests use another clone's servers.
+    """
     return all(step.stat().st_mode & 0o001 for step in (folder, *folder.parents) if step.exists())
 
 
 def _answers_ok(port: int, path: str, *, headers: dict[str, str] | None = None) -> bool:
-    # Not urllib, which sends even loopback through a proxy named in the environment.
+    # urllib would send even loopback requests through a proxy named in the environment.
     connection = http.client.HTTPConnection(ports.LOOPBACK, port, timeout=2)
     try:
         connection.request("GET", path, headers=headers or {})

@@ -21,7 +21,7 @@ from xml.sax.saxutils import escape
 from deploy.local.errors import DeployError
 from deploy.services import install_log, programs
 
-# Where packages keep programs. The first folders have those for which /usr/bin has only a script.
+# The folders in which packages keep programs. /usr/bin comes late because it may hold wrappers.
 _PROGRAM_FOLDERS = (
     *("usr/lib/postgresql/*/bin", "usr/lib/rabbitmq/bin", "usr/lib/jvm/*/bin", "usr/lib/chromium"),
     *("usr/sbin", "usr/bin", "bin", "usr/share/maven/bin"),
@@ -31,18 +31,18 @@ _FILE_NAMES = {"chromium": "chromium-headless-shell", "whole-chromium": "chromiu
 
 @contextmanager
 def making(folder: Path) -> Iterator[Path]:
-    """Yields an empty folder, which becomes `folder` in one step: nobody sees half of it."""
+    """Yields an empty staging folder, and then renames it to `folder` atomically."""
     umask = os.umask(0o022)  # PostgreSQL's user must be able to read it
     try:
         folder.parent.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryDirectory(dir=folder.parent, prefix="making-") as temporary:
-            made = Path(temporary) / folder.name
-            made.mkdir()
-            yield made
+            staging_dir = Path(temporary) / folder.name
+            staging_dir.mkdir()
+            yield staging_dir
             try:
-                made.rename(folder)
+                staging_dir.rename(folder)
             except OSError:
-                if not folder.exists():  # else another clone has made it at the same time
+                if not folder.exists():  # another clone may have created it meanwhile
                     raise
     finally:
         os.umask(umask)
@@ -50,8 +50,8 @@ def making(folder: Path) -> Iterator[Path]:
 
 def unpack(download: str, packages: Iterable[Path]) -> None:
     folder = programs.get_folder(download)
-    with making(folder) as made:
-        root = made / "root"
+    with making(folder) as staging_dir:
+        root = staging_dir / "root"
         for package in packages:
             install_log.run("dpkg-deb", "--extract", package, root)
         if download == "jdk":
@@ -60,10 +60,10 @@ def unpack(download: str, packages: Iterable[Path]) -> None:
             _relocate_erlang(root)
         _relocate(root)
 
-        (made / "bin").mkdir()
+        (staging_dir / "bin").mkdir()
         for name in programs.DOWNLOADS[download]:
             write = _configure_fonts if name == "fonts" else _wrap
-            write(made / "bin" / name, root, final_root=folder / "root")
+            write(staging_dir / "bin" / name, root, final_root=folder / "root")
 
 
 def _relocate(root: Path) -> None:
@@ -85,12 +85,12 @@ def _relocate(root: Path) -> None:
 
 def _wrap(wrapper: Path, root: Path, *, final_root: Path) -> None:
     def find(*patterns: str) -> list[Path]:
-        found = (path for pattern in patterns for path in sorted(root.glob(pattern)))
-        return [final_root / path.relative_to(root) for path in found]
+        paths = (path for pattern in patterns for path in sorted(root.glob(pattern)))
+        return [final_root / path.relative_to(root) for path in paths]
 
     name = _FILE_NAMES.get(wrapper.name, wrapper.name)
-    found = find(*(f"{folder}/{name}" for folder in _PROGRAM_FOLDERS))
-    if not found:
+    candidates = find(*(f"{folder}/{name}" for folder in _PROGRAM_FOLDERS))
+    if not candidates:
         raise DeployError(f"the packages do not contain {name}")
     libraries = [final_root / f.relative_to(root) for f in programs.list_library_folders(root)]
     lines = ["#!/bin/sh"]
@@ -99,7 +99,7 @@ def _wrap(wrapper: Path, root: Path, *, final_root: Path) -> None:
     for erlang in find("usr/lib/erlang"):
         lines.append(f"export ERL_ROOTDIR={shlex.quote(str(erlang))}")
         lines.append('export PATH="$ERL_ROOTDIR/bin:$PATH"')
-    lines.append(f'exec {shlex.quote(str(found[0]))} "$@"\n')
+    lines.append(f'exec {shlex.quote(str(candidates[0]))} "$@"\n')
     wrapper.write_text("\n".join(lines))
     wrapper.chmod(0o755)
 
@@ -116,7 +116,7 @@ def _configure_fonts(file: Path, root: Path, *, final_root: Path) -> None:
 
 
 def _relocate_erlang(root: Path) -> None:
-    """Debian's `erl` ignores ERL_ROOTDIR. apt leaves out the libraries that the system has."""
+    """Patches Debian's `erl` to honour ERL_ROOTDIR, and links the libraries that apt skipped."""
     for erl in root.glob("usr/lib/erlang/**/bin/erl"):
         erl.write_text(erl.read_text().replace("=/usr/lib/erlang\n", '="$ERL_ROOTDIR"\n'))
     for library in Path("/usr/lib/erlang/lib").glob("*"):
@@ -126,7 +126,7 @@ def _relocate_erlang(root: Path) -> None:
 
 
 def _write_trust_store(file: Path) -> None:
-    """The system's certificate authorities in Java's format JKS, which Maven needs for HTTPS."""
+    """Writes the system's CA certificates in Java's JKS format, which Maven needs for HTTPS."""
     context = ssl.create_default_context(cafile="/etc/ssl/certs/ca-certificates.crt")
     certificates = context.get_ca_certs(binary_form=True)
     store = struct.pack(">III", 0xFEEDFEED, 2, len(certificates))

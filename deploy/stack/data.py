@@ -1,4 +1,4 @@
-"""The stack's databases, virtual host, index and Redis database: created and dropped."""
+"""Creates and drops the stack's databases, virtual host, index and Redis database."""
 
 from __future__ import annotations
 
@@ -38,11 +38,11 @@ def drop(stack: str, redis_db: int) -> None:
             cursor.execute(f'DROP DATABASE IF EXISTS "{name}" WITH (FORCE)')
     _ask_rabbitmq("DELETE", f"vhosts/{stack}")
     index = f"{stack}-tweets"
-    found = _ask_elasticsearch(
+    indexes_json = _ask_elasticsearch(
         "GET", f"/{index},{index}-*?allow_no_indices=true&ignore_unavailable=true"
     )
-    for concrete in json.loads(found):
-        _ask_elasticsearch("DELETE", f"/{concrete}")
+    for index_name in json.loads(indexes_json):
+        _ask_elasticsearch("DELETE", f"/{index_name}")
     _ask_elasticsearch("DELETE", f"/_index_template/{index}")
     with redis.Redis.from_url(redis_url(redis_db)) as client:
         client.flushdb()
@@ -71,7 +71,7 @@ def _ask_rabbitmq(method: str, path: str) -> None:
 
 
 def _ask_elasticsearch(method: str, path: str) -> bytes:
-    """Deleting something that is missing is no error."""
+    """Deleting something that is missing is not an error."""
     url = f"http://{ports.LOOPBACK}:{SERVERS.elasticsearch}{path}"
     with _explained("Elasticsearch"):
         response = httpx.request(method, url, timeout=30, trust_env=False)

@@ -32,7 +32,7 @@ class Options:
     email_url: str = ""
 
 
-def make_environment(options: Options, chosen: dict[str, int]) -> dict[str, str]:
+def make_environment(options: Options, stack_ports: dict[str, int]) -> dict[str, str]:
     secrets = keys(options.folder / "keys.json")
     host = ports.LOOPBACK
     environment = {
@@ -51,7 +51,7 @@ def make_environment(options: Options, chosen: dict[str, int]) -> dict[str, str]
         "JWT_VERIFYING_KEY": secrets["verifying_key"],
         "GRPC_TOKEN_KEYS": hashlib.sha256(f"grpc {secrets['secret_key']}".encode()).hexdigest(),
         "ALLOWED_HOSTS": "127.0.0.1,localhost",
-        "SITE_URL": f"http://{host}:{chosen['PORT']}",
+        "SITE_URL": f"http://{host}:{stack_ports['PORT']}",
         "SECURE_SSL_REDIRECT": "false",
         "DEMO_LOGINS": "on",
         "NUM_PROXIES": "1",
@@ -66,11 +66,11 @@ def make_environment(options: Options, chosen: dict[str, int]) -> dict[str, str]
     if options.topology == "databases":
         for service, database in databases.items():
             environment[f"{service.upper()}_DATABASE_URL"] = database_url(database)
-    environment["USERS_GRPC"] = grpc_target("accounts", chosen)
-    environment["TWEETS_GRPC"] = grpc_target("tweets", chosen)
-    environment["NOTIFICATIONS_GRPC"] = grpc_target("notifications", chosen)
+    environment["USERS_GRPC"] = grpc_target("accounts", stack_ports)
+    environment["TWEETS_GRPC"] = grpc_target("tweets", stack_ports)
+    environment["NOTIFICATIONS_GRPC"] = grpc_target("notifications", stack_ports)
     environment["MEDIA_GRPC"] = environment["NOTIFICATIONS_GRPC"]  # one process serves both
-    return environment | {name: str(port) for name, port in chosen.items()}
+    return environment | {name: str(port) for name, port in stack_ports.items()}
 
 
 def database_url(name: str) -> str:

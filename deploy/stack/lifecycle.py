@@ -1,4 +1,4 @@
-"""Start, stop, restart, status, logs and forget: what `python -m deploy.stack` does."""
+"""The commands of `python -m deploy.stack`: start, stop, restart, status, logs and forget."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ START_SECONDS = 180
 STOP_SECONDS = 60
 # A gRPC client reconnects to a restarted server within 2 s; the other copy restarts only then.
 RECONNECT_SECONDS = 3.0
-# Programs that a rolling restart replaces at the same time, each of another kind.
+# A rolling restart replaces this many kinds of program at the same time.
 KINDS_AT_A_TIME = 3
 
 
@@ -70,11 +70,15 @@ class Stack:
         with ExitStack() as stack:
             stack.callback(self.record.unlink)
             _refuse_taken_ports(chosen)
-            needed = ["haproxy", "pgbouncer", *(["redis-server", "redis-cli"] * on_cluster)]
+            required_programs = [
+                "haproxy",
+                "pgbouncer",
+                *(["redis-server", "redis-cli"] * on_cluster),
+            ]
             if starts_servers:
-                services.start_with(needed)
+                services.start_with(required_programs)
             else:
-                services.install(needed, optional=())
+                services.install(required_programs, optional=())
             options = Options(
                 name=self.name,
                 folder=self.folder,
@@ -83,19 +87,19 @@ class Stack:
                 has_rate_limits=has_rate_limits,
                 email_url=email_url,
             )
-            direct = make_environment(options, chosen)
+            direct_env = make_environment(options, chosen)
             if on_cluster:
-                direct["REDIS_URL"] = stack.enter_context(RedisClusterServers()).url
-            self._prepare(topology, direct, has_demo=has_demo)
-            pooled = pgbouncer.through_pgbouncer(direct, chosen["PGBOUNCER"])
+                direct_env["REDIS_URL"] = stack.enter_context(RedisClusterServers()).url
+            self._prepare(topology, direct_env, has_demo=has_demo)
+            pooled_env = pgbouncer.through_pgbouncer(direct_env, chosen["PGBOUNCER"])
             pgbouncer.configure(self.folder, chosen["PGBOUNCER"])
-            self._keep_state(pooled, chosen)
+            self._keep_state(pooled_env, chosen)
             programs = [
                 program
                 for program in list_programs(topology, chosen, str(self.folder))
                 if has_background or not program.is_background
             ]
-            self._supervise(programs, direct, pooled, chosen)
+            self._supervise(programs, direct_env, pooled_env, chosen)
 
     def _prepare(self, topology: str, environment: dict[str, str], *, has_demo: bool) -> None:
         databases = set(name_databases(topology, self.name).values())
@@ -106,19 +110,19 @@ class Stack:
         if has_demo:
             _manage("seed_demo", environment, "--if-new", "--verbosity", "0")
 
-    def _keep_state(self, environment: dict[str, str], chosen: dict[str, int]) -> None:
-        """For other commands. The environment holds secrets."""
+    def _keep_state(self, environment: dict[str, str], stack_ports: dict[str, int]) -> None:
+        """Saves the state for other commands. The file is private because it holds secrets."""
         self._state.touch(mode=0o600)
-        self._state.write_text(json.dumps({"environment": environment, "ports": chosen}))
+        self._state.write_text(json.dumps({"environment": environment, "ports": stack_ports}))
 
     def read_environment(self) -> dict[str, str]:
-        """The variables that all programs but the relay share."""
+        """Returns the variables that all programs but the relay share."""
         environment: dict[str, str] = self._read_state()["environment"]
         return environment
 
     def _read_ports(self) -> dict[str, int]:
-        chosen: dict[str, int] = self._read_state()["ports"]
-        return chosen
+        stack_ports: dict[str, int] = self._read_state()["ports"]
+        return stack_ports
 
     def _read_state(self) -> Any:
         return json.loads(self._state.read_text())
@@ -126,23 +130,23 @@ class Stack:
     def _supervise(
         self,
         programs: Sequence[Program],
-        direct: dict[str, str],
-        pooled: dict[str, str],
-        chosen: dict[str, int],
+        direct_env: dict[str, str],
+        pooled_env: dict[str, str],
+        stack_ports: dict[str, int],
     ) -> None:
         environments = {
-            program.name: _environment_of(program, direct, pooled) for program in programs
+            program.name: _environment_of(program, direct_env, pooled_env) for program in programs
         }
         supervisord = self.supervisor.start(programs, environments)
         try:
             try:
                 for program in programs:
-                    self._wait_until_ready(program.name, chosen, START_SECONDS, supervisord)
+                    self._wait_until_ready(program.name, stack_ports, START_SECONDS, supervisord)
             except DeployError as error:
                 if supervisord.poll() is None:
                     print_line(f"stack: {error}; stop it with `make stack-stop`")
             else:
-                print_line(f"\nReady: http://127.0.0.1:{chosen['PORT']}. Ctrl-C stops.")
+                print_line(f"\nReady: http://127.0.0.1:{stack_ports['PORT']}. Ctrl-C stops.")
                 print_line(f"Logs: {self.supervisor.logs} (`make stack-logs` follows them)")
             self.supervisor.wait(supervisord)
         except Interrupted:
@@ -161,20 +165,20 @@ class Stack:
         print_line("stopped")
 
     def restart(self, names: Sequence[str]) -> None:
-        """Restarts the programs of a kind one after the other, each when the last one is ready.
+        """Restarts the programs of a kind one after the other, waiting until each is ready.
 
         gRPC servers come first: new web processes may call operations that old servers lack.
         """
         self._require_running()
-        known = sorted(self.supervisor.states())  # those that fail to start, too
-        chosen = names or [name for name in known if name not in PORTS_OF_KEPT]
-        if unknown := set(chosen) - set(known):
+        all_names = sorted(self.supervisor.states())  # includes programs that fail to start
+        selected_names = names or [name for name in all_names if name not in PORTS_OF_KEPT]
+        if unknown := set(selected_names) - set(all_names):
             raise DeployError(f"no such program: {', '.join(sorted(unknown))}")
         kinds: dict[str, list[str]] = {}
-        for name in chosen:
+        for name in selected_names:
             kinds.setdefault(name.rstrip("_0123456789"), []).append(name)
-        servers = [of_kind for kind, of_kind in kinds.items() if kind.endswith("_grpc")]
-        others = [of_kind for kind, of_kind in kinds.items() if not kind.endswith("_grpc")]
+        servers = [group for kind, group in kinds.items() if kind.endswith("_grpc")]
+        others = [group for kind, group in kinds.items() if not kind.endswith("_grpc")]
         with ThreadPoolExecutor(KINDS_AT_A_TIME) as pool:
             try:
                 for wave in (servers, others):
@@ -185,24 +189,24 @@ class Stack:
                 raise
 
     def _restart_each(self, names: Sequence[str]) -> None:
-        chosen = self._read_ports()
+        stack_ports = self._read_ports()
         for name in names:
-            before = time.monotonic()
+            started_at = time.monotonic()
             self.supervisor.stop_program(name)
             self.supervisor.start_program(name)
-            self._wait_until_ready(name, chosen, START_SECONDS)
+            self._wait_until_ready(name, stack_ports, START_SECONDS)
             if "_grpc_" in name:
                 time.sleep(RECONNECT_SECONDS)
-            print_line(f"{name:<16} restarted in {time.monotonic() - before:.1f} s")
+            print_line(f"{name:<16} restarted in {time.monotonic() - started_at:.1f} s")
 
     def _wait_until_ready(
         self,
         name: str,
-        chosen: dict[str, int],
+        stack_ports: dict[str, int],
         seconds: float,
         supervisord: subprocess.Popen[bytes] | None = None,
     ) -> None:
-        is_ready = readiness_check(name, chosen)
+        is_ready = readiness_check(name, stack_ports)
 
         def is_ready_or_lost() -> bool:
             if supervisord is not None and supervisord.poll() is not None:
@@ -233,7 +237,7 @@ class Stack:
         shutil.rmtree(self.folder / "media", ignore_errors=True)
 
     def _find(self) -> Process | None:
-        """The process that started the stack. If it was killed, the supervisord that it left."""
+        """Returns the process that started the stack or, if that was killed, its supervisord."""
         return find_recorded(self.record) or self.supervisor.find()
 
     def _require_running(self) -> None:
@@ -249,23 +253,23 @@ def _end(process: Process) -> None:
         raise DeployError(f"pid {process.pid} did not end within {STOP_SECONDS} s") from None
 
 
-def _refuse_taken_ports(chosen: dict[str, int]) -> None:
-    for name, port in chosen.items():
+def _refuse_taken_ports(stack_ports: dict[str, int]) -> None:
+    for name, port in stack_ports.items():
         if ports.is_taken(port):
             listener = ports.describe_listener(port)
             raise DeployError(f"{name.lower()}: port {port} is taken by {listener}")
 
 
 def _manage(command: str, environment: dict[str, str], *options: str) -> None:
-    words = [sys.executable, "manage.py", command, *options]
-    if subprocess.run(words, cwd=ROOT, env=environment, check=False).returncode != 0:
+    arguments = [sys.executable, "manage.py", command, *options]
+    if subprocess.run(arguments, cwd=ROOT, env=environment, check=False).returncode != 0:
         raise DeployError(f"`manage.py {command}` failed: see above")
 
 
 def _environment_of(
-    program: Program, direct: dict[str, str], pooled: dict[str, str]
+    program: Program, direct_env: dict[str, str], pooled_env: dict[str, str]
 ) -> dict[str, str]:
-    environment = direct if program.listens_for_notifications else pooled
+    environment = direct_env if program.listens_for_notifications else pooled_env
     if not program.signs_tokens:
         environment = environment | {"JWT_SIGNING_KEY": "none"}
     return environment | program.environment

@@ -44,7 +44,7 @@ def configure(folder: Path, port: int) -> None:
 
 
 def through_pgbouncer(environment: dict[str, str], port: int) -> dict[str, str]:
-    """The environment with PgBouncer's port in the database URLs."""
+    """Returns the environment with PgBouncer's port in the database URLs."""
     return environment | {
         name: url.replace(f":{_POSTGRES}/", f":{port}/")
         for name, url in environment.items()

@@ -1,4 +1,4 @@
-"""Whether a program of the stack does its work."""
+"""Checks whether a program of the stack is ready."""
 
 from __future__ import annotations
 
@@ -12,19 +12,21 @@ from deploy.local.probes import is_serving
 from deploy.stack.topology import PORTS_OF_KEPT
 
 
-def readiness_check(name: str, chosen: dict[str, int]) -> Callable[[], bool]:
-    """Always true for the relay and workers: their messages wait."""
+def readiness_check(name: str, stack_ports: dict[str, int]) -> Callable[[], bool]:
+    """Returns the program's check. The relay and workers always pass, as their messages can
+    wait.
+    """
     if name.startswith("web_") or name in ("live_1", "live_2"):
-        return lambda: _is_up(name, chosen["PROXY_ADMIN"])
+        return lambda: _is_up(name, stack_ports["PROXY_ADMIN"])
     if "_grpc_" in name:
-        return lambda: is_serving(f"{ports.LOOPBACK}:{chosen[name.upper()]}")
+        return lambda: is_serving(f"{ports.LOOPBACK}:{stack_ports[name.upper()]}")
     if name in PORTS_OF_KEPT:
-        return lambda: ports.accepts(chosen[PORTS_OF_KEPT[name]])
+        return lambda: ports.accepts(stack_ports[PORTS_OF_KEPT[name]])
     return lambda: True
 
 
 def _is_up(server: str, admin_port: int) -> bool:
-    """Whether the proxy sends requests to the server."""
+    """Returns whether the proxy sends requests to the server."""
     with suppress(OSError):
         with socket.create_connection((ports.LOOPBACK, admin_port), timeout=2) as admin:
             admin.sendall(b"show stat\n")

@@ -1,4 +1,4 @@
-"""`python -m deploy.stack.run_program FOLDER NAME`: becomes the program, in its environment."""
+"""`python -m deploy.stack.run_program FOLDER NAME`: executes the program in its environment."""
 
 import json
 import os

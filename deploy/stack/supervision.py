@@ -49,7 +49,7 @@ class Supervisor:
     def start(
         self, programs: Sequence[Program], environments: dict[str, dict[str, str]]
     ) -> subprocess.Popen[bytes]:
-        """supervisord as a child, in a session of its own: Ctrl-C reaches this process alone."""
+        """Starts supervisord as a child in its own session, so that Ctrl-C does not reach it."""
         supervisord = self._launch(programs, environments, options=["--nodaemon"])
         write_record(supervisord.pid, self._record)
         return supervisord
@@ -61,7 +61,7 @@ class Supervisor:
         *,
         through: Sequence[str],
     ) -> None:
-        """supervisord in the background. `through` is a command that runs its arguments."""
+        """Starts supervisord in the background. `through` is a command that runs its arguments."""
         self.wait(self._launch(programs, environments, through=through))
 
     def _launch(
@@ -80,7 +80,8 @@ class Supervisor:
         self._write_configuration([program.name for program in programs])
         command = [*through, sys.executable, "-m", "supervisor.supervisord", *options]
         run = [sys.executable, "-m", "deploy.stack.run_program", str(self._folder)]
-        # The configuration names these. A path in it could not contain a blank, %, ; or #.
+        # The configuration uses variables, because a literal path could not contain a space, %, ;
+        # or #.
         paths = {"CHECKOUT": str(ROOT), "RUN": shlex.join(run)}
         return subprocess.Popen(
             [*command, "--configuration", str(self._configuration)],
@@ -91,18 +92,18 @@ class Supervisor:
         )
 
     def find(self) -> Process | None:
-        """supervisord, if it is running. It outlives a process that is killed after `start`."""
+        """Returns supervisord if it is running. It survives when its parent is killed."""
         return find_recorded(self._record)
 
     def wait(self, supervisord: subprocess.Popen[bytes]) -> None:
-        """Returns when a signal has ended it. Raises if it failed."""
+        """Waits until a signal ends supervisord. Raises if it failed."""
         if code := supervisord.wait():
             raise DeployError(f"supervisord ended with exit code {code}: see {self.logs}")
 
     def _write_programs(
         self, programs: Sequence[Program], environments: dict[str, dict[str, str]]
     ) -> None:
-        """For `run_program`: supervisord's file would need each secret escaped."""
+        """Writes the file for `run_program`. In supervisord's file, secrets would need escaping."""
         file = self._folder / "programs.json"
         file.touch(mode=0o600)
         file.write_text(
@@ -118,23 +119,26 @@ class Supervisor:
         )
 
     def _write_configuration(self, names: Sequence[str]) -> None:
-        made = configparser.RawConfigParser()
-        made["supervisord"] = {
+        config = configparser.RawConfigParser()
+        config["supervisord"] = {
             "logfile": "log/supervisord.log",
             "pidfile": "supervisord.pid",
             "childlogdir": "log",
         }
         if os.geteuid() == 0:
-            made["supervisord"]["user"] = "root"  # or supervisord warns that it runs as root
-        made["unix_http_server"] = {"file": "supervisor.sock", "chmod": "0600"}
-        made["rpcinterface:supervisor"] = {
+            config["supervisord"]["user"] = "root"  # or supervisord warns that it runs as root
+        config["unix_http_server"] = {"file": "supervisor.sock", "chmod": "0600"}
+        config["rpcinterface:supervisor"] = {
             "supervisor.rpcinterface_factory": "supervisor.rpcinterface:make_main_rpcinterface"
         }
         for group, priority in _GROUPS.items():
             if members := [name for name in names if _group_of(name) == group]:
-                made[f"group:{group}"] = {"programs": ",".join(members), "priority": str(priority)}
+                config[f"group:{group}"] = {
+                    "programs": ",".join(members),
+                    "priority": str(priority),
+                }
         for name in names:
-            made[f"program:{name}"] = {
+            config[f"program:{name}"] = {
                 "command": f"%(ENV_RUN)s {name}",
                 "directory": "%(ENV_CHECKOUT)s",
                 "autorestart": "true",
@@ -151,10 +155,10 @@ class Supervisor:
                 "stdout_logfile_backups": "1",
             }
         with self._configuration.open("w") as file:
-            made.write(file)
+            config.write(file)
 
     def pids(self) -> dict[str, int]:
-        """Of the programs that run."""
+        """Returns the pids of the running programs."""
         with self._rpc() as rpc:
             return {
                 str(info["name"]): int(info["pid"])
@@ -163,7 +167,7 @@ class Supervisor:
             }
 
     def states(self) -> dict[str, str]:
-        """Each program's state and pid."""
+        """Returns each program's state and pid."""
         with self._rpc() as rpc:
             return {
                 str(info["name"]): f"{info['statename']:<9} {info['pid'] or ''}"
@@ -171,7 +175,7 @@ class Supervisor:
             }
 
     def stop_program(self, name: str) -> None:
-        """Returns when it has ended."""
+        """Stops the program, and waits until it has ended."""
         with self._rpc() as rpc:
             try:
                 rpc.stopProcess(f"{_group_of(name)}:{name}")
@@ -180,13 +184,13 @@ class Supervisor:
                     raise
 
     def start_program(self, name: str) -> None:
-        """Returns at once."""
+        """Starts the program without waiting for it."""
         with self._rpc() as rpc:
             rpc.startProcess(f"{_group_of(name)}:{name}", False)
 
     @contextmanager
     def _rpc(self) -> Iterator[Any]:
-        """A new client each time: threads must not share one."""
+        """Yields a new client each time, because threads must not share a client."""
         address = {"SUPERVISOR_SERVER_URL": f"unix://{self._socket}"}
         try:
             yield childutils.getRPCInterface(address).supervisor

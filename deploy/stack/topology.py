@@ -19,8 +19,8 @@ PGBOUNCER = "pgbouncer"
 # A rolling restart leaves these running. The values are the names of their ports.
 PORTS_OF_KEPT = {"proxy": "PORT", PGBOUNCER: "PGBOUNCER"}
 
-# The gRPC servers by the name of their programs: the services that they serve, and the distance of
-# their ports from the first one.
+# The gRPC servers by the name of their programs: the services that they serve, and their offset
+# from the first gRPC port.
 _GRPC = {
     "accounts": (["accounts"], 0),
     "tweets": (["tweets"], 1),
@@ -45,7 +45,7 @@ _WEB_PORTS = [
 class Program:
     name: str
     command: list[str]
-    environment: dict[str, str] = field(default_factory=dict)  # beside the stack's
+    environment: dict[str, str] = field(default_factory=dict)  # added to the stack's
 
     @property
     def is_background(self) -> bool:
@@ -61,33 +61,36 @@ class Program:
 
     @property
     def listens_for_notifications(self) -> bool:
-        """LISTEN does not work through a pool in transaction mode."""
+        """Whether it uses LISTEN, which does not work through a pool in transaction mode."""
         return self.name == "relay"
 
 
 def choose_ports(first: int, first_grpc: int) -> dict[str, int]:
-    """By the names that haproxy.cfg and the commands use."""
+    """Returns the ports under the names that haproxy.cfg and the commands use."""
     ports = {"PORT": first, "PROXY_ADMIN": first + 100, "PGBOUNCER": first + 99}
     ports |= {name: first + 101 + index for index, name in enumerate(_WEB_PORTS)}
     for copy in _COPIES:
-        for name, (_, distance) in _GRPC.items():
-            ports[f"{name.upper()}_GRPC_{copy}"] = first_grpc + 10 * (copy - 1) + distance
+        for name, (_, offset) in _GRPC.items():
+            ports[f"{name.upper()}_GRPC_{copy}"] = first_grpc + 10 * (copy - 1) + offset
     return ports
 
 
 def name_databases(topology: str, stack: str) -> dict[str, str]:
-    """The database of each service."""
-    own = topology == "databases"
-    return {service: f"{stack}_{service}" if own else stack for service in (*SERVICES, *_GUESTS)}
+    """Returns the database of each service."""
+    is_per_service = topology == "databases"
+    return {
+        service: f"{stack}_{service}" if is_per_service else stack
+        for service in (*SERVICES, *_GUESTS)
+    }
 
 
 def list_programs(topology: str, ports: dict[str, int], folder: str) -> list[Program]:
     is_split = topology != "one"
-    webs = _split_webs(ports) if is_split else _whole_webs(ports)
+    web_servers = _split_webs(ports) if is_split else _whole_webs(ports)
     return [
         Program("proxy", _haproxy("services" if is_split else "one")),
         Program(PGBOUNCER, [str(programs.get("pgbouncer")), f"{folder}/pgbouncer.ini"]),
-        *webs,
+        *web_servers,
         *_live_servers(ports),
         *_media_servers(ports),
         *_grpc_servers(ports, is_split=is_split),
@@ -102,7 +105,7 @@ def _haproxy(layout: str) -> list[str]:
 
 
 def _whole_webs(ports: dict[str, int]) -> Iterator[Program]:
-    """All services in one process, twice."""
+    """Yields two web processes that each serve all services."""
     for copy in _COPIES:
         yield Program(f"web_{copy}", _manage("serve", "--port", str(ports[f"WEB_{copy}"]), *_DRAIN))
 
@@ -114,7 +117,7 @@ def _live_servers(ports: dict[str, int]) -> Iterator[Program]:
 
 
 def _media_servers(ports: dict[str, int]) -> Iterator[Program]:
-    """They take the pages' forms with files, too, and decode pictures without a call."""
+    """Yields the media servers. They also handle the pages' upload forms, without an RPC."""
     for copy in _COPIES:
         command = _manage("run_media_server", "--port", str(ports[f"WEB_MEDIA_{copy}"]), *_DRAIN)
         yield Program(f"web_media_{copy}", command, {"SERVICES": "media,web", "MEDIA_GRPC": ""})
@@ -126,24 +129,29 @@ def grpc_target(name: str, ports: dict[str, int]) -> str:
 
 
 def _split_webs(ports: dict[str, int]) -> Iterator[Program]:
-    """Each service in its own processes; `pages` serves the schema, the admin and gateways."""
-    of_pages = {"FEED_GRPC": grpc_target("feed", ports), "SEARCH_GRPC": grpc_target("feed", ports)}
+    """Yields web processes for each service. `pages` serves the schema, admin and gateways."""
+    pages_environment = {
+        "FEED_GRPC": grpc_target("feed", ports),
+        "SEARCH_GRPC": grpc_target("feed", ports),
+    }
     for service in (*SERVICES, "pages"):
         if service == "media":  # has its own servers in every topology
             continue
         for copy in _COPIES:
             name = f"web_{service}_{copy}"
             command = _manage("serve", "--port", str(ports[name.upper()]), *_DRAIN)
-            yield Program(name, command, of_pages if service == "pages" else {"SERVICES": service})
+            yield Program(
+                name, command, pages_environment if service == "pages" else {"SERVICES": service}
+            )
 
 
 def _grpc_servers(ports: dict[str, int], *, is_split: bool) -> Iterator[Program]:
     """Web processes that serve all services call feed and search without a server."""
-    for of, (services, _) in _GRPC.items():
-        if of == "feed" and not is_split:
+    for kind, (services, _) in _GRPC.items():
+        if kind == "feed" and not is_split:
             continue
         for copy in _COPIES:
-            name = f"{of}_grpc_{copy}"
+            name = f"{kind}_grpc_{copy}"
             address = f"127.0.0.1:{ports[name.upper()]}"
             command = _manage("run_grpc_server", *services, "--listen", address)
             yield Program(name, command, {"SERVICES": ",".join(services)} if is_split else {})
