@@ -2,14 +2,14 @@
 
 Only failures count, since a success returns its tokens. A failure counts in several buckets:
 
-- by account and address: an attacker at one address is slowed there, and no other client is;
+- by account and IP address: an attacker at one address is slowed there, and no other client is;
 - by account, over all addresses without a recent log-in to it: many machines that guess one
   password are slowed together, while the owner still gets in from the usual address;
 - by account, over the same addresses, with a token of it: the thief of a token is slowed at every
   address, clients without a token cannot fill this bucket, and the owner can still change the
   password from the usual address;
 - by address, over all accounts: one password tried on many accounts. An IPv6 network of /48 counts,
-  too, since it holds 65,536 of what counts as an address.
+  too, since it holds 65,536 networks of /64, each of which counts as one address.
 
 An account that doesn't exist is counted like any other.
 """
@@ -26,7 +26,7 @@ from common.errors import Forbidden, TooMany, Unauthenticated
 from common.http.throttling import network_rate, rate_of, surrounding_network
 from common.redis.buckets import Bucket, digest, give_back, take
 
-# How long an address counts as known to an account after a log-in from it.
+# How long an IP address counts as known to an account after a log-in from it.
 KNOWN = timedelta(days=30)
 
 _FAILURES = (Unauthenticated, Forbidden, ValidationError)
@@ -43,12 +43,12 @@ def counted(*, account: str, address: str, is_signed_in: bool = False) -> Iterat
     if not buckets:
         yield  # the settings set no rate
         return
-    taken = take(buckets)
-    if not taken.tokens:
-        minutes = math.ceil(taken.wait / 60)
+    result = take(buckets)
+    if not result.tokens:
+        minutes = math.ceil(result.wait / 60)
         wait = f"{minutes} minutes" if minutes > 1 else "a minute"
         raise TooMany(
-            f"too many wrong passwords; try again in {wait}", retry_after=math.ceil(taken.wait)
+            f"too many wrong passwords; try again in {wait}", retry_after=math.ceil(result.wait)
         )
     try:
         yield
@@ -62,7 +62,7 @@ def counted(*, account: str, address: str, is_signed_in: bool = False) -> Iterat
 
 
 def remember(*, account: str, address: str) -> None:
-    """Makes the address known to the account."""
+    """Records that the account has logged in from this IP address."""
     cache.set(_known_key(account.lower(), address), 1, KNOWN.total_seconds())
 
 
@@ -82,7 +82,7 @@ def _buckets(account: str, address: str, *, is_signed_in: bool) -> list[Bucket]:
 
 
 def _is_known(account: str, address: str) -> bool:
-    """False while Redis is down."""
+    """Returns false while Redis is down."""
     return cache.get(_known_key(account, address)) is not None
 
 

@@ -1,4 +1,4 @@
-"""The log-ins of the demo's people, whose password is public."""
+"""The log-ins of the demo's users, whose password is public."""
 
 from collections.abc import Iterable
 
@@ -10,9 +10,14 @@ from accounts.models import User
 
 
 def list_with_public_password() -> list[User]:
-    """Includes the users of an imported graph. They share one hash, which is checked once."""
-    named = User.objects.filter(Q(username__in=USERNAMES) | Q(username__startswith=GRAPH_PREFIX))
-    return [user for user in named.order_by("username") if user.has_public_password]
+    """Returns the demo's users, and those of an imported graph, who have the public password.
+
+    They share one hash, which is checked once.
+    """
+    candidates = User.objects.filter(
+        Q(username__in=USERNAMES) | Q(username__startswith=GRAPH_PREFIX)
+    )
+    return [user for user in candidates.order_by("username") if user.has_public_password]
 
 
 def find_logins(usernames: Iterable[str]) -> list[str]:

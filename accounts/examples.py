@@ -6,7 +6,7 @@ ACCOUNT = USER_EXAMPLE | {"email": "alice@example.com"}
 
 
 def related(**relation: object) -> Json:
-    """A user with these facts in `relation`."""
+    """Returns an example user with these fields in `relation`."""
     facts = example(RELATION) | {"followed_by": False} | relation
     follows = {name: facts[name] for name in ("following", "followed_by")}
     return USER_EXAMPLE | follows | {"relation": facts}

@@ -2,6 +2,6 @@ from django.contrib.auth.hashers import BCryptSHA256PasswordHasher
 
 
 class FewRoundsBCrypt(BCryptSHA256PasswordHasher):
-    """bcrypt as in production, at the smallest cost: for tests alone."""
+    """Production's bcrypt at the lowest cost. Only tests use it."""
 
     rounds = 4

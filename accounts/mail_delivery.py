@@ -1,4 +1,6 @@
-"""Hands a mail to the mail server, and tells whose fault a refusal is."""
+"""Hands a mail to the mail server, and decides whether the site or the recipient caused a
+refusal.
+"""
 
 import logging
 import re
@@ -17,7 +19,8 @@ log = logging.getLogger(__name__)
 # them, or decodes them to another person's address.
 _UNDELIVERABLE = re.compile(r"=\?|[\x00-\x1f\x7f]")
 # Many servers refuse the sender, the greeting or a missing log-in only when they get the recipient.
-# The codes are from RFC 3463. The words are for servers that send no such code, for example Exim.
+# The codes are from RFC 3463. The keywords are for servers that send no such code, for example
+# Exim.
 _STATUS = re.compile(r"\b5\.\d+\.\d+\b")
 _STATUS_OF_THE_SITE = re.compile(r"5\.7\.\d+|5\.1\.[78]|5\.5\.2")
 _WORDS_OF_THE_SITE = re.compile(r"relay|authenticat|sender|\bhelo\b|rcpthosts", re.IGNORECASE)
@@ -34,7 +37,7 @@ _WORDS_OF_THE_SENDER = re.compile(
 
 
 class Outcome(Enum):
-    DONE = auto()  # sent, or refused for good
+    DONE = auto()  # sent, or permanently refused
     DEFERRED = auto()  # refused for now, for example by greylisting
     UNCONFIRMED = auto()  # perhaps sent
 
@@ -78,14 +81,16 @@ def is_deliverable(email: str) -> bool:
 
 
 def describe(code: int, reason: bytes | str, email: str) -> str:
-    """The server's response in one line, without the recipient, which logs must not have."""
+    """Returns the server's response in one line, without the recipient, which logs must not
+    have.
+    """
     text = reason.decode(errors="replace") if isinstance(reason, bytes) else reason
     text = re.sub(re.escape(email), "recipient", text, flags=re.IGNORECASE)
     return f"{code} {' '.join(text.split())[:300]}"
 
 
 def blames_the_site(response: str) -> bool:
-    """Whether a recipient was refused for good because of the site, and not for its address."""
+    """Returns whether the site, rather than the address, caused a recipient's permanent refusal."""
     if not response.startswith("5"):
         return False
     if response.startswith("530") or "sender address" in response.lower():
@@ -96,7 +101,7 @@ def blames_the_site(response: str) -> bool:
 
 
 def _blames_the_sender(response: str) -> bool:
-    """Tells whether a mail's text was refused for good because of the site that sends it."""
+    """Returns whether a mail's text was permanently refused because of the site that sends it."""
     if not response.startswith("5"):
         return False
     status = match[0] if (match := _STATUS.search(response)) else ""

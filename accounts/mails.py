@@ -23,7 +23,7 @@ If @{username} is not your account, take your address off it. You can then regis
 {url}/release?link={link}"""
 
 # The subject and the paragraphs of each kind. Anybody can name a recipient, so the username is the
-# only text of a user in them.
+# only user-supplied text in them.
 TEXTS: Mapping[str, tuple[str, ...]] = {
     "reset": (
         "A new password for {site}",
@@ -95,7 +95,7 @@ def can_send() -> bool:
 
 
 def send(kind: str, *, email: str, username: str, **values: str) -> Outcome:
-    """`values` fill the further fields of the kind's text."""
+    """Sends a mail of this kind. `values` fill the other placeholders of its text."""
     subject, *paragraphs = (
         text.format(site=settings.SITE_NAME, url=settings.SITE_URL, username=username, **values)
         for text in TEXTS[kind]
@@ -104,12 +104,12 @@ def send(kind: str, *, email: str, username: str, **values: str) -> Outcome:
 
 
 def make_link(user_id: int, email: str) -> str:
-    """Proves that its holder reads the mailbox. It gives no access to the account."""
+    """Returns a token that proves access to the mailbox. It gives no access to the account."""
     return signing.dumps([user_id, fingerprint(email)], salt=_SALT)
 
 
 def read_link(link: str) -> tuple[int, str]:
-    """The user's id, and the fingerprint of the address. Raises `Invalid`."""
+    """Returns the user's id, and the fingerprint of the address. Raises `Invalid`."""
     try:
         user_id, mailbox = signing.loads(link, salt=_SALT, max_age=LINK_LIFETIME)
     except signing.BadSignature:
@@ -118,7 +118,7 @@ def read_link(link: str) -> tuple[int, str]:
 
 
 def fingerprint(email: str) -> str:
-    """Stands for the address in links, which proxies and browsers record."""
+    """Returns a hash that replaces the e-mail address in links, which proxies and browsers log."""
     return salted_hmac(_SALT, email.lower(), algorithm="sha256").hexdigest()[:24]
 
 

@@ -1,4 +1,4 @@
-"""OAuth 2 by Authlib's core, which knows no framework, on the tables of `accounts.models.apps`.
+"""An OAuth 2 server, built on Authlib's framework-independent core and `accounts.models.apps`.
 
 Only a log-in by an app imports this module, so other processes do not load Authlib.
 """
@@ -35,11 +35,11 @@ _LOOPBACK_PORT = re.compile(r"^(http://(?:127\.0\.0\.1|\[::1\])):[0-9]{1,5}(?=[/
 
 class Response(NamedTuple):
     status: int
-    body: Any  # JSON; of a decision, the parameters for the app
+    body: Any  # JSON, or after a decision the parameters for the app
 
 
 class Decision(NamedTuple):
-    location: str  # the URL that tells the app
+    location: str  # the URL that passes the decision to the app
     code: str | None  # None if the user refused
     form: dict[str, str] | None  # the fields to post to that URL, in the mode `form_post`
 
@@ -48,7 +48,7 @@ class Consent:
     """An app's request for a user's consent."""
 
     def __init__(self, query: Mapping[str, str]) -> None:
-        """Raises `Invalid`. No error goes to the redirect URI, since anybody can register any."""
+        """Raises `Invalid`. No error goes to the redirect URI, since anybody can register one."""
         self._request = _Request(query)
         self._mode = query.get("response_mode") or "query"
         try:
@@ -66,7 +66,7 @@ class Consent:
         self.redirect_uri: str = self._grant.redirect_uri or ""
 
     def decide(self, allowed_by: User | None) -> Decision:
-        """None refuses."""
+        """Grants the request for the user, or denies it if `allowed_by` is None."""
         response = _server.create_authorization_response(self._request, allowed_by, self._grant)
         uri, code = self.redirect_uri, response.body.get("code")
         if self._mode == "form_post":
@@ -77,7 +77,7 @@ class Consent:
 
 
 def respond_with_token(form: Mapping[str, str], *, authorization: str, address: str) -> Response:
-    """The token endpoint of RFC 6749. `address` is the client's IP address."""
+    """Implements the token endpoint of RFC 6749."""
     return _server.create_token_response(_Request(form, authorization, address))
 
 
@@ -102,21 +102,24 @@ class _Client(rfc6749.ClientMixin):
         return None
 
     def get_allowed_scope(self, scope: str | None) -> str | None:
-        asked, registered = (scope or "").split() or [scopes.DEFAULT], self.app.scope.split()
-        is_allowed = all(
-            scopes.is_scope(word) and scopes.covers(registered, word) for word in asked
+        requested_scopes, app_scopes = (
+            (scope or "").split() or [scopes.DEFAULT],
+            self.app.scope.split(),
         )
-        return " ".join(dict.fromkeys(asked)) if is_allowed else None
+        is_allowed = all(
+            scopes.is_scope(name) and scopes.covers(app_scopes, name) for name in requested_scopes
+        )
+        return " ".join(dict.fromkeys(requested_scopes)) if is_allowed else None
 
     def check_redirect_uri(self, redirect_uri: str) -> bool:
-        registered = map(_without_loopback_port, self.app.redirect_uris)
-        return _without_loopback_port(redirect_uri) in registered
+        registered_uris = map(_without_loopback_port, self.app.redirect_uris)
+        return _without_loopback_port(redirect_uri) in registered_uris
 
     def check_client_secret(self, client_secret: str) -> bool:
         return secrets.compare_digest(digest_of(client_secret), self.app.secret_digest)
 
     def check_endpoint_auth_method(self, method: str, endpoint: str) -> bool:
-        """Without `none`, for which Authlib would demand PKCE of every app."""
+        """Refuses `none`, for which Authlib would demand PKCE of every app."""
         return method in _AUTH_METHODS
 
     def check_response_type(self, response_type: str) -> bool:
@@ -133,7 +136,7 @@ class _Request(rfc6749.OAuth2Request[_Client, User]):
         # Authlib reads only the URL's scheme. The middleware enforces HTTPS.
         headers: dict[str, str] = {"Authorization": authorization}
         super().__init__("POST", "https://site.invalid/", headers=headers)
-        self.payload, self.address = BasicOAuth2Payload(fields), address
+        self.payload, self.ip_address = BasicOAuth2Payload(fields), address
 
     @property
     def form(self) -> Mapping[str, str]:
@@ -171,29 +174,29 @@ class _ByCode(rfc6749.AuthorizationCodeGrant[_Client, User, _Code]):
         )
 
     def query_authorization_code(self, code: str, client: _Client) -> _Code | None:
-        valid = AppCode.objects.filter(
+        valid_codes = AppCode.objects.filter(
             app=client.app, epoch=F("user__session_epoch"), expires_at__gt=timezone.now()
         )
-        row = valid.select_related("user").filter(digest=digest_of(code)).first()
+        row = valid_codes.select_related("user").filter(digest=digest_of(code)).first()
         if row is None:
             services.revoke_token_of_code(app=client.app, code_digest=self._digest_code())
             return None
         return _Code(row, row.code_challenge)
 
     def authenticate_user(self, authorization_code: _Code) -> User | None:
-        """Of racing requests, the one that deletes the code gets the token."""
+        """Consumes the code. If requests race, only the request that deletes it gets the user."""
         row = authorization_code.row
         deleted, _ = AppCode.objects.filter(digest=row.digest).delete()
         return row.user if deleted else None
 
     def delete_authorization_code(self, authorization_code: _Code) -> None:
-        """Authlib calls this after it has issued the token, which is too late."""
+        """Does nothing. Authlib calls this too late, after it has issued the token."""
 
     def generate_token(self, user: Any = None, scope: Any = None, *_: Any, **__: Any) -> Any:
         return issue_token(self.request.client.app, user, scope, self._digest_code())
 
     def _digest_code(self) -> str:
-        """With the verifier, so that an intercepted code alone cannot revoke the token."""
+        """Hashes the verifier too, so that an intercepted code alone cannot revoke the token."""
         form = self.request.form
         return digest_of(f"{form['code']} {form.get('code_verifier', '')}")
 
@@ -206,7 +209,9 @@ class _ByPassword(rfc6749.ResourceOwnerPasswordCredentialsGrant[_Client, User]):
         return settings.OAUTH_PASSWORD_GRANT and super().check_token_endpoint(request)
 
     def authenticate_user(self, username: str, password: str) -> User:
-        return services.log_in(email=username, password=password, address=self.request.address).user
+        return services.log_in(
+            email=username, password=password, address=self.request.ip_address
+        ).user
 
 
 class _ByApp(rfc6749.ClientCredentialsGrant[_Client, User]):
@@ -241,10 +246,10 @@ class _Server(rfc6749.AuthorizationServer[_Client, User, Response]):
         return Response(401 if is_unknown_client else status or 200, body)  # as on Mastodon
 
     def save_token(self, token: dict[str, Any], request: Any) -> None:
-        """`_generate_token` has stored it."""
+        """Does nothing, because `_generate_token` has stored the token."""
 
     def send_signal(self, name: str, *args: Any, **kwargs: Any) -> None:
-        """Nothing listens."""
+        """Does nothing, because there are no listeners."""
 
 
 def _without_loopback_port(uri: str) -> str:

@@ -1,4 +1,4 @@
-"""Requests and answers about muted words and lists."""
+"""Requests and responses about muted words and lists."""
 
 from typing import Any, get_args
 
@@ -22,7 +22,8 @@ from grpc_services.clients.filters import CONTEXTS, MAX_FILTERS, Action
 from hydration.shapes import COUNT, FLAG, ID, TEXT, TIME, Field, Kind, ShapeSerializer
 
 _CONTEXTS = Kind(
-    list, lambda **given: serializers.ListField(child=serializers.ChoiceField(CONTEXTS), **given)
+    list,
+    lambda **options: serializers.ListField(child=serializers.ChoiceField(CONTEXTS), **options),
 )
 FILTER = (
     Field("id", ID, "934567890123456789"),

@@ -9,14 +9,14 @@ from django.core.exceptions import ValidationError
 MIN_LENGTH, MAX_LENGTH = 7, 128
 
 
-# NFC makes one character of at most four.
+# NFC combines at most four characters into one.
 LONGEST_TO_COMPOSE = 4 * MAX_LENGTH
 
 
 def compose(password: str) -> str:
     """Normalizes to NFC: keyboards send an accented letter as one character or as two.
 
-    Returns a password that is too long in any form as it is, because normalizing takes time
+    A password that is too long in any form is returned unchanged, because normalizing takes time
     quadratic in the length of a run of combining marks: a second for a request's 64 kB.
     """
     if len(password) > LONGEST_TO_COMPOSE:

@@ -9,7 +9,7 @@ from common.suspension import SUSPENDED
 
 # Actions that the admin offers to staff, by model. Staff need Django's permission for it, too.
 STAFF_MAY: Mapping[str, Container[str]] = {
-    "user": {"view", "change"},  # no deletion, which cannot be undone: staff suspend
+    "user": {"view", "change"},  # no deletion, which cannot be undone; staff suspend instead
     "follow": {"view"},
     "application": {"view", "change"},  # "change" approves and refuses
     "sitepage": {"view", "add", "change", "delete"},
@@ -29,7 +29,7 @@ class Account(Protocol):
 
 @Rule
 def register(*, registration: str, is_invited: bool = False) -> Decision:
-    """Register, or apply for an account."""
+    """Decides whether a visitor may register, or apply for an account."""
     return (
         registration in ("open", "approval")
         or is_invited
@@ -39,7 +39,7 @@ def register(*, registration: str, is_invited: bool = False) -> Decision:
 
 @Rule
 def confirm_email(*, user_id: int, owner_id: int) -> Decision:
-    """Confirm an address by a link that was mailed for the owner's account."""
+    """Allows a confirmation link only for the account for which it was mailed."""
     return user_id == owner_id or Forbidden.of_field(
         "link", "is for another account; log in to that one"
     )
@@ -47,25 +47,25 @@ def confirm_email(*, user_id: int, owner_id: int) -> Decision:
 
 @Rule
 def reset_password(*, has_trusted_email: bool, is_unused: bool) -> Decision:
-    """An unconfirmed address may be a stranger's, who must get nothing of value by it."""
+    """Allows an unconfirmed address, which may be a stranger's, to reset only an unused account."""
     return has_trusted_email or is_unused
 
 
 @Rule
 def log_in(account: Account) -> Decision:
-    """Log in with the right password."""
+    """Decides whether a user who gave the correct password may log in."""
     return account.is_active or Unauthenticated(SUSPENDED)
 
 
 @Rule
 def log_in_suspended(account: Account) -> Decision:
-    """Read and answer moderators' decisions without a session."""
+    """Allows a suspended user to read and appeal moderators' decisions without a session."""
     return not account.is_active or Unauthenticated("this account is not suspended; log in")
 
 
 @Rule
 def use_account(account: Account | None) -> Decision:
-    """Act as this account. An access token can outlive its account by some minutes."""
+    """Requires an active account. An access token can outlive its account by some minutes."""
     if account is None or not account.is_active:
         return Unauthenticated("the session has ended; log in again")
     return True
@@ -73,13 +73,13 @@ def use_account(account: Account | None) -> Decision:
 
 @Rule
 def edit_profile(account: Account | None, *, by_staff: bool) -> Decision:
-    """Staff edit the profiles of suspended accounts, too."""
+    """Requires an active account, except that staff may edit suspended accounts."""
     return (by_staff and account is not None) or use_account.decide(account)
 
 
 @Rule
 def confirm(*, password_is_right: bool) -> Decision:
-    """Confirm an irreversible action by giving the password again."""
+    """Requires the password again before an irreversible action."""
     return password_is_right or Forbidden.of_field("password", "is wrong")
 
 
@@ -88,13 +88,13 @@ def confirm(*, password_is_right: bool) -> Decision:
 
 @Rule
 def allow_app(*, token_epoch: int | None, epoch: int) -> Decision:
-    """A revoked access token works for some seconds, and must not get a lasting one meanwhile."""
+    """Keeps a revoked access token, which works for a few seconds, from creating a grant."""
     return token_epoch == epoch or Unauthenticated("the session has ended; log in again")
 
 
 @Rule
 def register_by_app(*, registration: str, is_apps_own_token: bool) -> Decision:
-    """Apps cannot wait for an approval, and have no field for an invitation."""
+    """Requires open registration, because apps support neither approvals nor invitations."""
     if not is_apps_own_token:
         return Forbidden("this needs a token of the app itself, from client_credentials")
     return registration == "open" or Forbidden("apps cannot create accounts on this site")
@@ -105,13 +105,13 @@ def register_by_app(*, registration: str, is_apps_own_token: bool) -> Decision:
 
 @Rule
 def see_follows(*, viewer_id: int | None, user_id: int, hides_follows: bool) -> Decision:
-    """List the user's followers, and whom the user follows."""
+    """Decides whether the viewer may list the user's followers, and whom the user follows."""
     return viewer_id == user_id or not hides_follows
 
 
 @Rule
 def meet(*, blocked_by: bool) -> Decision:
-    """See a user's profile, and act on the user.
+    """Decides whether the viewer may see a user's profile, and act on the user.
 
     The error is that of an unknown user, so that nobody learns who blocks them.
     """
@@ -120,13 +120,16 @@ def meet(*, blocked_by: bool) -> Decision:
 
 @Rule
 def act_on_another(*, user_id: int, target_id: int) -> Decision:
-    """Block, mute or describe a user."""
+    """Keeps users from blocking, muting or writing a note about themselves."""
     return user_id != target_id or Malformed("this is your own account; name another user")
 
 
 @Rule
 def act_on(*, user: Account | None, target: Account | None, is_defence: bool = False) -> Decision:
-    """A defence works on a suspended account, too, because that account may return."""
+    """Requires both accounts to be active.
+
+    Protective actions, such as blocks, also work on a suspended target, because it may return.
+    """
     session = use_account.decide(user)
     if session is not True:
         return session
@@ -145,7 +148,7 @@ def follow_another(*, follower_id: int, following_id: int) -> Decision:
 
 @Rule
 def follow(*, blocking: bool) -> Decision:
-    """Follow a user whom one may act on."""
+    """Keeps users from following somebody whom they block."""
     return not blocking or Forbidden("you block this user; unblock them first")
 
 
@@ -212,13 +215,13 @@ def count_waiting(*, is_staff: bool) -> Decision:
 
 @Rule
 def grant_privileges(*, by_superuser: bool) -> Decision:
-    """Make someone staff, or change their groups."""
+    """Decides whether a user may make someone staff, or change their groups."""
     return by_superuser
 
 
 @Rule
 def manage(*, by_superuser: bool, of_staff: bool) -> Decision:
-    """Edit, suspend or restore someone else's account."""
+    """Decides whether a user may edit, suspend or restore someone else's account."""
     if may_moderate(by_superuser=by_superuser, of_staff=of_staff):
         return True
     return Forbidden("is staff; ask a superuser")

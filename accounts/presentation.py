@@ -8,13 +8,13 @@ from common.http.pagination import Page, format_cursor
 from grpc_services.clients.accounts import Follow
 from hydration.shapes import Json, show, show_author, show_user
 
-_FRIENDS = 3  # named in a suggestion
+_FRIENDS = 3  # per suggestion
 
 
 def show_account(row: User) -> Json:
-    """The account as its owner sees it."""
-    shown = show_user(as_shown(row)) | {"email": row.email, "messages_from": row.messages_from}
-    return shown | {"moderator": True} if row.is_moderator else shown
+    """Returns the account as its owner sees it."""
+    data = show_user(as_shown(row)) | {"email": row.email, "messages_from": row.messages_from}
+    return data | {"moderator": True} if row.is_moderator else data
 
 
 def show_email(row: User) -> Json:
@@ -30,14 +30,14 @@ def show_tokens(tokens: TokenPair) -> dict[str, str]:
 
 
 def show_person(person: Person) -> Json:
-    shown = show_user(person.user, relation=person.relation)
+    data = show_user(person.user, relation=person.relation)
     if person.note is not None:
-        shown["relation"]["note"] = person.note
+        data["relation"]["note"] = person.note
         if person.relation and person.relation.muting:
-            shown["relation"]["hides_notifications"] = person.relation.ignoring
+            data["relation"]["hides_notifications"] = person.relation.ignoring
     if person.is_suspended:
-        shown["suspended"] = True
-    return shown
+        data["suspended"] = True
+    return data
 
 
 def show_people(page: Page[Person]) -> Json:
@@ -61,11 +61,9 @@ def show_follow(follow: Follow) -> Json:
 
 
 def show_users(page: Page[ListedFollow]) -> Json:
-    return show_people(Page([listed.person for listed in page.items], page.next))
+    return show_people(Page([item.person for item in page.items], page.next))
 
 
 def show_follows(page: Page[ListedFollow]) -> Json:
-    result = [
-        show_follow(listed.follow) | {"user": show_person(listed.person)} for listed in page.items
-    ]
+    result = [show_follow(item.follow) | {"user": show_person(item.person)} for item in page.items]
     return {"result": result, "next": format_cursor(page.next)}

@@ -37,7 +37,7 @@ class Profile(TypedDict, total=False):
     hides_follows: bool
     bot: bool
     messages_from: MessagesFrom
-    avatar_id: str  # of an upload; empty removes the picture
+    avatar_id: str  # an upload's id; an empty string removes the image
     header_id: str
 
 
@@ -60,14 +60,17 @@ def check_profile(**changes: Unpack[Profile]) -> None:
 
 
 def is_kept(stored: object, sent: object) -> bool:
-    """Whether a form sends the text back as a browser shows it. It may be older than the rules."""
+    """Returns whether a form sent the stored text back, apart from a browser's line breaks.
+
+    Such a text need not be valid, because it may predate the current rules.
+    """
     if not isinstance(stored, str) or not isinstance(sent, str):
         return False
     return have_same_lines(stored, sent) or in_one_line(stored) == sent
 
 
 def _check_lines(texts: Iterable[str]) -> str | None:
-    """The error of texts that are shown on one line each."""
+    """Validates single-line texts, and returns the first error message."""
     for text in texts:
         if breaks_line(text):
             return _LEAVES_LINE

@@ -45,7 +45,7 @@ class RefreshClaims:
 
 
 def issue(user: User, *, family: str | None = None, jti: str | None = None) -> TokenPair:
-    """A new pair of tokens, in a new family unless one is given. `jti` is the refresh token's."""
+    """Issues a pair of tokens, by default in a new family. `jti` is the refresh token's id."""
     refresh = RefreshToken()
     if jti is not None:
         refresh["jti"] = jti
@@ -54,7 +54,7 @@ def issue(user: User, *, family: str | None = None, jti: str | None = None) -> T
     refresh["epoch"] = user.session_epoch
     refresh["family"] = family or uuid.uuid4().hex
     if user.email_state != EmailState.CONFIRMED and mails.can_send():
-        refresh["email_state"] = str(user.email_state)  # pages remind of it without a query
+        refresh["email_state"] = str(user.email_state)  # lets pages show a reminder without a query
     return TokenPair(token=str(refresh.access_token), refresh=str(refresh))
 
 
@@ -83,7 +83,7 @@ def _derive(purpose: str, jti: str) -> str:
 
 
 def find_session(text: str) -> str | None:
-    """The rate limiter's name for the session of a valid refresh token."""
+    """Returns the rate limiter's name for the session of a valid refresh token."""
     try:
         return read_refresh(text).family
     except Unauthenticated:
@@ -91,7 +91,9 @@ def find_session(text: str) -> str | None:
 
 
 def latest_refresh_expiry() -> datetime:
-    """When every refresh token issued until now has expired, whatever a host's clock says."""
+    """Returns when every refresh token issued until now has expired, whatever a host's clock
+    says.
+    """
     lifetime: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
     return timezone.now() + lifetime + _OUTLASTS
 

@@ -91,14 +91,14 @@ RESERVED = frozenset(
 
 
 def is_username(text: str) -> bool:
-    """Whether an account can have this name. A longer run of digits would read as an id."""
+    """Returns whether an account can have this name. A longer run of digits would read as an id."""
     return _USERNAME.fullmatch(text) is not None and not (
         text.isdigit() and len(text) > MAX_USERNAME_DIGITS
     )
 
 
 def is_reserved(username: str) -> bool:
-    """Whether new accounts are refused this name."""
+    """Returns whether new accounts are refused this name."""
     return username.lower() in RESERVED
 
 

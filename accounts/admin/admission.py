@@ -48,7 +48,7 @@ class ApplicationAdmin(LargeTableAdmin):
         request: HttpRequest,
         queryset: QuerySet[Application],
         decide: Callable[[Application], User | None],
-        done: str,
+        outcome: str,
     ) -> None:
         count = 0
         for application in queryset:
@@ -62,11 +62,11 @@ class ApplicationAdmin(LargeTableAdmin):
                 self.log_addition(request, user, "Approved the application.")
             else:
                 self.log_deletions(request, [application])  # type: ignore[arg-type]  # iterates
-        self.message_user(request, f"{count} {done}")
+        self.message_user(request, f"{count} {outcome}")
 
 
 class AdmissionAdmin(LargeTableAdmin):
-    """Staff who approve applications may use it, so existing groups need no new permission."""
+    """An admin for staff who approve applications, so existing groups need no new permission."""
 
     def has_view_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
         return self._may(request, "view")
@@ -114,7 +114,7 @@ class InvitationAdmin(AdmissionAdmin):
 
 
 class DomainField(forms.CharField):
-    """Takes the domain of a pasted e-mail address, too."""
+    """Accepts a domain, or extracts it from a pasted e-mail address."""
 
     def to_python(self, value: Any) -> str:
         return (super().to_python(value) or "").rpartition("@")[2].strip(".").lower()

@@ -51,8 +51,8 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        for row, custom in zip(CUSTOM_ROWS, load_fields(self.instance.fields), strict=False):
-            self.initial.update(zip(row, custom, strict=True))
+        for row, custom_field in zip(CUSTOM_ROWS, load_fields(self.instance.fields), strict=False):
+            self.initial.update(zip(row, custom_field, strict=True))
         carries_initial = any(name.startswith("initial-") for name in self.data)
         for name, field in self.fields.items():
             field.show_hidden_initial = carries_initial or not self.is_bound
@@ -63,14 +63,14 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
     def clean(self) -> dict[str, Any]:
         super().clean()
         cleaned: dict[str, Any] = self.cleaned_data
-        edited: dict[str, Any] = {
+        changes: dict[str, Any] = {
             name: text
             for name in PROFILE
             if name in self.changed_data
             and not is_kept(getattr(self.instance, name), text := cleaned.get(name, ""))
         }
         try:
-            check_profile(**edited)
+            check_profile(**changes)
         except Invalid as error:
             for name, messages in error.fields.items():
                 self.add_error(name, messages)
@@ -84,8 +84,12 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
         cleaned = self.cleaned_data
         changes = {name: cleaned[name] for name in PROFILE if name in self.changed_data}
         if self._has_changed_custom_fields():
-            customs = (ProfileField(cleaned[name], cleaned[value]) for name, value in CUSTOM_ROWS)
-            changes["fields"] = [custom for custom in customs if custom.name]
+            custom_fields = (
+                ProfileField(cleaned[name], cleaned[value]) for name, value in CUSTOM_ROWS
+            )
+            changes["fields"] = [
+                custom_field for custom_field in custom_fields if custom_field.name
+            ]
         return changes
 
     def _has_changed_custom_fields(self) -> bool:

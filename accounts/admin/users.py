@@ -82,7 +82,7 @@ class UserAdmin(LargeTableAdmin):
             "staff": user.has_privileges,
             "unconfirmed": not user.has_trusted_email,
         }
-        return ", ".join(word for word, holds in states.items() if holds)
+        return ", ".join(label for label, applies in states.items() if applies)
 
     @admin.display
     def tweets(self, user: User) -> int:
@@ -156,14 +156,16 @@ class UserAdmin(LargeTableAdmin):
 
     def _save_groups(self, request: HttpRequest, form: "ModelForm[User]") -> None:
         """Adds and removes the changed groups only: others may change while the form is open."""
-        box, groups = form["groups"], form.instance.groups
-        chosen = {str(group.pk) for group in form.cleaned_data["groups"]}
-        if box.field.show_hidden_initial:
-            opened = set(request.POST.getlist(box.html_initial_name))
+        bound_field, groups = form["groups"], form.instance.groups
+        selected_ids = {str(group.pk) for group in form.cleaned_data["groups"]}
+        if bound_field.field.show_hidden_initial:
+            initial_ids = set(request.POST.getlist(bound_field.html_initial_name))
         else:
-            opened = {str(group.pk) for group in form.initial["groups"]}
-        groups.add(*map(int, chosen - opened))
-        groups.remove(*(group for group in groups.all() if str(group.pk) in opened - chosen))
+            initial_ids = {str(group.pk) for group in form.initial["groups"]}
+        groups.add(*map(int, selected_ids - initial_ids))
+        groups.remove(
+            *(group for group in groups.all() if str(group.pk) in initial_ids - selected_ids)
+        )
 
     @admin.action(description="Suspend the selected users", permissions=["change"])
     def suspend(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
@@ -182,17 +184,21 @@ class UserAdmin(LargeTableAdmin):
         self._each(request, queryset, trust, "can now ask for a new password")
 
     def _each(
-        self, request: HttpRequest, queryset: QuerySet[User], do: Callable[..., Any], done: str
+        self,
+        request: HttpRequest,
+        queryset: QuerySet[User],
+        action: Callable[..., Any],
+        outcome: str,
     ) -> None:
         count = 0
         for id, username in list(queryset.values_list("id", "username")):
             try:
-                do(user_id=id, by_superuser=_is_superuser(request), moderator=str(request.user))
+                action(user_id=id, by_superuser=_is_superuser(request), moderator=str(request.user))
             except ServiceError as error:
                 self.message_user(request, f"{username}: {error.message}", messages.ERROR)
             else:
                 count += 1
-        self.message_user(request, f"{count} {done}")
+        self.message_user(request, f"{count} {outcome}")
 
 
 def _is_superuser(request: HttpRequest) -> bool:

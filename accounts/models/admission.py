@@ -19,7 +19,7 @@ def in_a_week() -> datetime:
 
 
 class Invitation(models.Model):
-    """Its link admits people at once, also while registration is closed or by approval."""
+    """A link that admits users at once, even if registration is closed or needs approval."""
 
     code = models.CharField(max_length=32, unique=True, default=new_code, editable=False)
     note = models.CharField(max_length=100, blank=True, help_text="Only moderators read it.")

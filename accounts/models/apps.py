@@ -12,7 +12,7 @@ MAX_APP_NAME_LENGTH = 60
 
 
 class App(models.Model):
-    """A registration. Anybody can make one under any name, and most apps make one per device."""
+    """A registered app. Anybody can register any name, and most apps register once per device."""
 
     id = models.BigIntegerField(primary_key=True)
     client_id = models.CharField(max_length=64, unique=True)
@@ -20,9 +20,9 @@ class App(models.Model):
     name = models.CharField(max_length=MAX_APP_NAME_LENGTH)
     website = models.TextField(blank=True)
     redirect_uris = models.JSONField()
-    # the most that it may ask for: words of `common.scopes`, separated by spaces
+    # the widest scopes that it may request: names from `common.scopes`, separated by spaces
     scope = models.TextField()
-    # it has had a token, so it is kept: apps do not register again
+    # An app that has had a token is kept, because apps do not register again
     was_used = models.BooleanField(default=False)
 
     class Meta:
@@ -52,12 +52,12 @@ class AppCode(models.Model):
 
 
 class Grant(models.Model):
-    """An app's token. It is valid while the row exists and the user's epoch is this one."""
+    """An app's token. It is valid while the row exists and the user's epoch matches."""
 
     id = models.BigIntegerField(primary_key=True)
     digest = models.CharField(max_length=64, unique=True)
     app = models.ForeignKey(App, models.DO_NOTHING, "+", db_constraint=False, db_index=False)
-    # null for a token of the app itself, which reads as a guest and can register accounts
+    # null for a token of the app itself, which reads anonymously and can register accounts
     user = models.ForeignKey(
         User, models.DO_NOTHING, "+", null=True, db_constraint=False, db_index=False
     )
@@ -65,7 +65,7 @@ class Grant(models.Model):
     scope = models.TextField()
     # exact to about an hour
     used_at = models.DateTimeField()
-    # of the code and the PKCE verifier that it was issued for, or empty
+    # the digest of the code and the PKCE verifier that the token was issued for, or empty
     code_digest = models.CharField(max_length=64, blank=True, db_default="")
 
     class Meta:
@@ -79,10 +79,10 @@ class Grant(models.Model):
 
     @property
     def family(self) -> str:
-        """Of the access tokens with which a gateway acts for the app."""
+        """The family of the access tokens with which a gateway acts for the app."""
         return f"grant{self.id}"
 
     @staticmethod
     def find_id_of(family: str) -> int | None:
-        """None for the family of a log-in."""
+        """Returns the id of a token family's grant, or None if the family belongs to a log-in."""
         return parse_id(family.removeprefix("grant")) if family.startswith("grant") else None

@@ -16,7 +16,7 @@ class QueuedMail(models.Model):
     user_id = models.BigIntegerField(null=True, db_index=True)
     username = models.CharField(max_length=MAX_LENGTH)
     created_at = models.DateTimeField(default=timezone.now, db_index=True)
-    # no relay sends it before
+    # the earliest time at which a relay sends it
     try_at = models.DateTimeField(default=timezone.now, db_index=True)
     # the mail server got it once without confirming it
     was_unconfirmed = models.BooleanField(default=False, db_default=False)
@@ -31,7 +31,7 @@ class Alert(models.Model):
     user_id = models.BigIntegerField(primary_key=True)
     # when the newest work arrived
     asked_at = models.DateTimeField(null=True)
-    # no relay sends the next mail before; null while there is nothing new
+    # the earliest time for the next mail; null while there is nothing new
     due_at = models.DateTimeField(null=True, db_index=True)
     sent_at = models.DateTimeField(null=True)
 

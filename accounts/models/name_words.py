@@ -36,7 +36,9 @@ class LastWord(models.Func):
 
 
 class IsAmong(models.Func):
-    """As IN, for thousands of texts. Their number is hidden, so the planner keeps to the index."""
+    """Works like IN, for thousands of texts. It hides their number, so the planner uses the
+    index.
+    """
 
     template = "%(expressions)s::json)))"
     arg_joiner = " = ANY(ARRAY(SELECT json_array_elements_text("
@@ -61,7 +63,7 @@ class Words(models.Func):
 
 
 class HasPrefixes(models.Func):
-    """Whether each prefix begins one of the `Words`. For PostgreSQL only."""
+    """Tests whether each prefix begins one of the `Words`. It works only on PostgreSQL."""
 
     template = "%(expressions)s)"
     arg_joiner = " @@ to_tsquery('simple', "
@@ -69,7 +71,7 @@ class HasPrefixes(models.Func):
 
     def __init__(self, words: Words, prefixes: list[str]) -> None:
         escaped = (prefix.replace("\\", "\\\\").replace("'", "''") for prefix in prefixes)
-        super().__init__(words, models.Value(" & ".join(f"'{one}':*" for one in escaped)))
+        super().__init__(words, models.Value(" & ".join(f"'{prefix}':*" for prefix in escaped)))
 
 
 class WordIndex(models.Index):

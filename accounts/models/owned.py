@@ -16,13 +16,13 @@ MAX_LIST_NAME_LENGTH = 50
 
 
 class Owned(models.Model):
-    """Base of a row of which a user has a limited number. Writers lock the user."""
+    """The base of rows that are limited in number per user. Writers lock the user's row."""
 
     id = models.BigIntegerField(primary_key=True)
     user = models.ForeignKey(
         User, on_delete=models.DO_NOTHING, related_name="+", db_constraint=False, db_index=False
     )
-    # of the request that created the row; empty if it had no key
+    # These identify the request that created the row. They are empty if it had no key
     idempotency_key = models.TextField(blank=True, default="")
     request_digest = models.TextField(blank=True, default="")
 
@@ -39,19 +39,19 @@ class Filter(Owned):
     # as typed
     phrase = models.CharField(max_length=MAX_PHRASE_LENGTH)
     whole_word = models.BooleanField()
-    # words of `grpc_services.clients.filters.Context`, separated by spaces
+    # values of `grpc_services.clients.filters.Context`, separated by spaces
     contexts = models.TextField()
     # hide or warn
     action = models.TextField()
     # null means for ever
     until = models.DateTimeField(null=True, blank=True)
-    # a `FilterGroup`, whose contexts, action and end it has
+    # the `FilterGroup` whose contexts, action and expiry the filter shares
     group_id = models.BigIntegerField(null=True, blank=True)
 
     class Meta(Owned.Meta):
         indexes: ClassVar = [
             *Owned.Meta.indexes,
-            # finds those that have ended
+            # finds expired filters
             models.Index(fields=["until"], condition=~Q(until=None), name="accounts_filter_until"),
         ]
 
@@ -60,7 +60,7 @@ class Filter(Owned):
 
 
 class FilterGroup(Owned):
-    """Muted words that apps show under one title. It may have none yet."""
+    """Muted words that apps show under one title. A group may be empty."""
 
     title = models.CharField(max_length=MAX_PHRASE_LENGTH)
     # as in `Filter`

@@ -1,4 +1,4 @@
-"""The settings of a user that are no part of the profile. Most are for apps."""
+"""The settings of a user that are not part of the profile. Most are for apps."""
 
 from django.db import models
 
@@ -6,18 +6,18 @@ from accounts.models.users import User
 
 
 class Preferences(models.Model):
-    """A user who never changed any has no row."""
+    """A user's settings. The row exists only after the user has changed a setting."""
 
     user = models.OneToOneField(
         User, models.DO_NOTHING, primary_key=True, related_name="+", db_constraint=False
     )
-    # The defaults for the tweets that apps post. An empty text is none.
+    # The defaults for the tweets that apps post. An empty string means no default.
     visibility = models.CharField(max_length=9, blank=True, default="")
     sensitive = models.BooleanField(default=False)
     language = models.CharField(max_length=3, blank=True, default="")
     # false keeps the user out of others' suggestions, and their tweets out of the trends
     discoverable = models.BooleanField(default=True)
-    # the users whom this one no longer wants suggested, between spaces, the last one first
+    # the ids of dismissed suggestions, separated by spaces, newest first
     dismissed_ids = models.TextField(blank=True, default="", db_default="")
     # The entry of the feed that the user read last, how often that changed, and when.
     read_entry_id = models.BigIntegerField(null=True)

@@ -1,6 +1,6 @@
-"""How users stand to each other, and the hashtags that they follow.
+"""The relations between users, and the hashtags that they follow.
 
-No row has a foreign key constraint: the row of a deleted account goes at once, those of its
+No row has a foreign key constraint: the row of a deleted account is removed at once, and its
 relations later in batches.
 """
 
@@ -18,7 +18,7 @@ class Follow(models.Model):
 
     id = models.BigIntegerField(primary_key=True)
     # The indexes below serve both sides. Neither side has a foreign key constraint: the row of a
-    # deleted account goes at once, its follows later in batches.
+    # deleted account is removed at once, and its follows later in batches.
     follower = models.ForeignKey(
         User,
         on_delete=models.DO_NOTHING,
@@ -55,10 +55,10 @@ class Follow(models.Model):
 
 
 class Directed(models.Model):
-    """Base of a row by which one user stands to another. Its id has the time of its creation."""
+    """The base of a one-way relation between two users. Its id encodes its creation time."""
 
     id = models.BigIntegerField(primary_key=True)
-    # who made the row
+    # the user who created the relation
     user = models.ForeignKey(
         User, on_delete=models.DO_NOTHING, related_name="+", db_constraint=False, db_index=False
     )
@@ -93,7 +93,7 @@ class FollowRequest(Directed):
 
 
 class Block(Directed):
-    """Neither sees the other."""
+    """The user blocks the target, so neither sees the other."""
 
 
 class Mute(Directed):
@@ -107,7 +107,7 @@ class Mute(Directed):
     class Meta(Directed.Meta):
         indexes: ClassVar = [
             *Directed.Meta.indexes,
-            # finds those that have ended
+            # finds expired mutes
             models.Index(fields=["until"], condition=~Q(until=None), name="accounts_mute_until"),
         ]
 

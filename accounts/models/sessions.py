@@ -8,7 +8,7 @@ from django.utils import timezone
 class SpentRefresh(models.Model):
     """A used or revoked refresh token, or an ended family of refresh tokens.
 
-    Of concurrent requests with one token, the request that inserts the row gets the new pair.
+    If concurrent requests use one token, the request that inserts the row gets the new pair.
     """
 
     # the token's `jti`, or the `family_key` of a family
@@ -32,7 +32,7 @@ class Revocation(models.Model):
     Processes read the revocations from Redis, which can lose them: see `services.revocations`.
     """
 
-    # of the set in Redis: `of_user` or `of_family` of `common.http.revocation`
+    # the member of the Redis set, built by `of_user` or `of_family` in `common.http.revocation`
     member = models.CharField(primary_key=True, max_length=64)
     # the last of the tokens has expired by then: the row can be deleted
     expires_at = models.DateTimeField(db_index=True)
@@ -50,7 +50,7 @@ class ResetRequest(models.Model):
     # in lower case
     email = models.CharField(primary_key=True, max_length=254)
     asked_at = models.DateTimeField(default=timezone.now)
-    # no relay mails the link before
+    # the earliest time at which a relay mails the link
     try_at = models.DateTimeField(default=timezone.now, db_index=True)
     # the mail server got it once without confirming it
     was_unconfirmed = models.BooleanField(default=False, db_default=False)

@@ -37,7 +37,7 @@ _SEPARATOR = f"[{re.escape(SEPARATORS)}]"
 class EmailState(models.TextChoices):
     # Links for forgotten passwords go to confirmed and to assumed addresses.
     CONFIRMED = "confirmed"
-    # of accounts that are older than confirmations, or that a command created
+    # The account predates e-mail confirmation, or a command created it.
     ASSUMED = "assumed"
     UNCONFIRMED = "unconfirmed"
     # The address's owner took it off the account: see `accounts.usernames.placeholder_email`.
@@ -45,7 +45,7 @@ class EmailState(models.TextChoices):
 
 
 class Bytewise(Func):
-    """Compares texts by their bytes, so an index has those with the same beginning in one range."""
+    """Compares texts by their bytes, so texts with the same prefix form one range of an index."""
 
     template = '%(expressions)s COLLATE "C"'
 
@@ -62,24 +62,26 @@ class UserQuerySet(models.QuerySet["User"]):
     def staff_with(self, permission: str) -> "UserQuerySet":
         """Selects the active staff who have the permission. A user can appear more than once."""
         app, _, name = permission.partition(".")
-        has_it = Q(is_superuser=True)
+        has_permission = Q(is_superuser=True)
         for path in ("groups__permissions", "user_permissions"):
-            has_it |= Q(**{f"{path}__codename": name, f"{path}__content_type__app_label": app})
-        return self.active().filter(has_it, is_staff=True)
+            has_permission |= Q(
+                **{f"{path}__codename": name, f"{path}__content_type__app_label": app}
+            )
+        return self.active().filter(has_permission, is_staff=True)
 
     def named(self, username: str) -> "UserQuerySet":
-        """Ignores the case of the username."""
+        """Matches the username, ignoring case."""
         return self.alias(lower_username=Lower("username")).filter(lower_username=username.lower())
 
     def named_any(self, lower_names: Collection[str]) -> "UserQuerySet":
         return self.alias(lower_username=Lower("username")).filter(lower_username__in=lower_names)
 
     def with_email(self, email: str) -> "UserQuerySet":
-        """Ignores the case of the e-mail address."""
+        """Matches the e-mail address, ignoring case."""
         return self.alias(lower_email=Lower("email")).filter(lower_email=email.lower())
 
     def lock(self, *ids: int) -> dict[int, "User"]:
-        """The users that exist, by id. Locks their rows until the transaction ends.
+        """Locks the users' rows until the transaction ends, and returns the existing users by id.
 
         Every transaction that locks several users calls this: one order of locking (by id) excludes
         deadlocks.
@@ -108,9 +110,9 @@ class UserQuerySet(models.QuerySet["User"]):
         )
 
     def with_words(self, text: str, *, uses_index: bool = True) -> "UserQuerySet":
-        """Each word of the text begins a word of the username or display name, ignoring case."""
+        """Matches if each word begins a word of the username or display name, ignoring case."""
         prefixes = [word for word in re.split(_SEPARATOR, text) if word]
-        # A single letter matches too much of the index, and signs are not in it.
+        # A single letter matches too much of the index, and symbols are not in it.
         if not re.search(r"[^\W_][^ ._-]", text):
             return self.none()
         users = self.alias(names=_NAMES)
@@ -127,7 +129,7 @@ class UserQuerySet(models.QuerySet["User"]):
 
 class UserManager(BaseUserManager["User"].from_queryset(UserQuerySet)):  # type: ignore[misc]
     def is_taken(self, username: str) -> bool:
-        """Whether an account has or had this username."""
+        """Returns whether an account has or had this username."""
         return self.named(username).exists() or FormerUsername.is_former(username)
 
     def get_by_natural_key(self, username: str | None) -> "User":
@@ -173,7 +175,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     location = models.CharField(max_length=30, blank=True, default="", db_default="")
     # up to four pairs of a name and a value, as a JSON array of arrays
     fields = models.TextField(blank=True, default="", db_default="")
-    # copies of the profile's pictures, as JSON: see `grpc_services.clients.media`
+    # copies of the profile images, as JSON: see `grpc_services.clients.media`
     avatar = models.TextField(blank=True, default="", db_default="")
     header = models.TextField(blank=True, default="", db_default="")
     # approves its followers
@@ -182,14 +184,14 @@ class User(AbstractBaseUser, PermissionsMixin):
     unlocking = models.BooleanField(default=False, db_default=False)
     # only the user itself sees its followers and follows; their numbers stay public
     hides_follows = models.BooleanField(default=False, db_default=False)
-    # says of itself that a program writes its tweets
+    # the user declares that a program writes its tweets
     bot = models.BooleanField(default=False, db_default=False)
     # the users who may start a chat with this one: see `grpc_services.words.MessagesFrom`
     messages_from = models.CharField(max_length=9, default="everyone", db_default="everyone")
     # posted minus deleted tweets, updated by tweets' worker; briefly negative if a deletion is
     # counted before its creation
     num_tweets = models.BigIntegerField(default=0)
-    # the day of the newest tweet that `num_tweets` has counted, in UTC; a deletion leaves it
+    # the day of the newest tweet that `num_tweets` has counted, in UTC; deletions don't change it
     last_tweeted_on = models.DateField(null=True, blank=True)
     # rows of Follow with this user as `following`; updated in the transaction that writes the row
     num_followers = models.BigIntegerField(default=0)
@@ -238,7 +240,7 @@ class User(AbstractBaseUser, PermissionsMixin):
                 name="accounts_user_suspended",
             ),
             models.Index(fields=["-id"], condition=Q(is_staff=True), name="accounts_user_staff"),
-            # for the relay, which looks every two seconds
+            # for the relay, which polls every two seconds
             models.Index(
                 fields=["id"], condition=Q(unlocking=True), name="accounts_user_unlocking"
             ),
@@ -258,13 +260,13 @@ class User(AbstractBaseUser, PermissionsMixin):
 
     def check_password(self, raw_password: str | None) -> bool:
         """Every way of logging in calls this, so it also refuses the demo's public password."""
-        is_right = self._matches_password(raw_password)
-        return is_right and (settings.DEMO_LOGINS or not self.has_public_password)
+        is_correct = self._matches_password(raw_password)
+        return is_correct and (settings.DEMO_LOGINS or not self.has_public_password)
 
     def _matches_password(self, raw_password: str | None) -> bool:
         """Tries the composed form, then the password as typed, which older hashes may hold.
 
-        Rehashes a right password whose hash has an old form or cost. A wrong password that is not
+        Rehashes a correct password whose hash has an old form or cost. A wrong password that is not
         typed in composed form costs two hashes.
         """
         if raw_password is None:
@@ -294,7 +296,7 @@ class User(AbstractBaseUser, PermissionsMixin):
 
     @property
     def has_trusted_email(self) -> bool:
-        """Whether we take the reader of `email` for the account's owner."""
+        """Whether we trust that the account's owner reads the mailbox `email`."""
         return self.email_state in (EmailState.CONFIRMED, EmailState.ASSUMED)
 
     @property
@@ -304,7 +306,7 @@ class User(AbstractBaseUser, PermissionsMixin):
 
     @property
     def is_moderator(self) -> bool:
-        """Whether the queue of reports is open to this account. Only staff cost queries."""
+        """Whether the queue of reports is open to this account. It queries only for staff."""
         return self.is_staff and self.has_perm("moderation.view_case")
 
     @property

@@ -1,4 +1,4 @@
-"""What people can do with accounts, and with each other: see `operations.declaring`."""
+"""The API's operations on accounts and relations: see `operations.declaring`."""
 
 from accounts.operations.apps import (
     decide_app_request,

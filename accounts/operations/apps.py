@@ -23,7 +23,8 @@ from operations.declaring import NoToken, SignedIn, operation
 def list_apps(caller: SignedIn) -> Json:
     """List the apps that may use my account.
 
-    The last allowed first. An account has 100 tokens at most, so the list has no pages.
+    The most recently allowed app comes first. An account has 100 tokens at most, so the list has no
+    pages.
     """
     grants: dict[int, list[Grant]] = {}
     for grant in selectors.select_grants(caller.viewer_id).order_by("-id"):
@@ -35,7 +36,7 @@ def list_apps(caller: SignedIn) -> Json:
 def remove_app(caller: SignedIn, app_id: str) -> None:
     """Take back an app's access.
 
-    Its tokens stop working within five seconds. An app without access is no error.
+    Its tokens stop working within five seconds. The request also succeeds if the app has no access.
     """
     services.remove_app(user_id=caller.viewer_id, app_id=require_id(app_id, "app"))
 
@@ -56,7 +57,7 @@ def register_app(
 
 @operation("GET", internal=True, body=shapes.OAuthBody)
 def read_app_request(caller: NoToken, parameters: dict[str, str]) -> Json:
-    """The facts that the page of consent shows."""
+    """Returns the data for the consent page."""
     from accounts.oauth_server import Consent
 
     consent = Consent(parameters)
@@ -78,7 +79,7 @@ def decide_app_request(caller: SignedIn, parameters: dict[str, str], allow: bool
 
 @operation("POST", internal=True, rate="login", body=shapes.TokenRequestBody)
 def issue_app_token(caller: NoToken, parameters: dict[str, str], authorization: str) -> Json:
-    """The status and the body of the token endpoint's response, also of a refusal."""
+    """Returns the status and the body of the token endpoint's response, even for a refusal."""
     from accounts.oauth_server import respond_with_token
 
     response = respond_with_token(parameters, authorization=authorization, address=caller.address)
@@ -127,14 +128,14 @@ def _show_app(app: App) -> Json:
 
 
 def _show_allowed(grants: list[Grant]) -> Json:
-    """For the tokens of one app."""
+    """Merges the grants, which all belong to one app."""
     app = grants[0].app
-    allowed = SimpleNamespace(
+    allowed_app = SimpleNamespace(
         id=app.id,
         name=app.name,
         website=app.website or None,
-        scopes=dict.fromkeys(word for grant in grants for word in grant.scope.split()),
+        scopes=dict.fromkeys(scope for grant in grants for scope in grant.scope.split()),
         allowed_at=created_at(min(grant.id for grant in grants)),
         used_at=max(grant.used_at for grant in grants),
     )
-    return show(shapes.ALLOWED_APP, allowed)
+    return show(shapes.ALLOWED_APP, allowed_app)

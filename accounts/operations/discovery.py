@@ -28,16 +28,16 @@ _TAG = {"tag": "snow", "following": True}
 def suggest(caller: SignedIn, limit: int = DEFAULT_LIMIT) -> Json:
     """Whom I may want to follow.
 
-    Users whom those follow whom you follow. Leaves out whom you block, mute, follow or ask to
-    follow.
+    Suggests users who are followed by the users you follow. Leaves out users whom you block, mute,
+    follow or have asked to follow.
     """
-    found = selectors.suggest(caller.viewer_id, limit=limit)
-    return {"suggestions": list(map(show_suggestion, found))}
+    suggestions = selectors.suggest(caller.viewer_id, limit=limit)
+    return {"suggestions": list(map(show_suggestion, suggestions))}
 
 
 @operation("POST", internal=True, scope="write", body=DismissalBody)
 def dismiss_suggestion(caller: SignedIn, user_id: str) -> None:
-    """It does not tell whether the user exists."""
+    """Dismisses a suggestion, without revealing whether the user exists."""
     services.dismiss_suggestion(user_id=caller.viewer_id, target_id=require_id(user_id, "user"))
 
 
@@ -55,13 +55,13 @@ def search_people(
 ) -> Json:
     """Find users by their names.
 
-    For suggestions while one types. Users whom you follow come first. Names with one letter wrong
-    come after those that fit.
+    Use this for autocompletion. Users whom you follow come first. Names with one letter wrong
+    come after exact matches.
     """
-    found = selectors.find_people(
+    people = selectors.find_people(
         q, viewer_id=caller.viewer_id, limit=limit, only_followed=following == "true"
     )
-    return {"users": list(map(show_person, found))}
+    return {"users": list(map(show_person, people))}
 
 
 @operation(
@@ -79,9 +79,9 @@ def follow_tag(caller: SignedIn, tag: str) -> Json:
     Its public tweets, old and new, come into your feed. Case and accents do not matter. You can
     follow 100 hashtags.
     """
-    folded = require_hashtag(tag)
-    services.follow_tag(user_id=caller.viewer_id, tag=folded, name=tag)
-    return show_tag(folded, following=True)
+    folded_tag = require_hashtag(tag)
+    services.follow_tag(user_id=caller.viewer_id, tag=folded_tag, name=tag)
+    return show_tag(folded_tag, following=True)
 
 
 @operation(
@@ -94,9 +94,9 @@ def follow_tag(caller: SignedIn, tag: str) -> Json:
 )
 def unfollow_tag(caller: SignedIn, tag: str) -> Json:
     """Unfollow a hashtag."""
-    folded = require_hashtag(tag)
-    services.unfollow_tag(user_id=caller.viewer_id, tag=folded)
-    return show_tag(folded, following=False)
+    folded_tag = require_hashtag(tag)
+    services.unfollow_tag(user_id=caller.viewer_id, tag=folded_tag)
+    return show_tag(folded_tag, following=False)
 
 
 @operation(
@@ -110,7 +110,7 @@ def unfollow_tag(caller: SignedIn, tag: str) -> Json:
 def list_tags(caller: SignedIn) -> Json:
     """List the hashtags I follow.
 
-    The last one first.
+    The most recently followed hashtag comes first.
     """
     names = selectors.get_tag_names(caller.viewer_id)
     return {"tags": [show_tag(tag) | {"name": name} for tag, name in names.items()]}

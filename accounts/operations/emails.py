@@ -8,7 +8,7 @@ from accounts.services import emails
 from hydration.shapes import Json
 from operations.declaring import NoToken, SignedIn, operation
 
-# The problem with a `link` that is used again, for gateways.
+# The error message for a `link` that is used again. Gateways compare against it.
 ALREADY_CONFIRMED = emails.ALREADY_CONFIRMED
 
 _EMAIL = {"email": "alice@example.com", "email_state": "confirmed", "new_email": None}

@@ -26,10 +26,10 @@ _FILTER = example(shapes.FILTER)
 def list_filters(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
     """List my muted words.
 
-    The newest first, without those whose time is up.
+    The newest comes first. Expired words are left out.
     """
     page = selectors.list_filters(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
-    filters = [show(shapes.FILTER, one) for one in page.items]
+    filters = [show(shapes.FILTER, muted_word) for muted_word in page.items]
     return {"filters": filters, "next": format_cursor(page.next)}
 
 
@@ -48,8 +48,8 @@ def create_filter(
 ) -> Json:
     """Mute a word or phrase.
 
-    It is looked for in the text, the warning, the alt texts and the poll of a tweet and of the
-    tweet that it quotes. Your own tweets are never filtered. You can mute 200.
+    The phrase is matched against the text, the warning, the alt texts and the poll of a tweet and
+    of the tweet that it quotes. Your own tweets are never filtered. You can mute 200.
     """
     return _show(services.create_filter(user_id=caller.viewer_id, key=idempotency_key, **fields))
 
@@ -99,7 +99,7 @@ def list_filter_groups(caller: SignedIn) -> Json:
 
 @operation("POST", internal=True, scope="write", body=shapes.FilterGroupBody)
 def save_filter_group(caller: SignedIn, /, group_id: str | None = None, **fields: Any) -> Json:
-    """Without an id, it creates a group. Fields and phrases that are left out stay as they are."""
+    """Updates a group, or creates one if there is no id. Omitted fields and phrases are kept."""
     id = None if group_id is None else require_id(group_id, "filter")
     return {
         "group": _show_group(
@@ -121,7 +121,7 @@ def _show_group(group: selectors.Group) -> Json:
         "contexts": row.contexts.split(),
         "action": row.action,
         "until": row.until and format_time(row.until),
-        "filters": [_show(one)["filter"] for one in group.filters],
+        "filters": [_show(muted_word)["filter"] for muted_word in group.filters],
     }
 
 

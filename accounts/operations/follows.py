@@ -30,15 +30,15 @@ _FOLLOW = example(shapes.FOLLOW)
 def follow(caller: SignedIn, following_id: str) -> Json:
     """Follow a user.
 
-    Idempotent. A locked account must accept the request first: then `message` is `requested` and
-    `follow` is null. An account may follow a limited number of users (7,500 unless the operator
-    changes it); beyond that, the response is a 422.
+    The request is idempotent. A locked account must accept the request first: then `message` is
+    `requested` and `follow` is null. An account may follow a limited number of users (7,500 unless
+    the operator changes it); beyond that, the response is a 422.
     """
     target_id = require_id(following_id, "user")
-    made = services.follow(follower_id=caller.viewer_id, following_id=target_id)
-    if made is None:
+    row = services.follow(follower_id=caller.viewer_id, following_id=target_id)
+    if row is None:
         return {"message": "requested", "follow": None}
-    return {"message": "following", "follow": show_follow(selectors.as_follow(made))}
+    return {"message": "following", "follow": show_follow(selectors.as_follow(row))}
 
 
 @operation("DELETE /follow/{following_id}", tag="follows", scope="follow")
@@ -57,7 +57,8 @@ def unfollow(caller: SignedIn, following_id: str) -> None:
 def follow_user(caller: SignedIn, name: str) -> Json:
     """Follow a user, and get the user.
 
-    By id or username. Of a locked account, `relation.requested` is true until it accepts.
+    `name` is an id or a username. For a locked account, `relation.requested` is true until it
+    accepts.
     """
     return act(
         lambda user_id, target_id: services.follow(follower_id=user_id, following_id=target_id),
@@ -70,7 +71,7 @@ def follow_user(caller: SignedIn, name: str) -> Json:
 def unfollow_user(caller: SignedIn, name: str) -> Json:
     """Unfollow a user, and get the user.
 
-    By id or username. Also withdraws a request. Unfollowing twice is the same as once.
+    `name` is an id or a username. Also withdraws a request. Unfollowing twice is the same as once.
     """
 
     def write(user_id: int, target_id: int) -> None:
@@ -96,7 +97,7 @@ def list_followers(
 ) -> Json:
     """List my followers.
 
-    Newest follow first, each with its user.
+    The newest follow comes first. Each follow includes its user.
     """
     return _list_own("follower_id", caller, cursor, limit, with_suspended == "true")
 
@@ -117,7 +118,7 @@ def list_following(
 ) -> Json:
     """List the users I follow.
 
-    Newest follow first, each with its user.
+    The newest follow comes first. Each follow includes its user.
     """
     return _list_own("following_id", caller, cursor, limit, with_suspended == "true")
 
@@ -125,11 +126,16 @@ def list_following(
 def _list_own(
     listed: selectors.Side, caller: SignedIn, cursor: str | None, limit: int, with_suspended: bool
 ) -> Json:
-    me = caller.viewer_id
-    last = read_cursor(cursor)
+    viewer_id = caller.viewer_id
+    before_id = read_cursor(cursor)
     return show_follows(
         selectors.list_follows(
-            me, listed=listed, viewer_id=me, cursor=last, limit=limit, with_suspended=with_suspended
+            viewer_id,
+            listed=listed,
+            viewer_id=viewer_id,
+            cursor=before_id,
+            limit=limit,
+            with_suspended=with_suspended,
         )
     )
 
@@ -140,7 +146,8 @@ def list_followers_of(
 ) -> Json:
     """List a user's followers.
 
-    Newest follow first. It is empty if the user hides it, and leaves out users who hide theirs.
+    The newest follow comes first. The list is empty if the user hides it, and leaves out users who
+    hide theirs.
     """
     return _list_of("follower_id", caller, name, cursor, limit)
 
@@ -151,7 +158,8 @@ def list_following_of(
 ) -> Json:
     """List the users that a user follows.
 
-    Newest follow first. It is empty if the user hides it, and leaves out users who hide theirs.
+    The newest follow comes first. The list is empty if the user hides it, and leaves out users who
+    hide theirs.
     """
     return _list_of("following_id", caller, name, cursor, limit)
 
@@ -161,13 +169,13 @@ def _list_of(
 ) -> Json:
     viewer_id = caller.viewer_id
     user = selectors.get_person(name, viewer_id=viewer_id).user
-    last = read_cursor(cursor)
+    before_id = read_cursor(cursor)
     if not permissions.see_follows.allows(
         viewer_id=viewer_id, user_id=user.id, hides_follows=user.hides_follows
     ):
         return show_users(Page([], None))
     return show_users(
         selectors.list_follows(
-            user.id, listed=listed, viewer_id=viewer_id, cursor=last, limit=limit
+            user.id, listed=listed, viewer_id=viewer_id, cursor=before_id, limit=limit
         )
     )

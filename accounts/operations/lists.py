@@ -1,4 +1,4 @@
-"""Lists of people. Their tweets are an operation of feed."""
+"""Lists of people. The feed service serves their tweets."""
 
 from collections.abc import Sequence
 
@@ -33,7 +33,7 @@ def list_lists(
 ) -> Json:
     """My lists of people.
 
-    The newest first.
+    The newest list comes first.
     """
     page = selectors.list_lists(
         caller.viewer_id,
@@ -110,7 +110,7 @@ def list_members(
 ) -> Json:
     """The people on a list.
 
-    The last added first.
+    The most recently added member comes first.
     """
     page = selectors.list_members(
         require_id(list_id, "list"),
@@ -127,8 +127,8 @@ def list_members(
 def add_member(caller: SignedIn, list_id: str, name: str) -> Json:
     """Add a user to a list.
 
-    By id or username, followed or not. The user is not told. A list holds 500 people. A block takes
-    both users off each other's lists.
+    `name` is an id or a username. You need not follow the user, who is not notified. A list holds
+    500 people. A block takes both users off each other's lists.
     """
     return act(services.add_member, caller, name, list_id=require_id(list_id, "list"))
 
@@ -137,7 +137,7 @@ def add_member(caller: SignedIn, list_id: str, name: str) -> Json:
 def remove_member(caller: SignedIn, list_id: str, name: str) -> Json:
     """Take a user off a list.
 
-    A user who is not on it is no error.
+    The request also succeeds if the user is not on the list.
     """
     id = require_id(list_id, "list")
     return act(services.remove_member, caller, name, with_suspended=True, list_id=id)
@@ -148,7 +148,8 @@ def _show(row: PeopleList) -> Json:
 
 
 def _show_all(rows: Sequence[PeopleList]) -> list[Json]:
-    numbers = selectors.count_members([row.id for row in rows])
+    member_counts = selectors.count_members([row.id for row in rows])
     return [
-        {"id": str(row.id), "name": row.name, "num_members": numbers.get(row.id, 0)} for row in rows
+        {"id": str(row.id), "name": row.name, "num_members": member_counts.get(row.id, 0)}
+        for row in rows
     ]

@@ -19,36 +19,38 @@ def get_preferences(caller: SignedIn) -> Json:
 
 @operation("GET", internal=True, scope="read")
 def get_account_with_preferences(caller: SignedIn) -> Json:
-    user, own = selectors.get_own_settings(caller.viewer_id)
+    user, preferences = selectors.get_own_settings(caller.viewer_id)
     return {
         "user": show_user(user),
-        "preferences": _show_preferences(user, own),
+        "preferences": _show_preferences(user, preferences),
         "num_requests": selectors.count_requests(user.id) if user.locked else 0,
     }
 
 
-def _show_preferences(user: User, own: Json) -> Json:
-    """A locked account's default is never wider than its followers."""
-    return own | {"visibility": narrowest(own["visibility"], FOLLOWERS if user.locked else PUBLIC)}
+def _show_preferences(user: User, preferences: Json) -> Json:
+    """Narrows the default visibility of a locked account to its followers."""
+    return preferences | {
+        "visibility": narrowest(preferences["visibility"], FOLLOWERS if user.locked else PUBLIC)
+    }
 
 
 @operation("POST", internal=True, scope="write", body=shapes.PreferencesBody)
 def update_preferences(caller: SignedIn, /, **changes: str | bool | None) -> None:
-    given = {name: value for name, value in changes.items() if value is not None}
-    services.update_preferences(user_id=caller.viewer_id, **given)
+    values = {name: value for name, value in changes.items() if value is not None}
+    services.update_preferences(user_id=caller.viewer_id, **values)
 
 
 @operation("GET", internal=True, scope="read")
 def get_position(caller: SignedIn) -> Json:
-    """The place in the feed up to which the user has read, if an app has saved one."""
-    own = selectors.get_preferences(caller.viewer_id)
-    if own.read_at is None:
+    """Returns the place in the feed up to which the user has read, if an app has saved one."""
+    preferences = selectors.get_preferences(caller.viewer_id)
+    if preferences.read_at is None:
         return {"position": None}
-    saved_at = format_time(own.read_at)
+    saved_at = format_time(preferences.read_at)
     return {
         "position": {
-            "entry_id": str(own.read_entry_id),
-            "version": own.read_version,
+            "entry_id": str(preferences.read_entry_id),
+            "version": preferences.read_version,
             "saved_at": saved_at,
         }
     }

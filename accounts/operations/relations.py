@@ -1,4 +1,4 @@
-"""Blocks, mutes, notes and follow requests. Each action answers with the person."""
+"""Blocks, mutes, notes and follow requests. Each action responds with the other user."""
 
 from collections.abc import Callable
 
@@ -16,8 +16,8 @@ from operations.declaring import SignedIn
 def block(caller: SignedIn, name: str) -> Json:
     """Block a user.
 
-    By id or username. Neither of you sees the other then, and you no longer follow each other. The
-    user is not told.
+    `name` is an id or a username. Neither of you sees the other then, and you no longer follow each
+    other. The user is not notified.
     """
     return defend(services.block, caller, name)
 
@@ -26,7 +26,7 @@ def block(caller: SignedIn, name: str) -> Json:
 def unblock(caller: SignedIn, name: str) -> Json:
     """Unblock a user.
 
-    You do not follow each other again.
+    Earlier follows between you are not restored.
     """
     return defend(services.unblock, caller, name)
 
@@ -42,11 +42,11 @@ def mute(
 ) -> Json:
     """Mute a user.
 
-    By id or username. Your timelines leave out the user's tweets. The user is not told. Muting
-    again replaces the earlier mute.
+    `name` is an id or a username. Your timelines leave out the user's tweets. The user is not
+    notified. Muting again replaces the earlier mute.
     """
-    given = {"duration": duration, "notifications": notifications}
-    options = {option: value for option, value in given.items() if value is not None}
+    arguments = {"duration": duration, "notifications": notifications}
+    options = {option: value for option, value in arguments.items() if value is not None}
     return defend(services.mute, caller, name, **options)
 
 
@@ -66,7 +66,7 @@ def unmute(caller: SignedIn, name: str) -> Json:
 def write_note(caller: SignedIn, name: str, note: str) -> Json:
     """Write a note about a user.
 
-    By id or username. Only you can read it, in the user's `relation`.
+    `name` is an id or a username. Only you can read it, in the user's `relation`.
     """
     return defend(services.write_note, caller, name, note=note)
 
@@ -75,7 +75,7 @@ def write_note(caller: SignedIn, name: str, note: str) -> Json:
 def remove_follower(caller: SignedIn, name: str) -> Json:
     """Remove a follower.
 
-    By id or username. The user is not told, and may follow you again.
+    `name` is an id or a username. The user is not notified, and may follow you again.
     """
     return act(services.remove_follower, caller, name, with_suspended=True)
 
@@ -89,7 +89,7 @@ def remove_follower(caller: SignedIn, name: str) -> Json:
 def accept_request(caller: SignedIn, name: str) -> Json:
     """Accept a request to follow me.
 
-    By id or username. A 404 if the user does not ask to follow you.
+    `name` is an id or a username. The response is a 404 if the user does not ask to follow you.
     """
     return act(services.accept_request, caller, name)
 
@@ -100,7 +100,7 @@ def accept_request(caller: SignedIn, name: str) -> Json:
 def refuse_request(caller: SignedIn, name: str) -> Json:
     """Refuse a request to follow me.
 
-    By id or username. The user may ask again.
+    `name` is an id or a username. The user may ask again.
     """
     return act(services.refuse_request, caller, name, with_suspended=True)
 
@@ -114,7 +114,7 @@ def list_blocks(
 ) -> Json:
     """List the users I block.
 
-    The last one first. Only you can read the list.
+    The most recent comes first. Only you can read the list.
     """
     return _list(selectors.list_blocked, caller, cursor, limit, with_suspended)
 
@@ -128,7 +128,7 @@ def list_mutes(
 ) -> Json:
     """List the users I mute.
 
-    The last one first. Only you can read the list.
+    The most recent comes first. Only you can read the list.
     """
     return _list(selectors.list_muted, caller, cursor, limit, with_suspended)
 
@@ -144,7 +144,7 @@ def list_follow_requests(
 ) -> Json:
     """List the users who ask to follow me.
 
-    The last one first. Only you can read the list.
+    The most recent comes first. Only you can read the list.
     """
     return _list(selectors.list_requesters, caller, cursor, limit, with_suspended)
 
@@ -156,7 +156,9 @@ def _list(
     limit: int,
     with_suspended: str,
 ) -> Json:
-    last = read_cursor(cursor)
+    before_id = read_cursor(cursor)
     return show_people(
-        find(caller.viewer_id, cursor=last, limit=limit, with_suspended=with_suspended == "true")
+        find(
+            caller.viewer_id, cursor=before_id, limit=limit, with_suspended=with_suspended == "true"
+        )
     )

@@ -12,7 +12,7 @@ _CREDENTIALS = {"email": "alice@example.com", "password": "pass123"}
 
 
 def _find_session(body: Json) -> str | None:
-    """So users behind one address share no limit."""
+    """Returns the session to rate-limit by, so that users behind one IP address share no limit."""
     refresh = body.get("refresh")
     return tokens.find_session(refresh) if isinstance(refresh, str) else None
 
@@ -23,7 +23,7 @@ def _find_session(body: Json) -> str | None:
     rate="register",
     body=shapes.RegisterBody,
     response=shapes.SessionAnswer,
-    is_unfinished=lambda answer: "awaits_approval" in answer,
+    is_unfinished=lambda response: "awaits_approval" in response,
     unfinished_response=shapes.ApplicationAnswer,
     errors=[403, 409],
     request_example={"email": "alice@example.com", "username": "alice", "password": "pass123"},
@@ -40,8 +40,9 @@ def register(
 ) -> Json:
     """Register.
 
-    Where registration is by approval, the answer is a 202 without tokens. Where it is closed, the
-    answer is a 403. `GET /site` says which it is. An `invitation` admits you at once in both cases.
+    Where registration is by approval, the response is a 202 without tokens. Where it is closed, the
+    response is a 403. `GET /site` says which it is. An `invitation` admits you at once in both
+    cases.
     """
     session = services.register(
         email=email,
@@ -85,7 +86,7 @@ def log_in(caller: NoToken, email: str, password: str) -> Json:
 def log_in_suspended(caller: NoToken, email: str, password: str) -> Json:
     """Log in while suspended.
 
-    The token only reads and answers moderators' actions.
+    The token only allows reading and appealing moderators' actions.
     """
     token = services.log_in_suspended(email=email, password=password, address=caller.address)
     return {"token": token}
@@ -169,7 +170,7 @@ def change_password(caller: SignedIn, password: str, new_password: str) -> None:
 def forgot_password(caller: NoToken, email: str) -> None:
     """Get a link for a forgotten password.
 
-    By e-mail. The answer does not say whether the address has an account.
+    The link is sent by e-mail. The response does not say whether the address has an account.
     """
     services.forgot_password(email=email)
 

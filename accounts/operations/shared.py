@@ -1,4 +1,4 @@
-"""What the operations on people share: their declarations, and how they are carried out."""
+"""Decorators and helpers that the operations on other users share."""
 
 from collections.abc import Callable
 from typing import Any, Unpack
@@ -11,27 +11,27 @@ from hydration.shapes import Json
 from operations.declaring import Declare, Options, SignedIn, operation
 
 
-def changes_person(route: str, shown: Json, **options: Unpack[Options]) -> Declare:
-    """An operation on another user, which answers with that user: `shown` is an example."""
-    shared: Options = {
+def changes_person(route: str, user_example: Json, **options: Unpack[Options]) -> Declare:
+    """Declares an operation that acts on another user and responds with that user."""
+    defaults: Options = {
         "tag": "people",
         "scope": "follow",
         "response": shapes.UserAnswer,
-        "response_example": {"user": shown},
+        "response_example": {"user": user_example},
     }
-    return operation(route, **(shared | options))
+    return operation(route, **(defaults | options))
 
 
-def lists_people(route: str, shown: Json, **options: Unpack[Options]) -> Declare:
-    """An operation that answers with a page of users: `shown` is an example of one."""
-    shared: Options = {
+def lists_people(route: str, user_example: Json, **options: Unpack[Options]) -> Declare:
+    """Declares an operation that responds with a page of users."""
+    defaults: Options = {
         "tag": "people",
         "scope": "read",
         "query": PageQuery,
         "response": shapes.UsersAnswer,
-        "response_example": {"users": [shown], "next": None},
+        "response_example": {"users": [user_example], "next": None},
     }
-    return operation(route, **(shared | options))
+    return operation(route, **(defaults | options))
 
 
 def act(
@@ -43,14 +43,15 @@ def act(
     with_suspended: bool = False,
     **options: Any,
 ) -> Json:
+    """Calls `write` for the caller and the named user, and returns that user's JSON."""
     target_id = selectors.get_id(name, with_suspended=with_suspended)
     write(user_id=caller.viewer_id, target_id=target_id, **options)
-    found = selectors.get_profile(
+    person = selectors.get_profile(
         name, viewer_id=caller.viewer_id, was_defence=was_defence, with_suspended=with_suspended
     )
-    return {"user": show_person(found)}
+    return {"user": show_person(person)}
 
 
 def defend(write: Callable[..., object], caller: SignedIn, name: str, **options: Any) -> Json:
-    """Also works on a suspended account, and on one that blocks the caller."""
+    """Works like `act`, even on a user who is suspended or blocks the caller."""
     return act(write, caller, name, was_defence=True, with_suspended=True, **options)

@@ -43,7 +43,7 @@ def get_site(caller: OptionalAuth, invitation: str = "") -> Json:
 def count_waiting(caller: SignedIn) -> Json:
     """Count the work that waits for me as a moderator.
 
-    Each number counts up to 1,000.
+    Each number is capped at 1,000.
     """
     user = selectors.get_account(caller.viewer_id)
     permissions.count_waiting.check(is_staff=user.is_staff)
@@ -52,5 +52,5 @@ def count_waiting(caller: SignedIn) -> Json:
 
 @operation("GET", internal=True, scope="read", is_counted=False)
 def count_totals(caller: NoToken) -> Json:
-    """The numbers of accounts and tweets, up to an hour old."""
+    """Returns the numbers of accounts and tweets, up to an hour old."""
     return selectors.count_totals()

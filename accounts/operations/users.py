@@ -72,7 +72,7 @@ def delete_account(caller: SignedIn, password: str) -> None:
 def get_user(caller: OptionalAuth, name: str, with_suspended: str = "false") -> Json:
     """Get a user.
 
-    By id or by username, ignoring case.
+    `name` is an id or a username. Case does not matter.
     """
     person = selectors.get_profile(
         name, viewer_id=caller.viewer_id, with_suspended=with_suspended == "true"
@@ -97,26 +97,26 @@ def look_up_users(caller: OptionalAuth, ids: str = "", usernames: str = "") -> b
     """
     user_ids = list(dict.fromkeys([*read_ids(ids), *_find_ids(usernames)]))
     people = load_people(user_ids, viewer_id=caller.viewer_id, needs_all=True)
-    visible = (people.show(id) for id in user_ids if people.may_see(None, author_id=id))
-    return b'{"users":[%b]}' % b",".join(visible)
+    fragments = (people.show(id) for id in user_ids if people.may_see(None, author_id=id))
+    return b'{"users":[%b]}' % b",".join(fragments)
 
 
 @operation("GET", internal=True, scope="read", query=ProfilesQuery)
 def look_up_profiles(caller: OptionalAuth, ids: list[str]) -> Json:
-    """As `get_user`, for several ids. It leaves out those for which that is a 404."""
+    """Works like `get_user` for several ids, and leaves out the ids that would be a 404."""
     people = selectors.get_profiles(list(map(int, ids)), viewer_id=caller.viewer_id)
     return {"users": list(map(show_person, people))}
 
 
 @operation("GET", internal=True, scope="read", query=ProfilesQuery, is_counted=False)
 def get_public_profiles(caller: NoToken, ids: list[str]) -> Json:
-    """The profiles as a guest sees them, for the authors that another response has named."""
+    """Returns the profiles of another response's authors, as an anonymous visitor sees them."""
     return {"users": list(map(show_user, selectors.get_users(list(map(int, ids))).values()))}
 
 
 @operation("GET", internal=True, scope="read")
 def count_follow_requests(caller: SignedIn) -> Json:
-    """Only gateways of format 4 call it, during an upgrade."""
+    """Exists only for gateways of format 4, which call it during an upgrade."""
     return {"num_requests": selectors.count_requests(caller.viewer_id)}
 
 

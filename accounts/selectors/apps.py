@@ -9,12 +9,14 @@ from common.errors import Unauthenticated
 
 
 def digest_of(secret: str) -> str:
-    """The secrets are random, so they need no slow hash."""
+    """Hashes a secret. The secrets are random, so they need no slow hash."""
     return sha256(secret.encode()).hexdigest()
 
 
 def get_grant(token: str) -> Grant:
-    """With its app and user. Raises `Unauthenticated` unless the token is valid."""
+    """Returns the token's grant with its app and user. Raises `Unauthenticated` unless the token is
+    valid.
+    """
     is_valid = Q(user=None) | Q(epoch=F("user__session_epoch"), user__suspended_at=None)
     grant = (
         Grant.objects.select_related("app", "user")
@@ -27,7 +29,7 @@ def get_grant(token: str) -> Grant:
 
 
 def select_grants(user_id: int) -> QuerySet[Grant]:
-    """The user's valid grants, with their apps."""
+    """Returns the user's valid grants, with their apps."""
     return Grant.objects.select_related("app").filter(
         user_id=user_id, epoch=F("user__session_epoch")
     )

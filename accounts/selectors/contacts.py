@@ -1,4 +1,4 @@
-"""Reads the facts that decide about messages between a viewer and some users."""
+"""Reads the facts that decide whether a viewer can exchange direct messages with other users."""
 
 from collections.abc import Collection
 from datetime import datetime
@@ -12,18 +12,18 @@ from grpc_services.clients.contacts import Contact
 
 
 def get_contacts(viewer_id: int, user_ids: Collection[int]) -> dict[int, Contact]:
-    """One contact per id, unknown ids included, in three queries at most."""
+    """Returns one contact per id, unknown ids included, in three queries at most."""
     rows = User.objects.filter(id__in=user_ids).values_list("id", "suspended_at", "messages_from")
     users = list(rows)
     relations = get_relations(viewer_id, user_ids)
     # A deleted account's blocks are deleted later, and count for nothing until then.
     blocked_at = _date_blocks(viewer_id, [id for id, *_ in users if relations[id].is_blocked])
-    takes = {id: senders for id, suspended_at, senders in users if suspended_at is None}
+    allowed_senders = {id: senders for id, suspended_at, senders in users if suspended_at is None}
     return {
         id: Contact(
-            is_gone=id not in takes,
+            is_gone=id not in allowed_senders,
             blocked_at=blocked_at.get(id),
-            refuses_new_chats=takes.get(id) == "following" and not relation.followed_by,
+            refuses_new_chats=allowed_senders.get(id) == "following" and not relation.followed_by,
             following=relation.following,
         )
         for id, relation in relations.items()
@@ -31,7 +31,7 @@ def get_contacts(viewer_id: int, user_ids: Collection[int]) -> dict[int, Contact
 
 
 def _date_blocks(viewer_id: int, user_ids: Collection[int]) -> dict[int, datetime]:
-    """The time of the older block, if there is one in each direction."""
+    """Returns when each block began. For a mutual block, the earlier time counts."""
     blocks = Block.objects.filter(
         Q(user_id=viewer_id, target_id__in=user_ids) | Q(user_id__in=user_ids, target_id=viewer_id)
     )

@@ -23,15 +23,15 @@ def find_follow_drift(*, after_id: int = 0, limit: int = 1000) -> Page[Drift]:
 
 def follow_drift(users: Sequence[models.User]) -> list[Drift]:
     ids = [user.id for user in users]
-    counted = {
+    actual_counts = {
         "num_followers": _count_by("following_id", ids),
         "num_following": _count_by("follower_id", ids),
     }
-    return find_drift("user", users, counted)
+    return find_drift("user", users, actual_counts)
 
 
 def list_num_tweets(*, after_id: int, limit: int) -> list[tuple[int, int]]:
-    """The ids of the next users, each with its stored `num_tweets`."""
+    """Returns the ids of the next users, each with its stored `num_tweets`."""
     users = models.User.objects.filter(id__gt=after_id).order_by("id")
     return list(users.values_list("id", "num_tweets")[:limit])
 

@@ -13,7 +13,7 @@ from grpc_services.clients.filters import Action, Filter
 
 
 class Group(NamedTuple):
-    row: models.FilterGroup  # unsaved for a phrase outside any group, whose id it has
+    row: models.FilterGroup  # for an ungrouped phrase, an unsaved row with the phrase's id
     filters: list[models.Filter]  # the oldest first
 
 
@@ -29,35 +29,41 @@ def as_filter(row: models.Filter) -> Filter:
 
 
 def get_filter(filter_id: int, *, user_id: int) -> models.Filter:
-    """Raises `NotFound` unless it is the user's."""
+    """Raises `NotFound` unless the user owns the filter."""
     row = _current().filter(id=filter_id).first()
     permissions.use_filter.check(user_id=user_id, owner_id=row.user_id if row else None)
-    assert row is not None  # refused by the rule
+    assert row is not None  # the rule refuses None
     return row
 
 
 def list_filters(user_id: int, *, cursor: int | None, limit: int) -> Page[Filter]:
-    """The newest first."""
+    """Returns a page of the user's unexpired filters, newest first."""
     rows = _current().filter(user_id=user_id, id__lt=cursor or MAX_ID).order_by("-id")
-    return cut(list(map(as_filter, rows[: limit + 1])), limit, key=lambda one: one.id)
+    return cut(list(map(as_filter, rows[: limit + 1])), limit, key=lambda muted_word: muted_word.id)
 
 
 def list_filter_groups(user_id: int) -> list[Group]:
-    """The newest first, without those whose time is up. A lone phrase is a group of its own."""
+    """Returns the unexpired groups, newest first. An ungrouped phrase forms its own group."""
     rows = models.FilterGroup.objects.filter(_is_current(), user_id=user_id)
     groups = {row.id: Group(row, []) for row in rows}
-    for one in _current().filter(user_id=user_id).order_by("id"):
-        if one.group_id in groups:
-            groups[one.group_id].filters.append(one)
+    for muted_word in _current().filter(user_id=user_id).order_by("id"):
+        if muted_word.group_id in groups:
+            groups[muted_word.group_id].filters.append(muted_word)
         else:
-            shared = {"contexts": one.contexts, "action": one.action, "until": one.until}
-            row = models.FilterGroup(id=one.id, user_id=user_id, title=one.phrase, **shared)
-            groups.setdefault(one.id, Group(row, [])).filters.append(one)
+            shared_fields = {
+                "contexts": muted_word.contexts,
+                "action": muted_word.action,
+                "until": muted_word.until,
+            }
+            row = models.FilterGroup(
+                id=muted_word.id, user_id=user_id, title=muted_word.phrase, **shared_fields
+            )
+            groups.setdefault(muted_word.id, Group(row, [])).filters.append(muted_word)
     return [groups[id] for id in sorted(groups, reverse=True)]
 
 
 def find_filters(user_ids: Collection[int]) -> QuerySet[models.Filter]:
-    """The newest first, with those that have ended and are not deleted yet."""
+    """Returns the users' filters, newest first, including expired filters not yet deleted."""
     return models.Filter.objects.filter(user_id__in=user_ids).order_by("-id")
 
 

@@ -39,9 +39,9 @@ def as_follow(row: models.Follow) -> Follow:
 
 
 def find_follows_version(user_id: int) -> int | None:
-    """The version of the user's follows, or None without an account.
+    """Returns the version of the user's follows, or None without an account.
 
-    Read it before the follows: then it is theirs or older, never newer.
+    Read it before the follows: then it is never newer than they are.
     """
     rows = fetch(
         "accounts", "SELECT follows_version FROM accounts_user WHERE id = %(id)s", id=user_id
@@ -59,21 +59,21 @@ def get_follows(
     with_suspended: bool = False,
     only_shown: bool = False,
 ) -> Page[Follow]:
-    """The follows of the user's followers or the user's own, newest first.
+    """Returns a page of the follows to or from the user, newest first.
 
     Leaves out the users whom blocks hide from the viewer. With `only_shown`, it also leaves out
-    those who hide their follows, apart from the viewer.
+    users who hide their follows, apart from the viewer.
     """
     rows = _select(user_id, listed, viewer_id, cursor, with_suspended=with_suspended)
     if only_shown:
-        is_shown = Q((f"{listed.removesuffix('_id')}__hides_follows", False))
-        rows = rows.filter(is_shown | Q((listed, viewer_id or 0)))
-    found = rows.values("id", "follower_id", "following_id", "created_at")
-    return cut([Follow(**row) for row in found[: limit + 1]], limit, key=lambda follow: follow.id)
+        is_public = Q((f"{listed.removesuffix('_id')}__hides_follows", False))
+        rows = rows.filter(is_public | Q((listed, viewer_id or 0)))
+    values = rows.values("id", "follower_id", "following_id", "created_at")
+    return cut([Follow(**row) for row in values[: limit + 1]], limit, key=lambda follow: follow.id)
 
 
 def list_ids(user_id: int, *, listed: Side, cursor: int | None, limit: int) -> Page[int]:
-    """The users of a page of `get_follows`, which are quicker to read."""
+    """Works like `get_follows`, but returns only the user ids, which is faster."""
     rows = _select(user_id, listed, None, cursor).values_list("id", listed)
     page = cut(list(rows[: limit + 1]), limit, key=lambda row: row[0])
     return Page([id for _, id in page.items], page.next)
@@ -88,10 +88,11 @@ def list_follows(
     limit: int,
     with_suspended: bool = False,
 ) -> Page[ListedFollow]:
-    """A page of the user's followers or followed users, in at most four queries.
+    """Returns a page of the user's followers or followed users, in at most four queries.
 
-    Skips users who are deleted or suspended after the first query. Only the user's own lists have
-    those who hide their follows, because a hidden list could be pieced together from the others.
+    Skips users who are deleted or suspended after the first query. Only the user's own lists
+    include users who hide their follows, because a hidden list could be pieced together from the
+    others.
     """
     page = get_follows(
         user_id,
@@ -104,12 +105,12 @@ def list_follows(
     )
     ids = [getattr(follow, listed) for follow in page.items]
     people = get_people(ids, viewer_id=viewer_id, with_suspended=with_suspended)
-    shown = [
+    items = [
         ListedFollow(follow=follow, person=people[id])
         for follow, id in zip(page.items, ids, strict=True)
         if id in people
     ]
-    return Page(shown, page.next)
+    return Page(items, page.next)
 
 
 def _select(
@@ -120,9 +121,9 @@ def _select(
     *,
     with_suspended: bool = False,
 ) -> QuerySet[models.Follow]:
-    own = "following_id" if listed == "follower_id" else "follower_id"
+    user_side = "following_id" if listed == "follower_id" else "follower_id"
     is_active = {} if with_suspended else {f"{listed.removesuffix('_id')}__suspended_at": None}
-    rows = newest_of(models.Follow.objects.filter(**is_active), own, user_id)
+    rows = newest_of(models.Follow.objects.filter(**is_active), user_side, user_id)
     rows = without_blocked(rows, listed=listed, viewer_id=viewer_id)
     return rows if cursor is None else rows.filter(id__lt=cursor)
 
@@ -130,24 +131,27 @@ def _select(
 def get_follower_ids(
     user_id: int, *, other_ids: Collection[int], after_id: int, limit: int
 ) -> tuple[Page[int], dict[int, list[int]]]:
-    """A page of the user's follower ids, and with the first page all those of others; ascending.
+    """Returns a page of the user's follower ids, ascending. With the first page, it also returns
+    all follower ids of the users in `other_ids`.
 
     Reads at most `limit + 1` follows by one query. Leaves out others with a lower id than the user,
     and those whose followers do not all fit. Includes suspended followers, whose timelines stay up
     to date.
     """
-    asked = [user_id] if after_id else [id for id in {user_id, *other_ids} if id >= user_id]
-    found = _read_follower_ids(asked, after_id=after_id, limit=limit + 1)
-    is_cut_off = sum(map(len, found.values())) > limit
-    incomplete_id = max(found) if is_cut_off else MAX_ID + 1
-    page = cut(found.get(user_id, []), limit, key=lambda id: id)
-    return page, {id: found.get(id, []) for id in sorted(asked) if user_id < id < incomplete_id}
+    user_ids = [user_id] if after_id else [id for id in {user_id, *other_ids} if id >= user_id]
+    followers_by_user = _read_follower_ids(user_ids, after_id=after_id, limit=limit + 1)
+    is_cut_off = sum(map(len, followers_by_user.values())) > limit
+    incomplete_id = max(followers_by_user) if is_cut_off else MAX_ID + 1
+    page = cut(followers_by_user.get(user_id, []), limit, key=lambda id: id)
+    return page, {
+        id: followers_by_user.get(id, []) for id in sorted(user_ids) if user_id < id < incomplete_id
+    }
 
 
 def _read_follower_ids(
     user_ids: Collection[int], *, after_id: int, limit: int
 ) -> dict[int, list[int]]:
-    """The followers by user, from the first follows in order of both ids.
+    """Returns the followers by user, from the first follows in order of both ids.
 
     The database joins the ids of a user's followers to one text, because a row for each id takes
     psycopg2 and Python five times as long.
@@ -177,12 +181,14 @@ def get_tag_follower_ids(
     after_id: int,
     limit: int,
 ) -> Page[tuple[int, int]]:
-    """The users above `after_id` who followed one of the hashtags before the id, ascending.
+    """Returns the users above `after_id` who followed one of the hashtags before the id, ascending.
 
-    All such users, or those in `among`; each with the id of the first such follow.
+    `among` restricts the users. Each user comes with the id of their first such follow.
     """
-    storable = [tag for tag in tags if "\0" not in tag]
-    rows = models.TagFollow.objects.filter(tag__in=storable, id__lt=before_id, user_id__gt=after_id)
+    valid_tags = [tag for tag in tags if "\0" not in tag]
+    rows = models.TagFollow.objects.filter(
+        tag__in=valid_tags, id__lt=before_id, user_id__gt=after_id
+    )
     if among is not None:
         rows = rows.filter(user_id__in=among)
     follows = rows.order_by("user_id").values_list("user_id").annotate(Min("id"))
@@ -190,22 +196,22 @@ def get_tag_follower_ids(
 
 
 def find_followed_tags(tags: Collection[str]) -> list[str]:
-    """Those of the hashtags that anyone follows."""
-    storable = [(tag,) for tag in tags if "\0" not in tag]
+    """Returns the given hashtags that have at least one follower."""
+    valid_tags = [(tag,) for tag in tags if "\0" not in tag]
     statement = """
         WITH asked (tag) AS ({rows}) SELECT tag FROM asked
         WHERE EXISTS (SELECT 1 FROM accounts_tagfollow WHERE accounts_tagfollow.tag = asked.tag)
     """
-    return [tag for (tag,) in execute_with_values("accounts", statement, storable)]
+    return [tag for (tag,) in execute_with_values("accounts", statement, valid_tags)]
 
 
 def get_followed_tags(user_id: int) -> dict[str, int]:
-    """The id of the follow by hashtag, newest first."""
+    """Maps each hashtag that the user follows to the id of the follow, newest first."""
     rows = models.TagFollow.objects.filter(user_id=user_id).order_by("-id")
     return dict(rows.values_list("tag", "id")[:MAX_TAGS])
 
 
 def get_tag_names(user_id: int) -> dict[str, str]:
-    """How the user wrote each followed hashtag, newest first."""
+    """Returns how the user wrote each followed hashtag, newest first."""
     rows = models.TagFollow.objects.filter(user_id=user_id).order_by("-id")
     return {tag: name or tag for tag, name in rows.values_list("tag", "name")[:MAX_TAGS]}

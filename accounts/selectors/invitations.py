@@ -1,4 +1,4 @@
-"""Finds the invitations whose makers have lost the right to invite."""
+"""Finds the invitations whose creators have lost the right to invite."""
 
 from django.db.models import Exists, OuterRef
 from django.db.models.functions import Lower
@@ -8,8 +8,8 @@ from accounts.selectors.waiting import APPROVES
 
 
 def is_unauthorized() -> Exists:
-    """Builds the condition that an invitation's maker has an account, but may not invite."""
+    """Builds the condition that an invitation's creator has an account, but may not invite."""
     users = User.objects.alias(lower_username=Lower("username"))
-    maker = users.filter(lower_username=Lower(OuterRef("created_by")))
+    creator = users.filter(lower_username=Lower(OuterRef("created_by")))
     may_invite = User.objects.staff_with(APPROVES).filter(id=OuterRef("id"))
-    return Exists(maker.exclude(Exists(may_invite)))
+    return Exists(creator.exclude(Exists(may_invite)))

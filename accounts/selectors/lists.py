@@ -12,26 +12,26 @@ from common.ids import MAX_ID
 
 
 def get_list(list_id: int, *, user_id: int) -> PeopleList:
-    """Raises `NotFound` unless it is the user's."""
+    """Raises `NotFound` unless the user owns the list."""
     row = PeopleList.objects.filter(id=list_id).first()
     permissions.use_list.check(user_id=user_id, owner_id=row.user_id if row else None)
-    assert row is not None  # refused by the rule
+    assert row is not None  # the rule refuses None
     return row
 
 
 def list_lists(
     user_id: int, *, member_id: int | None, cursor: int | None, limit: int
 ) -> Page[PeopleList]:
-    """The newest first. `member_id` leaves out the lists without that user."""
+    """Returns the user's lists, newest first. `member_id` selects the lists with that member."""
     rows = PeopleList.objects.filter(user_id=user_id, id__lt=cursor or MAX_ID)
     if member_id is not None:
-        places = ListMember.objects.filter(user_id=user_id, target_id=member_id)
-        rows = rows.filter(id__in=places.values("list_id"))
+        memberships = ListMember.objects.filter(user_id=user_id, target_id=member_id)
+        rows = rows.filter(id__in=memberships.values("list_id"))
     return cut(list(rows.order_by("-id")[: limit + 1]), limit, key=lambda row: row.id)
 
 
 def count_members(list_ids: Collection[int]) -> dict[int, int]:
-    """By list, without empty ones."""
+    """Returns the number of members by list id. Empty lists are left out."""
     return dict(_members(list_ids).values_list("list_id").annotate(Count("id")))
 
 
@@ -49,7 +49,7 @@ def list_members(
     limit: int,
     with_suspended: bool = False,
 ) -> Page[Person]:
-    """The last added first."""
+    """Returns a page of the list's members, most recently added first."""
     get_list(list_id, user_id=user_id)
     rows = ListMember.objects.filter(list_id=list_id)
     if among is not None:

@@ -18,10 +18,10 @@ from accounts.usernames import MAX_LENGTH
 
 # One edit turns a shorter text into too many names.
 _SHORTEST = 3
-# Users that are read from each index.
+# The number of users that are read from each index.
 _CANDIDATES = 50
 
-# A wrong or missing letter is one of an alphabet that the text uses.
+# A wrong or missing letter is assumed to come from an alphabet that the text uses.
 _ALPHABETS = (
     f"{string.ascii_lowercase}{string.digits}_.-'áàâãäåæçćčéèêëęěğíîïıłñńóôõöøřśšşßúüýżž",
     "абвгдеёжзийклмнопрстуфхцчшщъыьэюяєіїґ",
@@ -29,7 +29,7 @@ _ALPHABETS = (
     "ابتثجحخدذرزسشصضطظعغفقكلمنهويءآأإةىپچژکگی",
     "אבגדהוזחטיכךלמםנןסעפףצץקרשת",
 )
-# Each has an index.
+# Each of these expressions has an index.
 _NAMES = (
     Lower("username"),
     Bytewise(Lower("display_name")),
@@ -40,7 +40,7 @@ _SEPARATOR = re.compile(f"[{re.escape(SEPARATORS)})]")
 
 
 def find_misspelt(text: str, *, viewer_id: int) -> list[int]:
-    """The ids of followed users, then of others; each kind by its number of followers.
+    """Returns the matching ids: followed users first, then by number of followers.
 
     Compares the username, the display name, and its first and last word; for followed users, every
     word.
@@ -49,21 +49,26 @@ def find_misspelt(text: str, *, viewer_id: int) -> list[int]:
         return []
     spellings = set(_respell(text.lower()))
     followed = _find_followed(spellings, viewer_id)
-    found = dict(followed)
+    follower_counts = dict(followed)
     for users in look_up(spellings):
-        found.update(users.values_list("id", "num_followers"))
-    return sorted(found, key=lambda id: (id not in followed, -found[id], id))
+        follower_counts.update(users.values_list("id", "num_followers"))
+    return sorted(follower_counts, key=lambda id: (id not in followed, -follower_counts[id], id))
 
 
 def look_up(spellings: set[str]) -> Iterator[UserQuerySet]:
-    """A query for each index. Its order keeps the database from reading the table instead."""
-    texts = [*spellings, *(_capitalise(one) for one in spellings if not one.isascii())]
+    """Yields a query for each index. Its order keeps the database from reading the table
+    instead.
+    """
+    texts = [
+        *spellings,
+        *(_capitalise(spelling) for spelling in spellings if not spelling.isascii()),
+    ]
     for name in _NAMES:
         yield User.objects.active().filter(IsAmong(name, texts)).order_by(name)[:_CANDIDATES]
 
 
 def _find_followed(spellings: set[str], viewer_id: int) -> dict[int, int]:
-    """The number of followers by user."""
+    """Maps each matching user whom the viewer follows to that user's number of followers."""
     followed = Follow.objects.filter(follower_id=viewer_id).values("following_id")
     users = User.objects.active().filter(id__in=followed)[: settings.MAX_FOLLOWING]
     rows = users.values_list("id", "num_followers", "username", "display_name")
@@ -76,10 +81,12 @@ def _find_followed(spellings: set[str], viewer_id: int) -> dict[int, int]:
 
 
 def _respell(text: str) -> Iterator[str]:
-    """The texts that one edit makes of it. The shortest texts keep all their letters."""
-    letters = " " + "".join(one for one in _ALPHABETS if not set(one).isdisjoint(text))
-    for at in range(len(text) + 1):
-        before, after = text[:at], text[at:]
+    """Yields the texts that are one edit away. The shortest texts keep all their letters."""
+    letters = " " + "".join(
+        alphabet for alphabet in _ALPHABETS if not set(alphabet).isdisjoint(text)
+    )
+    for index in range(len(text) + 1):
+        before, after = text[:index], text[index:]
         yield from (before + letter + after for letter in letters)
         yield before + after[1:2] + after[:1] + after[2:]
         if len(text) > _SHORTEST:
@@ -88,5 +95,5 @@ def _respell(text: str) -> Iterator[str]:
 
 
 def _capitalise(text: str) -> str:
-    """A name after SQLite's `lower`, which leaves capitals outside ASCII as they are."""
+    """Returns the capitalised name as SQLite's `lower` leaves it: non-ASCII capitals remain."""
     return text.title().encode().lower().decode()

@@ -38,20 +38,20 @@ _OF_PROFILE = (
 
 
 def _show_profile(user: User) -> Row:
-    pictures = {name: media.load_one(getattr(user, name)) for name in ("avatar", "header")}
-    facts = orjson.loads(user.fields or "[]")
+    images = {name: media.load_one(getattr(user, name)) for name in ("avatar", "header")}
+    custom_fields = orjson.loads(user.fields or "[]")
     return {
         "id": str(user.id),
         **{name: getattr(user, name) for name in _OF_PROFILE},
-        "fields": [{"name": name, "value": value} for name, value in facts],
-        **{name: picture and show_picture(picture) for name, picture in pictures.items()},
+        "fields": [{"name": name, "value": value} for name, value in custom_fields],
+        **{name: image and show_picture(image) for name, image in images.items()},
     }
 
 
 def _people(model: Any, *columns: str, own: str = "user", other: str = "target") -> Source:
-    """The relations with the user in the column `own`."""
+    """Returns a source of the relations that have the exporting user in the column `own`."""
 
-    def show(row: Any) -> Row:
+    def serialize(row: Any) -> Row:
         person = getattr(row, other)
         return {
             "user_id": str(person.id),
@@ -63,22 +63,25 @@ def _people(model: Any, *columns: str, own: str = "user", other: str = "target")
     rows = model.objects.select_related(other).only(f"{other}__username", *columns)
     if other == "follower":
         rows = rows.filter(follower__suspended_at=None)
-    return Source(lambda id: rows.filter(**{own: id}), each(show))
+    return Source(lambda id: rows.filter(**{own: id}), each(serialize))
 
 
 def _show_lists(lists: Sequence[PeopleList]) -> Iterator[Row]:
     members = defaultdict(list)
-    rows = ListMember.objects.filter(list_id__in=[one.id for one in lists])
+    rows = ListMember.objects.filter(list_id__in=[people_list.id for people_list in lists])
     for list_id, id, name in rows.order_by("id").values_list(
         "list_id", "target", "target__username"
     ):
         members[list_id].append({"user_id": str(id), "username": name})
-    return ({"id": str(one.id), "name": one.name, "members": members[one.id]} for one in lists)
+    return (
+        {"id": str(people_list.id), "name": people_list.name, "members": members[people_list.id]}
+        for people_list in lists
+    )
 
 
-def _show_filter(muted: Filter) -> Row:
-    shown = {name: getattr(muted, name) for name in ("phrase", "whole_word", "action", "until")}
-    return shown | {"contexts": muted.contexts.split()}
+def _show_filter(muted_word: Filter) -> Row:
+    data = {name: getattr(muted_word, name) for name in ("phrase", "whole_word", "action", "until")}
+    return data | {"contexts": muted_word.contexts.split()}
 
 
 def _show_grant(grant: Grant) -> Row:
@@ -92,10 +95,10 @@ def _show_grant(grant: Grant) -> Row:
 
 
 def _show_preferences(own: Preferences) -> Row:
-    shown = {name: getattr(own, name) for name in ("sensitive", "language", "discoverable")}
+    data = {name: getattr(own, name) for name in ("sensitive", "language", "discoverable")}
     read_id = own.read_entry_id and str(own.read_entry_id)
     return {
-        "defaults": shown | {"visibility": own.visibility},
+        "defaults": data | {"visibility": own.visibility},
         "last_read_id": read_id,
         "dismissed_suggestions": list(map(str, own.dismissed)),
     }

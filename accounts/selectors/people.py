@@ -35,19 +35,19 @@ class Person:
 
     user: User
     relation: Relation | None
-    note: str | None = None  # the viewer's; None if it was not read
+    note: str | None = None  # the viewer's note; None if it was not read
     is_suspended: bool = False
 
 
 def get_id(name: str, *, with_suspended: bool) -> int:
-    """Finds by id or by username, and ignores blocks. Raises `NotFound`."""
+    """Finds a user by id or username, and ignores blocks. Raises `NotFound`."""
     return _get_named(name, with_suspended).user.id
 
 
 def get_person(
     name: str, *, viewer_id: int | None, was_defence: bool = False, with_suspended: bool = False
 ) -> Person:
-    """Finds by id or by username. Raises `NotFound`, also for a user who blocks the viewer."""
+    """Finds a user by id or username. Raises `NotFound`, also for a user who blocks the viewer."""
     person = _get_named(name, with_suspended and viewer_id is not None)
     if viewer_id is None:
         return person
@@ -59,7 +59,10 @@ def get_person(
 def get_profile(
     name: str, *, viewer_id: int | None, was_defence: bool = False, with_suspended: bool = False
 ) -> Person:
-    """As `get_person`, with the viewer's note. `was_defence` finds their blockers, too."""
+    """Works like `get_person`, and adds the viewer's note.
+
+    With `was_defence`, it also finds users who block the viewer.
+    """
     person = get_person(
         name, viewer_id=viewer_id, was_defence=was_defence, with_suspended=with_suspended
     )
@@ -72,7 +75,9 @@ def get_profile(
 def get_people(
     user_ids: Collection[int], *, viewer_id: int | None, with_suspended: bool = False
 ) -> dict[int, Person]:
-    """The users that exist, by id, with the viewer's relation to each: three queries at most."""
+    """Returns the users that exist, by id, with the viewer's relation to each: three queries at
+    most.
+    """
     users = get_users(user_ids)
     missing = set(user_ids) - users.keys() if with_suspended else ()
     suspended = {row.id: _empty(row.id, row.username) for row in get_accounts(missing)}
@@ -85,7 +90,9 @@ def get_people(
 
 
 def get_profiles(user_ids: Sequence[int], *, viewer_id: int | None) -> list[Person]:
-    """As `get_profile`, in the order given. A blocker is left out, unless the block is mutual."""
+    """Returns profiles in the given order. A user who blocks the viewer is left out, unless the
+    block is mutual.
+    """
     people = get_people(user_ids, viewer_id=viewer_id)
     notes = dict(
         Note.objects.filter(user_id=viewer_id or 0, target_id__in=people).values_list(
@@ -101,7 +108,7 @@ def get_profiles(user_ids: Sequence[int], *, viewer_id: int | None) -> list[Pers
 
 
 def count_requests(user_id: int) -> int:
-    """The users who ask to follow the user, counted among the newest `COUNTED_REQUESTS`."""
+    """Counts the user's follow requests from active users, among the newest `COUNTED_REQUESTS`."""
     requests = newest_of(FollowRequest.objects.all(), "target_id", user_id)
     ids = list(requests.values_list("user_id", flat=True)[:COUNTED_REQUESTS])
     # With a join, PostgreSQL would read the whole table of users.
@@ -118,7 +125,7 @@ def _get_named(name: str, with_suspended: bool) -> Person:
 
 
 def _as_met(user: User, relation: Relation | None, *, is_suspended: bool) -> Person:
-    """A user who blocks the viewer has an empty profile."""
+    """Builds a `Person`, whose profile is empty if the user blocks the viewer."""
     if relation is not None and relation.blocked_by:
         user = _empty(user.id, user.username)
     return Person(user=user, relation=relation, is_suspended=is_suspended)
@@ -149,7 +156,7 @@ def without_blocked(rows: QuerySet[Row], *, listed: str, viewer_id: int | None) 
 def list_blocked(
     user_id: int, *, cursor: int | None, limit: int, with_suspended: bool = False
 ) -> Page[Person]:
-    """The users that the user blocks, the last one first."""
+    """Returns the users that the user blocks, most recent first."""
     blocks = Block.objects.filter(user_id=user_id)
     return list_side(blocks, "target", user_id, cursor, limit, with_suspended=with_suspended)
 
@@ -157,7 +164,7 @@ def list_blocked(
 def list_muted(
     user_id: int, *, cursor: int | None, limit: int, with_suspended: bool = False
 ) -> Page[Person]:
-    """The users that the user mutes now, the last one first."""
+    """Returns the users that the user mutes now, most recent first."""
     mutes = Mute.objects.filter(Q(until=None) | Q(until__gt=timezone.now()), user_id=user_id)
     mutes = without_blocked(mutes, listed="target_id", viewer_id=user_id)
     return list_side(mutes, "target", user_id, cursor, limit, with_suspended=with_suspended)
@@ -166,7 +173,7 @@ def list_muted(
 def list_requesters(
     user_id: int, *, cursor: int | None, limit: int, with_suspended: bool = False
 ) -> Page[Person]:
-    """The users that ask to follow the user, the last one first."""
+    """Returns the users that ask to follow the user, most recent first."""
     requests = FollowRequest.objects.filter(target_id=user_id)
     return list_side(requests, "user", user_id, cursor, limit, with_suspended=with_suspended)
 
@@ -180,7 +187,7 @@ def list_side(
     *,
     with_suspended: bool,
 ) -> Page[Person]:
-    """A page of the users on one side of the rows, in four queries at most."""
+    """Returns a page of the users on one side of the rows, in four queries at most."""
     if not with_suspended:
         rows = rows.filter(**{f"{listed}__suspended_at": None})
     if cursor is not None:

@@ -1,4 +1,4 @@
-"""Reads how a viewer and some users stand to each other."""
+"""Reads the relations between a viewer and other users."""
 
 from collections.abc import Collection
 from datetime import UTC, datetime, timedelta
@@ -14,7 +14,7 @@ from common.queries import fetch
 from common.single_rows import execute_frequent
 from grpc_services.clients.accounts import Pair, Relation
 
-# By fact: its table, the column with the viewer, and the one with the user. The mutes come first,
+# Maps each fact to its table, the viewer's column and the user's column. The mutes come first,
 # because the first SELECT of a union decides the types of its columns.
 _TABLES = {
     "muting": ("accounts_mute", "user_id", "target_id"),
@@ -32,7 +32,7 @@ def _mute(table: str) -> str:
     return "until, hides_notifications" if table == "accounts_mute" else "NULL, NULL"
 
 
-# By fact, for a list of pairs.
+# The SELECT that finds each fact for a list of pairs.
 _OF_PAIRS = {
     fact: f"SELECT '{fact}', viewer_id, person_id, {_mute(table)} "  # noqa: S608 our names
     f"FROM pair JOIN {table} ON {viewer} = viewer_id AND {user} = person_id"
@@ -47,7 +47,7 @@ _OF_PAIRS = {
     "filtering": "SELECT 'filtering', viewer_id, person_id, NULL, NULL FROM pair "
     "WHERE (SELECT max(id) FROM accounts_filter WHERE user_id = viewer_id) IS NOT NULL",
 }
-# The fact `long_followed_by` sets `followed_by` only for a follow of this age.
+# The fact `long_followed_by` sets `followed_by` only for a follow of at least this age.
 LONG_FOLLOW = timedelta(days=3)
 
 
@@ -75,7 +75,7 @@ _OF_VIEWER = "WITH person (id) AS (SELECT unnest(%(ids)s)) SELECT id, {} FROM pe
 
 
 def get_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relation]:
-    """One relation per id, unknown ids included, in one query."""
+    """Returns one relation per id, unknown ids included, in one query."""
     if not user_ids:
         return {}
     relations = {}
@@ -91,22 +91,22 @@ def get_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relati
 
 
 def find_relations(pairs: Collection[Pair], *, facts: Collection[str] = ()) -> dict[Pair, Relation]:
-    """These facts, or all, about the pairs that have any, in one query."""
+    """Returns the relation of each pair that has one, in one query. `facts` defaults to all."""
     selects = [_OF_PAIRS[fact] for fact in _OF_PAIRS if fact in (facts or _OF_PAIRS)]
     if "long_followed_by" in facts:
         before_id = first_id_at(timezone.now() - LONG_FOLLOW)
         selects.append(f"{_OF_PAIRS['followed_by']} AND accounts_follow.id < {before_id}")
-    if not selects:  # `facts` may be unknown words
+    if not selects:  # `facts` may have only unknown names
         return {}
-    named = "WITH pair (viewer_id, person_id) AS ({rows}) "
-    statement = named + " UNION ALL ".join(selects)
-    found: dict[Pair, dict[str, Any]] = {}
+    with_clause = "WITH pair (viewer_id, person_id) AS ({rows}) "
+    statement = with_clause + " UNION ALL ".join(selects)
+    fields_by_pair: dict[Pair, dict[str, Any]] = {}
     # The statement for `long_followed_by` contains the time.
     run = execute_with_values if "long_followed_by" in facts else execute_frequent
     for fact, viewer_id, user_id, *mute in run("accounts", statement, pairs):
         if fields := _fields(fact, *mute):
-            found.setdefault((viewer_id, user_id), {}).update(fields)
-    return {pair: _relation_of(**fields) for pair, fields in found.items()}
+            fields_by_pair.setdefault((viewer_id, user_id), {}).update(fields)
+    return {pair: _relation_of(**fields) for pair, fields in fields_by_pair.items()}
 
 
 # Memoized, because hundreds of pairs are alike.
@@ -114,7 +114,7 @@ _relation_of = lru_cache(256)(Relation)
 
 
 def _fields(fact: str, stored_until: datetime | str | None, hides: int | None) -> dict[str, Any]:
-    """The fields of `Relation` that a row sets. A mute that has ended sets none."""
+    """Returns the fields of `Relation` that a row sets. A mute that has ended sets none."""
     until = _as_time(stored_until)
     if until is not None and until <= timezone.now():
         return {}
@@ -126,6 +126,6 @@ def _fields(fact: str, stored_until: datetime | str | None, hides: int | None) -
 
 
 def _as_time(stored: datetime | str | None) -> datetime | None:
-    """SQLite returns text without a zone."""
+    """Converts a stored time to an aware datetime. SQLite returns text without a time zone."""
     moment = datetime.fromisoformat(stored) if isinstance(stored, str) else stored
     return moment.replace(tzinfo=UTC) if moment and moment.tzinfo is None else moment

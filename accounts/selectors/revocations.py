@@ -10,7 +10,7 @@ from accounts import models
 
 
 def iter_revocations(batch: int = 1000) -> Iterator[dict[str, datetime]]:
-    """The expiries of the unexpired revocations, by member."""
+    """Yields batches of the expiries of the unexpired revocations, by member."""
     after = ""
     while expiries := _revocations(member__gt=after, limit=batch):
         yield expiries
@@ -21,6 +21,6 @@ def find_revocations(members: Collection[str]) -> dict[str, datetime]:
     return _revocations(member__in=members, limit=len(members))
 
 
-def _revocations(*, limit: int, **which: Any) -> dict[str, datetime]:
-    rows = models.Revocation.objects.filter(expires_at__gt=timezone.now(), **which)
+def _revocations(*, limit: int, **filters: Any) -> dict[str, datetime]:
+    rows = models.Revocation.objects.filter(expires_at__gt=timezone.now(), **filters)
     return dict(rows.order_by("member").values_list("member", "expires_at")[:limit])

@@ -5,20 +5,21 @@ from accounts.selectors.misspelt import find_misspelt
 from accounts.selectors.people import Person, get_people
 from hydration.visibility import NO_RELATION, is_listed
 
-# Short beginnings fit many users: so many of each kind are compared, in the order of an index.
+# A short prefix matches many users, so each query reads only this many, in the order of an index.
 _CANDIDATES = 50
-# More are read than shown, in case some block the viewer or are blocked.
+# This many extra users are read, in case some block the viewer or are blocked.
 _SPARE = 10
 
 
 def find_people(
     text: str, *, viewer_id: int, limit: int, only_followed: bool = False
 ) -> list[Person]:
-    """Users whose names, or words of them, begin with the text, in any case, in nine queries.
+    """Finds users with a name, or a word of it, that begins with the text in any case.
 
-    Whom the viewer follows comes first, then a username that is the text, then who has the most
-    followers. Followed users who have the text inside a word follow. Names with one letter wrong
-    fill the page, in five more queries. Leaves out who blocks the viewer or is blocked.
+    Followed users come first, then an exact username, then the users with the most followers. Next
+    come followed users who have the text inside a word. This takes nine queries. Names with one
+    letter wrong fill the page, in five more queries. Users who block the viewer or are blocked are
+    left out.
     """
     text = text.removeprefix("@")
     active = User.objects.active()
@@ -28,27 +29,34 @@ def find_people(
     ranks: dict[int, tuple[bool, bool, int]] = {}
     # PostgreSQL would look up every match of the words' index among the follows.
     by_words = (active.with_words(text), active.with_words(text, uses_index=False))
-    for users, among in ((by_username, by_username), (by_display_name, by_display_name), by_words):
-        for is_followed, kind in ((True, among.filter(id__in=followed).order_by()), (False, users)):
+    for users, candidates in (
+        (by_username, by_username),
+        (by_display_name, by_display_name),
+        by_words,
+    ):
+        for is_followed, matches in (
+            (True, candidates.filter(id__in=followed).order_by()),
+            (False, users),
+        ):
             if only_followed and not is_followed:
                 continue
-            rows = kind.values_list("id", "username", "num_followers")[:_CANDIDATES]
+            rows = matches.values_list("id", "username", "num_followers")[:_CANDIDATES]
             for id, username, num_followers in rows:
                 rank = (not is_followed, username.lower() != text.lower(), -num_followers)
                 ranks[id] = min(rank, ranks.get(id, rank))
-    best = sorted(ranks, key=lambda id: (ranks[id], id))[: limit + _SPARE]
-    inside = active.filter(id__in=followed).containing(text).exclude(id__in=best)
-    best += sorted(inside.values_list("id", flat=True)[:limit])
-    if len(best) < limit and not only_followed:
-        near = [id for id in find_misspelt(text, viewer_id=viewer_id) if id not in best]
-        best += near[: limit + _SPARE]
-    people = get_people(best, viewer_id=viewer_id)
-    met = [people[id] for id in best if id in people and _is_found(people[id], text)]
-    return met[:limit]
+    best_ids = sorted(ranks, key=lambda id: (ranks[id], id))[: limit + _SPARE]
+    infix_matches = active.filter(id__in=followed).containing(text).exclude(id__in=best_ids)
+    best_ids += sorted(infix_matches.values_list("id", flat=True)[:limit])
+    if len(best_ids) < limit and not only_followed:
+        misspelt_ids = [id for id in find_misspelt(text, viewer_id=viewer_id) if id not in best_ids]
+        best_ids += misspelt_ids[: limit + _SPARE]
+    people = get_people(best_ids, viewer_id=viewer_id)
+    results = [people[id] for id in best_ids if id in people and _is_found(people[id], text)]
+    return results[:limit]
 
 
 def _is_found(person: Person, text: str) -> bool:
-    """Strangers find a limited account by its whole username only."""
+    """Applies blocks and limits. Strangers find a limited account only by its whole username."""
     user, relation = person.user, person.relation or NO_RELATION
-    is_named = user.username.lower() == text.lower()
-    return not relation.is_blocked and (is_named or is_listed(user.limited, relation))
+    is_exact_match = user.username.lower() == text.lower()
+    return not relation.is_blocked and (is_exact_match or is_listed(user.limited, relation))

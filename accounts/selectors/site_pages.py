@@ -4,5 +4,5 @@ from accounts.models import SitePage
 
 
 def get_site_pages() -> dict[str, str]:
-    """The texts by the names of their pages."""
+    """Maps the name of each page to its text."""
     return dict(SitePage.objects.values_list("name", "text"))

@@ -1,4 +1,4 @@
-"""Suggests users to follow: those whom the followed users follow, and popular ones."""
+"""Suggests users to follow: friends of friends, and popular users. A friend is a followed user."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -31,7 +31,7 @@ _RECENT = timedelta(days=90)
 _MOST_FOLLOWS = 200_000
 _POPULAR_SHOWN = 200
 
-# The ids are one text for each friend, and a subquery for each lets no planner read all follows.
+# Returns one text of ids per friend. The subquery keeps the planner from reading all follows.
 _FIND = """
 SELECT following_id, (
     SELECT {join}(CAST(following_id AS text), ',') FROM (
@@ -58,26 +58,31 @@ GROUP BY following_id ORDER BY count(*) DESC, following_id LIMIT %s
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Suggestion:
     person: Person
-    friends: Sequence[User]  # whom the viewer follows, and who follow the person
+    friends: Sequence[User]  # the viewer's friends who follow the person
 
 
 def suggest(viewer_id: int, *, limit: int) -> list[Suggestion]:
-    """The users whom most friends follow first, then those whom most people followed lately.
+    """Returns the users whom the most friends follow, then the users with the most new followers.
 
-    Takes seven queries. Leaves out whom the viewer blocks, mutes, follows, asks to follow or has
-    dismissed.
+    Takes seven queries. Leaves out users whom the viewer blocks, mutes, follows, has asked to
+    follow or has dismissed.
     """
     key = f"candidates:{viewer_id}:{limit}"
-    unwanted = {viewer_id, *get_preferences(viewer_id).dismissed}
-    kept = [(id, ids) for id, ids in (cache.get(key) or {}).items() if id not in unwanted]
-    if kept and len(found := _check(viewer_id, kept, limit)) == limit:
-        return found
-    friend_ids = _find_candidates(viewer_id, unwanted, limit + _SPARE)
-    if len(friend_ids) == limit + _SPARE:  # a newcomer's few change with each follow
+    excluded_ids = {viewer_id, *get_preferences(viewer_id).dismissed}
+    cached_candidates = [
+        (id, ids) for id, ids in (cache.get(key) or {}).items() if id not in excluded_ids
+    ]
+    if (
+        cached_candidates
+        and len(suggestions := _check(viewer_id, cached_candidates, limit)) == limit
+    ):
+        return suggestions
+    friend_ids = _find_candidates(viewer_id, excluded_ids, limit + _SPARE)
+    if len(friend_ids) == limit + _SPARE:  # a newcomer's few candidates change with each follow
         cache.set(key, friend_ids, _KEPT_SECONDS)
     candidates = list(friend_ids.items())
     if len(friend_ids) < limit:
-        popular = [id for id in once_a_minute("popular", _find_popular) if id not in unwanted]
+        popular = [id for id in once_a_minute("popular", _find_popular) if id not in excluded_ids]
         candidates += [(id, []) for id in popular[: len(friend_ids) + limit + _SPARE]]
     return _check(viewer_id, candidates, limit)
 
@@ -85,21 +90,21 @@ def suggest(viewer_id: int, *, limit: int) -> list[Suggestion]:
 def _check(
     viewer_id: int, candidates: Sequence[tuple[int, Sequence[int]]], limit: int
 ) -> list[Suggestion]:
-    """Applies the current relations to the candidates and their friends, which may be older.
+    """Applies the current relations to the candidates and their friends, which may be stale.
 
-    A follow is no reason if either of its users hides follows. Such a user is suggested only as a
-    popular one, so the same user may come twice among the candidates.
+    A follow does not count if either of its users hides follows. Such a user is suggested only for
+    being popular, so the same user may come twice among the candidates.
     """
     users = get_users({id for user_id, ids in candidates for id in (user_id, *ids)})
     relations = get_relations(viewer_id, users)
-    hiding = {id for id, user in users.items() if user.hides_follows}
-    followed = {id for id in users if relations[id].following} - hiding
-    unwilling = find_undiscoverable([id for id, _ in candidates])
+    hiding_ids = {id for id, user in users.items() if user.hides_follows}
+    followed = {id for id in users if relations[id].following} - hiding_ids
+    undiscoverable_ids = find_undiscoverable([id for id, _ in candidates])
     suggestions: dict[int, Suggestion] = {}
     for id, friend_ids in candidates:
-        if id not in users or id in suggestions or id in unwilling or users[id].limited:
+        if id not in users or id in suggestions or id in undiscoverable_ids or users[id].limited:
             continue
-        is_secret = bool(friend_ids) and (id in hiding or hiding.issuperset(friend_ids))
+        is_secret = bool(friend_ids) and (id in hiding_ids or hiding_ids.issuperset(friend_ids))
         if _is_new(relations[id]) and not is_secret:
             suggestions[id] = Suggestion(
                 person=Person(user=users[id], relation=relations[id]),
@@ -113,22 +118,26 @@ def _is_new(relation: Relation) -> bool:
 
 
 def _find_popular() -> list[int]:
-    """Those whom most people followed lately. A follower counts once."""
+    """Returns the users with the most new followers. A follower counts once."""
     since = first_id_at(timezone.now() - _RECENT)
     rows = execute("accounts", _POPULAR, [since, _MOST_FOLLOWS, _POPULAR_SHOWN])
     return [id for (id,) in rows]
 
 
-def _find_candidates(viewer_id: int, unwanted: Collection[int], limit: int) -> dict[int, list[int]]:
-    """The friends who follow each."""
+def _find_candidates(
+    viewer_id: int, excluded_ids: Collection[int], limit: int
+) -> dict[int, list[int]]:
+    """Maps each candidate to the viewer's friends who follow that candidate."""
     connection = connections[alias("accounts")]
     join = "string_agg" if connection.vendor == "postgresql" else "group_concat"
-    found: dict[int, list[int]] = {}
+    friends_by_user: dict[int, list[int]] = {}
     rows = execute("accounts", _FIND.format(join=join), [_FOLLOWS, viewer_id, _FRIENDS])
     for friend_id, ids in rows:
         for id in orjson.loads(f"[{ids or ''}]"):
-            found.setdefault(id, []).append(friend_id)
-    known = Follow.objects.filter(follower_id=viewer_id).values_list("following_id", flat=True)
-    new = found.keys() - {*unwanted, *known}
-    first = sorted(new, key=lambda id: (len(found[id]), id), reverse=True)
-    return {id: found[id] for id in first[:limit]}
+            friends_by_user.setdefault(id, []).append(friend_id)
+    followed_ids = Follow.objects.filter(follower_id=viewer_id).values_list(
+        "following_id", flat=True
+    )
+    new_ids = friends_by_user.keys() - {*excluded_ids, *followed_ids}
+    ranked_ids = sorted(new_ids, key=lambda id: (len(friends_by_user[id]), id), reverse=True)
+    return {id: friends_by_user[id] for id in ranked_ids[:limit]}

@@ -21,7 +21,7 @@ TABLESAMPLE SYSTEM (%s) REPEATABLE (1) WHERE suspended_at IS NULL
 
 
 def count_totals() -> dict[str, int]:
-    """On a large site they are estimates, from a sample of the accounts."""
+    """Counts users and tweets. On a large site it estimates them from a sample of the accounts."""
     return cast(dict[str, int], cache.get_or_set("totals", _count, _KEPT_SECONDS))
 
 

@@ -14,15 +14,19 @@ _SECTIONS_OF_TWEETS = (
 
 
 def is_unused(user: User) -> bool:
-    """Whether it has written and received nothing. Asks tweets and notifications.
+    """Returns whether the account has written and received nothing. Asks tweets and notifications.
 
     Bookmarks, lists and muted words count as written. A follower of a locked account counts as
     having received that account's tweets.
     """
     return not (
         user.has_privileges
-        or any(own.objects.filter(user_id=user.id).exists() for own in (Note, PeopleList, Filter))
+        or any(
+            model.objects.filter(user_id=user.id).exists() for model in (Note, PeopleList, Filter)
+        )
         or Follow.objects.filter(follower_id=user.id, following__locked=True).exists()
-        or any(own_data.count("tweets", part, user_id=user.id) for part in _SECTIONS_OF_TWEETS)
+        or any(
+            own_data.count("tweets", section, user_id=user.id) for section in _SECTIONS_OF_TWEETS
+        )
         or notifications.was_addressed(user.id)
     )

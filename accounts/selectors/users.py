@@ -1,4 +1,4 @@
-"""Reads of users. They exclude suspended users unless a docstring differs."""
+"""Reads of users. They exclude suspended users unless a docstring says otherwise."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import fields
@@ -21,7 +21,7 @@ _PUBLIC = tuple(field.name for field in fields(User))
 _ACTIVE = f"SELECT {', '.join(_PUBLIC)} FROM accounts_user WHERE suspended_at IS NULL"  # noqa: S608 our names
 _BY_IDS = f"{_ACTIVE} AND id = ANY(%(ids)s)"
 _BY_NAME = f"{_ACTIVE} AND lower(username) = %(name)s"
-# With the defaults of a user who has no row.
+# These apply to a user who has no row of preferences.
 _PREFERENCES = {
     field.name: field.get_default()
     for field in models.Preferences._meta.concrete_fields
@@ -38,7 +38,7 @@ WHERE suspended_at IS NULL AND id = %(id)s
 _FORMER = "SELECT hash FROM accounts_formerusername WHERE hash IN ({rows})"
 _HIDDEN = """
 WITH asked (user_id) AS ({{rows}}) SELECT user_id FROM asked
-WHERE (SELECT id FROM accounts_user WHERE id = user_id AND {shown}) IS NULL
+WHERE (SELECT id FROM accounts_user WHERE id = user_id AND {is_visible}) IS NULL
 """
 
 
@@ -58,10 +58,10 @@ def as_shown(row: models.User) -> User:
 
 
 def get_account(user_id: int) -> models.User:
-    """The viewer's own row. Raises `Unauthenticated` if it is deleted or suspended."""
+    """Returns the viewer's own row. Raises `Unauthenticated` if it is deleted or suspended."""
     row = find_row(models.User, user_id)
     permissions.use_account.check(row)
-    assert row is not None  # refused by the rule
+    assert row is not None  # the rule refuses None
     return row
 
 
@@ -76,7 +76,7 @@ def get_own_settings(user_id: int) -> tuple[User, dict[str, Any]]:
 
 
 def get_user(name: str) -> User:
-    """Finds by id or by username, ignoring case. Raises `NotFound`."""
+    """Finds a user by id or by username, ignoring case. Raises `NotFound`."""
     user_id = find_named_id(name)
     user = find_user_named(name) if user_id is None else find_user(user_id)
     if user is None:
@@ -95,7 +95,7 @@ def find_user_named(username: str) -> User | None:
 
 
 def get_users(user_ids: Collection[int]) -> dict[int, User]:
-    """The users that exist, by id, in one query."""
+    """Returns the users that exist, by id, in one query."""
     if not user_ids:
         return {}
     rows = fetch("accounts", _BY_IDS, ids=list(user_ids))
@@ -103,19 +103,19 @@ def get_users(user_ids: Collection[int]) -> dict[int, User]:
 
 
 def get_users_named(usernames: Collection[str]) -> list[User]:
-    """The users that exist, by username in any case, in one query."""
+    """Returns the users that exist, by username in any case, in one query."""
     return _read_named(_valid_names(usernames))[0]
 
 
 def find_owners(usernames: Collection[str]) -> tuple[list[User], set[str]]:
-    """The users with these names, and the withheld names in lower case.
+    """Returns the users with these names, and the withheld names in lower case.
 
     A name is withheld if a suspended account has it, or a deleted one had it.
     """
     names = _valid_names(usernames)
     users, suspended = _read_named(names)
-    free = names - suspended - {user.username.lower() for user in users}
-    by_hash = {FormerUsername.of(name).hash: name for name in free}
+    unclaimed_names = names - suspended - {user.username.lower() for user in users}
+    by_hash = {FormerUsername.of(name).hash: name for name in unclaimed_names}
     former = execute_with_values("accounts", _FORMER, [(hash,) for hash in by_hash])
     return users, suspended | {by_hash[hash] for (hash,) in former}
 
@@ -125,28 +125,30 @@ def _valid_names(usernames: Collection[str]) -> set[str]:
 
 
 def _read_named(names: Collection[str]) -> tuple[list[User], set[str]]:
-    """The active users, and the names of the suspended ones."""
+    """Returns the active users, and the names of the suspended ones."""
     if not names:
         return [], set()
     rows = models.User.objects.named_any(names).values_list("suspended_at", *_PUBLIC)
-    found = [(suspended_at, _shown(row)) for suspended_at, *row in rows]
-    active = [user for suspended_at, user in found if suspended_at is None]
-    return active, {user.username.lower() for suspended_at, user in found if suspended_at}
+    users = [(suspended_at, _shown(row)) for suspended_at, *row in rows]
+    active = [user for suspended_at, user in users if suspended_at is None]
+    return active, {user.username.lower() for suspended_at, user in users if suspended_at}
 
 
 def find_deleted(user_ids: Collection[int]) -> set[int]:
-    """The ids without an account, in one query. A suspended account is not deleted."""
-    rows = execute_frequent("accounts", _HIDDEN.format(shown="true"), [(id,) for id in user_ids])
+    """Returns the ids without an account, in one query. A suspended account is not deleted."""
+    rows = execute_frequent(
+        "accounts", _HIDDEN.format(is_visible="true"), [(id,) for id in user_ids]
+    )
     return {id for (id,) in rows}
 
 
 def get_accounts(user_ids: Collection[int]) -> list[models.User]:
-    """The rows, also of suspended users."""
+    """Returns the users' rows, including suspended users."""
     return list(models.User.objects.filter(id__in=user_ids)) if user_ids else []
 
 
 def get_accounts_named(usernames: Collection[str]) -> list[models.User]:
-    """The rows, also of suspended users, by username in any case."""
+    """Returns the rows for the usernames, ignoring case and including suspended users."""
     return list(models.User.objects.named_any(_valid_names(usernames)))
 
 
@@ -158,12 +160,14 @@ def find_suspended(name: str) -> models.User | None:
 
 
 def find_hidden(user_ids: Collection[int], *, with_limited: bool = False) -> Hidden:
-    """The ids of suspended or deleted users, and `with_limited` of limited ones.
+    """Returns the ids of suspended or deleted users. `with_limited` adds limited users.
 
-    Reads the time before the users. An answer that predates a change then has a time before the
-    change's commit, so an answer from after the commit always has a higher time.
+    Reads the time before the users. A result that predates a change then has a time before the
+    change's commit, so a result from after the commit always has a higher time.
     """
     as_of_us = now_us("accounts")
-    shown = "suspended_at IS NULL AND NOT limited" if with_limited else "suspended_at IS NULL"
-    rows = execute_frequent("accounts", _HIDDEN.format(shown=shown), [(id,) for id in user_ids])
+    is_visible = "suspended_at IS NULL AND NOT limited" if with_limited else "suspended_at IS NULL"
+    rows = execute_frequent(
+        "accounts", _HIDDEN.format(is_visible=is_visible), [(id,) for id in user_ids]
+    )
     return Hidden(user_ids=frozenset(id for (id,) in rows), as_of_us=as_of_us)

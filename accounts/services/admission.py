@@ -9,7 +9,7 @@ from common.errors import Invalid
 
 
 def is_invitation(code: str) -> bool:
-    """Whether the code admits somebody now."""
+    """Returns whether the code belongs to an invitation that is still valid."""
     return bool(code) and _usable(code).exists()
 
 
@@ -25,12 +25,12 @@ def use_invitation(code: str) -> None:
 
 
 def withdraw_invitations(user: User) -> None:
-    """The links of a suspended or deleted moderator must not go on admitting people."""
+    """Deletes a suspended or deleted moderator's invitations, so that they admit nobody else."""
     Invitation.objects.filter(created_by=user.username).delete()
 
 
 def withdraw_unauthorized_invitations() -> None:
-    """Deletes the invitations of all who may not invite, so a new appointment revives none."""
+    """Deletes the invitations of users who may not invite, so new privileges revive none."""
     Invitation.objects.filter(is_unauthorized()).delete()
 
 
@@ -42,7 +42,10 @@ def check_domain(email: str) -> None:
 
 
 def _usable(code: str) -> QuerySet[Invitation]:
-    """Checks the maker, too, because an operator can change privileges outside the admin."""
+    """Selects the invitation if it is valid.
+
+    It also checks the creator, because an operator can change privileges outside the admin.
+    """
     invitation = Invitation.objects.filter(code=code).exclude(is_unauthorized())
     return invitation.filter(expires_at__gt=timezone.now(), num_uses__lt=F("max_uses"))
 

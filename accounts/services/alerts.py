@@ -26,7 +26,7 @@ _WORK = (
 
 
 def alert_of_cases(user_ids: Collection[int]) -> None:
-    """Reports or appeals about these users have arrived. Nobody is alerted of their own case."""
+    """Alerts moderators to reports or appeals about these users, except for their own cases."""
     moderators = _find_staff(READS_CASES)
     _alert([id for id in moderators if set(user_ids) - {id}])
 
@@ -37,16 +37,16 @@ def alert_of_application() -> None:
 
 @periodic.when(lambda now: Alert.objects.filter(due_at__lte=now).order_by("due_at"))
 def send_alerts() -> None:
-    """The relay calls it. A mail that fails, or whose relay dies, is sent after the pause."""
+    """Sends the due alerts. A mail that fails, or whose relay dies, is retried after `PAUSE`."""
     for alert in Alert.objects.filter(due_at__lte=timezone.now()).order_by("due_at")[:_BATCH]:
         row, now = Alert.objects.filter(user_id=alert.user_id), timezone.now()
         if not row.filter(due_at=alert.due_at).update(due_at=now + PAUSE):
-            continue  # another relay has it
+            continue  # another relay has leased it
         outcome = _send(alert.user_id)
         if outcome is not Outcome.DEFERRED:
             if outcome is not None:
                 row.update(sent_at=now)
-            row.filter(asked_at=alert.asked_at).update(due_at=None)  # unless more has arrived
+            row.filter(asked_at=alert.asked_at).update(due_at=None)  # unless new work arrived
 
 
 def _find_staff(permission: str) -> list[int]:
@@ -65,7 +65,7 @@ def _alert(user_ids: Collection[int]) -> None:
 
 
 def _send(user_id: int) -> Outcome | None:
-    """Returns None if there is nothing to send. The mail has numbers, and no text of a user."""
+    """Returns None if there is nothing to send. The mail has only counts, no user's text."""
     user = User.objects.active().filter(id=user_id, is_staff=True).first()
     if user is None or not user.has_trusted_email:
         return None
@@ -81,5 +81,5 @@ def _send(user_id: int) -> Outcome | None:
         email=user.email,
         username=user.username,
         summary=", ".join(work),
-        links="\n".join(f"{words}: {url}" for words, url in work.items()),
+        links="\n".join(f"{label}: {url}" for label, url in work.items()),
     )

@@ -1,6 +1,6 @@
 """Registers third-party apps, and issues and revokes their tokens.
 
-`accounts.oauth_server` decides when a request of OAuth has earned a token.
+`accounts.oauth_server` decides whether an OAuth request gets a token.
 """
 
 import re
@@ -21,7 +21,7 @@ from common.errors import Invalid, Unauthenticated
 from common.http.revocation import of_family
 from common.ids import first_id_at
 
-# The tokens of a user, and those of an app itself. A new one replaces the longest unused.
+# The limit on a user's tokens, and on an app's own. A new token replaces the least recently used.
 MAX_GRANTS = 100
 CODE_LIFETIME = timedelta(minutes=10)
 UNUSED_APP_LIFETIME = timedelta(days=30)
@@ -39,8 +39,8 @@ def register_app(
     if not all(map(_is_redirect_uri, redirect_uris)):
         problem = "must be absolute URIs without a fragment, such as myapp://callback"
         raise Invalid.of_field("redirect_uris", problem)
-    if unknown := [word for word in scope.split() if not scopes.is_scope(word)]:
-        raise Invalid.of_field("scopes", f"{unknown[0]} is not a scope")
+    if unknown_scopes := [word for word in scope.split() if not scopes.is_scope(word)]:
+        raise Invalid.of_field("scopes", f"{unknown_scopes[0]} is not a scope")
 
     secret = secrets.token_urlsafe(32)
     app = App(
@@ -65,7 +65,9 @@ def create_grant(*, app: App, user: User | None, scope: str, code_digest: str = 
     """Returns the token. It has the epoch that `user` had when its credentials were checked."""
     token = secrets.token_urlsafe(32)
     epoch = user.session_epoch if user else 0
-    others = Grant.objects.filter(user=user) if user else Grant.objects.filter(user=None, app=app)
+    other_grants = (
+        Grant.objects.filter(user=user) if user else Grant.objects.filter(user=None, app=app)
+    )
 
     def write(id: int) -> None:
         with atomic("accounts"):
@@ -73,8 +75,8 @@ def create_grant(*, app: App, user: User | None, scope: str, code_digest: str = 
                 permissions.use_account.check(User.objects.lock(user.id).get(user.id))
             if not App.objects.filter(id=app.id).update(was_used=True):
                 raise Unauthenticated("the app's registration has expired: register it again")
-            others.filter(epoch__lt=epoch).delete()
-            _end(others.order_by("-used_at")[MAX_GRANTS - 1 :])
+            other_grants.filter(epoch__lt=epoch).delete()
+            _end(other_grants.order_by("-used_at")[MAX_GRANTS - 1 :])
             Grant.objects.create(
                 id=id,
                 digest=digest_of(token),
@@ -91,7 +93,7 @@ def create_grant(*, app: App, user: User | None, scope: str, code_digest: str = 
 
 
 def open_app_session(token: str) -> tuple[Grant, str | None]:
-    """The grant, and for a user's grant an access token. That must never leave the gateway."""
+    """Returns the grant and, if it is a user's, an access token that must stay in the gateway."""
     grant = get_grant(token)
     if grant.used_at < (now := timezone.now()) - _USE_IS_NOTED_AFTER:
         Grant.objects.filter(id=grant.id).update(used_at=now)
@@ -99,16 +101,16 @@ def open_app_session(token: str) -> tuple[Grant, str | None]:
 
 
 def revoke_app_token(token: str) -> None:
-    """Idempotent. Knowing a token is enough to revoke it."""
+    """Revokes the token, if it exists. Knowing a token is enough to revoke it."""
     with atomic("accounts"):
         _end(Grant.objects.filter(digest=digest_of(token)))
 
 
 def revoke_token_of_code(*, app: App, code_digest: str) -> None:
-    """A code that is used again may have been stolen (RFC 6749, 4.1.2)."""
-    recent = Grant.objects.filter(id__gte=first_id_at(timezone.now() - CODE_LIFETIME))
+    """Revokes the token of a reused code, which may have been stolen (RFC 6749, 4.1.2)."""
+    recent_grants = Grant.objects.filter(id__gte=first_id_at(timezone.now() - CODE_LIFETIME))
     with atomic("accounts"):
-        _end(recent.filter(app=app, code_digest=code_digest))
+        _end(recent_grants.filter(app=app, code_digest=code_digest))
 
 
 def remove_app(*, user_id: int, app_id: int) -> None:
@@ -130,9 +132,9 @@ def prune_app_codes() -> int:
 
 
 def _end(grants: QuerySet[Grant]) -> None:
-    ended = list(grants)
-    Grant.objects.filter(id__in=[grant.id for grant in ended]).delete()
-    for grant in ended:
+    rows = list(grants)
+    Grant.objects.filter(id__in=[grant.id for grant in rows]).delete()
+    for grant in rows:
         if grant.user_id:
             revoke(of_family(grant.family))
 

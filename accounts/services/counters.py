@@ -17,7 +17,7 @@ from common.db import alias, atomic, execute, prune
 from common.drift import Drift
 from grpc_services.clients.accounts import TweetIncrement
 
-# Longer than any event takes to arrive.
+# This is longer than any event takes to arrive.
 KEPT = timedelta(days=90)
 
 # The days are a JSON object by user id, which costs less than a fourth array and its join.
@@ -47,13 +47,13 @@ def increment_tweets(increments: Iterable[TweetIncrement]) -> set[int]:
     An increment of a user without an account does not use its key.
     """
     by_key: dict[str, TweetIncrement] = {}
-    for one in increments:
-        by_key.setdefault(one.idempotency_key, one)
+    for increment in increments:
+        by_key.setdefault(increment.idempotency_key, increment)
     if not by_key:
         return set()
     is_postgresql = connections[alias("accounts")].vendor == "postgresql"
     count = _count_as_one if is_postgresql else _count_in_turn
-    return {one.user_id for one in by_key.values()} - count(by_key)
+    return {increment.user_id for increment in by_key.values()} - count(by_key)
 
 
 def _count_as_one(by_key: Mapping[str, TweetIncrement]) -> set[int]:
@@ -63,24 +63,24 @@ def _count_as_one(by_key: Mapping[str, TweetIncrement]) -> set[int]:
     statements with the same users or keys cannot deadlock.
     """
     keys = list(by_key)
-    user_ids = [one.user_id for one in by_key.values()]
-    deltas = [one.delta for one in by_key.values()]
+    user_ids = [increment.user_id for increment in by_key.values()]
+    deltas = [increment.delta for increment in by_key.values()]
     days = orjson.dumps(_find_days(by_key.values()), option=orjson.OPT_NON_STR_KEYS).decode()
     rows = execute("accounts", _COUNT, [user_ids, timezone.now(), keys, user_ids, deltas, days])
     return {id for (id,) in rows}
 
 
 def _count_in_turn(by_key: Mapping[str, TweetIncrement]) -> set[int]:
-    """The same for SQLite, whose transactions exclude each other."""
+    """Counts by several statements, which is safe because SQLite serializes transactions."""
     with atomic("accounts"):
-        user_ids = {one.user_id for one in by_key.values()}
-        existing = set(User.objects.filter(id__in=user_ids).values_list("id", flat=True))
-        used = TweetCount.objects.filter(key__in=by_key).values_list("key", flat=True)
-        seen = set(used)
+        user_ids = {increment.user_id for increment in by_key.values()}
+        existing_ids = set(User.objects.filter(id__in=user_ids).values_list("id", flat=True))
+        stored_keys = TweetCount.objects.filter(key__in=by_key).values_list("key", flat=True)
+        used_keys = set(stored_keys)
         counts = [
-            TweetCount(key=key, user_id=one.user_id, delta=one.delta)
-            for key, one in by_key.items()
-            if key not in seen and one.user_id in existing
+            TweetCount(key=key, user_id=increment.user_id, delta=increment.delta)
+            for key, increment in by_key.items()
+            if key not in used_keys and increment.user_id in existing_ids
         ]
         TweetCount.objects.bulk_create(counts)
         deltas: Counter[int] = Counter()
@@ -91,16 +91,25 @@ def _count_in_turn(by_key: Mapping[str, TweetIncrement]) -> set[int]:
             User.objects.filter(id=user_id).update(
                 num_tweets=F("num_tweets") + delta, last_tweeted_on=_not_before(days.get(user_id))
             )
-    return existing
+    return existing_ids
 
 
 def _find_days(increments: Iterable[TweetIncrement]) -> dict[int, date]:
-    """The last day of each user with a new tweet."""
-    return dict(sorted((one.user_id, one.tweeted_on) for one in increments if one.tweeted_on))
+    """Returns the day of each user's newest tweet among the increments."""
+    return dict(
+        sorted(
+            (increment.user_id, increment.tweeted_on)
+            for increment in increments
+            if increment.tweeted_on
+        )
+    )
 
 
 def _not_before(day: date | None) -> Combinable:
-    """Events come in any order. SQLite's `Greatest` would be null for a first tweet."""
+    """Returns an expression for the later of `day` and the stored day.
+
+    Events come in any order. Without `Coalesce`, SQLite would yield null for a first tweet.
+    """
     stored = F("last_tweeted_on")
     return stored if day is None else Greatest(Coalesce(stored, day), day)
 
@@ -115,8 +124,8 @@ def repair_follow_counters(*, user_ids: Collection[int]) -> list[Drift]:
     with atomic("accounts"):
         users = User.objects.lock(*user_ids)  # excludes concurrent follows and unfollows
         drift = selectors.follow_drift(list(users.values()))
-        for wrong in drift:
-            User.objects.filter(id=wrong.id).update(**{wrong.counter: wrong.counted})
+        for mismatch in drift:
+            User.objects.filter(id=mismatch.id).update(**{mismatch.counter: mismatch.counted})
     return drift
 
 

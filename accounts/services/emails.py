@@ -20,16 +20,16 @@ ALREADY_CONFIRMED = "was used before, and your address is confirmed"
 
 
 def change_email(*, user_id: int, email: str, password: str, address: str) -> User:
-    """Mails a link to the new address. The answer does not say whether another account has it."""
+    """Mails a link to the new address. The response does not say whether another account has it."""
     _require_mail()
-    checked = check_own_password(user_id=user_id, password=password, address=address)
-    if email.lower() == checked.email.lower():
+    verified_user = check_own_password(user_id=user_id, password=password, address=address)
+    if email.lower() == verified_user.email.lower():
         raise Invalid.of_field("email", "is your present address")
     check_domain(email)
-    count_mail(email=email, username=checked.username, address=address)
+    count_mail(email=email, username=verified_user.username, address=address)
     with atomic("accounts"):
         user = _lock(user_id)
-        if user.session_epoch != checked.session_epoch:  # the password may have changed
+        if user.session_epoch != verified_user.session_epoch:  # the password may have changed
             raise Unauthenticated("the session has ended; log in again")
         user.new_email = email
         user.save(update_fields=["new_email"])
@@ -59,24 +59,30 @@ def resend_confirmation(*, user_id: int, address: str) -> None:
 
 
 def confirm_email(*, user_id: int, link: str) -> Session:
-    """Starts a new session. A change of address ends all others, and with them all reset links."""
-    owner_id, mailbox = mails.read_link(link)
+    """Confirms the address and starts a new session.
+
+    A change of address ends all other sessions, and with them all reset links.
+    """
+    owner_id, fingerprint = mails.read_link(link)
     permissions.confirm_email.check(user_id=user_id, owner_id=owner_id)
-    wanted = selectors.get_account(user_id).new_email
-    if mailbox == mails.fingerprint(wanted):
-        # The user reads this mailbox, which an unconfirmed holder has never shown.
-        holder = User.objects.with_email(wanted).first()
+    new_email = selectors.get_account(user_id).new_email
+    if fingerprint == mails.fingerprint(new_email):
+        # This user has proved access to the mailbox, unlike an account that has it unconfirmed.
+        holder = User.objects.with_email(new_email).first()
         if holder is not None:
             _release(holder)
 
     with atomic("accounts"):
         user = _lock(user_id)
-        if mailbox == mails.fingerprint(user.new_email):
+        if fingerprint == mails.fingerprint(user.new_email):
             _replace_email(user)
-        elif mailbox == mails.fingerprint(user.email) and _awaits_confirmation(user):
+        elif fingerprint == mails.fingerprint(user.email) and _awaits_confirmation(user):
             user.email_state = EmailState.CONFIRMED
             user.save(update_fields=["email_state"])
-        elif mailbox == mails.fingerprint(user.email) and user.email_state == EmailState.CONFIRMED:
+        elif (
+            fingerprint == mails.fingerprint(user.email)
+            and user.email_state == EmailState.CONFIRMED
+        ):
             raise Invalid.of_field("link", ALREADY_CONFIRMED)
         else:
             raise mails.outdated_link()
@@ -84,7 +90,7 @@ def confirm_email(*, user_id: int, link: str) -> Session:
 
 
 def trust_email(*, user_id: int, by_superuser: bool) -> None:
-    """Staff vouch for an unconfirmed address, so that its reader can reset the password."""
+    """Lets staff vouch for an unconfirmed address, so that its owner can reset the password."""
     with atomic("accounts"):
         user = User.objects.lock(user_id).get(user_id)
         if user is None or user.email_state != EmailState.UNCONFIRMED:
@@ -95,9 +101,9 @@ def trust_email(*, user_id: int, by_superuser: bool) -> None:
 
 def release_email(*, link: str) -> None:
     """Frees an unconfirmed address. The account keeps its sessions, and logs in by its username."""
-    user_id, mailbox = mails.read_link(link)
+    user_id, fingerprint = mails.read_link(link)
     user = User.objects.filter(id=user_id).first()
-    if user is None or mailbox != mails.fingerprint(user.email) or not _release(user):
+    if user is None or fingerprint != mails.fingerprint(user.email) or not _release(user):
         raise mails.outdated_link()
 
 
@@ -126,7 +132,7 @@ def _awaits_confirmation(user: User) -> bool:
 def _lock(user_id: int) -> User:
     user: User | None = User.objects.lock(user_id).get(user_id)
     permissions.use_account.check(user)
-    assert user is not None  # refused by the rule
+    assert user is not None  # the rule refuses None
     return user
 
 

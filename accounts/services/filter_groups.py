@@ -1,4 +1,4 @@
-"""Groups of muted words. Each phrase has a copy of what its group decides, so readers need none."""
+"""Groups of muted words. Each phrase copies its group's settings, so reads need no group."""
 
 from collections.abc import Sequence
 from typing import TypedDict, Unpack
@@ -17,7 +17,7 @@ from grpc_services.clients.filters import CONTEXTS, MAX_FILTERS
 
 
 class PhraseChange(TypedDict, total=False):
-    id: str  # without one, the phrase is new
+    id: str  # without an id, the phrase is new
     phrase: str
     whole_word: bool
     delete: bool
@@ -31,7 +31,7 @@ def save_filter_group(
     phrases: Sequence[PhraseChange] = (),
     **effect: Unpack[FilterFields],
 ) -> selectors.Group:
-    """Creates or changes a group with its phrases: all of it, or nothing."""
+    """Creates or changes a group with its phrases, atomically."""
 
     def write(id: int) -> selectors.Group:
         with locked_owner(user_id):
@@ -44,14 +44,14 @@ def save_filter_group(
             if not row.title:
                 raise Invalid.of_field("title", "is required")
             set_effect(row, effect)
-            kept = _change_phrases(row, filters, phrases)
-            _check(kept, [one for group in groups.values() for one in group.filters])
+            new_filters = _change_phrases(row, filters, phrases)
+            _check(new_filters, [word for group in groups.values() for word in group.filters])
 
             row.save(force_insert=row._state.adding)
-            Filter.objects.filter(id__in=[one.id for one in filters]).delete()
-            Filter.objects.bulk_create(kept)
+            Filter.objects.filter(id__in=[word.id for word in filters]).delete()
+            Filter.objects.bulk_create(new_filters)
             announce([user_id])
-        return selectors.Group(row, kept)
+        return selectors.Group(row, new_filters)
 
     return with_new_id(write, model=(FilterGroup, Filter))
 
@@ -61,7 +61,7 @@ def delete_filter_group(*, user_id: int, group_id: int) -> None:
         groups = {group.row.id: group for group in selectors.list_filter_groups(user_id)}
         _, filters = _take(groups, group_id, user_id)
         FilterGroup.objects.filter(user_id=user_id, id=group_id).delete()
-        Filter.objects.filter(id__in=[one.id for one in filters]).delete()
+        Filter.objects.filter(id__in=[word.id for word in filters]).delete()
         announce([user_id])
 
 
@@ -73,7 +73,7 @@ def _begin(id: int, user_id: int, num_groups: int) -> selectors.Group:
 
 
 def _take(groups: dict[int, selectors.Group], group_id: int, user_id: int) -> selectors.Group:
-    """Takes the group out of the user's."""
+    """Removes the group from `groups` and returns it. Raises `NotFound` if it is not there."""
     permissions.use_filter.check(user_id=user_id, owner_id=user_id if group_id in groups else None)
     return groups.pop(group_id)
 
@@ -81,12 +81,12 @@ def _take(groups: dict[int, selectors.Group], group_id: int, user_id: int) -> se
 def _change_phrases(
     group: FilterGroup, filters: Sequence[Filter], changes: Sequence[PhraseChange]
 ) -> list[Filter]:
-    kept = {str(one.id): one for one in filters}
+    filters_by_id = {str(word.id): word for word in filters}
     for change in changes:
-        if "id" in change and change["id"] not in kept:
+        if "id" in change and change["id"] not in filters_by_id:
             raise no_such("phrase in this group")
         row = (
-            kept[change["id"]]
+            filters_by_id[change["id"]]
             if "id" in change
             else Filter(id=new_id(), user_id=group.user_id, whole_word=True)
         )
@@ -94,24 +94,24 @@ def _change_phrases(
             change.get("phrase", row.phrase),
             change.get("whole_word", row.whole_word),
         )
-        kept[str(row.id)] = row
+        filters_by_id[str(row.id)] = row
         if change.get("delete"):
-            del kept[str(row.id)]
-    for row in kept.values():
+            del filters_by_id[str(row.id)]
+    for row in filters_by_id.values():
         row.group_id, row.contexts, row.action, row.until = (
             group.id,
             group.contexts,
             group.action,
             group.until,
         )
-    return list(kept.values())
+    return list(filters_by_id.values())
 
 
 def _check(filters: Sequence[Filter], others: Sequence[Filter]) -> None:
     permissions.mute_one_more_word.check(
         num_filters=len(filters) + len(others) - 1, limit=MAX_FILTERS
     )
-    muted = {normalise(one.phrase) for one in others}
-    for one in filters:
-        check_phrase(one.phrase, muted)
-        muted.add(normalise(one.phrase))
+    muted_phrases = {normalise(word.phrase) for word in others}
+    for word in filters:
+        check_phrase(word.phrase, muted_phrases)
+        muted_phrases.add(normalise(word.phrase))

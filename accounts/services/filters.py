@@ -18,7 +18,7 @@ from hydration.invalidate import Change, drop_after_commit
 from messaging import outbox, periodic
 from messaging.events import FiltersChanged
 
-# Filters that one transaction ends.
+# The number of filters that one transaction ends.
 _ENDED = 500
 
 
@@ -33,7 +33,7 @@ class FilterFields(TypedDict, total=False):
 def create_filter(
     *, user_id: int, key: str | None = None, **fields: Unpack[FilterFields]
 ) -> Filter:
-    """By default it hides whole words, everywhere and for ever."""
+    """Creates a filter. By default it hides whole words, everywhere and for ever."""
 
     def admit(row: Filter) -> None:
         num_filters = Filter.objects.filter(user_id=user_id).count()
@@ -49,10 +49,10 @@ def create_filter(
 def update_filter(*, user_id: int, filter_id: int, **fields: Unpack[FilterFields]) -> Filter:
     with locked_owner(user_id):
         row = selectors.get_filter(filter_id, user_id=user_id)
-        earlier = (row.contexts, row.action, row.until)
+        old_settings = (row.contexts, row.action, row.until)
         _set(row, fields)
         _check_phrase(row)
-        if row.group_id and earlier != (row.contexts, row.action, row.until):
+        if row.group_id and old_settings != (row.contexts, row.action, row.until):
             _leave_group(row)
         row.save()
         announce([user_id])
@@ -67,20 +67,20 @@ def delete_filter(*, user_id: int, filter_id: int) -> None:
 
 @periodic.when(lambda now: Filter.objects.filter(until__lt=now).order_by("until"))
 def end_filters() -> int:
-    """Deletes a batch of filters whose time is up. Returns their number.
+    """Deletes a batch of expired filters. Returns their number.
 
-    Readers ignore them from that moment; the event shows the notifications that they hid.
+    Readers ignore them as soon as they expire. The event reveals the notifications that they hid.
     """
-    ended = Filter.objects.filter(until__lt=timezone.now())
+    expired_filters = Filter.objects.filter(until__lt=timezone.now())
     with atomic("accounts"):
-        rows = list(ended.order_by("until").select_for_update(skip_locked=True)[:_ENDED])
-        ended.filter(id__in=[row.id for row in rows]).delete()
+        rows = list(expired_filters.order_by("until").select_for_update(skip_locked=True)[:_ENDED])
+        expired_filters.filter(id__in=[row.id for row in rows]).delete()
         announce({row.user_id for row in rows})
     return len(rows)
 
 
 def _leave_group(row: Filter) -> None:
-    """A group that grew from this phrase has its id, and needs another one now."""
+    """Takes the phrase out of its group. A group that shares the phrase's id gets a new id."""
     group, others = (
         FilterGroup.objects.filter(id=row.group_id or 0),
         Filter.objects.exclude(id=row.id),
@@ -101,24 +101,26 @@ def _set(row: Filter, fields: FilterFields) -> None:
 
 
 def set_effect(row: Filter | FilterGroup, fields: FilterFields) -> None:
-    """Sets what the phrases of a group share."""
+    """Sets the action, the contexts and the expiry, which the phrases of a group share."""
     row.action = fields.get("action", row.action)
     if "contexts" in fields:
-        row.contexts = " ".join(one for one in CONTEXTS if one in fields["contexts"])
+        row.contexts = " ".join(context for context in CONTEXTS if context in fields["contexts"])
     if (seconds := fields.get("duration")) is not None:
         row.until = timezone.now() + timedelta(seconds=seconds) if seconds else None
 
 
 def _check_phrase(row: Filter) -> None:
     others = selectors.list_filters(row.user_id, cursor=None, limit=MAX_FILTERS).items
-    check_phrase(row.phrase, {normalise(one.phrase) for one in others if one.id != row.id})
+    check_phrase(row.phrase, {normalise(other.phrase) for other in others if other.id != row.id})
 
 
-def check_phrase(phrase: str, muted: Container[str]) -> None:
-    """`muted` has the user's other phrases, normalised."""
+def check_phrase(phrase: str, muted_phrases: Container[str]) -> None:
+    """Refuses an empty or duplicate phrase. `muted_phrases` has the user's other phrases,
+    normalised.
+    """
     if not (normalised := normalise(phrase)):
         raise Invalid.of_field("phrase", "must contain a letter, a digit or a sign")
-    if normalised in muted:
+    if normalised in muted_phrases:
         raise Conflict.of_field("phrase", "is muted already; change that entry instead")
 
 

@@ -27,7 +27,7 @@ from messaging.events import (
 
 
 def follow(*, follower_id: int, following_id: int) -> Follow | None:
-    """Follows, or asks a locked account for it and returns None. Idempotent.
+    """Follows the user, or sends a request to a locked account and returns None. Idempotent.
 
     Raises `Invalid` beyond `settings.MAX_FOLLOWING`.
     """
@@ -48,9 +48,9 @@ def _follow(id: int, follower_id: int, following_id: int) -> Follow | None:
             return accept(id, [follower_id], following_id)[0]  # unlocked since the request
 
         # Requests count, so that accepting one never exceeds the limit.
-        requests = FollowRequest.objects.filter(user_id=follower_id).count()
+        num_requests = FollowRequest.objects.filter(user_id=follower_id).count()
         permissions.follow_one_more.check(
-            num_following=pair.user.num_following + requests, limit=settings.MAX_FOLLOWING
+            num_following=pair.user.num_following + num_requests, limit=settings.MAX_FOLLOWING
         )
         if not pair.target.locked:
             return _add(id, [follower_id], following_id)[0]
@@ -70,11 +70,11 @@ def accept(id: int, follower_ids: Sequence[int], following_id: int) -> list[Foll
     """
     FollowRequest.objects.filter(target_id=following_id, user_id__in=follower_ids).delete()
     now = timezone.now()
-    accepted = [
+    events = [
         FollowAccepted(follower_id=follower_id, following_id=following_id, at=now)
         for follower_id in follower_ids
     ]
-    outbox.publish(*accepted, service="accounts")
+    outbox.publish(*events, service="accounts")
     return _add(id, follower_ids, following_id)
 
 
@@ -91,14 +91,14 @@ def _add(id: int, follower_ids: Sequence[int], following_id: int) -> list[Follow
 
 
 def user_followed(follow: Follow) -> UserFollowed:
-    """The event of a row. The demo data and `manage.py audit --repair` publish it, too."""
+    """Builds a follow's event. The demo data and `manage.py audit --repair` publish it, too."""
     return UserFollowed(
         follower_id=follow.follower_id, following_id=follow.following_id, at=follow.created_at
     )
 
 
 def unfollow(*, follower_id: int, following_id: int) -> None:
-    """Also withdraws a request. Raises `NotFound` without either, also for an unknown user."""
+    """Ends a follow or a request. Raises `NotFound` if there is neither, or no such user."""
     with atomic("accounts"):
         users = User.objects.lock(follower_id, following_id)
         permissions.use_account.check(users.get(follower_id))
@@ -108,13 +108,13 @@ def unfollow(*, follower_id: int, following_id: int) -> None:
 
 
 def remove_follower(*, user_id: int, target_id: int) -> None:
-    """The target no longer follows the user. Idempotent."""
+    """Makes the target stop following the user. Idempotent."""
     with locked_pair(user_id, target_id, is_defence=True, shuts_out=True):
         end_follow(target_id, user_id)
 
 
 def end_follow(follower_id: int, following_id: int) -> bool:
-    """Returns whether there was one. The caller's transaction holds the locks of both users."""
+    """Deletes the follow and returns whether it existed. The caller must lock both users."""
     rows = Follow.objects.filter(follower_id=follower_id, following_id=following_id)
     if not rows.delete()[0]:
         return False
@@ -127,7 +127,7 @@ def end_follow(follower_id: int, following_id: int) -> bool:
 
 
 def end_request(follower_id: int, following_id: int) -> bool:
-    """As `end_follow`, for a request."""
+    """Deletes the request and returns whether it existed. The caller must lock both users."""
     if not FollowRequest.objects.filter(user_id=follower_id, target_id=following_id).delete()[0]:
         return False
     outbox.publish(

@@ -24,11 +24,13 @@ PREFERENCES = ("lists", "muted_words", "hashtags")
 
 
 def import_relations(relations: Sequence[ImportedRelation], *, user_id: int) -> list[str]:
-    """Returns for each the reason of its refusal, or an empty text."""
-    named = selectors.get_accounts_named([one.username for one in relations])
-    ids = {user.username.lower(): user.id for user in named}
+    """Returns for each relation why it was refused, or an empty string if it was imported."""
+    users = selectors.get_accounts_named([relation.username for relation in relations])
+    ids = {user.username.lower(): user.id for user in users}
     lists = dict(PeopleList.objects.filter(user_id=user_id).values_list("name", "id"))
-    return [_add(one, user_id, ids.get(one.username.lower()), lists) for one in relations]
+    return [
+        _add(relation, user_id, ids.get(relation.username.lower()), lists) for relation in relations
+    ]
 
 
 def _add(
@@ -66,13 +68,13 @@ def _add(
 
 
 def _add_note(note: str, user_id: int, target_id: int) -> None:
-    """An existing note may be newer than the archive, so it stays."""
+    """Adds the note unless there is one already, which may be newer than the archive."""
     if not Note.objects.filter(user_id=user_id, target_id=target_id).exists():
         write_note(user_id=user_id, target_id=target_id, **validate(NoteBody, {"note": note}))
 
 
 def import_preference(preference: ImportedPreference, *, user_id: int) -> str:
-    """Returns the reason of its refusal, or an empty text."""
+    """Returns why the preference was refused, or an empty string if it was imported."""
     fields = preference._asdict()
     kind, text = fields.pop("kind"), fields.pop("text")
     try:

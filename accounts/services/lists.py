@@ -1,4 +1,4 @@
-"""Lists of people. They publish no events: members are not told, and nothing is fanned out."""
+"""Lists of people. They publish no events: members are not notified, and nothing is fanned out."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -38,7 +38,7 @@ def delete_list(*, user_id: int, list_id: int) -> None:
 
 
 def add_member(*, user_id: int, list_id: int, target_id: int) -> None:
-    """Idempotent."""
+    """Adds the target to the list. Idempotent."""
 
     def write(id: int) -> None:
         with _locked_member(user_id, target_id):
@@ -53,7 +53,7 @@ def add_member(*, user_id: int, list_id: int, target_id: int) -> None:
 
 
 def remove_member(*, user_id: int, list_id: int, target_id: int) -> None:
-    """Idempotent."""
+    """Removes the target from the list. Idempotent."""
     with locked_owner(user_id):
         selectors.get_list(list_id, user_id=user_id)
         ListMember.objects.filter(list_id=list_id, target_id=target_id).delete()
@@ -61,7 +61,7 @@ def remove_member(*, user_id: int, list_id: int, target_id: int) -> None:
 
 @contextmanager
 def _locked_member(user_id: int, target_id: int) -> Iterator[None]:
-    """Users may list themselves, and everybody whom they may follow."""
+    """Locks both users. Users may list themselves, and everybody whom they may follow."""
     if user_id == target_id:
         with locked_owner(user_id):
             yield

@@ -1,4 +1,6 @@
-"""The queue of mails. A mail commits with its cause, and no request waits for the mail server."""
+"""The queue of mails. A mail commits with the change that causes it, and no request waits for the
+mail server.
+"""
 
 from collections.abc import Callable
 from datetime import datetime, timedelta
@@ -15,10 +17,10 @@ from common.errors import TooMany
 from common.http.throttling import count_address, count_owner
 from messaging import periodic
 
-# A mail that could not be sent for so long is dropped.
+# A mail that could not be sent for this long is dropped.
 KEPT = timedelta(days=3)
 _SHORTEST_PAUSE, _LONGEST_PAUSE = timedelta(minutes=1), timedelta(minutes=30)
-# Longer than any delivery. The mail of a relay that was killed waits for so long.
+# This is longer than any delivery. The mail of a relay that was killed waits for this long.
 _LEASE = timedelta(seconds=settings.EMAIL_CONFIRMATION_SECONDS + 20 * settings.EMAIL_TIMEOUT)
 _BATCH = 100
 
@@ -57,28 +59,28 @@ def _send(mail: QueuedMail) -> Outcome:
 def send_due(model: type[Queued], send: Callable[[Queued], Outcome]) -> None:
     """Sends a batch of due rows. Each is leased first, so that no other relay takes it.
 
-    A mail that the server did not confirm is sent only once more, since each try may be a copy.
+    A mail that the server did not confirm is sent only once more, since a retry may duplicate it.
     """
-    due = model.objects.filter(try_at__lte=timezone.now()).order_by("try_at")
-    for row in due[:_BATCH]:
-        same = model.objects.filter(pk=row.pk)
-        if not same.filter(try_at=row.try_at).update(try_at=timezone.now() + _LEASE):
+    due_rows = model.objects.filter(try_at__lte=timezone.now()).order_by("try_at")
+    for row in due_rows[:_BATCH]:
+        queryset = model.objects.filter(pk=row.pk)
+        if not queryset.filter(try_at=row.try_at).update(try_at=timezone.now() + _LEASE):
             continue
         try:
             outcome = send(row)
         except Exception:
-            same.update(try_at=_choose_next_try(row))
+            queryset.update(try_at=_choose_next_try(row))
             raise
         if outcome is Outcome.DEFERRED:
-            same.update(try_at=_choose_next_try(row))
+            queryset.update(try_at=_choose_next_try(row))
         elif outcome is Outcome.UNCONFIRMED and not row.was_unconfirmed:
-            same.update(try_at=_choose_next_try(row), was_unconfirmed=True)
+            queryset.update(try_at=_choose_next_try(row), was_unconfirmed=True)
         else:
-            same.delete()
+            queryset.delete()
 
 
 def _choose_next_try(row: Queued) -> datetime:
-    """The pause is a quarter of the mail's age, within bounds."""
+    """Returns the time of the next try. The delay is a quarter of the mail's age, within bounds."""
     now = timezone.now()
     age = now - (row.created_at if isinstance(row, QueuedMail) else row.asked_at)
     return now + min(max(age / 4, _SHORTEST_PAUSE), _LONGEST_PAUSE)

@@ -37,11 +37,11 @@ def create_once(row: Row, *, key: str | None, request: object, admit: Callable[[
 
     def write(id: int) -> Row:
         with locked_owner(row.user_id):
-            own = model._base_manager.filter(user_id=row.user_id)
-            if key and (earlier := own.filter(idempotency_key=key).first()):
-                if earlier.request_digest != row.request_digest:
+            user_rows = model._base_manager.filter(user_id=row.user_id)
+            if key and (existing_row := user_rows.filter(idempotency_key=key).first()):
+                if existing_row.request_digest != row.request_digest:
                     raise reused_key()
-                return earlier
+                return existing_row
             row.id = id
             admit(row)
             row.save(force_insert=True)

@@ -1,4 +1,4 @@
-"""Locks two users: each writer of their relation does it, so relations and counters are exact."""
+"""Locks two users. Every write to their relation does so, which keeps it and the counters exact."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -14,7 +14,7 @@ from hydration.invalidate import Change, drop_after_commit
 class LockedPair(NamedTuple):
     user: User
     target: User
-    relation: Relation  # of the user to the target
+    relation: Relation  # as the user sees the target
 
 
 @contextmanager
@@ -25,14 +25,14 @@ def locked_pair(
 
     Raises an error unless the user may act on the target. With `is_defence`, the target may be
     suspended or may block the user. The commit drops the cached relation. With `shuts_out`, it
-    raises an outage if that fails, so the client repeats the request.
+    raises an outage error if that fails, so the client repeats the request.
     """
     permissions.act_on_another.check(user_id=user_id, target_id=target_id)
     with atomic("accounts"):
         users = User.objects.lock(user_id, target_id)
         user, target = users.get(user_id), users.get(target_id)
         permissions.act_on.check(user=user, target=target, is_defence=is_defence)
-        assert user is not None  # refused by the rule
+        assert user is not None  # the rule refuses None
         assert target is not None
         relation = selectors.get_relations(user_id, [target_id])[target_id]
         permissions.meet.check(blocked_by=relation.blocked_by and not is_defence)

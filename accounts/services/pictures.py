@@ -7,19 +7,22 @@ from common.db import atomic
 from grpc_services.clients import media
 from hydration.invalidate import Change, drop
 
-# Each is a column, and the purpose of its upload.
+# Each name is both a column and the purpose of its upload.
 PICTURES: tuple[media.Purpose, ...] = ("avatar", "header")
 
 
 def claim_picture(media_id: str, *, user_id: int, purpose: media.Purpose) -> str:
-    """The column's value for the upload, or for no picture if the id is empty. Raises `Invalid`."""
+    """Claims the upload and returns the column's value, which is empty for an empty id.
+
+    Raises `Invalid` if media refuses the claim.
+    """
     if not media_id:
         return ""
     return media.dump(media.claim([int(media_id)], owner_id=user_id, purpose=purpose))
 
 
 def refresh_pictures(user_ids: Collection[int]) -> None:
-    """Idempotent. Includes suspended users."""
+    """Updates the copies from media, also for suspended users. Idempotent."""
     rows = User.objects.filter(id__in=user_ids).values_list(*PICTURES)
     current = media.get_attachments(
         [copy.id for row in rows for column in row for copy in media.load(column)]

@@ -20,7 +20,7 @@ def update_preferences(*, user_id: int, **changes: str | bool) -> None:
 
 
 def dismiss_suggestion(*, user_id: int, target_id: int) -> None:
-    """Idempotent. The oldest of over `MAX_DISMISSED` users can be suggested again."""
+    """Stops suggesting the target. Only the newest `MAX_DISMISSED` dismissals count. Idempotent."""
     with locked_owner(user_id):
         preferences = selectors.get_preferences(user_id)
         ids = list(dict.fromkeys([target_id, *preferences.dismissed]))[:MAX_DISMISSED]
@@ -29,7 +29,7 @@ def dismiss_suggestion(*, user_id: int, target_id: int) -> None:
 
 
 def save_position(*, user_id: int, entry_id: int) -> None:
-    """The position may move back, because the user may scroll back."""
+    """Saves the reading position. It may move back, because the user may scroll back."""
     with locked_owner(user_id):
         preferences = selectors.get_preferences(user_id)
         preferences.read_entry_id, preferences.read_at = entry_id, timezone.now()
@@ -38,14 +38,14 @@ def save_position(*, user_id: int, entry_id: int) -> None:
 
 
 def feature_tag(*, user_id: int, tag: str, name: str) -> None:
-    """Idempotent. `tag` is folded."""
+    """Adds a hashtag to the profile. `tag` is the case-folded name. Idempotent."""
 
     def write(id: int) -> None:
         with locked_owner(user_id):
-            featured = {row.tag for row in selectors.list_featured_tags(user_id)}
-            if tag not in featured:
+            featured_tags = {row.tag for row in selectors.list_featured_tags(user_id)}
+            if tag not in featured_tags:
                 permissions.feature_one_more_tag.check(
-                    num_featured=len(featured), limit=MAX_FEATURED_TAGS
+                    num_featured=len(featured_tags), limit=MAX_FEATURED_TAGS
                 )
                 FeaturedTag.objects.create(id=id, user_id=user_id, tag=tag, name=name)
 
@@ -53,6 +53,6 @@ def feature_tag(*, user_id: int, tag: str, name: str) -> None:
 
 
 def unfeature_tag(*, user_id: int, tag: str) -> None:
-    """Idempotent."""
+    """Removes a hashtag from the profile. Idempotent."""
     with locked_owner(user_id):
         FeaturedTag.objects.filter(user_id=user_id, tag=tag).delete()

@@ -1,4 +1,4 @@
-"""Forgotten passwords: a link by e-mail, with which its reader chooses a new one.
+"""Resets forgotten passwords by a mailed link.
 
 A request only stores the address, whether or not it has an account, so both take the same time. The
 relay mails the links: a restart loses none, and no request waits for the mail server.
@@ -25,7 +25,7 @@ _SALT = "accounts.recovery"
 
 
 def forgot_password(*, email: str) -> None:
-    """The answer does not say whether the address has an account."""
+    """Queues a reset link, without revealing whether the e-mail address has an account."""
     if not mails.can_send():
         raise Unavailable("this site sends no e-mail; ask its operators for a new password")
     email = email.lower()
@@ -49,9 +49,10 @@ def mail_links() -> None:
 
 
 def reset_password(*, link: str, new_password: str) -> Session:
-    """Sets the password, ends all sessions and starts a new one. Of racing requests, one succeeds.
+    """Sets the password, ends all sessions and starts a new one.
 
-    `link` is the last part of the mailed address. Whatever ends all sessions ends the link, too.
+    `link` is the token at the end of the mailed URL. Ending all sessions also invalidates it, so
+    only one of several concurrent requests succeeds.
     """
     try:
         user_id, epoch = signing.loads(link, salt=_SALT, max_age=VALID)
@@ -80,9 +81,10 @@ def _may_reset(user: User) -> bool:
 
 
 def _mail(request: ResetRequest) -> Outcome:
-    """The reader of an unconfirmed address can always take it off the account.
+    """Sends the mail that fits the account's state, if any.
 
-    That holds for a suspended account, too: spammers register with other people's addresses.
+    The owner of an unconfirmed address always gets a link to take it off the account, even if the
+    account is suspended: spammers register with other people's addresses.
     """
     user = User.objects.with_email(request.email).first()
     if user is None or (user.has_trusted_email and not user.is_active):

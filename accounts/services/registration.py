@@ -1,4 +1,4 @@
-"""New accounts: at once, or after an application that staff approve."""
+"""Creates accounts, either at once or after staff approve an application."""
 
 from collections.abc import Collection
 from datetime import timedelta
@@ -36,9 +36,9 @@ def register(
     address: str = "",
     invitation: str = "",
 ) -> Session | None:
-    """Returns None if the account waits for approval. `address` is the client's IP address.
+    """Creates an account and returns its session, or None if it must wait for approval.
 
-    Raises `Conflict` with the taken fields; of racing requests, one succeeds.
+    Raises `Conflict` with the taken fields. If requests race, only one succeeds.
     """
     if settings.REGISTRATION == "open":
         invitation = ""
@@ -82,8 +82,10 @@ def refuse_application(application: Application, *, with_mail: bool = True) -> N
 
 def prune_applications() -> int:
     """Deletes a batch of expired applications. Returns their number."""
-    old = Application.objects.filter(created_at__lt=timezone.now() - APPLICATION_LIFETIME)
-    return prune(old, by="created_at")
+    expired_applications = Application.objects.filter(
+        created_at__lt=timezone.now() - APPLICATION_LIFETIME
+    )
+    return prune(expired_applications, by="created_at")
 
 
 def _apply(*, email: str, username: str, password: str, reason: str, address: str) -> None:
@@ -92,11 +94,11 @@ def _apply(*, email: str, username: str, password: str, reason: str, address: st
     verdict = count_address("application", address)
     if verdict and verdict.wait:
         raise TooMany("too many applications; try again later", retry_after=verdict.wait)
-    encoded = passwords.encode(password)
+    password_hash = passwords.encode(password)
     try:
         with atomic("accounts"):
             Application.objects.create(
-                email=email.lower(), username=username, password=encoded, reason=reason
+                email=email.lower(), username=username, password=password_hash, reason=reason
             )
             alert_of_application()
     except IntegrityError as error:
@@ -106,7 +108,7 @@ def _apply(*, email: str, username: str, password: str, reason: str, address: st
 
 
 def _remove(application: Application) -> None:
-    """Of concurrent decisions, the one that deletes the row counts."""
+    """Raises `NotFound` if a concurrent decision has already deleted the row."""
     deleted, _ = Application.objects.filter(id=application.id).delete()
     if not deleted:
         raise NotFound("the application was decided already")
@@ -115,13 +117,15 @@ def _remove(application: Application) -> None:
 def _create_user(
     email: str,
     username: str,
-    encoded: str,
+    password_hash: str,
     *,
     mail: str | None,
     application: Application | None = None,
     invitation: str = "",
 ) -> User:
-    """One transaction creates the account, queues its mail, and uses up what admits it."""
+    """Creates the account, queues its mail and consumes its invitation or application, in one
+    transaction.
+    """
 
     def write(id: int) -> User:
         user = User(
@@ -129,7 +133,7 @@ def _create_user(
             email=email,
             email_state=EmailState.UNCONFIRMED,
             username=username,
-            password=encoded,
+            password=password_hash,
             created_at=created_at(id),
         )
         with atomic("accounts"):
@@ -151,25 +155,25 @@ def _create_user(
     try:
         return with_new_id(write, model=User)
     except IntegrityError as error:
-        taken = [name for name, constraint in _UNIQUE.items() if violated(error, constraint)]
-        if not taken:
+        taken_fields = [name for name, constraint in _UNIQUE.items() if violated(error, constraint)]
+        if not taken_fields:
             raise
-        raise _conflict(taken) from None
+        raise _conflict(taken_fields) from None
 
 
 def _refuse_taken(email: str, username: str) -> None:
-    taken = []
+    taken_fields = []
     if User.objects.with_email(email).exists():
-        taken.append("email")
-    applied = Application.objects.alias(name=Lower("username")).filter(name=username.lower())
-    if User.objects.is_taken(username) or applied.exists():
-        taken.append("username")
-    if taken:
-        raise _conflict(taken)
+        taken_fields.append("email")
+    applications = Application.objects.alias(name=Lower("username")).filter(name=username.lower())
+    if User.objects.is_taken(username) or applications.exists():
+        taken_fields.append("username")
+    if taken_fields:
+        raise _conflict(taken_fields)
 
 
-def _conflict(taken: Collection[str]) -> Conflict:
+def _conflict(taken_fields: Collection[str]) -> Conflict:
     return Conflict(
-        f"{' and '.join(taken)}: taken by another account; choose another",
-        fields={name: ["is taken by another account; choose another"] for name in taken},
+        f"{' and '.join(taken_fields)}: taken by another account; choose another",
+        fields={name: ["is taken by another account; choose another"] for name in taken_fields},
     )

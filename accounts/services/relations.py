@@ -1,4 +1,4 @@
-"""Blocks, mutes and notes. Doing or undoing one twice is the same as doing it once."""
+"""Blocks, mutes and notes. All of these writes are idempotent."""
 
 from datetime import timedelta
 
@@ -12,12 +12,12 @@ from common.privacy import check_known_everywhere
 from messaging import outbox, periodic
 from messaging.events import UserBlocked, UserMuted, UserUnblocked, UserUnmuted
 
-# Mutes that one transaction ends.
+# The number of mutes that one transaction ends.
 _ENDED = 500
 
 
 def block(*, user_id: int, target_id: int) -> None:
-    """Ends the follows, requests and listings between the two. Then neither sees the other."""
+    """Blocks the target, and ends the follows, requests and list memberships between the two."""
     check_known_everywhere()
 
     def write(id: int) -> None:
@@ -38,7 +38,7 @@ def block(*, user_id: int, target_id: int) -> None:
 
 
 def unblock(*, user_id: int, target_id: int) -> None:
-    """The ended follows stay ended."""
+    """Removes the block. It does not restore the follows that the block ended."""
     with locked_pair(user_id, target_id, is_defence=True):
         if Block.objects.filter(user_id=user_id, target_id=target_id).delete()[0]:
             outbox.publish(
@@ -54,7 +54,7 @@ def mute(
     duration: int | None = None,
     notifications: bool = True,
 ) -> None:
-    """Hides the target's tweets, and `notifications`, for some seconds or for ever.
+    """Hides the target's tweets, and optionally notifications, for `duration` seconds or for ever.
 
     Muting again replaces the earlier mute.
     """
@@ -90,15 +90,16 @@ def unmute(*, user_id: int, target_id: int) -> None:
 
 @periodic.when(lambda now: Mute.objects.filter(until__lt=now).order_by("until"))
 def end_mutes() -> int:
-    """Deletes a batch of mutes whose time is up. Returns their number.
+    """Deletes a batch of expired mutes. Returns their number.
 
-    `Relation` leaves them out from that moment; the event tells those who stored what they hid.
+    `Relation` leaves them out as soon as they expire. The event is for services that have stored
+    items as hidden by a mute.
     """
     now = timezone.now()
-    ended = Mute.objects.filter(until__lt=now)
+    expired_mutes = Mute.objects.filter(until__lt=now)
     with atomic("accounts"):
-        mutes = list(ended.order_by("until").select_for_update(skip_locked=True)[:_ENDED])
-        ended.filter(id__in=[mute.id for mute in mutes]).delete()
+        mutes = list(expired_mutes.order_by("until").select_for_update(skip_locked=True)[:_ENDED])
+        expired_mutes.filter(id__in=[mute.id for mute in mutes]).delete()
         outbox.publish(
             *(UserUnmuted(user_id=mute.user_id, muted_id=mute.target_id, at=now) for mute in mutes),
             service="accounts",

@@ -1,4 +1,4 @@
-"""Removes what a deleted account left: how it and others stood to each other."""
+"""Removes the relations and other rows of a deleted account."""
 
 from django.db.models import F, Model
 from django.db.models.functions import Greatest
@@ -26,11 +26,11 @@ from common.db import atomic, prune
 from messaging import outbox
 from messaging.events import Event, FollowersRemoved, FollowsRemoved
 
-# Follows that one transaction removes, and so users that it locks.
+# One transaction removes this many follows, and so locks this many users.
 BATCH = 200
 
-# Rows that no counter counts: the column of the deleted account, and one that orders its rows by an
-# index.
+# The tables that affect no counter. Each has its model, the column with the deleted account, and an
+# indexed column by which to order the rows.
 UNCOUNTED: list[tuple[type[Model], str, str]] = [
     (Restriction, "user_id", "id"),
     *((model, "user_id", "id") for model in (FollowRequest, Block, Mute, Note, TagFollow)),
@@ -62,15 +62,16 @@ def remove_relations(*, user_id: int) -> bool:
 
 
 def _remove_follows(user_id: int, side: str, other_side: str, counter: str) -> bool:
-    """Removes follows with the user on `side`, and decrements `counter` of the users opposite."""
+    """Removes follows with the user on `side`, and decrements `counter` of the other users."""
     follows = Follow.objects.filter(**{side: user_id})
     with atomic("accounts"):
-        others = list(follows.order_by(other_side).values_list(other_side, flat=True)[:BATCH])
-        if not others:
+        other_ids = list(follows.order_by(other_side).values_list(other_side, flat=True)[:BATCH])
+        if not other_ids:
             return False
-        User.objects.only("id").lock(*others)
-        # Others may have removed some of the follows before this transaction got the locks.
-        remaining = follows.filter(**{f"{other_side}__in": others})
+        User.objects.only("id").lock(*other_ids)
+        # Other transactions may have removed some of the follows before this transaction got the
+        # locks.
+        remaining = follows.filter(**{f"{other_side}__in": other_ids})
         ids = list(remaining.values_list(other_side, flat=True))
         remaining.delete()
         # A drifted counter must not fall below zero.

@@ -10,14 +10,14 @@ from common.errors import NotFound
 from hydration.invalidate import Change, drop_after_commit
 from messaging import periodic
 
-# Requests that one transaction accepts, and so users that it locks.
+# One transaction accepts this many requests, and so locks this many users.
 BATCH = 200
-# Of one call of `accept_open_requests`. Others' events wait behind those of the new follows.
+# This limits one call of `accept_open_requests`, because other events queue behind the new follows.
 _BATCHES = 2
 
 
 def accept_request(*, user_id: int, target_id: int) -> None:
-    """The target follows the user. Accepting twice is the same as accepting once."""
+    """Accepts the target's request to follow the user. Idempotent."""
 
     def write(id: int) -> None:
         with locked_pair(user_id, target_id) as pair:
@@ -30,7 +30,7 @@ def accept_request(*, user_id: int, target_id: int) -> None:
 
 
 def refuse_request(*, user_id: int, target_id: int) -> None:
-    """Idempotent. The target may ask again."""
+    """Refuses the target's request. The target may ask again. Idempotent."""
     with locked_pair(user_id, target_id, is_defence=True):
         end_request(target_id, user_id)
 
@@ -48,17 +48,18 @@ def accept_open_requests() -> None:
 def _accept_batch(user_id: int, id: int) -> None:
     requests = FollowRequest.objects.filter(target_id=user_id)
     with atomic("accounts"):
-        asking = list(requests.order_by("id").values_list("user_id", flat=True)[:BATCH])
-        users = User.objects.lock(user_id, *asking)
+        requester_ids = list(requests.order_by("id").values_list("user_id", flat=True)[:BATCH])
+        users = User.objects.lock(user_id, *requester_ids)
         user = users.pop(user_id, None)
         if user is None or not user.unlocking:
             return  # deleted, or locked again
-        # Some may have been withdrawn before this transaction got the locks.
+        # Some requests may have been withdrawn before this transaction got the locks.
         rows = requests.filter(user_id__in=users).values_list("user_id", flat=True)
         if follower_ids := list(rows):
             accept(id, follower_ids, user_id)
             relations = [(follower_id, user_id) for follower_id in follower_ids]
             drop_after_commit("accounts", Change(relations=relations))
-        requests.filter(user_id__in=set(asking) - users.keys()).delete()  # of deleted accounts
+        # The remaining requests of this batch are from deleted accounts.
+        requests.filter(user_id__in=set(requester_ids) - users.keys()).delete()
         if not requests.exists():
             User.objects.filter(id=user_id).update(unlocking=False)

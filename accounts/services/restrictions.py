@@ -24,21 +24,21 @@ def suspend(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> 
     with atomic("accounts"):
         user = _lock(user_id, by_superuser=by_superuser)
         if user.is_active:
-            imposed = Restriction.objects.create(id=new_id(), user_id=user_id, kind=SUSPEND)
-            _publish_action(imposed.id, SUSPEND, user_id, moderator)
+            restriction = Restriction.objects.create(id=new_id(), user_id=user_id, kind=SUSPEND)
+            _publish_action(restriction.id, SUSPEND, user_id, moderator)
         _set_suspended(user, True)
 
 
 def restore(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> None:
-    """Lifts all suspensions, but the ended sessions stay ended. Otherwise like `suspend`."""
+    """Lifts all suspensions, with the checks and the log of `suspend`. Sessions stay ended."""
     with atomic("accounts"):
         user = _lock(user_id, by_superuser=by_superuser)
         if user.is_active:
             return
         suspensions = _in_force(user_id, SUSPEND)
-        lifted = tuple(suspensions.values_list("id", flat=True))
+        lifted_ids = tuple(suspensions.values_list("id", flat=True))
         suspensions.update(is_lifted=True)
-        _publish_action(new_id(), "restore", user_id, moderator, lifted)
+        _publish_action(new_id(), "restore", user_id, moderator, lifted_ids)
         _set_suspended(user, False)
 
 
@@ -83,7 +83,7 @@ def _set_limited(user: User, is_limited: bool) -> None:
 
 
 def _publish_action(
-    id: int, kind: str, user_id: int, moderator: str, lifted: tuple[int, ...] = ()
+    id: int, kind: str, user_id: int, moderator: str, lifted_ids: tuple[int, ...] = ()
 ) -> None:
     if moderator:
         event = StaffActed(
@@ -91,7 +91,7 @@ def _publish_action(
             user_id=user_id,
             moderator=moderator,
             kind=kind,
-            subject_ids=lifted,
+            subject_ids=lifted_ids,
             at=timezone.now(),
         )
         outbox.publish(event, service="accounts")

@@ -46,10 +46,10 @@ def revoke(member: str) -> None:
     on_commit("accounts", write)
 
 
-def end_all(user: User, *changed: str) -> None:
-    """Ends all sessions of a locked user. Saves these fields with the epoch."""
+def end_all(user: User, *changed_fields: str) -> None:
+    """Ends all sessions of a user whose row is locked. Saves the named fields with the epoch."""
     user.session_epoch += 1
-    user.save(update_fields=[*changed, "session_epoch"])
+    user.save(update_fields=[*changed_fields, "session_epoch"])
     revoke(revocation.of_user(user.id, before_epoch=user.session_epoch))
 
 
@@ -60,7 +60,7 @@ def end_all_of(users: Iterable[User]) -> None:
 
 
 def end_all_of_everybody() -> None:
-    """After a restore, which has forgotten the sessions that ended since the backup.
+    """Ends every session, because a restore forgets which sessions ended after the backup.
 
     Tokens may carry later epochs than the restored rows, also from an earlier restore. So the new
     epoch is the number of seconds since 2020, which none of them has reached.

@@ -24,7 +24,7 @@ from common.permissions import Rule
 
 log = logging.getLogger(__name__)
 
-# A refresh token may be sent again within this: two tabs race, or an answer is lost.
+# A refresh token may be sent again within this time, because two tabs race or a response is lost.
 REPEATABLE = timedelta(seconds=30)
 
 
@@ -46,30 +46,30 @@ def log_in_suspended(*, email: str, password: str, address: str) -> str:
 
 
 def _authenticate(email: str, password: str, address: str, rule: Rule[[User]]) -> User:
-    """Gives one response, in equal time, for an unknown account and for a wrong password.
+    """Fails in the same way, in equal time, for an unknown account and for a wrong password.
 
-    `email` may be a username. `address` is the client's IP address, for `accounts.attempts`. The
-    two names of an account are counted apart, or the limits would show that they belong together.
+    `email` may be a username. The two names of an account are rate-limited separately, or the
+    limits would reveal that they belong together.
     """
     if "@" in email[1:]:
-        named, counted = "e-mail address", email
-        users, applied = User.objects.with_email(email), Q(email=email.lower())
+        label, account_key = "e-mail address", email
+        users, condition = User.objects.with_email(email), Q(email=email.lower())
     else:
         name = email.removeprefix("@")
-        named, counted = "username", placeholder_email(name)
-        users, applied = User.objects.named(name), Q(lower_username=name.lower())
-    with attempts.counted(account=counted, address=address):
+        label, account_key = "username", placeholder_email(name)
+        users, condition = User.objects.named(name), Q(lower_username=name.lower())
+    with attempts.counted(account=account_key, address=address):
         user: User | None = users.first()
         applications = Application.objects.alias(lower_username=Lower("username"))
-        application = applications.filter(applied).last()
+        application = applications.filter(condition).last()
         # An unusable password costs as many hashes, and fails.
         dummy = User(password=application.password if application else UNUSABLE_PASSWORD_PREFIX)
         if not (user or dummy).check_password(password):
-            raise Unauthenticated(f"there is no account with this {named} and password")
+            raise Unauthenticated(f"there is no account with this {label} and password")
         if user is None:
             raise Unauthenticated("this account is still waiting for approval")
         rule.check(user)
-    if counted != email:
+    if account_key != email:
         attempts.remember(account=user.email, address=address)  # for `check_own_password`
     return user
 
@@ -101,9 +101,9 @@ def refresh_session(*, refresh: str) -> TokenPair:
 
 
 def _find_owner(claims: RefreshClaims) -> User | None:
-    """None if the session has ended."""
-    ended = SpentRefresh.objects.filter(jti=SpentRefresh.family_key(claims.family))
-    sessions = User.objects.active().filter(~Exists(ended), session_epoch=claims.epoch)
+    """Returns the token's user, or None if the session has ended."""
+    spent_rows = SpentRefresh.objects.filter(jti=SpentRefresh.family_key(claims.family))
+    sessions = User.objects.active().filter(~Exists(spent_rows), session_epoch=claims.epoch)
     owner: User | None = sessions.filter(id=claims.user_id).first()
     return owner
 
@@ -120,14 +120,15 @@ def log_out(*, refresh: str) -> None:
 
 
 def _end_session(claims: RefreshClaims) -> None:
-    """The user's other sessions remain."""
+    """Ends the token's session, and leaves the user's other sessions."""
     family = SpentRefresh.family_key(claims.family)
-    ended = [
-        SpentRefresh(jti=claims.jti, expires_at=claims.expires_at),  # for code without families
+    spent_rows = [
+        # for older code without families
+        SpentRefresh(jti=claims.jti, expires_at=claims.expires_at),
         SpentRefresh(jti=family, expires_at=tokens.latest_refresh_expiry()),
     ]
     with atomic("accounts"):
-        SpentRefresh.objects.bulk_create(ended, ignore_conflicts=True)
+        SpentRefresh.objects.bulk_create(spent_rows, ignore_conflicts=True)
         revoke(of_family(claims.family))
 
 
@@ -150,7 +151,7 @@ def set_password(*, user_id: int, new_password: str, of_epoch: int | None = None
 
     Raises `Unauthenticated` if `of_epoch` is given and is not the current epoch.
     """
-    encoded = passwords.encode(new_password)
+    password_hash = passwords.encode(new_password)
     with atomic("accounts"):
         user: User | None = User.objects.lock(user_id).get(user_id)
         if user is None:
@@ -158,7 +159,7 @@ def set_password(*, user_id: int, new_password: str, of_epoch: int | None = None
         # A concurrent request may have ended the sessions.
         if of_epoch is not None and user.session_epoch != of_epoch:
             raise Unauthenticated("the session has ended; log in again")
-        user.password = encoded
+        user.password = password_hash
         user.new_email = ""  # a thief of the old password may have asked for it
         end_all(user, "password", "new_email")
     return user

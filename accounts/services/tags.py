@@ -11,15 +11,17 @@ from messaging.events import TagFollowed
 
 
 def follow_tag(*, user_id: int, tag: str, name: str = "") -> None:
-    """Idempotent. The tag is the folded name. Raises `Invalid` beyond `MAX_TAGS`."""
+    """Follows a hashtag, whose folded name is `tag`. Raises `Invalid` beyond `MAX_TAGS`.
+    Idempotent.
+    """
 
     def write(id: int) -> None:
         with atomic("accounts"):
             permissions.use_account.check(User.objects.lock(user_id).get(user_id))
-            followed = TagFollow.objects.filter(user_id=user_id)
-            if followed.filter(tag=tag).exists():
+            follows = TagFollow.objects.filter(user_id=user_id)
+            if follows.filter(tag=tag).exists():
                 return
-            permissions.follow_one_more_tag.check(num_followed=followed.count(), limit=MAX_TAGS)
+            permissions.follow_one_more_tag.check(num_followed=follows.count(), limit=MAX_TAGS)
             TagFollow(id=id, user_id=user_id, tag=tag, name=name).save(force_insert=True)
             _publish(user_id, tag)
 
@@ -27,7 +29,7 @@ def follow_tag(*, user_id: int, tag: str, name: str = "") -> None:
 
 
 def unfollow_tag(*, user_id: int, tag: str) -> None:
-    """Idempotent."""
+    """Stops following a hashtag. Idempotent."""
     with atomic("accounts"):
         permissions.use_account.check(User.objects.lock(user_id).get(user_id))
         if TagFollow.objects.filter(user_id=user_id, tag=tag).delete()[0]:

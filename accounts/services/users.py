@@ -22,37 +22,37 @@ from messaging.events import UserDeleted, UserUpdated
 
 
 def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Profile]) -> User:
-    """Publishes an event only if something changes.
+    """Updates the profile, and publishes an event if something changes.
 
-    Forms send the whole profile, so a text that stays as it is may be older than the rules.
-    Unlocking accepts the open requests: see `accounts.services.requests`.
+    Forms send the whole profile, and unchanged texts are not validated, because they may predate
+    the current rules. Unlocking accepts the open requests: see `accounts.services.requests`.
     """
-    stored: dict[str, Any] = {**changes}
+    columns: dict[str, Any] = {**changes}
     if "fields" in changes:
-        stored["fields"] = dump_fields(changes["fields"])
+        columns["fields"] = dump_fields(changes["fields"])
     for purpose in PICTURES:
-        if (media_id := stored.pop(f"{purpose}_id", None)) is not None:
-            stored[purpose] = claim_picture(media_id, user_id=user_id, purpose=purpose)
+        if (media_id := columns.pop(f"{purpose}_id", None)) is not None:
+            columns[purpose] = claim_picture(media_id, user_id=user_id, purpose=purpose)
     with atomic("accounts"):
         user: User | None = User.objects.lock(user_id).get(user_id)
         permissions.edit_profile.check(user, by_staff=by_staff)
-        assert user is not None  # refused by the rule
-        changed = {name for name in stored if getattr(user, name) != stored[name]}
-        sent: Mapping[str, Any] = changes
-        new = {
-            name: sent[name]
-            for name in changed & sent.keys()
-            if not is_kept(getattr(user, name), sent[name])
+        assert user is not None  # the rule refuses None
+        changed_names = {name for name in columns if getattr(user, name) != columns[name]}
+        inputs: Mapping[str, Any] = changes
+        new_values = {
+            name: inputs[name]
+            for name in changed_names & inputs.keys()
+            if not is_kept(getattr(user, name), inputs[name])
         }
-        check_profile(**cast(Profile, new))
-        if "locked" in changed:
+        check_profile(**cast(Profile, new_values))
+        if "locked" in changed_names:
             if changes["locked"]:
                 check_known_everywhere()
                 withhold_user(user_id)  # it decides who may see the next tweet
-            stored["unlocking"] = not changes["locked"]
-        if changed:
-            User.objects.filter(id=user_id).update(**stored)
-            for name, value in stored.items():
+            columns["unlocking"] = not changes["locked"]
+        if changed_names:
+            User.objects.filter(id=user_id).update(**columns)
+            for name, value in columns.items():
                 setattr(user, name, value)
             drop_after_commit("accounts", Change(users=[user_id]))
             outbox.publish(
@@ -63,7 +63,7 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
 
 
 def delete_account(*, user_id: int, password: str, address: str) -> None:
-    """The owner deletes the account, after confirming with the password."""
+    """Deletes the account at its owner's request, after checking the password."""
     check_own_password(user_id=user_id, password=password, address=address)
     delete_user(user_id=user_id)
 
@@ -71,7 +71,7 @@ def delete_account(*, user_id: int, password: str, address: str) -> None:
 def delete_user(*, user_id: int) -> None:
     """Deletes the row, which ends the account and frees its e-mail address at once.
 
-    Tweets' worker handles the event and deletes the rest in batches: what the account wrote, and
+    Tweets' worker handles the event and deletes the rest in batches: the account's content, and
     through `remove_relations` its follows. Until then, lists of follows skip the account, and the
     counters of its followers and followed users still count its follows.
     """
