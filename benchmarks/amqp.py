@@ -1,4 +1,4 @@
-"""RabbitMQ with pika alone: the limit of the relay and consumer rows."""
+"""Uses RabbitMQ with plain pika: the baseline of the relay and consumer rows."""
 
 import time
 from collections.abc import Iterator, Sequence
@@ -20,7 +20,7 @@ Message = tuple[BasicProperties, bytes]
 
 
 def properties(message_id: str, routing_key: str) -> BasicProperties:
-    """Those of our own messages."""
+    """Returns the same properties that our own messages have."""
     return BasicProperties(
         message_id=message_id,
         type=routing_key,
@@ -37,26 +37,26 @@ def open_channel() -> Iterator[Any]:
 
 
 def publish(exchange: str, routing_key: str, messages: Sequence[Message]) -> None:
-    """Each batch waits for the confirms of the last one."""
+    """Publishes the messages. Each batch waits until the previous batch is confirmed."""
     _Publisher(exchange, routing_key, messages).run()
 
 
 def consume(queue: str, count: int) -> set[str]:
-    """The ids of the first `count` messages in the queue."""
-    seen: set[str] = set()
+    """Returns the ids of the first `count` messages in the queue."""
+    seen_ids: set[str] = set()
 
     def receive(channel: Any, method: Any, message_properties: BasicProperties, _: bytes) -> None:
-        seen.add(str(message_properties.message_id))
-        if len(seen) % ACK_EVERY == 0:
+        seen_ids.add(str(message_properties.message_id))
+        if len(seen_ids) % ACK_EVERY == 0:
             channel.basic_ack(method.delivery_tag, multiple=True)
-        if len(seen) == count:
+        if len(seen_ids) == count:
             channel.stop_consuming()
 
     with open_channel() as channel:
         channel.basic_qos(prefetch_count=PREFETCH)
         channel.basic_consume(queue, receive)
         channel.start_consuming()
-    return seen
+    return seen_ids
 
 
 class _Publisher:

@@ -1,6 +1,6 @@
-"""A posted tweet and what follows it, without our code: the limit of `post` and `tweet_cpu`.
+"""Posts and processes tweets without our code: the baseline of `post` and `tweet_cpu`.
 
-It writes to tables, queues and lists of its own, which are made like ours.
+It writes to its own tables, queues and lists, which are modelled on ours.
 """
 
 from collections.abc import Sequence
@@ -65,7 +65,7 @@ def make_queues() -> None:
 
 def handle_events(sql: Any, client: redis.Redis, *, batch: int) -> int:
     """Does the work of the relay and the workers. Returns the number of tweets."""
-    handled = 0
+    tweet_count = 0
     with amqp.open_channel() as publisher:
         publisher.tx_select()  # a commit confirms the whole batch
         channels = {queue: publisher.connection.channel() for queue in _QUEUES}
@@ -80,14 +80,14 @@ def handle_events(sql: Any, client: redis.Redis, *, batch: int) -> int:
                 pushes.ltrim(f"bare:feed:{row['user_id']}", 0, _SHOWN)
             pushes.execute()
             sql.execute(_COUNT, [ids, user_ids])
-            handled += len(ids)
-    return handled
+            tweet_count += len(ids)
+    return tweet_count
 
 
-def _publish(sql: Any, channel: Any, batch: int) -> list[int]:
+def _publish(sql: Any, channel: Any, batch_size: int) -> list[int]:
     """Publishes one batch, as the relay does. Returns its ids."""
     sql.execute("BEGIN")
-    sql.execute(_PENDING, [batch])
+    sql.execute(_PENDING, [batch_size])
     ids = []
     for id, key, body, *_ in sql.fetchall():
         channel.basic_publish(_EXCHANGE, key, body, amqp.properties(str(id), key))

@@ -1,4 +1,4 @@
-"""The limit of live updates: sends each message that Redis publishes to all sockets, and no more.
+"""The baseline of live updates: forwards each Redis message to all sockets, and does nothing else.
 
 `python -m benchmarks.broadcast URL CHANNEL` prints its port.
 """
@@ -9,7 +9,7 @@ import sys
 from redis import asyncio as redis
 
 _ACCEPTED = b"HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n"
-_TEXT, _LONG = 0x81, 126  # a frame's first byte, and a length of two bytes
+_TEXT, _LONG = 0x81, 126  # a frame's first two bytes
 
 
 async def main(url: str, channel: str) -> None:
@@ -21,10 +21,10 @@ async def main(url: str, channel: str) -> None:
         writers.append(writer)
 
     server = await asyncio.start_server(accept, "127.0.0.1", 0)
-    published = redis.Redis.from_url(url).pubsub(ignore_subscribe_messages=True)
-    await published.subscribe(channel)
+    pubsub = redis.Redis.from_url(url).pubsub(ignore_subscribe_messages=True)
+    await pubsub.subscribe(channel)
     print(server.sockets[0].getsockname()[1], flush=True)
-    async for message in published.listen():
+    async for message in pubsub.listen():
         text: bytes = message["data"]
         frame = bytes([_TEXT, _LONG]) + len(text).to_bytes(2, "big") + text
         for writer in writers:

@@ -22,22 +22,22 @@ from deploy.local.readiness import find_server_problem
 _BY_NAME = {row.name: row for row in ROWS}
 
 _SERVER_DOWN = (Unavailable, *OUTAGES, AMQPError, HTTPError)
-# The same, wrong work, or a process that did not start.
+# A row fails if its work is wrong, a process does not start, or a server is down.
 FAILURES = (CheckFailed, ProcessFailed, *_SERVER_DOWN)
 
 _console = Console(stderr=True)
 
 
 def main(arguments: Sequence[str]) -> int:
-    """The exit status: 0 if every row has a figure and meets its gate."""
+    """Returns the exit status: 0 if every row has a figure and meets its gate."""
     options = _parse(arguments)
     rows = choose_rows(options.rows)
-    down = find_server_problem()
-    starts_servers = down is not None and services.ROW in rows and not options.profile
-    if down and not starts_servers:
-        _console.print(f"{down}; start the servers with `make services`")
+    server_problem = find_server_problem()
+    starts_servers = server_problem is not None and services.ROW in rows and not options.profile
+    if server_problem and not starts_servers:
+        _console.print(f"{server_problem}; start the servers with `make services`")
         return 1
-    if not down and services.ROW in rows and not options.profile:
+    if not server_problem and services.ROW in rows and not options.profile:
         _console.print("skipped: services (they are running; stop them with `make services-stop`)")
         rows.remove(services.ROW)
     try:
@@ -86,25 +86,25 @@ def _parse(arguments: Sequence[str]) -> argparse.Namespace:
 def _measure(rows: Sequence[Row]) -> int:
     """Measures the rows. Prints each result at once, and their table at the end."""
     table = report.table()
-    all_held = True
+    all_passed = True
     # services starts the servers, so it goes first
-    in_turn = sorted(rows, key=lambda row: row is not services.ROW)
+    ordered_rows = sorted(rows, key=lambda row: row is not services.ROW)
     with Testbed() as testbed, _progress() as progress:
-        for _, group in groupby(in_turn, key=lambda row: row.group):
+        for _, group in groupby(ordered_rows, key=lambda row: row.group):
             for result in _measure_group(list(group), testbed, progress):
-                all_held &= result is not None and result.held is not False
+                all_passed &= result is not None and result.held is not False
                 if result:
                     progress.console.print(report.describe(result), soft_wrap=True)
                     report.add(table, result)
     # a pipe has no width
     Console(width=None if sys.stdout.isatty() else 170).print(table)
-    return 0 if all_held else 1
+    return 0 if all_passed else 1
 
 
 def _measure_group(
     rows: Sequence[Row], testbed: Testbed, progress: Progress
 ) -> Iterator[Result | None]:
-    """A row that fails gives None, and ends its group."""
+    """Yields each row's result. A row that fails yields None, and ends its group."""
     row = rows[0]
     try:
         if row is not services.ROW:
@@ -121,8 +121,8 @@ def _measure_row(row: Row, testbed: Testbed, progress: Progress) -> Result:
     task = progress.add_task(row.name, total=row.rounds)
     rounds = []
     comparison = row.prepare(testbed)
-    for one in measure(comparison, row):
-        rounds.append(one)
+    for round_ in measure(comparison, row):
+        rounds.append(round_)
         progress.update(task, advance=1, total=max(row.rounds, len(rounds)))
     if text := comparison.describe():
         progress.console.print(f"{row.name}: {text}")

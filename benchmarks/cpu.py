@@ -16,14 +16,14 @@ _libc = ctypes.CDLL(None, use_errno=True)
 
 # Fields of /proc/<pid>/stat after the command's name.
 _PARENT, _OF_CHILDREN = 1, slice(13, 15)
-# Of /proc/stat's first line, in ticks: user, nice, system, irq, softirq and steal, which is time
-# that other virtual machines took.
+# Fields of /proc/stat's first line, in ticks: user, nice, system, irq, softirq and steal, which is
+# time that other virtual machines took.
 _BUSY = (1, 2, 3, 6, 7, 8)
 
 
 @dataclass(frozen=True, kw_only=True)
 class Usage:
-    """Seconds of CPU until a moment."""
+    """The cumulative CPU seconds at one moment."""
 
     here: float  # this process
     others: float  # its descendants and the servers
@@ -38,35 +38,35 @@ class Meter:
         self._roots = [os.getpid(), *server_pids]
 
     def read(self) -> Usage:
-        """Takes a few milliseconds, most of them of this process."""
-        parents, of_children = _read_processes()
-        found = {pid for root in self._roots for pid in _tree(root, parents)}
+        """Returns the current usage. This takes a few milliseconds, mostly in this process."""
+        parents, child_seconds = _read_processes()
+        pids = {pid for root in self._roots for pid in _tree(root, parents)}
         fields = (_PROC / "stat").read_text().split(maxsplit=max(_BUSY) + 1)
-        here = time.process_time()
+        own_seconds = time.process_time()
         return Usage(
-            here=here,
-            others=sum(of_children[pid] + _seconds(pid) for pid in found - {os.getpid()})
-            + of_children[os.getpid()],
+            here=own_seconds,
+            others=sum(child_seconds[pid] + _seconds(pid) for pid in pids - {os.getpid()})
+            + child_seconds[os.getpid()],
             machine=sum(int(fields[number]) for number in _BUSY) / _TICKS_A_SECOND,
         )
 
 
 def read_trees(roots: Mapping[str, int]) -> dict[str, float]:
-    """The CPU seconds of each root and its descendants, also of those that ended."""
-    parents, of_children = _read_processes()
+    """Returns the CPU seconds of each root and its descendants, including those that ended."""
+    parents, child_seconds = _read_processes()
     return {
-        name: sum(of_children[pid] + _seconds(pid) for pid in _tree(root, parents))
+        name: sum(child_seconds[pid] + _seconds(pid) for pid in _tree(root, parents))
         for name, root in roots.items()
     }
 
 
 def list_tree(root: int) -> list[int]:
-    """The pids of the process and its descendants."""
+    """Returns the pids of the process and its descendants."""
     return _tree(root, _read_processes()[0])
 
 
 def is_process(pid: int, command: str) -> bool:
-    """Whether the pid is one of this machine, not of a container, and runs the command."""
+    """Returns whether the pid runs the command on this machine, outside any container."""
     try:
         return (_PROC / str(pid) / "comm").read_text().strip() == command
     except OSError:
@@ -74,7 +74,7 @@ def is_process(pid: int, command: str) -> bool:
 
 
 def find_parent(pid: int) -> int:
-    """0 if there is no such process."""
+    """Returns the parent's pid, or 0 if there is no such process."""
     try:
         return int(_stat(pid)[_PARENT])
     except OSError:
@@ -82,20 +82,20 @@ def find_parent(pid: int) -> int:
 
 
 def _read_processes() -> tuple[dict[int, int], dict[int, float]]:
-    """By pid: the parent, and the CPU seconds of children that ended."""
-    parents, of_children = {}, {}
+    """Returns two maps by pid: the parent, and the CPU seconds of children that ended."""
+    parents, child_seconds = {}, {}
     for pid in _list_pids():
         try:
             fields = _stat(pid)
         except OSError:  # it ended
             continue
         parents[pid] = int(fields[_PARENT])
-        of_children[pid] = sum(map(int, fields[_OF_CHILDREN])) / _TICKS_A_SECOND
-    return parents, of_children
+        child_seconds[pid] = sum(map(int, fields[_OF_CHILDREN])) / _TICKS_A_SECOND
+    return parents, child_seconds
 
 
 def _stat(pid: int) -> list[str]:
-    """The fields after the command's name, which may contain anything."""
+    """Returns the fields after the command's name, which may contain anything."""
     return (_PROC / str(pid) / "stat").read_text().rpartition(")")[2].split()
 
 
@@ -104,15 +104,15 @@ def _list_pids() -> Iterable[int]:
 
 
 def _tree(root: int, parents: Mapping[int, int]) -> list[int]:
-    """The process and its descendants."""
-    found = [root] if root in parents else []
-    for pid in found:  # grows meanwhile
-        found += [child for child, parent in parents.items() if parent == pid]
-    return found
+    """Returns the process and its descendants."""
+    pids = [root] if root in parents else []
+    for pid in pids:  # the list grows during the loop
+        pids += [child for child, parent in parents.items() if parent == pid]
+    return pids
 
 
 def _seconds(pid: int) -> float:
-    """CPU seconds of a running process and its ended threads. /proc counts in steps of 10 ms."""
+    """Returns the CPU seconds of a process and its ended threads. /proc has only 10 ms steps."""
     clock = ctypes.c_int()
     if _libc.clock_getcpuclockid(pid, ctypes.byref(clock)):
         return 0  # it ended

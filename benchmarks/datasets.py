@@ -22,17 +22,17 @@ _EDGES = find_public_data("socfb-Reed98/socfb-Reed98.edges")
 _TWEETS = find_public_data("tweets/tweets.txt")
 _DEMO = settings.BASE_DIR / "upkeep" / "seeding" / "demo.txt"
 
-# Of the generated graph, which replaces the real one if that is missing.
+# The size of the generated graph, which replaces the real graph if that is missing.
 _USERS = 962
 _FRIENDS_OF_A_NEW_USER = 20
 _TWEETS_GENERATED = 4200
 
 FOLLOWERS = 10_000
 AUTHORS_WITH_FOLLOWERS, AUTHORS_WITHOUT = 80, 20
-# Beside the author with a million followers.
+# These authors post alongside the author with a million followers.
 _SMALL_AUTHORS, _SMALL_FOLLOWERS = 10, 10
 _SEED = 98
-# Shares of the tweets that continue their author's last one, and that answer a friend's last one.
+# Shares of the tweets that continue their author's last tweet, and that reply to a friend's.
 _CONTINUING, _ANSWERING = 0.1, 0.3
 _SHORT = 140  # characters; within the limit for any weights
 
@@ -136,36 +136,38 @@ class SocialGraph:
         """Writes rows only, no events."""
         friendships, contents = _graph(), _contents()
         users = write_users("node", len(friendships.nodes))
-        of_node = dict(zip(friendships.nodes, users, strict=True))
+        user_by_node = dict(zip(friendships.nodes, users, strict=True))
         edges = friendships.edges
-        _write_follows([(of_node[a], of_node[b]) for edge in edges for a, b in (edge, edge[::-1])])
+        _write_follows(
+            [(user_by_node[a], user_by_node[b]) for edge in edges for a, b in (edge, edge[::-1])]
+        )
         Tweet.objects.bulk_create(_tweets(users, contents), batch_size=2000)
         return cls(users=users, contents=contents)
 
     def readers(self, count: int) -> list[User]:
-        """A sample of users, who follow many or few authors."""
+        """Returns a sample of users, who follow many or few authors."""
         return random.Random(_SEED).sample(list(self.users), count)
 
     def make_replies(self) -> Callable[[], object]:
-        """Turns some tweets into replies. Returns the undo, because other rows share the graph."""
-        draw = random.Random(_SEED)
+        """Turns some tweets into replies. Returns an undo function, since rows share the graph."""
+        rng = random.Random(_SEED)
         friends: dict[int, list[int]] = {user.id: [] for user in self.users}
         for follow in Follow.objects.filter(follower_id__in=friends).order_by("id"):
             friends[follow.follower_id].append(follow.following_id)
-        last: dict[int, Tweet] = {}
+        last_tweets: dict[int, Tweet] = {}
         replies = []
         for tweet in Tweet.objects.filter(user_id__in=friends).order_by("id"):
-            kind, friend_id = draw.random(), draw.choice(friends[tweet.user_id])
-            parent = last.get(tweet.user_id if kind < _CONTINUING else friend_id)
+            kind, friend_id = rng.random(), rng.choice(friends[tweet.user_id])
+            parent = last_tweets.get(tweet.user_id if kind < _CONTINUING else friend_id)
             if parent and kind < _CONTINUING + _ANSWERING:
                 tweet.parent_id, tweet.parent_user_id = parent.id, parent.user_id
                 tweet.root_id = parent.root_id or parent.id
                 replies.append(tweet)
-            last[tweet.user_id] = tweet
+            last_tweets[tweet.user_id] = tweet
         fields = ["parent_id", "parent_user_id", "root_id"]
         Tweet.objects.bulk_update(replies, fields, batch_size=200)
-        changed = Tweet.objects.filter(id__in=[one.id for one in replies])
-        return lambda: changed.update(**dict.fromkeys(fields))
+        reply_rows = Tweet.objects.filter(id__in=[reply.id for reply in replies])
+        return lambda: reply_rows.update(**dict.fromkeys(fields))
 
 
 def token(user: User) -> str:
@@ -173,14 +175,14 @@ def token(user: User) -> str:
 
 
 def newest_entries(user_id: int, limit: int) -> list[int]:
-    """The expected head of the user's feed, read from the database alone."""
+    """Returns the expected head of the user's feed, read from the database alone."""
     authors = Follow.objects.filter(follower_id=user_id).values_list("following_id", flat=True)
     entries = Tweet.objects.filter(user_id__in=[user_id, *authors]).order_by("-id")
     return list(entries.values_list("id", flat=True)[:limit])
 
 
 def write_tweets(author_ids: Iterable[int]) -> list[Tweet]:
-    """A new tweet of each author, oldest first, in the database only."""
+    """Inserts a new tweet for each author, oldest first, without publishing events."""
     authors = list(author_ids)
     return Tweet.objects.bulk_create(
         [
@@ -191,11 +193,11 @@ def write_tweets(author_ids: Iterable[int]) -> list[Tweet]:
 
 
 def write_users(name: str, count: int) -> list[User]:
-    """In order of id, without passwords."""
+    """Inserts users without passwords, and returns them in order of id."""
     since = timezone.now() - timedelta(days=30)
-    draw = random.Random(name)
+    rng = random.Random(name)
     ids = [
-        first_id_at(since + timedelta(seconds=n)) | draw.getrandbits(RANDOM_BITS)
+        first_id_at(since + timedelta(seconds=n)) | rng.getrandbits(RANDOM_BITS)
         for n in range(count)
     ]
     users = [
@@ -207,7 +209,7 @@ def write_users(name: str, count: int) -> list[User]:
 
 
 def _write_follows(pairs: Sequence[tuple[User, User]]) -> None:
-    """Pairs of follower and followed. Leaves the counters alone: no row reads them."""
+    """Inserts (follower, followed) pairs. Skips the counters, which no benchmark reads."""
     now = timezone.now()
     Follow.objects.bulk_create(
         [
@@ -221,7 +223,7 @@ def _write_follows(pairs: Sequence[tuple[User, User]]) -> None:
 
 
 def _write_followers(author: User, before_id: int, size: int) -> None:
-    """In SQL, without checking foreign keys."""
+    """Inserts the followers with plain SQL, without checking foreign keys."""
     names = {"before": before_id, "author": author.id, "size": size}
     with connection.cursor() as cursor:
         cursor.execute(
@@ -251,16 +253,16 @@ def _write_followers(author: User, before_id: int, size: int) -> None:
 
 
 def _tweets(users: Sequence[User], contents: Sequence[str]) -> list[Tweet]:
-    """Spread evenly over four weeks and randomly over the users."""
-    draw = random.Random(_SEED)
+    """Returns tweets that are spread evenly over four weeks and randomly over the users."""
+    rng = random.Random(_SEED)
     since = timezone.now() - timedelta(days=28)
     step = timedelta(days=28) / len(contents)
     ids = [
-        first_id_at(since + step * number) | draw.getrandbits(RANDOM_BITS)
+        first_id_at(since + step * number) | rng.getrandbits(RANDOM_BITS)
         for number in range(len(contents))
     ]
     return [
-        Tweet(id=id, user_id=draw.choice(users).id, content=content, created_at=created_at(id))
+        Tweet(id=id, user_id=rng.choice(users).id, content=content, created_at=created_at(id))
         for id, content in zip(ids, contents, strict=True)
     ]
 
@@ -270,12 +272,12 @@ def _graph() -> Graph:
 
 
 def _make_graph() -> Graph:
-    """By preferential attachment, which yields a power law."""
-    draw = random.Random(_SEED)
+    """Generates a graph by preferential attachment, which yields a power law."""
+    rng = random.Random(_SEED)
     ends: list[int] = list(range(_FRIENDS_OF_A_NEW_USER))
     edges: set[tuple[int, int]] = set()
     for user in range(_FRIENDS_OF_A_NEW_USER, _USERS):
-        friends = {draw.choice(ends) for _ in range(_FRIENDS_OF_A_NEW_USER)}
+        friends = {rng.choice(ends) for _ in range(_FRIENDS_OF_A_NEW_USER)}
         edges |= {(friend, user) for friend in friends}
         ends += [*friends, *[user] * len(friends)]
     return Graph(

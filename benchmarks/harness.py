@@ -1,4 +1,4 @@
-"""Measures a row: ours and the limit alternate, and each round yields their ratio.
+"""Measures a row: our code and the baseline alternate, and each round yields their ratio.
 
 A shared machine slows both down alike, so the ratio of two adjacent measurements is meaningful even
 if neither figure is. Rounds are short and many, because the load of such a machine varies.
@@ -20,9 +20,9 @@ from itertools import accumulate
 from benchmarks.samples import Measure, Sample
 from benchmarks.testbed import Testbed
 
-BUSY_CORES = 0.25  # kept busy by other processes: above this, a machine counts as busy
-MOST_ROUNDS = 4  # times the row's own number
-_RISK = 0.05  # that the true figure lies beyond one end of its interval
+BUSY_CORES = 0.25  # a machine is busy if other processes use more cores
+MOST_ROUNDS = 4  # multiplies the row's own number of rounds
+_RISK = 0.05  # the chance that the true figure is beyond one end of its interval
 
 
 class Sense(Enum):
@@ -39,7 +39,7 @@ class Comparison:
     """A row that is set up. Each measurement does one round's work and returns its figure."""
 
     ours: Measure
-    limit: Measure | None = None  # None if the row has no limit
+    limit: Measure | None = None  # None if the row has no baseline
     check: Callable[[], None] = lambda: None  # runs after the last round; raises CheckFailed
     pid: int | None = None  # the process to profile
     describe: Callable[[], str] = lambda: ""  # a line to print after the last round
@@ -51,8 +51,8 @@ class Row:
 
     name: str  # for `make bench ONLY=…`
     quantity: str
-    limit: str = ""  # describes the limit
-    unit: str  # of ours and of the limit
+    limit: str = ""  # describes the baseline
+    unit: str  # the same for our code and the baseline
     sense: Sense
     gate: float | None  # a worse figure fails the run; None in a row that only informs
     goal: float | None
@@ -79,18 +79,18 @@ class Result:
 
     @property
     def ours(self) -> float:
-        return self._typical(one.ours.figure for one in self.rounds)
+        return self._typical(round_.ours.figure for round_ in self.rounds)
 
     @property
     def limit(self) -> float | None:
-        limits = [one.limit.figure for one in self.rounds if one.limit]
-        return self._typical(limits) if limits else None
+        baselines = [round_.limit.figure for round_ in self.rounds if round_.limit]
+        return self._typical(baselines) if baselines else None
 
     def _typical(self, figures: Iterable[float]) -> float:
-        found = list(figures)
-        if self._is_latency and len(found) > 1:
-            return statistics.quantiles(found, n=4, method="inclusive")[0]
-        return statistics.median(found)
+        values = list(figures)
+        if self._is_latency and len(values) > 1:
+            return statistics.quantiles(values, n=4, method="inclusive")[0]
+        return statistics.median(values)
 
     @property
     def _is_latency(self) -> bool:
@@ -99,11 +99,11 @@ class Result:
     @property
     def figures(self) -> list[float]:
         """The figures of the rounds."""
-        return [_figure(self.row.sense, one) for one in self.rounds]
+        return [_figure(self.row.sense, round_) for round_ in self.rounds]
 
     @property
     def figure(self) -> float:
-        """Compared with gate and goal, unless `is_by_cpu`."""
+        """The figure that is compared with gate and goal, unless `is_by_cpu`."""
         if self.row.sense is Sense.WITHIN:
             return self.ours
         if self.row.sense is Sense.ADDED:
@@ -113,31 +113,31 @@ class Result:
     @property
     def cpu(self) -> float | None:
         """Microseconds for a unit of our work."""
-        return find_median(one.ours.cost.micros for one in self.rounds if one.ours.cost)
+        return find_median(round_.ours.cost.micros for round_ in self.rounds if round_.ours.cost)
 
     @property
     def limit_cpu(self) -> float | None:
         return find_median(
-            one.limit.cost.micros for one in self.rounds if one.limit and one.limit.cost
+            round_.limit.cost.micros for round_ in self.rounds if round_.limit and round_.limit.cost
         )
 
     @property
     def cpu_ratio(self) -> float | None:
-        """The limit's CPU time / ours: 0.5 means that our unit of work takes twice as much."""
+        """The baseline's CPU time / ours: 0.5 means that our unit of work takes twice as much."""
         return find_median(self._cpu_ratios)
 
     @property
     def _cpu_ratios(self) -> list[float]:
         return [
-            one.limit.cost.micros / one.ours.cost.micros
-            for one in self.rounds
-            if one.ours.cost and one.limit and one.limit.cost
+            round_.limit.cost.micros / round_.ours.cost.micros
+            for round_ in self.rounds
+            if round_.ours.cost and round_.limit and round_.limit.cost
         ]
 
     @property
     def other_cores(self) -> float | None:
-        """Cores that processes which have no part in the row kept busy."""
-        samples = [sample for one in self.rounds for sample in (one.ours, one.limit)]
+        """The number of cores that unrelated processes kept busy."""
+        samples = [sample for round_ in self.rounds for sample in (round_.ours, round_.limit)]
         return find_median(sample.cost.other_cores for sample in samples if sample and sample.cost)
 
     @property
@@ -151,26 +151,28 @@ class Result:
         """A 90 % confidence interval of the compared figure. Few rounds give their range."""
         if not self._is_latency:
             return _find_interval(self._cpu_ratios if self.is_by_cpu else self.figures, 0.5)
-        low, high = _find_interval((one.ours.figure for one in self.rounds), 0.25)
-        limits = [one.limit.figure for one in self.rounds if one.limit]
-        if self.row.sense is Sense.WITHIN or not limits:
+        low, high = _find_interval((round_.ours.figure for round_ in self.rounds), 0.25)
+        baselines = [round_.limit.figure for round_ in self.rounds if round_.limit]
+        if self.row.sense is Sense.WITHIN or not baselines:
             return low, high
         # The figure is a difference of two quartiles, and either of them may be off.
-        limit_low, limit_high = _find_interval(limits, 0.25)
-        return low - limit_high, high - limit_low
+        baseline_low, baseline_high = _find_interval(baselines, 0.25)
+        return low - baseline_high, high - baseline_low
 
     @property
     def is_in_doubt(self) -> bool:
         low, high = self.interval
         return self.row.gate is not None and low < self.row.gate < high
 
-    def reaches(self, mark: float | None) -> bool | None:
-        """None if there is no such mark."""
-        if mark is None:
+    def reaches(self, threshold: float | None) -> bool | None:
+        """Returns whether the result meets the threshold, or None if there is no threshold."""
+        if threshold is None:
             return None
         if self.is_by_cpu and self.cpu_ratio is not None:
-            return self.cpu_ratio >= mark
-        return self.figure >= mark if self.row.sense is Sense.SHARE else self.figure <= mark
+            return self.cpu_ratio >= threshold
+        return (
+            self.figure >= threshold if self.row.sense is Sense.SHARE else self.figure <= threshold
+        )
 
     @property
     def held(self) -> bool | None:
@@ -178,7 +180,7 @@ class Result:
 
 
 def measure(comparison: Comparison, row: Row) -> Iterator[Round]:
-    """The rounds that count. Ours and the limit take turns in going first."""
+    """Yields the rounds that count. Our code and the baseline take turns in going first."""
     if row.warm_up:
         _measure_round(comparison, ours_first=True)
     rounds: list[Round] = []
@@ -196,31 +198,33 @@ def _measure_round(comparison: Comparison, *, ours_first: bool) -> Round:
     if ours_first:
         ours = comparison.ours()
         return Round(ours=ours, limit=comparison.limit())
-    limit = comparison.limit()
-    return Round(ours=comparison.ours(), limit=limit)
+    baseline = comparison.limit()
+    return Round(ours=comparison.ours(), limit=baseline)
 
 
-def _figure(sense: Sense, one: Round) -> float:
-    if sense is Sense.WITHIN:
-        return one.ours.figure
-    assert one.limit is not None
-    ours, limit = one.ours.figure, one.limit.figure
-    return ours - limit if sense is Sense.ADDED else ours / limit
+def _figure(criterion: Sense, round_: Round) -> float:
+    if criterion is Sense.WITHIN:
+        return round_.ours.figure
+    assert round_.limit is not None
+    ours, baseline = round_.ours.figure, round_.limit.figure
+    return ours - baseline if criterion is Sense.ADDED else ours / baseline
 
 
 def _find_interval(figures: Iterable[float], share: float) -> tuple[float, float]:
-    """Of the quantile below which this share of the figures lies."""
-    found = sorted(figures)
-    count = len(found)
-    return found[_count_beyond(count, share)], found[-1 - _count_beyond(count, 1 - share)]
+    """Returns the confidence interval of the quantile given by `share`."""
+    sorted_figures = sorted(figures)
+    count = len(sorted_figures)
+    return sorted_figures[_count_beyond(count, share)], sorted_figures[
+        -1 - _count_beyond(count, 1 - share)
+    ]
 
 
 def _count_beyond(rounds: int, share: float) -> int:
-    """How many of the lowest rounds lie outside the interval of this quantile."""
+    """Returns how many of the lowest rounds lie outside the interval of this quantile."""
     chances = (math.comb(rounds, n) * share**n * (1 - share) ** (rounds - n) for n in range(rounds))
     return max(sum(total <= _RISK for total in accumulate(chances)) - 1, 0)
 
 
 def find_median(values: Iterable[float]) -> float | None:
-    found = list(values)
-    return statistics.median(found) if found else None
+    numbers = list(values)
+    return statistics.median(numbers) if numbers else None

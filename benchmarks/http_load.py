@@ -1,4 +1,4 @@
-"""An HTTP client that uses little CPU beside the server, and checks every answer.
+"""An HTTP client that uses little CPU beside the server, and checks every response.
 
 It supports the HTTP/1.1 of our servers: keep-alive, and a length or chunks.
 """
@@ -28,7 +28,7 @@ class Answer:
     body: bytes
 
 
-# Receives each answer with the index of its request; raises `CheckFailed`.
+# Receives each response with the index of its request; raises `CheckFailed`.
 Check = Callable[[int, Answer], None]
 
 
@@ -52,34 +52,34 @@ def post_request(token: str, content: str = "The first snow.") -> bytes:
 
 
 class Connection:
-    def __init__(self, address: str) -> None:
-        url = urlsplit(address)
+    def __init__(self, base_url: str) -> None:
+        url = urlsplit(base_url)
         self.socket = socket.create_connection((url.hostname, url.port), _TIMEOUT_SECONDS)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self._received = b""
 
     def ask(self, request: bytes) -> Answer:
         self.send(request)
-        while (answer := self.receive()) is None:
+        while (response := self.receive()) is None:
             pass
-        return answer
+        return response
 
     def ask_for_json(self, request: bytes) -> Any:
-        answer = self.ask(request)
-        if answer.status != 200:
-            raise CheckFailed(f"status {answer.status}: {answer.body[:200]!r}")
-        return json.loads(answer.body)
+        response = self.ask(request)
+        if response.status != 200:
+            raise CheckFailed(f"status {response.status}: {response.body[:200]!r}")
+        return json.loads(response.body)
 
     def send(self, request: bytes) -> None:
         self._received = b""
         self.socket.sendall(request)
 
     def receive(self) -> Answer | None:
-        """Waits for the next bytes; None while the answer is incomplete."""
-        part = self.socket.recv(1 << 18)
-        if not part:
+        """Waits for the next bytes. Returns None while the response is incomplete."""
+        chunk = self.socket.recv(1 << 18)
+        if not chunk:
             raise CheckFailed("the server closed the connection")
-        self._received += part
+        self._received += chunk
         return _read(self._received)
 
     def close(self) -> None:
@@ -89,41 +89,41 @@ class Connection:
 class Load:
     """Sends requests over several connections at once, one at a time on each."""
 
-    def __init__(self, address: str, *, connections: int = CONNECTIONS) -> None:
-        self._connections = [Connection(address) for _ in range(connections)]
+    def __init__(self, base_url: str, *, connections: int = CONNECTIONS) -> None:
+        self._connections = [Connection(base_url) for _ in range(connections)]
 
     def run(self, requests: Sequence[bytes], seconds: float, check: Check) -> int:
-        """The number of answers."""
+        """Sends requests for `seconds`, and returns the number of responses."""
         selector = selectors.DefaultSelector()
-        asked: dict[Connection, int] = {}
-        number = answered = 0
+        in_flight: dict[Connection, int] = {}
+        number = response_count = 0
 
-        def ask(connection: Connection) -> None:
+        def send_next(connection: Connection) -> None:
             nonlocal number
-            asked[connection] = number % len(requests)
-            connection.send(requests[asked[connection]])
+            in_flight[connection] = number % len(requests)
+            connection.send(requests[in_flight[connection]])
             number += 1
 
-        begun = now = time.perf_counter()
+        started_at = now = time.perf_counter()
         for connection in self._connections:
             selector.register(connection.socket, selectors.EVENT_READ, connection)
-            ask(connection)
-        while asked:
+            send_next(connection)
+        while in_flight:
             ready = selector.select(_TIMEOUT_SECONDS)
             if not ready:
                 raise CheckFailed(f"no answer within {_TIMEOUT_SECONDS:.0f} s")
             now = time.perf_counter()
             for key, _ in ready:
                 connection = key.data
-                answer = connection.receive()
-                if answer is None:
+                response = connection.receive()
+                if response is None:
                     continue
-                answered += 1
-                check(asked.pop(connection), answer)
-                if now - begun < seconds:
-                    ask(connection)
+                response_count += 1
+                check(in_flight.pop(connection), response)
+                if now - started_at < seconds:
+                    send_next(connection)
         selector.close()
-        return answered
+        return response_count
 
     def close(self) -> None:
         for connection in self._connections:
@@ -131,27 +131,27 @@ class Load:
 
 
 def median_ms(connection: Connection, requests: Sequence[bytes], check: Check) -> float:
-    """The median time from a request to its answer, one at a time."""
+    """Sends the requests one at a time, and returns their median latency."""
     times = []
-    for index, one in enumerate(requests):
-        begun = time.perf_counter()
-        answer = connection.ask(one)
-        times.append(time.perf_counter() - begun)
-        check(index, answer)
+    for index, raw_request in enumerate(requests):
+        started_at = time.perf_counter()
+        response = connection.ask(raw_request)
+        times.append(time.perf_counter() - started_at)
+        check(index, response)
     return statistics.median(times) * 1000
 
 
-def expect_ok(index: int, answer: Answer) -> None:
-    if answer.status != 200:
-        raise CheckFailed(f"request {index} was answered with {answer.status}")
+def expect_ok(index: int, response: Answer) -> None:
+    if response.status != 200:
+        raise CheckFailed(f"request {index} was answered with {response.status}")
 
 
 def expect_bodies(bodies: Sequence[bytes]) -> Check:
-    """Checks that every answer equals the expected body of its request."""
+    """Checks that every response equals the expected body of its request."""
 
-    def check(index: int, answer: Answer) -> None:
-        if answer.status != 200 or answer.body != bodies[index]:
-            raise CheckFailed(f"unexpected answer with status {answer.status}")
+    def check(index: int, response: Answer) -> None:
+        if response.status != 200 or response.body != bodies[index]:
+            raise CheckFailed(f"unexpected answer with status {response.status}")
 
     return check
 

@@ -1,4 +1,4 @@
-"""For the limits of the web process: bare views, without middleware."""
+"""Settings for the web baselines: bare views without middleware."""
 
 from benchmarks.settings import *  # noqa: F403
 

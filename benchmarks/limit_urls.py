@@ -1,8 +1,8 @@
-"""Bare views: the limits of the web process.
+"""Bare views: the baselines of the web process.
 
 They run on the same server as ours, make the same round trips and copy as many bytes. Machines
-differ in what a system call costs beside the interpreter, so a limit without these calls would give
-each machine another ratio.
+differ in what a system call costs relative to the interpreter, so a baseline without these calls
+would give each machine another ratio.
 """
 
 import threading
@@ -32,7 +32,7 @@ WITH event AS (
 INSERT INTO bare_tweet (id, user_id, content, num_likes, num_replies, num_reposts, created_at)
 VALUES (%(id)s, %(user_id)s, %(content)s, 0, 0, 0, %(created_at)s)
 """
-_FRAGMENT_START = b'{"id"'  # of a tweet and of its author
+_FRAGMENT_START = b'{"id"'  # begins each tweet and each author
 
 
 def store_page(user_id: int, body: bytes) -> None:
@@ -52,8 +52,8 @@ def post(request: HttpRequest) -> HttpResponse:
     tweet = orjson.loads(request.body)
     tweet |= {"id": new_id(), "user_id": user_id, "created_at": timezone.now()}
     _cursor(threading.get_ident()).execute(_POST, tweet | {"body": orjson.dumps(tweet).decode()})
-    shown = TWEET_EXAMPLE | tweet | {"author": orjson.loads(author)}
-    return HttpResponse(orjson.dumps({"tweet": shown}), content_type="application/json")
+    payload = TWEET_EXAMPLE | tweet | {"author": orjson.loads(author)}
+    return HttpResponse(orjson.dumps({"tweet": payload}), content_type="application/json")
 
 
 def nothing(request: HttpRequest) -> HttpResponse:
@@ -67,12 +67,12 @@ def one_call(request: HttpRequest) -> HttpResponse:
 
 @cache
 def _user_id(authorization: str) -> int:
-    """Memoized, as ours is."""
+    """Returns the token's user id. It is memoized, as in our own code."""
     return int(jwt.decode(authorization.split()[1], options={"verify_signature": False})["user_id"])
 
 
 def _ask_redis(*command: object) -> Any:
-    """By the same system calls as ours. redis-py's pool would add several to each command."""
+    """Runs a command with the same system calls as our code. redis-py's pool would add more."""
     connection = _redis(threading.get_ident())
     connection.send_command(*command)
     return connection.read_response()

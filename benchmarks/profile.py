@@ -28,11 +28,11 @@ _SAMPLES_A_SECOND = 500
 
 
 class NoProfile(Exception):
-    """One line: why there is no profile."""
+    """Profiling failed. The message gives the reason in one line."""
 
 
 def record(target: str, comparison: Comparison) -> Path:
-    """Of the process and its children, under the load of our side alone."""
+    """Profiles the process and its children while only our side is under load."""
     PROFILES.mkdir(exist_ok=True)
     path = PROFILES / f"{target}.svg"
     comparison.ours()  # warm up
@@ -46,8 +46,8 @@ def record(target: str, comparison: Comparison) -> Path:
         stderr=subprocess.PIPE,
         text=True,
     )  # fmt: skip
-    ends = time.monotonic() + _SECONDS
-    while time.monotonic() < ends:
+    deadline = time.monotonic() + _SECONDS
+    while time.monotonic() < deadline:
         comparison.ours()
     _, errors = profiler.communicate()
     if profiler.returncode != 0:

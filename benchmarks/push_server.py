@@ -1,6 +1,6 @@
-"""Stands for a push service and for linked sites, on the loopback interface and with little CPU.
+"""Simulates a push service and linked sites, on the loopback interface and with little CPU.
 
-`python -m benchmarks.push_server PEM_FILE COUNT` listens on so many ports, and prints them. It
+`python -m benchmarks.push_server PEM_FILE COUNT` listens on COUNT ports, and prints them. It
 responds to each line of its input with its `Counts` as JSON, and ends with its input.
 """
 
@@ -33,8 +33,8 @@ _LENGTH = re.compile(rb"\r\ncontent-length: *(\d+)", re.IGNORECASE)
 
 @dataclass
 class Counts:
-    pushes: int = 0  # that got a response
-    body_bytes: int = 0  # of those
+    pushes: int = 0  # pushes that got a response
+    body_bytes: int = 0  # the total size of those pushes
     last_at: float = 0.0  # by `time.monotonic`, which all processes share
     hanging_pushes: int = 0  # at the moment
     hanging_pages: int = 0
@@ -74,7 +74,7 @@ def serving(num_ports: int = 1) -> Iterator[PushServer]:
 
 
 def _make_pem() -> bytes:
-    """A self-signed certificate and its key."""
+    """Returns a self-signed certificate and its key."""
     key, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC)
     name = x509.Name.from_rfc4514_string("CN=benchmark")
     certificate = (
@@ -108,7 +108,7 @@ async def _respond(
 
 
 async def _hang(counts: Counts, reader: asyncio.StreamReader, *, is_push: bool) -> None:
-    """Until the client gives up."""
+    """Withholds the response until the client gives up."""
     counts.hanging_pushes += is_push
     counts.hanging_pages += not is_push
     with suppress(OSError):

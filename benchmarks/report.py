@@ -1,4 +1,4 @@
-"""The results on the screen."""
+"""Formats the results for the terminal."""
 
 from rich.table import Table
 
@@ -11,10 +11,14 @@ _COLUMNS = (
 
 
 def table() -> Table:
-    made = Table(caption="*: compared with gate and goal. others: cores that other processes used.")
+    results_table = Table(
+        caption="*: compared with gate and goal. others: cores that other processes used."
+    )
     for name in _COLUMNS:
-        made.add_column(name, justify="left" if name in ("row", "unit") else "right", no_wrap=True)
-    return made
+        results_table.add_column(
+            name, justify="left" if name in ("row", "unit") else "right", no_wrap=True
+        )
+    return results_table
 
 
 def add(to: Table, result: Result) -> None:

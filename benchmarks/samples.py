@@ -1,4 +1,4 @@
-"""What a measurement yields: a sample, or the reason why there is none."""
+"""The outcome of a measurement: a sample, or the reason why there is none."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -13,15 +13,15 @@ class CheckFailed(Exception):
 
 
 class NotReady(Exception):
-    """One line: the problem and the remedy."""
+    """The benchmark cannot run. The message gives the problem and the remedy in one line."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Cost:
     """CPU that a measurement took."""
 
-    micros: float  # of all processes that do the work, for a unit of it
-    other_cores: float  # that all other processes kept busy meanwhile
+    micros: float  # per unit of work, summed over all processes that do it
+    other_cores: float  # cores that all other processes kept busy meanwhile
 
 
 @dataclass(frozen=True)

@@ -1,4 +1,4 @@
-"""The process ids of the four servers, as they tell them."""
+"""The process ids of the four servers, as they report them."""
 
 from collections.abc import Iterator
 from contextlib import closing
@@ -16,13 +16,13 @@ POSTGRES, REDIS, RABBITMQ, ELASTICSEARCH = "postgres", "redis-server", "beam.smp
 
 
 def find() -> dict[str, int] | None:
-    """Of the roots of their process trees, by command; None if a server runs in a container."""
-    found = {command: pid for pid, command in _find()}
-    return found if all(is_process(pid, command) for command, pid in found.items()) else None
+    """Returns each server's root pid by command, or None if a server runs in a container."""
+    pids = {command: pid for pid, command in _find()}
+    return pids if all(is_process(pid, command) for command, pid in pids.items()) else None
 
 
 def _find() -> Iterator[tuple[int, str]]:
-    """Pids and the names of their commands."""
+    """Yields pids and the names of their commands."""
     with closing(connect("tweets")) as connection, connection.cursor() as cursor:
         cursor.execute("SELECT pg_backend_pid()")
         [backend] = cursor.fetchone()

@@ -15,7 +15,7 @@ _HANDSHAKE = (
     "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n"
     "Authorization: Bearer {token}\r\n\r\n"
 )
-_AT_ONCE = 250  # handshakes; each waits a second for its greeting
+_AT_ONCE = 250  # each waits a second for its greeting
 _DEADLINE_SECONDS = 30.0
 
 
@@ -23,7 +23,7 @@ class _Socket(asyncio.Protocol):
     def __init__(self) -> None:
         self._received = b""
         self._text = b""
-        self._found = asyncio.Event()
+        self._text_arrived = asyncio.Event()
         self.transport: asyncio.Transport | None = None
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
@@ -33,22 +33,22 @@ class _Socket(asyncio.Protocol):
     def data_received(self, data: bytes) -> None:
         self._received += data
         if self._text in self._received:
-            self._found.set()
+            self._text_arrived.set()
 
     def look_for(self, text: bytes) -> None:
         self._received, self._text = b"", text
-        self._found.clear()
+        self._text_arrived.clear()
 
     async def find(self) -> None:
-        await self._found.wait()
+        await self._text_arrived.wait()
 
 
 class Sockets:
     """Connections to one server, each with a token. `greeting` is in their first message."""
 
-    def __init__(self, address: str, tokens: Iterable[str], *, greeting: str) -> None:
+    def __init__(self, base_url: str, tokens: Iterable[str], *, greeting: str) -> None:
         self._loop = asyncio.new_event_loop()
-        url = urlsplit(address)
+        url = urlsplit(base_url)
         self._host, self._port = str(url.hostname), int(url.port or 80)
         self._greeting = greeting.encode()
         self._sockets: list[_Socket] = []
@@ -61,10 +61,10 @@ class Sockets:
             raise CheckFailed("a socket did not get its text") from None
 
     async def _open(self, tokens: Iterable[str]) -> None:
-        free = asyncio.Semaphore(_AT_ONCE)
+        slots = asyncio.Semaphore(_AT_ONCE)
 
         async def connect(token: str) -> None:
-            async with free:
+            async with slots:
                 _, socket = await self._loop.create_connection(_Socket, self._host, self._port)
                 socket.look_for(self._greeting)
                 assert socket.transport
@@ -75,18 +75,18 @@ class Sockets:
         await asyncio.gather(*map(connect, tokens))
 
     def milliseconds_until_all_have(self, text: str, send: Callable[[str], object]) -> float:
-        """From the call of `send` with the text until the last socket has it."""
+        """Returns the time from the call of `send` with the text until the last socket has it."""
         for socket in self._sockets:
             socket.look_for(text.encode())
 
         async def wait() -> float:
-            begun = time.perf_counter()
+            started_at = time.perf_counter()
             sending = self._loop.run_in_executor(None, send, text)
             for socket in self._sockets:
                 await socket.find()
-            ended = time.perf_counter()
+            ended_at = time.perf_counter()
             await sending
-            return (ended - begun) * 1000
+            return (ended_at - started_at) * 1000
 
         return self._run(wait())
 

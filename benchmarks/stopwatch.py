@@ -16,23 +16,25 @@ class Stopwatch:
         self._here = here
         self._before = meter.read() if meter else None
         self._cpu = time.process_time()
-        self._begun = time.perf_counter()
+        self._started_at = time.perf_counter()
 
     def stop(self, count: float) -> Sample:
-        """The rate of `count` units of work, and their cost."""
-        seconds = time.perf_counter() - self._begun
+        """Returns the rate of `count` units of work, and their cost."""
+        seconds = time.perf_counter() - self._started_at
         here = time.process_time() - self._cpu
         rate = count / seconds
         if self._meter is None or self._before is None:
             return Sample(rate)
         after = self._meter.read()
-        used = after.others - self._before.others
-        strangers = after.machine - self._before.machine - used - (after.here - self._before.here)
+        used_seconds = after.others - self._before.others
+        unrelated_seconds = (
+            after.machine - self._before.machine - used_seconds - (after.here - self._before.here)
+        )
         return Sample(
             rate,
             Cost(
-                micros=(used + here * self._here) / count * 1e6,
-                other_cores=max(0.0, strangers) / seconds,
+                micros=(used_seconds + here * self._here) / count * 1e6,
+                other_cores=max(0.0, unrelated_seconds) / seconds,
             ),
         )
 

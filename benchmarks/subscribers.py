@@ -41,8 +41,8 @@ class Subscribers:
             for user, reply in zip(recipients, replies, strict=True)
         ]
         refresh(keys)
-        own = Notification.objects.filter(user_id__in=[key.user_id for key in keys])
-        ids = dict(own.values_list("user_id", "id"))
+        notifications = Notification.objects.filter(user_id__in=[key.user_id for key in keys])
+        ids = dict(notifications.values_list("user_id", "id"))
 
         subscriptions = list(map(_subscription, recipients, endpoints))
         _give_to_app(subscriptions[1::2])

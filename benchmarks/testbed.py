@@ -50,38 +50,40 @@ class Testbed:
     def __init__(self) -> None:
         self.redis = redis.Redis.from_url(str(settings.REDIS_URL))
         self._is_set_up = False
-        self._made = ExitStack()
+        self._resources = ExitStack()
         self._scope = ExitStack()
         self._shared: dict[object, Any] = {}
-        folder = self._made.enter_context(tempfile.TemporaryDirectory(prefix="bench-"))
+        folder = self._resources.enter_context(tempfile.TemporaryDirectory(prefix="bench-"))
         self._processes = Processes(Path(folder))
-        self._made.callback(self._processes.stop_all)
+        self._resources.callback(self._processes.stop_all)
 
     def __enter__(self) -> "Testbed":
         return self
 
     def __exit__(self, *_: object) -> None:
         """Stops the processes and removes all data; an empty database remains."""
-        self._made.close()
+        self._resources.close()
 
     def set_up(self) -> None:
         if self._is_set_up:
             return
         try:
-            self._made.enter_context(claims.claim(_list_stores()))
+            self._resources.enter_context(claims.claim(_list_stores()))
         except DeployError as error:
             raise NotReady(str(error)) from None
         self._is_set_up = True
-        self._made.callback(connections.close_all)
+        self._resources.callback(connections.close_all)
         _check_fsync()
         call_command("migrate", verbosity=0, interactive=False)
         broker().declare(list(workers().values()))
         broker().close()  # the next call connects again: an idle connection misses heartbeats
-        self._made.callback(broker().close)
-        self._made.callback(self._processes.stop_all)  # before the data goes
+        self._resources.callback(broker().close)
+        self._resources.callback(self._processes.stop_all)  # before the data goes
 
     def scope(self) -> ExitStack:
-        """A row's lifetime. The end stops its processes and connections, and empties Redis."""
+        """Returns a row's scope. Leaving it stops its processes and connections, and empties
+        Redis.
+        """
         if self._is_set_up:
             self.defer(self.empty_redis)
         return self._scope
@@ -98,7 +100,7 @@ class Testbed:
         return cast(T, self._shared[make])
 
     def defer(self, clean_up: Callable[..., object], *arguments: object) -> None:
-        """Calls the function when the scope ends, the last one first."""
+        """Calls the function when the scope ends, in reverse order of registration."""
         self._scope.callback(clean_up, *arguments)
 
     def empty_redis(self) -> None:
@@ -119,7 +121,7 @@ class Testbed:
     def time_requests(
         self, connection: Connection, requests: Sequence[bytes], check: Check, *servers: str
     ) -> Sample:
-        """The median milliseconds of requests that are sent one at a time."""
+        """Returns the median milliseconds of requests that are sent one at a time."""
         watch = self.start_watch(*servers)
         milliseconds = median_ms(connection, requests, check)
         return replace(watch.stop(len(requests)), figure=milliseconds)
@@ -150,7 +152,7 @@ class Testbed:
 
     @cached_property
     def grpc_servers(self) -> dict[str, Process]:
-        """By service."""
+        """The gRPC server processes, by service."""
         return {
             name: self._start("run_grpc_server", name, "--listen", "127.0.0.1:0")
             for name in ("accounts", "tweets")
@@ -173,7 +175,7 @@ class Testbed:
         workers: int = 1,
         threads: int = 1,
     ) -> tuple[str, Process]:
-        """`manage.py serve` and its URL."""
+        """Starts `manage.py serve`, and returns its URL and process."""
         options = {"port": ports.find_free(), "workers": workers, "threads": threads}
         process = self._start_in_scope(
             "serve",
@@ -184,7 +186,7 @@ class Testbed:
         return web_address(process), process
 
     def live(self) -> tuple[str, Process]:
-        """`manage.py run_live_server` and its URL."""
+        """Starts `manage.py run_live_server`, and returns its URL and process."""
         port = f"--port={ports.find_free()}"
         process = self._start_in_scope("run_live_server", port, **self.network)
         return web_address(process), process
@@ -195,7 +197,7 @@ class Testbed:
         return process
 
     def worker(self, service: str, **environment: str) -> Process:
-        """It calls the services over gRPC."""
+        """Starts a worker that calls the services over gRPC."""
         process = self._start_in_scope(f"run_{service}_worker", **self.network, **environment)
         wait_for_worker(process, service)
         return process
@@ -219,7 +221,7 @@ class Testbed:
         return self.enter(closing(Load(address, connections=connections)))
 
     def sql(self) -> Any:
-        """A psycopg2 cursor. Every statement commits."""
+        """Returns a psycopg2 cursor. Every statement commits."""
         return self.enter(closing(connect("tweets"))).cursor()
 
 

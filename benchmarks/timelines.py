@@ -30,7 +30,7 @@ def fill(client: redis.Redis, user_ids: Sequence[int]) -> None:
 
 
 def _fill(client: redis.Redis, keys: Sequence[str]) -> None:
-    """Lists of 800 to 864 entries, as trimming leaves them."""
+    """Creates lists of 800 to 864 entries, as trimming leaves them."""
     lengths = range(SHOWN, TOLERATED + 1)
     for length in lengths:
         entries = [_A_YEAR_AGO - number * (1 << RANDOM_BITS) for number in range(length)]
@@ -66,7 +66,7 @@ def begin(client: redis.Redis, before_id: int, count: int) -> None:
 
 
 def count_headed(client: redis.Redis, before_id: int, count: int, entry_id: int) -> int:
-    """How many of these users have the entry at the head of their timeline."""
+    """Returns how many of these users have the entry at the head of their timeline."""
     return sum(_for_ranges(client, _COUNT_RANGE, before_id, count, entry_id))
 
 
@@ -93,13 +93,13 @@ def wait_for(client: redis.Redis, user_id: int, entry_id: int) -> None:
 
 def check(client: redis.Redis, newest: Mapping[int, Collection[int]]) -> None:
     """Checks that each timeline starts with these entries, once each, and is trimmed."""
-    for part in batched(newest.items(), 1000):
+    for batch in batched(newest.items(), 1000):
         pipeline = client.pipeline(transaction=False)
-        for user_id, entries in part:
+        for user_id, entries in batch:
             pipeline.lrange(timeline(user_id), 0, len(entries))
             pipeline.llen(timeline(user_id))
-        answers = pipeline.execute()
-        for (_, entries), head, length in zip(part, answers[::2], answers[1::2], strict=True):
+        replies = pipeline.execute()
+        for (_, entries), head, length in zip(batch, replies[::2], replies[1::2], strict=True):
             expected = {str(id).encode() for id in entries}
             if set(head[:-1]) != expected or head[-1] in expected:
                 raise CheckFailed("a timeline does not start with the new entries, once each")
@@ -108,12 +108,12 @@ def check(client: redis.Redis, newest: Mapping[int, Collection[int]]) -> None:
 
 
 def fill_limit(client: redis.Redis) -> None:
-    """The lists of `lpush_limit`, as full as ours are at first."""
+    """Creates the lists of `lpush_limit`, as full as ours are at first."""
     _fill(client, _limit_keys())
 
 
 def lpush_limit(testbed: Testbed, tweets: int) -> Sample:
-    """As many LPUSHes by redis-benchmark as the tweets have deliveries, to as many lists."""
+    """Runs redis-benchmark with one LPUSH per delivery, to the same number of lists."""
     program = programs.find("redis-benchmark")
     if program is None:
         raise CheckFailed(programs.describe_missing("redis-benchmark"))
@@ -125,16 +125,16 @@ def lpush_limit(testbed: Testbed, tweets: int) -> Sample:
         "-r", str(FOLLOWERS), "--csv", "LPUSH", "feed:__rand_int__", str(_A_YEAR_AGO),
     ]  # fmt: skip
     watch = testbed.start_watch(REDIS)
-    answer = subprocess.run(command, capture_output=True, text=True, check=True)
+    result = subprocess.run(command, capture_output=True, text=True, check=True)
     sample = watch.stop(pushes)
     if _entries(testbed.redis) - before != pushes:
         raise CheckFailed("redis-benchmark did not push all entries")
-    # its own figure leaves out its start
-    return replace(sample, figure=float(answer.stdout.splitlines()[-1].split(",")[1].strip('"')))
+    # redis-benchmark's own figure excludes its start-up time.
+    return replace(sample, figure=float(result.stdout.splitlines()[-1].split(",")[1].strip('"')))
 
 
 def _limit_keys() -> list[str]:
-    """As redis-benchmark expands `feed:__rand_int__`."""
+    """Returns the keys as redis-benchmark expands `feed:__rand_int__`."""
     return [f"feed:{number:012}" for number in range(FOLLOWERS)]
 
 

@@ -1,4 +1,4 @@
-"""The calls. Each gives one member's request, and what its response must contain."""
+"""The measured calls. Each returns one member's request and the expected response content."""
 
 import json
 import re
@@ -12,7 +12,7 @@ from benchmarks.samples import CheckFailed
 from common.ids import STATUS_ID_OFFSET
 
 PAGE = 20
-# After a write, so that its events are handled alone. It is longer than a batch waits to fill.
+# The pause exceeds a batch's wait, so the events of each write are handled separately.
 WRITE_PAUSE_SECONDS = 0.12
 
 
@@ -80,21 +80,25 @@ def notifications(site: Community, member: Member) -> Exchange:
 
 
 def account(site: Community, member: Member) -> Exchange:
-    asked = _get("/api/v1/accounts/verify_credentials", member.app)
-    return Exchange(asked, lambda body: json.loads(body)["username"], member.name)
+    raw_request = _get("/api/v1/accounts/verify_credentials", member.app)
+    return Exchange(raw_request, lambda body: json.loads(body)["username"], member.name)
 
 
 def like(site: Community, member: Member) -> Exchange:
-    id, fan = _choose_like(site)
-    asked = request("POST", f"/api/v1/statuses/{id}/favourite", headers=fan.app, body=b"{}")
-    return Exchange(asked, lambda body: json.loads(body)["favourites_count"], 1)
+    id, follower = _choose_like(site)
+    raw_request = request(
+        "POST", f"/api/v1/statuses/{id}/favourite", headers=follower.app, body=b"{}"
+    )
+    return Exchange(raw_request, lambda body: json.loads(body)["favourites_count"], 1)
 
 
 def post(site: Community, member: Member) -> Exchange:
     text = write_text(member.number)
     body = json.dumps({"status": text}).encode()
-    asked = request("POST", "/api/v1/statuses", headers=member.app, body=body)
-    return Exchange(asked, lambda body: re.sub("<.*?>", "", json.loads(body)["content"]), text)
+    raw_request = request("POST", "/api/v1/statuses", headers=member.app, body=body)
+    return Exchange(
+        raw_request, lambda body: re.sub("<.*?>", "", json.loads(body)["content"]), text
+    )
 
 
 # Our own API
@@ -131,21 +135,23 @@ def api_notifications(site: Community, member: Member) -> Exchange:
 
 
 def api_account(site: Community, member: Member) -> Exchange:
-    asked = _get("/users/me", member.api)
-    return Exchange(asked, lambda body: json.loads(body)["user"]["username"], member.name)
+    raw_request = _get("/users/me", member.api)
+    return Exchange(raw_request, lambda body: json.loads(body)["user"]["username"], member.name)
 
 
 def api_like(site: Community, member: Member) -> Exchange:
-    id, fan = _choose_like(site)
-    asked = request("POST", f"/tweet/{id}/like", headers=fan.api | {"Content-Length": "0"})
-    return Exchange(asked, lambda body: json.loads(body)["tweet"]["num_likes"], 1)
+    id, follower = _choose_like(site)
+    raw_request = request(
+        "POST", f"/tweet/{id}/like", headers=follower.api | {"Content-Length": "0"}
+    )
+    return Exchange(raw_request, lambda body: json.loads(body)["tweet"]["num_likes"], 1)
 
 
 def api_post(site: Community, member: Member) -> Exchange:
     text = write_text(member.number)
     body = json.dumps({"content": text}).encode()
-    asked = request("POST", "/tweet", headers=member.api, body=body)
-    return Exchange(asked, lambda body: json.loads(body)["tweet"]["content"], text)
+    raw_request = request("POST", "/tweet", headers=member.api, body=body)
+    return Exchange(raw_request, lambda body: json.loads(body)["tweet"]["content"], text)
 
 
 WRITES = (like, post, api_like, api_post)
@@ -173,19 +179,19 @@ def _get(path: str, headers: dict[str, str]) -> bytes:
 
 
 def _list_statuses(path: str, member: Member, ids: list[int]) -> Exchange:
-    asked = _get(f"/api/v1/{path}?limit={PAGE}", member.app)
-    return Exchange(asked, lambda body: _read_ids(json.loads(body)), ids)
+    raw_request = _get(f"/api/v1/{path}?limit={PAGE}", member.app)
+    return Exchange(raw_request, lambda body: _read_ids(json.loads(body)), ids)
 
 
 def _list_tweets(path: str, member: Member, ids: list[int], key: str = "tweets") -> Exchange:
-    asked = _get(f"{path}?limit={PAGE}", member.api)
-    return Exchange(asked, lambda body: _read_ids(json.loads(body)[key]), ids)
+    raw_request = _get(f"{path}?limit={PAGE}", member.api)
+    return Exchange(raw_request, lambda body: _read_ids(json.loads(body)[key]), ids)
 
 
 def _open_page(path: str, member: Member, ids: list[int]) -> Exchange:
     """The page must link to each of the tweets."""
-    asked = _get(path, member.browser)
-    return Exchange(asked, lambda body: [id for id in ids if b'/%d"' % id in body], ids)
+    raw_request = _get(path, member.browser)
+    return Exchange(raw_request, lambda body: [id for id in ids if b'/%d"' % id in body], ids)
 
 
 def _read_ids(tweets: Iterable[Any]) -> list[int]:
@@ -193,7 +199,7 @@ def _read_ids(tweets: Iterable[Any]) -> list[int]:
 
 
 def _choose_author(site: Community, reader: Member) -> Member:
-    """Every other reader follows the author."""
+    """Chooses an author whom the reader follows in half of the cases."""
     return site.after(reader, 2 if reader.number % 2 else -2)
 
 

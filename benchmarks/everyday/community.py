@@ -65,7 +65,7 @@ class Community:
         return self.members[(member.number + steps) % MEMBERS]
 
     def renew_tokens(self) -> None:
-        """An access token lasts for 15 minutes."""
+        """Refreshes the access tokens, which last for only 15 minutes."""
         for member in self.members:
             session = self._post("/users/refresh", refresh=member.refresh)
             member.api, member.refresh = bearer(session["token"]), session["refresh"]

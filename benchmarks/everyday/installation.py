@@ -52,10 +52,10 @@ def install(database_url: str, redis_url: str) -> Iterator[Installation]:
         _run(processes, "collectstatic", "--no-input")
         _run(processes, "migrate_databases")
         server = processes.start("serve", "--migrate", "--threads=8", f"--port={ports.find_free()}")
-        address = web_address(server)
+        url = web_address(server)
         connection = stack.enter_context(closing(psycopg2.connect(database_url)))
         connection.autocommit = True
-        yield Installation(address, server, connection.cursor())
+        yield Installation(url, server, connection.cursor())
 
 
 def _run(processes: Processes, *arguments: str) -> None:
@@ -66,7 +66,7 @@ def _run(processes: Processes, *arguments: str) -> None:
 
 
 def list_variables(database_url: str, redis_url: str, data_folder: Path) -> dict[str, str]:
-    """Requests are logged and counted as in production, but the rate limits refuse none."""
+    """Returns the site's environment. Requests are logged and counted, but never rate-limited."""
     return {
         "DJANGO_SETTINGS_MODULE": PRODUCTION,
         "SINGLE_PROCESS": "on",

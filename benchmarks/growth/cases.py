@@ -12,7 +12,7 @@ from web.urls import ACTIONS
 
 _WRITE = re.compile(r"(\* )?(\S+) ([A-Z]+) (\S+) ?(.*?)(?: ?> (\w+)=(\S+))?")
 _METHODS = ("GET", "POST", "PUT", "PATCH", "DELETE")
-# They keep a connection open or send a file, and read no table.
+# These routes keep a connection open or send a file, and read no table.
 _WITHOUT_CASE = {("GET", "live"), ("GET", "live/events"), ("GET", "static/<path:path>")}
 
 
@@ -20,13 +20,13 @@ _WITHOUT_CASE = {("GET", "live"), ("GET", "live/events"), ("GET", "static/<path:
 class Case:
     """A request. Its texts may contain `$names`."""
 
-    client: str = "api"  # or page; a path below /api/ is requested with an app's token
+    client: str = "api"  # "api" or "page"; a path below /api/ uses an app's token
     person: str
     method: str = "GET"
     path: str
     body: str = ""
-    is_linear: bool = False  # by nature, so it is compared for each unit
-    cap: int = 0  # the most rows that it reads, if the smaller site's tables have fewer pages
+    is_linear: bool = False  # inherently linear, so the cost is compared per unit
+    cap: int = 0  # its row limit, if the smaller site's tables have fewer pages
     keeps: tuple[str, str] | None = None  # a new name, and the path to its value in the response
 
     def __str__(self) -> str:
@@ -47,9 +47,9 @@ def list_writes() -> Iterator[Case]:
         match = _WRITE.fullmatch(line)
         assert match, line
         star, person, method, path, body, name, source = match.groups()
-        keeps = (name, source) if name else None
+        capture = (name, source) if name else None
         yield Case(
-            person=person, method=method, path=path, body=body, is_linear=bool(star), keeps=keeps
+            person=person, method=method, path=path, body=body, is_linear=bool(star), keeps=capture
         )
 
 
@@ -59,42 +59,48 @@ def _lines(name: str) -> list[str]:
 
 
 def find_missing(cases: Iterable[Case]) -> list[str]:
-    """The methods of the API, the pages and the admin's lists that none of the cases requests.
+    """Returns the API methods, pages and admin lists that no case requests.
 
     The pages' forms need no case, because they call the API's operations.
     """
-    asked = {
+    covered_routes = {
         (case.method, resolve(re.sub(r"\$\w+", "1", case.path).partition("?")[0]).route)
         for case in cases
         if case.method in _METHODS
     }
-    of_apps = {(method, path[1:]) for path, methods in DECLARED.items() for method in methods}
-    missing = {*_list_routes(get_resolver().url_patterns), *of_apps} - asked - _WITHOUT_CASE
+    mastodon_routes = {
+        (method, path[1:]) for path, methods in DECLARED.items() for method in methods
+    }
+    missing = (
+        {*_list_routes(get_resolver().url_patterns), *mastodon_routes}
+        - covered_routes
+        - _WITHOUT_CASE
+    )
     missing -= set(_list_absent())
     return sorted(f"{method} /{route}" for method, route in missing)
 
 
 def _list_absent() -> Iterator[tuple[str, str]]:
-    """Mastodon's endpoints for features that this server lacks. They read no table."""
+    """Yields Mastodon's endpoints for features that this server lacks. They read no table."""
     for path, methods in DECLARED.items():
-        for method, found in methods.items():
-            if getattr(found.function, "func", found.function).__module__.endswith(".absent"):
+        for method, endpoint in methods.items():
+            if getattr(endpoint.function, "func", endpoint.function).__module__.endswith(".absent"):
                 yield method, path[1:]
 
 
 def _list_routes(
     patterns: Iterable[URLPattern | URLResolver], prefix: str = ""
 ) -> Iterator[tuple[str, str]]:
-    for one in patterns:
-        route = f"{prefix}{one.pattern}"
-        if isinstance(one, URLResolver):
-            yield from _list_routes(one.url_patterns, route)
-        elif one.callback.__module__.startswith("mastodon_api."):
+    for pattern in patterns:
+        route = f"{prefix}{pattern.pattern}"
+        if isinstance(pattern, URLResolver):
+            yield from _list_routes(pattern.url_patterns, route)
+        elif pattern.callback.__module__.startswith("mastodon_api."):
             continue  # DECLARED has their methods
         elif prefix:  # the admin
-            if (one.name or "").endswith("_changelist"):
+            if (pattern.name or "").endswith("_changelist"):
                 yield "GET", route
-        elif view := getattr(one.callback, "view_class", None):
+        elif view := getattr(pattern.callback, "view_class", None):
             yield from ((method, route) for method in _METHODS if hasattr(view, method.lower()))
         elif route not in ACTIONS and not route.endswith("/"):
             yield "GET", route

@@ -17,7 +17,7 @@ from benchmarks.samples import CheckFailed
 
 SCALE = 10
 GATE = 3.0
-# Fewer buffers count as this many. An index with one more level makes four buffers of two.
+# Fewer buffers count as this many. One more index level can turn two buffers into four.
 FEW_BUFFERS = 100
 
 
@@ -37,16 +37,19 @@ class Growth:
 
 
 def compare(people: int, *, few_buffers: int = FEW_BUFFERS) -> list[Growth]:
-    """The worst case first. The smaller site has so many people. It empties the Redis database."""
+    """Returns each case's growth, worst first. Empties the Redis database.
+
+    `people` is the number of users on the smaller site.
+    """
     if missing := cases.find_missing([*cases.list_reads(), *cases.list_writes()]):
         raise CheckFailed(f"benchmarks/growth has no case for {', '.join(missing)}")
     pairs = zip(measure(people, 1), measure(people, SCALE), strict=True)
     return sorted((_grow(small, large, few_buffers) for small, large in pairs), reverse=True)
 
 
-def _grow(small: Cost, large: Cost, few_buffers: int) -> Growth:
-    least = small.figure if small.is_cpu else max(small.figure, small.cap, few_buffers)
-    ratio = large.figure / least / (SCALE if small.is_linear else 1)
+def _grow(small: Cost, large: Cost, min_buffers: int) -> Growth:
+    base_cost = small.figure if small.is_cpu else max(small.figure, small.cap, min_buffers)
+    ratio = large.figure / base_cost / (SCALE if small.is_linear else 1)
     return Growth(ratio, small.name, small.figure, large.figure, small.is_cpu)
 
 
@@ -60,7 +63,7 @@ def measure(people: int, scale: int) -> list[Cost]:
             "REDIS_URL": str(settings.REDIS_URL),
             "DATA_DIR": folder,
         }
-        ended = subprocess.run(
+        result = subprocess.run(
             [sys.executable, "-m", "benchmarks.growth", str(people), str(scale), file],
             cwd=settings.BASE_DIR,
             env={**os.environ, **variables},  # noqa: TID251 for a child
@@ -68,6 +71,6 @@ def measure(people: int, scale: int) -> list[Cost]:
             text=True,
             check=False,
         )
-        if ended.returncode:
-            raise CheckFailed(ended.stderr.strip())
+        if result.returncode:
+            raise CheckFailed(result.stderr.strip())
         return [Cost(*cost) for cost in json.loads(file.read_text())]

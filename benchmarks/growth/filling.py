@@ -24,7 +24,7 @@ ENTRIES_PER_PERSON = 20
 PASSWORD = "password"
 
 _AGE_MS = 3 * 365 * 86_400_000
-_FILE = "files/1-same.jpg"  # of all pictures
+_FILE = "files/1-same.jpg"  # all attachments share this file
 
 # Pairs of statements for before and after the load. Required columns get a default, so that
 # site.sql names only those that matter. The indexes of large tables are built at the end.
@@ -51,15 +51,15 @@ WHERE visibility = 'public' AND repost_of_id IS NULL AND id > %s ORDER BY id LIM
 
 
 def fill(*, people: int, smallest: int) -> None:
-    """`smallest` is the number of people on the smallest site that this one is compared with."""
+    """Fills the site. `smallest` is the number of users on the smallest compared site."""
     _fill_database(people, smallest)
     _fill_index()
 
 
 def _fill_database(people: int, smallest: int) -> None:
-    picture = Path(settings.MEDIA_ROOT, _FILE)
-    picture.parent.mkdir(parents=True, exist_ok=True)
-    Image.radial_gradient("L").resize((640, 480)).save(picture)
+    image_path = Path(settings.MEDIA_ROOT, _FILE)
+    image_path.parent.mkdir(parents=True, exist_ok=True)
+    Image.radial_gradient("L").resize((640, 480)).save(image_path)
     entries = ENTRIES_PER_PERSON * people
     script = Template(Path(__file__).with_name("site.sql").read_text()).substitute(
         N=people,
@@ -71,7 +71,7 @@ def _fill_database(people: int, smallest: int) -> None:
         BACKFILL=backfill.VERSION,
         PASSWORD=make_password(PASSWORD),
         KEY=_FILE,
-        BYTES=picture.stat().st_size,
+        BYTES=image_path.stat().st_size,
         SIGNATURE=hmac.digest(b"same", f"0 {_FILE}".encode(), "sha256")[:16].hex(),
     )
     with atomic("tweets"), connection.cursor() as cursor:
@@ -94,13 +94,17 @@ def _fill_index() -> None:
         after_id = 0
         while rows := execute("tweets", _PUBLIC_TWEETS, [after_id]):
             entries, words, traits = [], [], []
-            for id, user_id, content, has_media, to in rows:
+            for id, user_id, content, has_media, parent_user_id in rows:
                 ms = (id >> RANDOM_BITS) + EPOCH_MS
                 entries.append((id, 1, False, user_id, content, ms, None))
                 tag = content.partition("#")[2]
                 words.append((id, " ".join(map(tokens, content.split())), tag, ms))
-                has = {"has:media": has_media, "has:link": "://" in content, f"to:{to}": to}
-                traits += [(id, trait, 1) for trait in ("lang:und", *filter(has.get, has))]
+                flags = {
+                    "has:media": has_media,
+                    "has:link": "://" in content,
+                    f"to:{parent_user_id}": parent_user_id,
+                }
+                traits += [(id, trait, 1) for trait in ("lang:und", *filter(flags.get, flags))]
             file.executemany(CURRENT.write_entry, entries)
             file.executemany(CURRENT.insert_words, words)
             file.executemany(CURRENT.write_texts, [(id, 1, "[]") for id, *_ in rows])

@@ -58,7 +58,7 @@ WHERE relnamespace = 'public'::regnamespace
 """
 # Autovacuum is off here, and handlers empty these tables. The next case would read their dead rows.
 _VACUUM = "VACUUM messaging_queuedmessage, messaging_outboxevent, notifications_request"
-_SEARCHES = 5  # of which the quickest counts
+_SEARCHES = 5  # the fastest run counts
 _NAMED = ("retired", "bot", "locked", "talker")
 _IN_SQL = {
     "root": "(SELECT tweet_id FROM moderation_snapshot LIMIT 1)",
@@ -96,7 +96,7 @@ _IN_SQL = {
 }
 
 
-_refused: dict[str, str] = {}  # the responses, by case
+_refused: dict[str, str] = {}  # by case
 
 
 class Cost(NamedTuple):
@@ -108,7 +108,7 @@ class Cost(NamedTuple):
 
 
 class _Names(dict[str, Any]):
-    """The values that cases have kept. Others are looked up each time."""
+    """The values of `$names`. Those that no case has captured are looked up each time."""
 
     def __missing__(self, name: str) -> Any:
         if name in _IN_SQL:
@@ -143,7 +143,10 @@ def _measure_all(names: _Names) -> Iterator[Cost]:
     for case in cases.list_reads():
         yield from _measure_read(case, names)
     _check_that_no_request_is_due()
-    for path in [*_list_periodic(), *(path for own in settings.PRUNES.values() for path in own)]:
+    for path in [
+        *_list_periodic(),
+        *(path for paths in settings.PRUNES.values() for path in paths),
+    ]:
         import_string(path)()  # the rows that are due grow with the site
         yield Cost(path, _count_buffers(partial(_run_idle, path)))
     yield from _measure_writes(writes[first + 1 :], names)
@@ -176,13 +179,13 @@ def _measure_writes(writes: list[Case], names: _Names) -> Iterator[Cost]:
 def _prepare(case: Case, names: _Names) -> Callable[[], None]:
     """Looks up all that the request needs, so that only the request is measured."""
     person, path, body = (
-        Template(one).substitute(names) for one in (case.person, case.path, case.body)
+        Template(text).substitute(names) for text in (case.person, case.path, case.body)
     )
     if case.method in ("SUSPEND", "RESTORE"):
         user_id = User.objects.get(username=path).id
         return partial(getattr(restrictions, case.method.lower()), user_id=user_id)
-    is_of_app = path.startswith(("/api/", "/oauth/userinfo"))
-    sign_in = _browser if case.client == "page" else _app if is_of_app else _api
+    uses_app_token = path.startswith(("/api/", "/oauth/userinfo"))
+    sign_in = _browser if case.client == "page" else _app if uses_app_token else _api
     client = sign_in(person)
     if body.startswith("@"):
         request = partial(client.post, path, {"file": _upload(body[1:])})
@@ -195,7 +198,7 @@ def _prepare(case: Case, names: _Names) -> Callable[[], None]:
             _refused[str(case)] = f"{response.status_code} {response.content[:200]!r}"
         elif case.keeps:
             name, source = case.keeps
-            names[name] = reduce(lambda found, key: found[key], source.split("."), response.json())
+            names[name] = reduce(lambda value, key: value[key], source.split("."), response.json())
 
     return send
 
@@ -215,7 +218,7 @@ def _api(person: str) -> Client:
 
 @cache
 def _app(person: str) -> Client:
-    """`anybody` has the app's own token."""
+    """Returns a client with an app's token for the user. `anybody` gets the app's own token."""
     scope = "read write push"
     app, _ = apps.register_app(name="Bench", website="", redirect_uris=["app://"], scope=scope)
     user = User.objects.filter(username=person).first()
@@ -266,12 +269,12 @@ def _count_buffers(work: Callable[[], None]) -> int:
 
 
 def _read_buffers() -> int:
-    """Those of our tables and indexes that this database's connections have read so far."""
+    """Returns how many buffers of our tables and indexes this database has read so far."""
     execute("tweets", "SELECT pg_stat_force_next_flush()", [])
     return int(execute("tweets", _BUFFERS, [])[0][0])
 
 
 def _time(work: Callable[[], None]) -> float:
-    begun = time.process_time()
+    started_at = time.process_time()
     work()
-    return (time.process_time() - begun) * 1000
+    return (time.process_time() - started_at) * 1000

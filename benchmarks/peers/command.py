@@ -38,14 +38,14 @@ def main(arguments: Sequence[str]) -> int:
     try:
         with Testbed() as testbed:
             testbed.set_up()
-            measured = _measure(testbed, options.peers, options.rounds)
+            measurements = _measure(testbed, options.peers, options.rounds)
     except (NotReady, TimeoutError, *FAILURES) as error:
         _console.print(" ".join(str(error).split()))
         return 1
     except KeyboardInterrupt:
         _console.print("interrupted")
         return 130
-    Console(width=None if sys.stdout.isatty() else 110).print(_table(measured))
+    Console(width=None if sys.stdout.isatty() else 110).print(_table(measurements))
     return 0
 
 
@@ -81,39 +81,45 @@ Medians of the rounds; ratios are medians of the rounds' ratios.""",
 
 
 def _measure(testbed: Testbed, peers: Sequence[str], rounds: int) -> dict[str, Rounds]:
-    """By quantity. The sides take turns in going first; the first round does not count."""
+    """Returns the rounds by quantity. Sides take turns going first; the first round is a
+    warm-up.
+    """
     with testbed.scope():
         sides = [ours.start(testbed), *(_PEERS[name](testbed) for name in peers)]
-        measured: dict[str, list[Mapping[str, Sample]]] = {quantity: [] for quantity in _UNITS}
+        measurements: dict[str, list[Mapping[str, Sample]]] = {quantity: [] for quantity in _UNITS}
         for number in track(range(rounds + 1), console=_console, description="rounds"):
             first = number % len(sides)
-            for quantity, results in measured.items():
-                in_turn = [*sides[first:], *sides[:first]]
-                one = {
+            for quantity, results in measurements.items():
+                ordered_sides = [*sides[first:], *sides[:first]]
+                samples = {
                     side.name: side.measures[quantity]()
-                    for side in in_turn
+                    for side in ordered_sides
                     if quantity in side.measures
                 }
                 if number:
-                    results.append(one)
-    return dict(measured)
+                    results.append(samples)
+    return dict(measurements)
 
 
-def _table(measured: Mapping[str, Rounds]) -> Table:
+def _table(measurements: Mapping[str, Rounds]) -> Table:
     table = Table(caption="Ratios: how many times as fast, and how many times less CPU, ours is.")
     for heading in ("", "side", "rate", "", "CPU µs", "", "rate x", "CPU x"):
         table.add_column(heading, justify="left" if heading in ("", "side") else "right")
-    for quantity, rounds in measured.items():
+    for quantity, rounds in measurements.items():
         unit, work = _UNITS[quantity]
         for name in sorted(rounds[0], key=lambda name: name != "ours"):
-            pairs = [(one["ours"], one[name]) for one in rounds]
-            costs = [(mine.cost, side.cost) for mine, side in pairs if mine.cost and side.cost]
+            pairs = [(samples["ours"], samples[name]) for samples in rounds]
+            costs = [
+                (our_sample.cost, side.cost)
+                for our_sample, side in pairs
+                if our_sample.cost and side.cost
+            ]
             rate = show(find_median(side.figure for _, side in pairs))
             cpu = show(find_median(side.micros for _, side in costs))
             if name == "ours":
                 table.add_row(quantity, name, rate, unit, cpu, work)
                 continue
-            faster = find_median(mine.figure / side.figure for mine, side in pairs)
-            cheaper = find_median(side.micros / mine.micros for mine, side in costs)
-            table.add_row("", name, rate, unit, cpu, work, show(faster), show(cheaper))
+            speedup = find_median(our_sample.figure / side.figure for our_sample, side in pairs)
+            cpu_ratio = find_median(side.micros / our_sample.micros for our_sample, side in costs)
+            table.add_row("", name, rate, unit, cpu, work, show(speedup), show(cpu_ratio))
     return table

@@ -45,7 +45,9 @@ ANALYZE;
 
 
 def start(testbed: Testbed) -> Side:
-    """gunicorn and a Celery worker on the same servers, with the same users, follows and tweets."""
+    """Starts gunicorn and a Celery worker on the same servers, with the same users, follows and
+    tweets.
+    """
     readers = testbed.social_graph.readers(READERS)
     authors, followed = quiet_authors(testbed)
     popular = User(id=testbed.popular_author.author_id)
@@ -60,51 +62,51 @@ def start(testbed: Testbed) -> Side:
     cursor = testbed.sql()
     cursor.execute("DROP SCHEMA IF EXISTS peer CASCADE; CREATE SCHEMA peer")
     testbed.defer(cursor.execute, "DROP SCHEMA peer CASCADE")
-    address = testbed.enter(_running(environment, cursor))
-    connection = testbed.connect(address)
+    url = testbed.enter(_running(environment, cursor))
+    connection = testbed.connect(url)
 
     pages = [request("GET", "/feed", headers=bearer(token(user))) for user in readers]
     bodies = []
-    for user, one in zip(readers, pages, strict=True):
-        shown = [row["tweet"]["id"] for row in connection.ask_for_json(one)["results"]]
-        if shown != newest_entries(user.id, len(shown)):
+    for user, page_request in zip(readers, pages, strict=True):
+        tweet_ids = [row["tweet"]["id"] for row in connection.ask_for_json(page_request)["results"]]
+        if tweet_ids != newest_entries(user.id, len(tweet_ids)):
             raise CheckFailed(f"the peer's feed of {user} differs from the database")
-        bodies.append(connection.ask(one).body)
+        bodies.append(connection.ask(page_request).body)
 
     def page() -> Sample:
         watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
-        return watch.stop(send(address, pages, expect_bodies(bodies)))
+        return watch.stop(send(url, pages, expect_bodies(bodies)))
 
     cursor.execute("SELECT max(id) FROM peer.timeline_tweet")
-    [[newest]] = cursor.fetchall()
+    [[newest_id]] = cursor.fetchall()
 
     def wait_for_entries(count: int) -> None:
         """Counts the entries of the tweets that were posted in this round."""
 
         def has_all() -> bool:
             cursor.execute(
-                "SELECT count(*) FROM peer.timeline_feedentry WHERE tweet_id > %s", [newest]
+                "SELECT count(*) FROM peer.timeline_feedentry WHERE tweet_id > %s", [newest_id]
             )
             return bool(cursor.fetchone() == (count,))
 
         wait_until(has_all, problem="the Celery worker did not finish", poll_seconds=0.02)
 
     def clean() -> None:
-        cursor.execute("DELETE FROM peer.timeline_feedentry WHERE tweet_id > %s", [newest])
-        cursor.execute("DELETE FROM peer.timeline_tweet WHERE id > %s", [newest])
+        cursor.execute("DELETE FROM peer.timeline_feedentry WHERE tweet_id > %s", [newest_id])
+        cursor.execute("DELETE FROM peer.timeline_tweet WHERE id > %s", [newest_id])
 
     def post_as(user: User) -> None:
-        with closing(Connection(address)) as connection:
+        with closing(Connection(url)) as connection:
             expect_created(0, connection.ask(post_request(token(user))))
 
     posts = [post_request(token(author)) for author in authors]
-    few = len(testbed.ranked_authors.follower_ids[followed.id])
+    follower_count = len(testbed.ranked_authors.follower_ids[followed.id])
 
     def tweet() -> Sample:
         watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
-        count = send(address, posts, expect_created) + 1
+        count = send(url, posts, expect_created) + 1
         post_as(followed)
-        wait_for_entries(count + few)
+        wait_for_entries(count + follower_count)
         sample = watch.stop(count)
         clean()
         return sample
@@ -123,7 +125,7 @@ def start(testbed: Testbed) -> Side:
 
 @contextmanager
 def _running(environment: Mapping[str, str], cursor: Any) -> Iterator[str]:
-    """The address of the web server."""
+    """Runs the peer's processes, and yields the URL of its web server."""
     commands, port = venvs.make("home-timeline"), ports.find_free()
     django, web, worker = (
         [f"{commands}/django-admin", "migrate", "--verbosity=0", "--pythonpath=."],

@@ -22,23 +22,23 @@ from benchmarks.samples import CheckFailed, Sample, wait_until
 from benchmarks.server_pids import POSTGRES, RABBITMQ, REDIS
 from benchmarks.testbed import Testbed
 
-TWEETS = 20  # of the popular author in a round
+TWEETS = 20  # posted by the popular author
 
 
 def start(testbed: Testbed) -> Side:
     readers = testbed.social_graph.readers(READERS)
     follower_ids = testbed.popular_author.follower_ids
     timelines.fill(testbed.redis, follower_ids)
-    address, _ = testbed.web(workers=WORKERS, threads=THREADS)
+    url, _ = testbed.web(workers=WORKERS, threads=THREADS)
     testbed.relay()
     testbed.worker("feed")
     testbed.worker("tweets")
 
-    pages, bodies = read_feeds(testbed, address, readers)
+    pages, bodies = read_feeds(testbed, url, readers)
 
     def page() -> Sample:
         watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
-        return watch.stop(send(address, pages, expect_bodies(bodies)))
+        return watch.stop(send(url, pages, expect_bodies(bodies)))
 
     authors, followed = quiet_authors(testbed)
     posts = [post_request(token(author)) for author in authors]
@@ -46,19 +46,19 @@ def start(testbed: Testbed) -> Side:
     def tweet() -> Sample:
         before = _count_tweets([*authors, followed])
         watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
-        count = send(address, posts, expect_created) + 1
-        last = ask_for_json(address, post_request(token(followed)))["tweet"]["id"]
+        count = send(url, posts, expect_created) + 1
+        last = ask_for_json(url, post_request(token(followed)))["tweet"]["id"]
         last_follower = testbed.ranked_authors.follower_ids[followed.id][-1]
         timelines.wait_for(testbed.redis, last_follower, int(last))
         _wait_for_tweets([*authors, followed], before + count)
         return watch.stop(count)
 
-    popular = post_request(token(User(id=testbed.popular_author.author_id)))
+    popular_post = post_request(token(User(id=testbed.popular_author.author_id)))
 
     def fanout() -> Sample:
         watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
-        answers = [ask_for_json(address, popular) for _ in range(TWEETS)]
-        entries = [int(answer["tweet"]["id"]) for answer in answers]
+        responses = [ask_for_json(url, popular_post) for _ in range(TWEETS)]
+        entries = [int(response["tweet"]["id"]) for response in responses]
         timelines.wait_for(testbed.redis, follower_ids[-1], entries[-1])
         sample = watch.stop(TWEETS * len(follower_ids))
         timelines.check(testbed.redis, dict.fromkeys(follower_ids, entries))
@@ -68,16 +68,18 @@ def start(testbed: Testbed) -> Side:
 
 
 def quiet_authors(testbed: Testbed) -> tuple[list[User], User]:
-    """Authors whom nobody follows, and one with a few followers, who posts the last tweet."""
+    """Returns the authors without followers, and an author with a few, who posts last."""
     followers = testbed.ranked_authors.follower_ids
     users = User.objects.in_bulk(followers)
-    few = min((id for id in followers if followers[id]), key=lambda id: len(followers[id]))
-    return [users[id] for id in followers if not followers[id]], users[few]
+    least_followed_id = min(
+        (id for id in followers if followers[id]), key=lambda id: len(followers[id])
+    )
+    return [users[id] for id in followers if not followers[id]], users[least_followed_id]
 
 
-def expect_created(_: int, answer: Answer) -> None:
-    if answer.status not in (200, 201):
-        raise CheckFailed(f"a POST was answered with {answer.status}: {answer.body[:200]!r}")
+def expect_created(_: int, response: Answer) -> None:
+    if response.status not in (200, 201):
+        raise CheckFailed(f"a POST was answered with {response.status}: {response.body[:200]!r}")
 
 
 def _count_tweets(authors: Sequence[User]) -> int:

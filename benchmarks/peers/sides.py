@@ -17,18 +17,18 @@ class Side:
 
 PAGE, TWEET, FANOUT = "feed page", "tweet", "fan-out"
 
-SECONDS = 1.0  # of requests in a round
+SECONDS = 1.0
 WORKERS, THREADS, CONNECTIONS = 2, 4, 16
 READERS = 100
 LIMIT = 20  # tweets on a page
 
 
 def send(address: str, requests: Sequence[bytes], check: Check) -> int:
-    """The number of answers. Opens connections, because servers close those that idle."""
+    """Returns the number of responses. Opens new connections, as servers close idle connections."""
     with closing(Load(address, connections=CONNECTIONS)) as load:
         return load.run(requests, SECONDS, check)
 
 
-def ask_for_json(address: str, request: bytes) -> Any:
-    with closing(Connection(address)) as connection:
+def ask_for_json(url: str, request: bytes) -> Any:
+    with closing(Connection(url)) as connection:
         return connection.ask_for_json(request)

@@ -16,7 +16,7 @@ from benchmarks.testbed import Testbed
 _SCRIPT = "fan_out.py"
 _OLD_AUTHOR = 1
 _OLD_TWEETS = 100  # a timeline's length by default
-_READS = 5  # of each reader in a round
+_READS = 5  # in a round
 
 
 def start(testbed: Testbed) -> Side:
@@ -27,23 +27,23 @@ def start(testbed: Testbed) -> Side:
         venvs.running([python, _SCRIPT], folder=folder, environment={}, piped=True)
     )
 
-    def tell(message: Any) -> Any:
+    def call_peer(message: Any) -> Any:
         assert process.stdin
         assert process.stdout
         process.stdin.write(json.dumps(message).encode() + b"\n")
         process.stdin.flush()
-        answer = process.stdout.readline()
-        if not answer:
+        reply = process.stdout.readline()
+        if not reply:
             raise CheckFailed("Stream-Framework's process ended")
-        return None if answer == b"ready\n" else json.loads(answer)
+        return None if reply == b"ready\n" else json.loads(reply)
 
     followers = {author_id: list(follower_ids), _OLD_AUTHOR: list(follower_ids[:1])}
-    tell({"redis_url": str(settings.REDIS_URL), "followers": followers})
+    call_peer({"redis_url": str(settings.REDIS_URL), "followers": followers})
     numbers = itertools.count(1)  # its ids have ten digits
 
     def post(author_id: int, count: int = 1) -> None:
         ids = list(itertools.islice(numbers, count))
-        tell(("post", {"author_id": author_id, "tweet_ids": ids}))
+        call_peer(("post", {"author_id": author_id, "tweet_ids": ids}))
 
     post(_OLD_AUTHOR, _OLD_TWEETS)
     first, *others = keys = [f"peer:home:{user_id}" for user_id in follower_ids]
@@ -55,7 +55,7 @@ def start(testbed: Testbed) -> Side:
 
     def page() -> Sample:
         watch = testbed.start_watch(REDIS)
-        lengths = tell(read)
+        lengths = call_peer(read)
         sample = watch.stop(READERS * _READS)
         if set(lengths) != {LIMIT}:
             raise CheckFailed("a page of Stream-Framework is not full")
@@ -75,7 +75,7 @@ def start(testbed: Testbed) -> Side:
 
 
 def _newest(testbed: Testbed, keys: Sequence[str]) -> set[bytes]:
-    """The newest entries of these timelines."""
+    """Returns the newest entries of these timelines."""
     pipeline = testbed.redis.pipeline(transaction=False)
     for key in keys:
         pipeline.zrevrange(key, 0, 0)

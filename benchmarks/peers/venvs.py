@@ -16,15 +16,15 @@ FOLDER = Path(__file__).parent
 
 
 def make(name: str) -> str:
-    """The folder of its commands. Installs requirements-<name>.txt once."""
+    """Installs requirements-<name>.txt once, and returns the environment's `bin` folder."""
     requirements = FOLDER / f"requirements-{name}.txt"
     venv = settings.BASE_DIR / "var" / "peers" / name
     installed = venv / requirements.name
     if not installed.exists() or installed.read_text() != requirements.read_text():
         subprocess.run([sys.executable, "-m", "venv", "--clear", venv], check=True)
         pip = [f"{venv}/bin/python", "-m", "pip", "install", "--quiet", "--require-hashes"]
-        answer = subprocess.run([*pip, "-r", str(requirements)], check=False)
-        if answer.returncode != 0:
+        result = subprocess.run([*pip, "-r", str(requirements)], check=False)
+        if result.returncode != 0:
             raise NotReady(f"the packages of {requirements.name} could not be installed")
         shutil.copy(requirements, installed)
     return str(venv / "bin")
@@ -34,7 +34,7 @@ def make(name: str) -> str:
 def running(
     command: Sequence[str], *, folder: Path, environment: Mapping[str, str], piped: bool = False
 ) -> Iterator[subprocess.Popen[bytes]]:
-    """Ends the program with the block. Its errors go to the screen."""
+    """Runs the program during the block. Its errors go to the screen."""
     process = subprocess.Popen(
         command,
         cwd=folder,

@@ -23,10 +23,10 @@ from tweets.models import Tweet
 
 SIZE = 20_000  # entries, and followers
 OLD_TWEETS = 2000
-_AT_ONCE = 20  # so they go far quicker than the API's rate limit allows
-_RESTORATIONS = 10  # one ends before there are enough samples
-_SAMPLES = 20  # at least
-_POLL_SECONDS = 0.02  # more often, the reader would take a core from the workers
+_AT_ONCE = 20  # deletes far faster than the API's rate limit allows
+_RESTORATIONS = 10  # a single restoration ends before there are enough samples
+_SAMPLES = 20
+_POLL_SECONDS = 0.02  # faster polling would take a core from the workers
 
 
 def prepare(testbed: Testbed) -> Comparison:
@@ -34,12 +34,12 @@ def prepare(testbed: Testbed) -> Comparison:
     deliver = start_delivering(testbed, poll_seconds=_POLL_SECONDS)
     for service in ("tweets", "search", "notifications"):
         testbed.worker(service)
-    own = Tweet.objects.filter(user_id=large.user_id)
-    found: dict[str, float] = {}
-    quiet: list[float] = []
+    account_tweets = Tweet.objects.filter(user_id=large.user_id)
+    delays: dict[str, float] = {}
+    idle_ms: list[float] = []
 
     def fill() -> None:
-        """One follower in ten has a full timeline. A restoration drops them."""
+        """Gives one follower in ten a full timeline. A restoration drops these timelines."""
         timelines.fill(testbed.redis, large.follower_ids[::10])
 
     def restore() -> None:
@@ -50,42 +50,44 @@ def prepare(testbed: Testbed) -> Comparison:
             wait_until(_is_quiet, problem="the restoration did not end", poll_seconds=0.2)
 
     def delete_old_tweets() -> None:
-        for ids in batched(own.order_by("id").values_list("id", flat=True)[:OLD_TWEETS], _AT_ONCE):
+        for ids in batched(
+            account_tweets.order_by("id").values_list("id", flat=True)[:OLD_TWEETS], _AT_ONCE
+        ):
             tweets.remove_tweets(ids)
 
     def ours() -> Sample:
-        found["restored"] = _during(restore, deliver, _is_quiet)
+        delays["restored"] = _during(restore, deliver, _is_quiet)
         fill()
-        found["deletes old tweets"] = _during(delete_old_tweets, deliver, _is_quiet)
-        found["deleted"] = _during(
+        delays["deletes old tweets"] = _during(delete_old_tweets, deliver, _is_quiet)
+        delays["deleted"] = _during(
             lambda: accounts.delete_user(user_id=large.user_id),
             deliver,
             lambda: not Follow.objects.filter(following_id=large.user_id).exists() and _is_quiet(),
         )
-        return Sample(max(found.values()))
+        return Sample(max(delays.values()))
 
-    def limit() -> Sample:
-        quiet.append(_during(lambda: None, deliver, _is_quiet))
-        return Sample(quiet[-1])
+    def baseline() -> Sample:
+        idle_ms.append(_during(lambda: None, deliver, _is_quiet))
+        return Sample(idle_ms[-1])
 
     def describe() -> str:
-        phases = ", ".join(f"{name} {ms:.0f} ms" for name, ms in found.items())
-        return f"{phases}; {max(found.values()) / quiet[-1]:.1f} times the quiet time (goal: 2)"
+        phases = ", ".join(f"{name} {ms:.0f} ms" for name, ms in delays.items())
+        return f"{phases}; {max(delays.values()) / idle_ms[-1]:.1f} times the quiet time (goal: 2)"
 
-    return Comparison(ours=ours, limit=limit, describe=describe)
+    return Comparison(ours=ours, limit=baseline, describe=describe)
 
 
 def _during(
     work: Callable[[], object], deliver: Callable[[], float], has_ended: Callable[[], bool]
 ) -> float:
-    """The 95th percentile of the deliveries, from the work's start until its events are handled."""
+    """Returns the p95 delivery time from the start of the work until its events are handled."""
     delays: list[float] = []
     with ThreadPoolExecutor(1) as thread:
-        working = thread.submit(work)
-        while len(delays) < _SAMPLES or not (working.done() and has_ended()):
+        future = thread.submit(work)
+        while len(delays) < _SAMPLES or not (future.done() and has_ended()):
             delays.append(deliver())
-            if working.done():
-                working.result()
+            if future.done():
+                future.result()
         thread.submit(broker().close)
         thread.submit(connections.close_all)
     return statistics.quantiles(delays, n=20, method="inclusive")[-1]
@@ -103,7 +105,7 @@ ROW = Row(
     unit="ms",
     sense=Sense.WITHIN,
     gate=1000,
-    goal=None,  # twice the limit, which `describe` reports
+    goal=None,  # twice the baseline, which `describe` reports
     prepare=prepare,
     rounds=1,
     warm_up=False,

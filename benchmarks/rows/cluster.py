@@ -1,6 +1,6 @@
 """The feed worker's handler on a Redis Cluster and on one server, in this process.
 
-The figure is deliveries for a second of CPU of Redis, of all nodes together: on a machine with
+The figure is deliveries per second of Redis CPU time, summed over all nodes. On a machine with
 fewer cores than nodes the rate would measure the machine.
 """
 
@@ -23,7 +23,7 @@ from deploy.local.redis_cluster import RedisClusterServers
 from feed import keys
 from feed.handlers import WORKER
 
-TWEETS = 10  # in a round
+TWEETS = 10
 _NODE_TIMEOUT_SECONDS = 15.0
 
 
@@ -31,8 +31,8 @@ def prepare(testbed: Testbed) -> Comparison:
     author = testbed.popular_author
     names = [keys.timeline(id) for id in author.follower_ids]
     timelines.fill(testbed.redis, author.follower_ids)
-    filled = run_all([("DUMP", name) for name in names])
-    one = {"redis": redis_client().info("server")["process_id"]}
+    dumps = run_all([("DUMP", name) for name in names])
+    single_server = {"redis": redis_client().info("server")["process_id"]}
     servers = testbed.enter(
         RedisClusterServers(replicas=0, node_timeout_seconds=_NODE_TIMEOUT_SECONDS)
     )
@@ -43,12 +43,14 @@ def prepare(testbed: Testbed) -> Comparison:
             return _measure(author.author_id, names, nodes)
 
     with _use(servers):
-        run_all([("RESTORE", name, 0, dump) for name, dump in zip(names, filled, strict=True)])
-    return Comparison(ours=on_cluster, limit=partial(_measure, author.author_id, names, one))
+        run_all([("RESTORE", name, 0, dump) for name, dump in zip(names, dumps, strict=True)])
+    return Comparison(
+        ours=on_cluster, limit=partial(_measure, author.author_id, names, single_server)
+    )
 
 
 def _use(servers: RedisClusterServers) -> Any:
-    """Settings in which `REDIS_URL` names this cluster."""
+    """Returns settings in which `REDIS_URL` names this cluster."""
     default = settings.CACHES["default"]
     urls = [f"redis://{node.address}" for node in servers.nodes]
     factory = {"CONNECTION_FACTORY": "common.redis.factory.ClusterFactory", "NODES": urls}

@@ -25,9 +25,9 @@ def prepare(testbed: Testbed) -> Comparison:
         ids = set(new_ids(MESSAGES))
         amqp.publish("", QUEUE, [message(created(id, id)) for id in ids])
         watch = testbed.start_watch(RABBITMQ, here=True)
-        seen = consume()
+        seen_ids = consume()
         sample = watch.stop(MESSAGES)
-        if {int(id) for id in seen} != ids or broker().depth(QUEUE):
+        if {int(id) for id in seen_ids} != ids or broker().depth(QUEUE):
             raise CheckFailed("the consumer missed a message or did not acknowledge it")
         return sample
 
@@ -41,17 +41,17 @@ def _delete_queue() -> None:
 
 
 def _consume() -> set[int]:
-    """Our consumer with a handler that only collects the ids."""
-    seen: set[int] = set()
+    """Runs our consumer with a handler that only collects the ids."""
+    seen_ids: set[int] = set()
     stop = threading.Event()
 
     def collect(events: Sequence[TweetCreated]) -> None:
-        seen.update(event.id for event in events)
-        if len(seen) == MESSAGES:
+        seen_ids.update(event.id for event in events)
+        if len(seen_ids) == MESSAGES:
             stop.set()
 
     broker().consume(Worker(queue=QUEUE, handlers={"tweet.created": collect}), stop)
-    return seen
+    return seen_ids
 
 
 ROW = Row(

@@ -30,7 +30,7 @@ def prepare_delivery(testbed: Testbed) -> Comparison:
 def start_delivering(
     testbed: Testbed, *, poll_seconds: float = _POLL_SECONDS
 ) -> Callable[[], float]:
-    """The function posts a tweet, and returns the milliseconds until a follower's feed has it."""
+    """Returns a function that posts a tweet and measures the ms until a follower's feed has it."""
     author = testbed.social_graph.readers(1)[0]
     follower = Follow.objects.filter(following=author).earliest("id").follower
     connection, post = start_posting(testbed, author, worker="feed")
@@ -71,11 +71,11 @@ def prepare_searchable(testbed: Testbed) -> Comparison:
 def start_posting(
     testbed: Testbed, author: User, *, worker: str
 ) -> tuple[Connection, Callable[[str], str]]:
-    """Starts web, relay and a worker. The function posts a text and returns the tweet's id."""
-    address, _ = testbed.web(testbed.network)
+    """Starts web, relay and a worker. The returned function posts a text and gives its id."""
+    base_url, _ = testbed.web(testbed.network)
     testbed.relay()
     testbed.worker(worker)
-    connection, secret = testbed.connect(address), token(author)
+    connection, secret = testbed.connect(base_url), token(author)
 
     def post(content: str) -> str:
         return str(connection.ask_for_json(post_request(secret, content))["tweet"]["id"])
@@ -86,16 +86,16 @@ def start_posting(
 def _time(
     post: Callable[[], str], read: Callable[[], list[Json]], poll_seconds: float = _POLL_SECONDS
 ) -> float:
-    """Milliseconds from the POST to the first answer with the tweet. A random pause comes first."""
+    """Pauses randomly, then returns the ms from the POST to the first response with the tweet."""
     time.sleep(random.uniform(0.05, 0.25))
-    begun = time.perf_counter()
+    started_at = time.perf_counter()
     tweet_id = post()
     wait_until(
         lambda: [tweet["id"] for tweet in read()] == [tweet_id],
         problem="the tweet was not shown",
         poll_seconds=poll_seconds,
     )
-    return (time.perf_counter() - begun) * 1000
+    return (time.perf_counter() - started_at) * 1000
 
 
 ROWS = [

@@ -22,7 +22,7 @@ from benchmarks.samples import Sample
 from benchmarks.server_pids import POSTGRES, REDIS
 from benchmarks.testbed import LIMIT_SETTINGS, Testbed
 
-_READS, _WRITES = 96, 12  # in a round
+_READS, _WRITES = 96, 12
 
 
 class _Site(NamedTuple):
@@ -64,23 +64,23 @@ def _start(testbed: Testbed) -> _Site:
     client = httpx.Client(base_url=installation.address, timeout=60, trust_env=False)
     community = Community(testbed.enter(client))
     installation.wait_for_workers()
-    installation.database.execute("VACUUM ANALYZE")  # or autovacuum would, during a measurement
+    installation.database.execute("VACUUM ANALYZE")  # keeps autovacuum out of the measurement
     for member in community.members:  # only timelines that were read get new tweets
         page = client.get(f"/feed?limit={calls.PAGE}", headers=member.api).raise_for_status()
 
     limit_urls.store_page(int(member.id), page.content)
-    bare_address, _ = testbed.web(module=LIMIT_SETTINGS, threads=8)
+    bare_url, _ = testbed.web(module=LIMIT_SETTINGS, threads=8)
     exchange = calls.Exchange(request("GET", "/feed", headers=member.api), bytes, page.content)
-    return _Site(installation, community, bare_address, exchange)
+    return _Site(installation, community, bare_url, exchange)
 
 
 def _measure(
     testbed: Testbed,
-    address: str,
+    base_url: str,
     exchanges: list[calls.Exchange],
     finish: Callable[[], None] | None = None,
 ) -> Sample:
-    with closing(Connection(address)) as connection:
+    with closing(Connection(base_url)) as connection:
         watch = testbed.start_watch(POSTGRES, REDIS)
         calls.send(connection, exchanges)
         if finish:
@@ -88,7 +88,7 @@ def _measure(
         return watch.stop_for_cpu(len(exchanges))
 
 
-# Multiples of the bare view, with some 40 % of room for noise.
+# Multiples of the bare view, with about 40 % of room for noise.
 # The writes come last, because they change what the reads must show.
 _GATES: dict[calls.Call, float] = {
     calls.home: 7,

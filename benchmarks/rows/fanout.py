@@ -15,7 +15,7 @@ from feed.handlers import WORKER
 from feed.writes import Delivery
 from messaging.broker import EXCHANGE, broker
 
-TWEETS = 10  # in a round
+TWEETS = 10
 
 
 def prepare_fanout(testbed: Testbed) -> Comparison:
@@ -25,8 +25,10 @@ def prepare_fanout(testbed: Testbed) -> Comparison:
     def ours() -> Sample:
         entries = new_ids(TWEETS)
         sample = _push(testbed, entries)
-        if again := writes.insert([Delivery(author.author_id, entries[-1:], author.follower_ids)]):
-            raise CheckFailed(f"a redelivery made {again} deliveries")
+        if duplicate_count := writes.insert(
+            [Delivery(author.author_id, entries[-1:], author.follower_ids)]
+        ):
+            raise CheckFailed(f"a redelivery made {duplicate_count} deliveries")
         timelines.check(testbed.redis, dict.fromkeys(author.follower_ids, entries))
         return sample
 
@@ -34,7 +36,7 @@ def prepare_fanout(testbed: Testbed) -> Comparison:
 
 
 def prepare_announced(testbed: Testbed) -> Comparison:
-    """Fan-out that looks for connected followers, of whom there are none."""
+    """Measures fan-out that looks for connected followers, of whom there are none."""
     timelines.fill(testbed.redis, testbed.popular_author.follower_ids)
 
     def push_silently() -> Sample:
@@ -58,17 +60,17 @@ def _push(testbed: Testbed, entries: Sequence[int]) -> Sample:
     author = testbed.popular_author
     deliveries = [Delivery(author.author_id, [entry], author.follower_ids) for entry in entries]
     watch = testbed.start_watch(REDIS, here=True)
-    pushed = writes.push(deliveries)
-    sample = watch.stop(pushed)
-    if pushed != len(entries) * len(author.follower_ids):
-        raise CheckFailed(f"{pushed} deliveries")
+    delivery_count = writes.push(deliveries)
+    sample = watch.stop(delivery_count)
+    if delivery_count != len(entries) * len(author.follower_ids):
+        raise CheckFailed(f"{delivery_count} deliveries")
     return sample
 
 
 def _compare_worker(
     testbed: Testbed, followers: Mapping[int, Sequence[int]], *, tweets_each: int
 ) -> Comparison:
-    """`followers` are by author."""
+    """Compares the feed worker with the baseline. `followers` maps authors to follower ids."""
     timelines.fill(testbed.redis, testbed.popular_author.follower_ids)
     worker = testbed.worker("feed")
 

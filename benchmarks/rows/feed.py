@@ -16,37 +16,39 @@ from tweets.models import Tweet
 
 PAGE = 20
 READERS = 100
-HIDDEN = 500  # whom a hiding reader blocks, and as many whom the reader mutes
+HIDDEN = 500  # a reader blocks this many users, and mutes as many
 _SECONDS = 0.3
 
 
 def prepare_feed(testbed: Testbed) -> Comparison:
-    """The limit answers the same requests with the same bytes, which it reads from Redis."""
+    """The baseline responds to the same requests with the same bytes, which it reads from Redis."""
     readers = testbed.social_graph.readers(READERS)
-    address, process = testbed.web(threads=4)
-    bare, _ = testbed.web(module=LIMIT_SETTINGS, threads=4)
-    pages, bodies = read_feeds(testbed, address, readers)
+    base_url, process = testbed.web(threads=4)
+    bare_url, _ = testbed.web(module=LIMIT_SETTINGS, threads=4)
+    pages, bodies = read_feeds(testbed, base_url, readers)
     for user, body in zip(readers, bodies, strict=True):
         limit_urls.store_page(user.id, body)
     return Comparison(
-        ours=prepare_load(testbed, address, pages, bodies),
-        limit=prepare_load(testbed, bare, pages, bodies),
+        ours=prepare_load(testbed, base_url, pages, bodies),
+        limit=prepare_load(testbed, bare_url, pages, bodies),
         pid=process.pid,
     )
 
 
 def prepare_feed_grpc(testbed: Testbed) -> Comparison:
     readers = testbed.social_graph.readers(READERS)
-    address, _ = testbed.web(testbed.network, threads=4)
-    bare, _ = testbed.web(testbed.network, module=LIMIT_SETTINGS, threads=4)
+    base_url, _ = testbed.web(testbed.network, threads=4)
+    bare_url, _ = testbed.web(testbed.network, module=LIMIT_SETTINGS, threads=4)
     return Comparison(
-        ours=prepare_load(testbed, address, *read_feeds(testbed, address, readers)),
-        limit=prepare_load(testbed, bare, [request("GET", "/one-call")], [b"{}"]),
+        ours=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, readers)),
+        limit=prepare_load(testbed, bare_url, [request("GET", "/one-call")], [b"{}"]),
     )
 
 
 def prepare_hiding(testbed: Testbed) -> Comparison:
-    """Every other reader blocks and mutes people. None of these write, so all pages are full."""
+    """Every other reader blocks and mutes people. These people never post, so all pages are
+    full.
+    """
     readers = testbed.social_graph.readers(READERS)
     hiding, others = readers[::2], readers[1::2]
     strangers = testbed.popular_author.follower_ids[: 2 * HIDDEN]
@@ -54,15 +56,15 @@ def prepare_hiding(testbed: Testbed) -> Comparison:
     testbed.defer(Mute.objects.all().delete)
     Block.objects.bulk_create(Block(**row) for row in _rows(hiding, strangers[:HIDDEN]))
     Mute.objects.bulk_create(Mute(**row) for row in _rows(hiding, strangers[HIDDEN:]))
-    address, _ = testbed.web(threads=4)
+    base_url, _ = testbed.web(threads=4)
     return Comparison(
-        ours=prepare_load(testbed, address, *read_feeds(testbed, address, hiding)),
-        limit=prepare_load(testbed, address, *read_feeds(testbed, address, others)),
+        ours=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, hiding)),
+        limit=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, others)),
     )
 
 
 def prepare_pictures(testbed: Testbed) -> Comparison:
-    """Two readers have equal feeds but for the pictures: avatars, and one in every third tweet."""
+    """Compares two feeds that differ only in media: avatars, and an image in every third tweet."""
     plain, rich = (
         User.objects.get(id=HeavyReader.make(name, followed=PAGE, tweets=3 * PAGE).user_id)
         for name in ("textual", "graphic")
@@ -71,38 +73,38 @@ def prepare_pictures(testbed: Testbed) -> Comparison:
         User.objects.filter(id=author.id).update(avatar=_picture(author.id))
     for id in newest_entries(rich.id, PAGE)[::3]:
         Tweet.objects.filter(id=id).update(media=_picture(id))
-    address, _ = testbed.web(threads=4)
-    pages, bodies = read_feeds(testbed, address, [rich])
+    base_url, _ = testbed.web(threads=4)
+    pages, bodies = read_feeds(testbed, base_url, [rich])
     if b"blurhash" not in bodies[0]:
         raise CheckFailed("the feed shows no pictures")
     return Comparison(
-        ours=prepare_load(testbed, address, pages, bodies),
-        limit=prepare_load(testbed, address, *read_feeds(testbed, address, [plain])),
+        ours=prepare_load(testbed, base_url, pages, bodies),
+        limit=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, [plain])),
     )
 
 
 def read_feeds(
-    testbed: Testbed, address: str, readers: Sequence[User]
+    testbed: Testbed, base_url: str, readers: Sequence[User]
 ) -> tuple[list[bytes], list[bytes]]:
-    """Each reader's request, and its answer's body, which is checked against the database."""
-    connection = testbed.connect(address)
+    """Returns each reader's request and response body, after checking it against the database."""
+    connection = testbed.connect(base_url)
     pages = [request("GET", f"/feed?limit={PAGE}", headers=bearer(token(user))) for user in readers]
     bodies = []
     for user, page in zip(readers, pages, strict=True):
         connection.ask_for_json(page)  # builds the timeline if it is missing
-        answer = connection.ask(page)
-        shown = [int(tweet["id"]) for tweet in json.loads(answer.body).get("tweets", [])]
-        if shown != newest_entries(user.id, PAGE):
+        response = connection.ask(page)
+        tweet_ids = [int(tweet["id"]) for tweet in json.loads(response.body).get("tweets", [])]
+        if tweet_ids != newest_entries(user.id, PAGE):
             raise CheckFailed(f"the feed of {user} differs from the database")
-        bodies.append(answer.body)
+        bodies.append(response.body)
     return pages, bodies
 
 
 def prepare_load(
-    testbed: Testbed, address: str, requests: Sequence[bytes], bodies: Sequence[bytes]
+    testbed: Testbed, base_url: str, requests: Sequence[bytes], bodies: Sequence[bytes]
 ) -> Measure:
     """CPU time is that of our processes, because Redis works beside them on another core."""
-    load = testbed.load(address)
+    load = testbed.load(base_url)
 
     def measure() -> Sample:
         watch = testbed.start_watch()
@@ -112,9 +114,9 @@ def prepare_load(
 
 
 def _picture(id: int) -> str:
-    """A stored copy of the usual length. A feed reads no files."""
+    """Returns attachment metadata of the usual length. A feed reads no files."""
     url = f"/media/files/{id}-{id:032x}.jpg"
-    picture = media.Attachment(
+    attachment = media.Attachment(
         id=id,
         kind="image",
         url=url,
@@ -124,7 +126,7 @@ def _picture(id: int) -> str:
         blurhash="L" * 28,
         alt="A red and white ferry on a wide river, below green hills and a clear sky",
     )
-    return media.dump_one(picture)
+    return media.dump_one(attachment)
 
 
 def _rows(users: Sequence[User], target_ids: Sequence[int]) -> Iterator[dict[str, int]]:

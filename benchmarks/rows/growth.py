@@ -5,16 +5,16 @@ from benchmarks.harness import Comparison, Row, Sense
 from benchmarks.samples import Sample
 from benchmarks.testbed import Testbed
 
-PEOPLE = 5000  # of the smaller site
+PEOPLE = 5000  # on the smaller site
 GOAL = 1.5
 
 
 def prepare(testbed: Testbed) -> Comparison:
-    found = comparing.compare(PEOPLE)
-    above = [f"\n  {one}" for one in found if one.ratio > GOAL]
+    growths = comparing.compare(PEOPLE)
+    misses = [f"\n  {growth}" for growth in growths if growth.ratio > GOAL]
     return Comparison(
-        ours=lambda: Sample(found[0].ratio),
-        describe=lambda: f"{len(above)} of {len(found)} costs miss the goal{''.join(above)}",
+        ours=lambda: Sample(growths[0].ratio),
+        describe=lambda: f"{len(misses)} of {len(growths)} costs miss the goal{''.join(misses)}",
     )
 
 

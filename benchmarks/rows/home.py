@@ -19,23 +19,25 @@ from web.visitors import sign_in
 def prepare(testbed: Testbed) -> Comparison:
     readers = testbed.social_graph.readers(READERS)
     testbed.defer(testbed.social_graph.make_replies())
-    address, process = testbed.web(threads=4)
+    base_url, process = testbed.web(threads=4)
     path = f"/feed?view=conversations&limit={PAGE}"
     feeds = [request("GET", path, headers=bearer(token(user))) for user in readers]
     pages = [request("GET", "/home", headers={"Cookie": cookies_of(user)}) for user in readers]
-    connection = testbed.connect(address)
+    connection = testbed.connect(base_url)
     bodies = [connection.ask(feed).body for feed in feeds]
-    shown = [[tweet["id"].encode() for tweet in json.loads(body)["tweets"]] for body in bodies]
-    if max(map(len, shown)) <= PAGE:
+    ids_by_reader = [
+        [tweet["id"].encode() for tweet in json.loads(body)["tweets"]] for body in bodies
+    ]
+    if max(map(len, ids_by_reader)) <= PAGE:
         raise CheckFailed("no reader has a full page with a reply")
-    for page, ids in zip(pages, shown, strict=True):
+    for page, ids in zip(pages, ids_by_reader, strict=True):
         if re.findall(rb'data-id="(\d+)"', connection.ask(page).body) != ids:
             raise CheckFailed("a home page differs from its feed")
-    first = [b'data-id="%b"' % ids[0] for ids in shown]
+    first_markers = [b'data-id="%b"' % ids[0] for ids in ids_by_reader]
 
-    def check(index: int, answer: Answer) -> None:
-        if answer.status != 200 or first[index] not in answer.body:
-            raise CheckFailed(f"unexpected page with status {answer.status}")
+    def check(index: int, response: Answer) -> None:
+        if response.status != 200 or first_markers[index] not in response.body:
+            raise CheckFailed(f"unexpected page with status {response.status}")
 
     measure = partial(testbed.time_requests, connection)
     return Comparison(
@@ -48,8 +50,8 @@ def prepare(testbed: Testbed) -> Comparison:
 def prepare_conversations(testbed: Testbed) -> Comparison:
     readers = [bearer(token(user)) for user in testbed.social_graph.readers(READERS)]
     testbed.defer(testbed.social_graph.make_replies())
-    address, process = testbed.web(threads=4)
-    connection = testbed.connect(address)
+    base_url, process = testbed.web(threads=4)
+    connection = testbed.connect(base_url)
 
     def timed(path: str) -> Measure:
         feeds = [request("GET", path, headers=headers) for headers in readers]
@@ -64,7 +66,7 @@ def prepare_conversations(testbed: Testbed) -> Comparison:
 
 
 def cookies_of(user: User) -> str:
-    """Of a browser that comes from another page, which had live updates."""
+    """Returns the cookies of a browser that comes from another page with live updates."""
     response = HttpResponse()
     session = {"token": token(user), "refresh": "unused", "user": {"locked": False}}
     sign_in(RequestFactory().get("/"), response, session)

@@ -18,7 +18,7 @@ from tweets.models import Tweet
 
 
 def prepare(testbed: Testbed) -> Comparison:
-    """The graph's tweets as messages, handled in batches, with an empty index."""
+    """Indexes the graph's tweets into an empty index, as batches of messages."""
     users = {user.id for user in testbed.social_graph.users}
     tweets = Tweet.objects.tweets().filter(user_id__in=users).order_by("id")
     deliveries = [
@@ -32,8 +32,8 @@ def prepare(testbed: Testbed) -> Comparison:
     handle = partial(events.handle, WORKER, batches)
 
     def send() -> None:
-        for one in requests:
-            elasticsearch.ask_for_json(one)
+        for bulk_request in requests:
+            elasticsearch.ask_for_json(bulk_request)
 
     def rate(work: Callable[[], None]) -> Sample:
         index().clear()
@@ -41,25 +41,25 @@ def prepare(testbed: Testbed) -> Comparison:
         watch = testbed.start_watch(ELASTICSEARCH, POSTGRES, REDIS, here=True)
         work()
         sample = watch.stop(len(deliveries))
-        if (found := count_indexed()) != len(deliveries):
-            raise CheckFailed(f"{found} documents of {len(deliveries)} tweets")
+        if (indexed_count := count_indexed()) != len(deliveries):
+            raise CheckFailed(f"{indexed_count} documents of {len(deliveries)} tweets")
         return sample
 
     return Comparison(ours=lambda: rate(handle), limit=lambda: rate(send))
 
 
 def _raw_requests(batches: Sequence[Sequence[Delivery]]) -> list[bytes]:
-    """The bulk requests that the handler sends, as bytes."""
+    """Returns the bulk requests that the handler sends, as bytes."""
     with record_requests(elasticsearch_index().background_client) as recorded:
         events.handle(WORKER, batches)
-    sent = [
+    bulk_requests = [
         request(method, target, body=b"\n".join([*body, b""]))
         for method, target, body in recorded
         if "_bulk" in target
     ]
-    if len(sent) != len(batches):
-        raise CheckFailed(f"{len(sent)} bulk requests for {len(batches)} batches")
-    return sent
+    if len(bulk_requests) != len(batches):
+        raise CheckFailed(f"{len(bulk_requests)} bulk requests for {len(batches)} batches")
+    return bulk_requests
 
 
 ROW = Row(

@@ -13,7 +13,7 @@ from benchmarks.testbed import Testbed
 from tweets import selectors
 from tweets.models import Like, Tweet
 
-LIKES = 600  # in a round, each by another user
+LIKES = 600  # each by a different user
 A_SECOND = 200
 _CLIENTS = 16
 
@@ -21,32 +21,34 @@ _CLIENTS = 16
 def prepare(testbed: Testbed) -> Comparison:
     author, *users = testbed.social_graph.readers(LIKES + 1)
     headers = [bearer(token(user)) for user in users]
-    address, process = testbed.web(workers=WORKERS, threads=THREADS)
+    base_url, process = testbed.web(workers=WORKERS, threads=THREADS)
 
     def ours() -> Sample:
         [tweet] = write_tweets([author.id])
         path = f"/tweet/{tweet.id}/like"
-        waits = _waits(address, [request("POST", path, headers=one) for one in headers])
+        latencies = _waits(base_url, [request("POST", path, headers=header) for header in headers])
         _check(tweet)
-        return Sample(statistics.quantiles(waits, n=100)[-1] * 1000)
+        return Sample(statistics.quantiles(latencies, n=100)[-1] * 1000)
 
     return Comparison(ours=ours, pid=process.pid)
 
 
-def _waits(address: str, likes: Sequence[bytes]) -> list[float]:
-    """Each like has a fixed start time. Its wait counts from that time, even if it starts late."""
-    begun = time.perf_counter() + 0.1
+def _waits(base_url: str, likes: Sequence[bytes]) -> list[float]:
+    """Each like has a fixed start time. Its latency counts from that time, even if it starts
+    late.
+    """
+    started_at = time.perf_counter() + 0.1
 
     def send(first: int) -> list[float]:
-        connection = Connection(address)
-        waits = []
+        connection = Connection(base_url)
+        latencies = []
         for number in range(first, len(likes), _CLIENTS):
-            due = begun + number / A_SECOND
+            due = started_at + number / A_SECOND
             time.sleep(max(0.0, due - time.perf_counter()))
             connection.ask_for_json(likes[number])
-            waits.append(time.perf_counter() - due)
+            latencies.append(time.perf_counter() - due)
         connection.close()
-        return waits
+        return latencies
 
     with ThreadPoolExecutor(_CLIENTS) as pool:
         return list(chain.from_iterable(pool.map(send, range(_CLIENTS))))

@@ -13,18 +13,18 @@ from common.http.pagination import DEFAULT_LIMIT
 from grpc_services.clients.lists import MAX_MEMBERS
 
 TWEETS = 20_000
-_READS = 5  # in a round
+_READS = 5
 
 
 def prepare(testbed: Testbed) -> Comparison:
-    """The page in a browser, with an empty cache."""
+    """Measures a list's HTML page with an empty cache."""
     user_id = HeavyReader.make("listed", followed=MAX_MEMBERS, tweets=TWEETS).user_id
     list_id = services.create_list(user_id=user_id, name="Everybody").id
     for follow in Follow.objects.filter(follower_id=user_id):
         services.add_member(user_id=user_id, list_id=list_id, target_id=follow.following_id)
     expected = newest_entries(user_id, DEFAULT_LIMIT)
-    address, process = testbed.web(threads=4)
-    connection = testbed.connect(address)
+    base_url, process = testbed.web(threads=4)
+    connection = testbed.connect(base_url)
     cookies = cookies_of(User.objects.get(id=user_id))
     page = request("GET", f"/l/{list_id}", headers={"Cookie": cookies})
 
@@ -32,9 +32,9 @@ def prepare(testbed: Testbed) -> Comparison:
         slowest = 0.0
         for _ in range(_READS):
             testbed.empty_redis()
-            begun = time.perf_counter()
+            started_at = time.perf_counter()
             body = connection.ask(page).body
-            slowest = max(slowest, time.perf_counter() - begun)
+            slowest = max(slowest, time.perf_counter() - started_at)
             if list(map(int, re.findall(rb'data-id="(\d+)"', body))) != expected:
                 raise CheckFailed("the list does not show its members' newest tweets")
         return Sample(slowest * 1000)

@@ -15,18 +15,18 @@ def prepare(testbed: Testbed) -> Comparison:
     readers = testbed.social_graph.readers(READERS)
     app, _ = services.register_app(name="Bench", website="", redirect_uris=["app://"], scope="read")
     tokens = [services.create_grant(app=app, user=user, scope="read") for user in readers]
-    address, process = testbed.web(threads=4)
-    feeds, feed_bodies = read_feeds(testbed, address, readers)
-    path, connection = f"/api/v1/timelines/home?limit={PAGE}", testbed.connect(address)
+    base_url, process = testbed.web(threads=4)
+    feeds, feed_bodies = read_feeds(testbed, base_url, readers)
+    path, connection = f"/api/v1/timelines/home?limit={PAGE}", testbed.connect(base_url)
     pages = [request("GET", path, headers=bearer(token)) for token in tokens]
     bodies = [connection.ask(page).body for page in pages]
     for body, feed in zip(bodies, feed_bodies, strict=True):
-        shown = [int(status["id"]) - STATUS_ID_OFFSET for status in json.loads(body)]
-        if shown != [int(tweet["id"]) for tweet in json.loads(feed)["tweets"]]:
+        tweet_ids = [int(status["id"]) - STATUS_ID_OFFSET for status in json.loads(body)]
+        if tweet_ids != [int(tweet["id"]) for tweet in json.loads(feed)["tweets"]]:
             raise CheckFailed("a home timeline differs from its feed")
     return Comparison(
-        ours=prepare_load(testbed, address, pages, bodies),
-        limit=prepare_load(testbed, address, feeds, feed_bodies),
+        ours=prepare_load(testbed, base_url, pages, bodies),
+        limit=prepare_load(testbed, base_url, feeds, feed_bodies),
         pid=process.pid,
     )
 

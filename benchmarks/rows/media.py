@@ -26,12 +26,12 @@ _PHOTOS_A_ROUND = 3
 
 def prepare_images(testbed: Testbed) -> Comparison:
     [user] = write_users("photographer", 1)
-    address, pid, folder = _serve(testbed)
+    base_url, pid, folder = _serve(testbed)
     photo = _photo()
     upload = _upload(token(user), photo)
 
     def ours() -> Sample:
-        connection = testbed.connect(address)
+        connection = testbed.connect(base_url)
         watch = testbed.start_watch(POSTGRES)
         for _ in range(_PHOTOS_A_ROUND):
             media = connection.ask_for_json(upload)["media"]
@@ -39,7 +39,7 @@ def prepare_images(testbed: Testbed) -> Comparison:
                 raise CheckFailed("the photo is not upright")
         return watch.stop(_PHOTOS_A_ROUND)
 
-    def limit() -> Sample:
+    def baseline() -> Sample:
         watch = testbed.start_watch(here=True)
         for _ in range(_PHOTOS_A_ROUND):
             image = ImageOps.exif_transpose(Image.open(io.BytesIO(photo)))
@@ -48,33 +48,33 @@ def prepare_images(testbed: Testbed) -> Comparison:
             small.save(folder / "preview.jpg", quality=QUALITY)
         return watch.stop(_PHOTOS_A_ROUND)
 
-    return Comparison(ours=ours, limit=limit, pid=pid)
+    return Comparison(ours=ours, limit=baseline, pid=pid)
 
 
 def prepare_memory(testbed: Testbed) -> Comparison:
     """Counts the server and its decoder, after a small video has made them load their code."""
     [user] = write_users("filmer", 1)
-    address, pid, _ = _serve(testbed)
-    _send_video(testbed.connect(address), _upload(token(user), _video(0)))
+    base_url, pid, _ = _serve(testbed)
+    _send_video(testbed.connect(base_url), _upload(token(user), _video(0)))
     upload = _upload(token(user), _video(UPLOAD_MEGABYTES * MEGABYTE))
 
     def ours() -> Sample:
         pids = list_tree(pid)
-        for one in pids:
-            Path(f"/proc/{one}/clear_refs").write_text("5")  # resets the peak
+        for process_id in pids:
+            Path(f"/proc/{process_id}/clear_refs").write_text("5")  # resets the peak
         before = sum(map(_peak_megabytes, pids))
-        _send_video(testbed.connect(address), upload)
+        _send_video(testbed.connect(base_url), upload)
         return Sample(sum(map(_peak_megabytes, pids)) - before)
 
     return Comparison(ours=ours)
 
 
 def _serve(testbed: Testbed) -> tuple[str, int, Path]:
-    """The address, the pid and the storage of a new server."""
+    """Starts a server, and returns its URL, pid and storage folder."""
     folder = testbed.enter(tempfile.TemporaryDirectory(prefix="bench-media-"))
     testbed.defer(Media.objects.all().delete)
-    address, process = testbed.web({"MEDIA_DIR": folder, "S3_BUCKET": ""}, threads=4)
-    return address, process.pid, Path(folder)
+    base_url, process = testbed.web({"MEDIA_DIR": folder, "S3_BUCKET": ""}, threads=4)
+    return base_url, process.pid, Path(folder)
 
 
 def _upload(token: str, file: bytes) -> bytes:
@@ -89,13 +89,13 @@ def _upload(token: str, file: bytes) -> bytes:
 
 def _send_video(connection: Connection, upload: bytes) -> None:
     connection.socket.settimeout(60)
-    answer = connection.ask(upload)
-    if answer.status != 202:
-        raise CheckFailed(f"status {answer.status}: {answer.body[:200]!r}")
+    response = connection.ask(upload)
+    if response.status != 202:
+        raise CheckFailed(f"status {response.status}: {response.body[:200]!r}")
 
 
 def _photo() -> bytes:
-    """Taken upright. Its grain gives it the few megabytes of a phone's."""
+    """Returns a portrait JPEG. Its noise makes it a few megabytes, like a phone's photo."""
     bands = [Image.effect_noise(fitted(PHOTO, 1000), 30) for _ in "RGB"]
     exif, file = Image.Exif(), io.BytesIO()
     exif[ExifTags.Base.Orientation] = 6
@@ -104,7 +104,7 @@ def _photo() -> bytes:
 
 
 def _video(padding: int) -> bytes:
-    """One frame, and a box of `padding` bytes that players skip."""
+    """Returns a video with one frame, and a box of `padding` bytes that players skip."""
     file = io.BytesIO()
     with av.open(file, "w", format="mp4") as output:
         stream = output.add_stream("libx264", 1, width=64, height=64)
@@ -136,7 +136,7 @@ ROWS = [
         gate=32,
         goal=16,
         prepare=prepare_memory,
-        rounds=1,  # a second one would reuse the memory of the first
+        rounds=1,  # a second round would reuse the memory of the first
         warm_up=False,
     ),
 ]

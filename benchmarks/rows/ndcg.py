@@ -1,8 +1,9 @@
 """The quality of the ranking: nDCG of the first ten hits, over the queries in `benchmarks/judged`.
 
-A model wrote the texts and graded them by each query's meaning, before any search ran: 3 answers
+A model wrote the texts and graded them by each query's meaning, before any search ran: 3 satisfies
 it, 2 helps, 1 touches it. All other texts, and those in other languages, have 0. Some good texts
-lack the query's words, and some useless ones have them all. Never change a grade to suit a ranking.
+lack the query's words, and some useless texts have them all. Never change a grade to suit a
+ranking.
 
 The queries in `held_out` have an index of their own. They measure a ranking, and never tune it.
 """
@@ -43,10 +44,12 @@ def prepare(folder: Path, testbed: Testbed) -> Comparison:
     languages = index_texts(folder)
 
     def ours() -> Sample:
-        return Sample(mean(ndcg(one) for judged in languages.values() for one in judged))
+        return Sample(mean(ndcg(query) for judged in languages.values() for query in judged))
 
     def describe() -> str:
-        return ", ".join(f"{name} {mean(map(ndcg, one)):.2f}" for name, one in languages.items())
+        return ", ".join(
+            f"{name} {mean(map(ndcg, queries)):.2f}" for name, queries in languages.items()
+        )
 
     return Comparison(ours=ours, limit=lambda: Sample(1.0), describe=describe)
 
@@ -59,8 +62,10 @@ def index_texts(folder: Path) -> dict[str, list[Judged]]:
         documents = {number: _document(text) for number, text in data["texts"].items()}
         index().write(documents.values())
         languages[path.stem] = [
-            Judged(query, {documents[number].id: grade for number, grade in one["grades"].items()})
-            for query, one in data["queries"].items()
+            Judged(
+                query, {documents[number].id: grade for number, grade in entry["grades"].items()}
+            )
+            for query, entry in data["queries"].items()
         ]
     index().refresh()
     return languages
@@ -80,7 +85,7 @@ def _dcg(grades: Iterable[int]) -> float:
 
 
 def _document(text: str) -> Document:
-    """Id and age follow from a hash, so the order in the file breaks no tie."""
+    """Derives the id and age from a hash, so that the order in the file breaks no tie."""
     id = crc32(text.encode())
     age = timedelta(minutes=id % _OLDEST_MINUTES)
     return Document(id=id, user_id=1, content=text, created_at=timezone.now() - age)

@@ -22,7 +22,7 @@ from tweets.models import Like, Tweet
 
 
 def prepare(testbed: Testbed) -> Comparison:
-    """Likes of one tweet by 10,000 users, as messages in batches."""
+    """Measures likes of one tweet by 10,000 users, as messages in batches."""
     user_ids = testbed.popular_author.follower_ids
     [tweet] = write_tweets([testbed.popular_author.author_id])
     Like.objects.bulk_create([Like(tweet=tweet, user_id=id) for id in user_ids], batch_size=2000)
@@ -51,9 +51,9 @@ def prepare(testbed: Testbed) -> Comparison:
 
 
 def _meter_connection() -> Meter | None:
-    """Of PostgreSQL's process for our connection, which does all work that is not done here.
+    """Returns a meter for our connection's PostgreSQL process, which does all remote work.
 
-    None if it runs in a container.
+    Returns None if PostgreSQL runs in a container.
     """
     with connections[alias("notifications")].cursor() as cursor:
         cursor.execute("SELECT pg_backend_pid()")
@@ -70,7 +70,7 @@ def _deliveries(tweet: Tweet, user_ids: Sequence[int]) -> Iterator[Delivery]:
 
 
 def _statements(tweet: Tweet, user_ids: Sequence[int]) -> list[str]:
-    """Inserts the same rows, as many at a time."""
+    """Returns statements that insert the same rows in batches of the same size."""
     rows = [
         f"({id}, 1, {user_id}, {tweet.user_id}, 'like', 0)"
         for id, user_id in zip(new_ids(len(user_ids)), user_ids, strict=True)

@@ -23,8 +23,8 @@ from benchmarks.testbed import Testbed
 def prepare(testbed: Testbed) -> Comparison:
     cookies = [cookies_of(user) for user in testbed.social_graph.readers(READERS)]
     testbed.defer(testbed.social_graph.make_replies())
-    address, process = testbed.web({"RABBITMQ_URL": ""}, threads=4)
-    connection = testbed.connect(address)
+    base_url, process = testbed.web({"RABBITMQ_URL": ""}, threads=4)
+    connection = testbed.connect(base_url)
 
     def load(path: str, cookie: str) -> None:
         expect_ok(0, connection.ask(request("GET", path, headers={"Cookie": cookie})))
@@ -39,8 +39,10 @@ def prepare(testbed: Testbed) -> Comparison:
 
     def describe() -> str:
         tickets = [get_ticket(cookie) for cookie in cookies]
-        socket = _measure(testbed, lambda ticket: _listen(address, ticket), tickets)
-        sidebars = [_measure(testbed, lambda one: load("/sidebar", one), cookies) for _ in range(2)]
+        socket = _measure(testbed, lambda ticket: _listen(base_url, ticket), tickets)
+        sidebars = [
+            _measure(testbed, lambda cookie: load("/sidebar", cookie), cookies) for _ in range(2)
+        ]
         return f"the WebSocket adds {socket.figure:.1f} ms, a sidebar {sidebars[-1].figure:.1f} ms"
 
     return Comparison(
@@ -51,9 +53,9 @@ def prepare(testbed: Testbed) -> Comparison:
     )
 
 
-def _listen(address: str, ticket: str) -> None:
+def _listen(base_url: str, ticket: str) -> None:
     protocols = [Subprotocol("live"), Subprotocol(f"ticket.{ticket}")]
-    url = f"ws{address.removeprefix('http')}/live"
+    url = f"ws{base_url.removeprefix('http')}/live"
     with connect(url, subprotocols=protocols, proxy=None) as socket:
         socket.send(json.dumps({"unsubscribe": ["home"], "subscribe": ["home"]}))
         socket.recv(timeout=10)

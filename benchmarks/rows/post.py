@@ -20,9 +20,9 @@ def prepare(testbed: Testbed) -> Comparison:
     posts = list(map(post_request, map(token, authors), testbed.social_graph.contents))
     delete_posts_afterwards(testbed)
     bare_tweets.make_tables(testbed, authors)
-    address, process = testbed.web(workers=WORKERS, threads=THREADS)
-    bare, _ = testbed.web(module=LIMIT_SETTINGS, workers=WORKERS, threads=THREADS)
-    load, bare_load = (testbed.load(one, connections=CLIENTS) for one in (address, bare))
+    base_url, process = testbed.web(workers=WORKERS, threads=THREADS)
+    bare_url, _ = testbed.web(module=LIMIT_SETTINGS, workers=WORKERS, threads=THREADS)
+    load, bare_load = (testbed.load(target, connections=CLIENTS) for target in (base_url, bare_url))
     cursor = testbed.sql()
 
     def count(table: str) -> int:
@@ -32,11 +32,11 @@ def prepare(testbed: Testbed) -> Comparison:
     def measure(load: Load, *tables: str) -> Sample:
         before = {table: count(table) for table in tables}
         watch = testbed.start_watch(POSTGRES, REDIS)
-        answered = load.run(posts, _SECONDS, expect_ok)
-        sample = watch.stop(answered)
+        response_count = load.run(posts, _SECONDS, expect_ok)
+        sample = watch.stop(response_count)
         for table in tables:
-            if (rows := count(table) - before[table]) != answered:
-                raise CheckFailed(f"{answered} posts left {rows} rows in {table}")
+            if (rows := count(table) - before[table]) != response_count:
+                raise CheckFailed(f"{response_count} posts left {rows} rows in {table}")
         return sample
 
     return Comparison(

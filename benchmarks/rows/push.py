@@ -1,4 +1,4 @@
-"""Pushes a second, from the queue to a push service on the loopback interface."""
+"""Pushes per second, from the queue to a push service on the loopback interface."""
 
 import asyncio
 import os
@@ -33,13 +33,13 @@ from notifications.services.push_queue import find_devices, queue_pushes
 from notifications.services.push_sender import Sender
 
 DEVICES = 2000
-_AT_ONCE = 100  # requests of the limit
-_PAYLOAD = b"x" * 290  # the mean size of ours
+_AT_ONCE = 100
+_PAYLOAD = b"x" * 290  # the mean size of our payloads
 _SIZE_TOLERANCE = 0.1
 
 
 class _Target(NamedTuple):
-    """The limit has all this ready, also the signed token in the headers."""
+    """The data that the baseline prepares in advance, including the signed token in the headers."""
 
     url: URL
     key: bytes
@@ -57,10 +57,10 @@ def prepare(testbed: Testbed) -> Comparison:
     sizes: dict[Callable[[], None], int] = {}
 
     def send() -> None:
-        new = subscribers.notification_ids
-        found = find_devices(new)
+        notification_ids = subscribers.notification_ids
+        devices = find_devices(notification_ids)
         with atomic("notifications"):
-            queue_pushes(new, {}, found)
+            queue_pushes(notification_ids, {}, devices)
         wait_until(is_sent, problem="the pushes were not sent")
 
     def is_sent() -> bool:
@@ -100,12 +100,12 @@ def _prepare_limit(
     sealer = Sealer(get_private_key())
     targets = [
         _Target(
-            URL(one.endpoint),
-            from_text(one.p256dh),
-            from_text(one.auth),
-            sealer.seal(_PAYLOAD, one, tag=str(one.id))[1],
+            URL(subscription.endpoint),
+            from_text(subscription.p256dh),
+            from_text(subscription.auth),
+            sealer.seal(_PAYLOAD, subscription, tag=str(subscription.id))[1],
         )
-        for one in subscriptions
+        for subscription in subscriptions
     ]
 
     async def open_session() -> aiohttp.ClientSession:
@@ -114,8 +114,8 @@ def _prepare_limit(
         return aiohttp.ClientSession(connector=connector, cookie_jar=aiohttp.DummyCookieJar())
 
     async def send_all() -> None:
-        left = iter(targets)
-        await asyncio.gather(*(_send_each(session, left) for _ in range(_AT_ONCE)))
+        remaining_targets = iter(targets)
+        await asyncio.gather(*(_send_each(session, remaining_targets) for _ in range(_AT_ONCE)))
 
     loop = testbed.enter(closing(asyncio.new_event_loop()))
     session = loop.run_until_complete(open_session())

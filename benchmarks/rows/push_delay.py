@@ -29,7 +29,7 @@ from notifications.models import Push
 from notifications.services.push_queue import RETRIES
 from tweets.models import Tweet
 
-REPLIES = 20  # in a round
+REPLIES = 20
 NUM_HANGING = 100  # endpoints, and as many pages
 _POLL_SECONDS = 0.02  # the server records the time of arrival, so polling adds nothing to it
 
@@ -41,7 +41,7 @@ def prepare_quiet(testbed: Testbed) -> Comparison:
 
 
 def prepare_hanging(testbed: Testbed) -> Comparison:
-    """The endpoints that hang have the same host as the one that responds."""
+    """The endpoints that hang have the same host as the endpoint that responds."""
     # The fetcher limits the requests to one port.
     server = testbed.enter(push_server.serving(NUM_HANGING // MOST_RUNNING["origin"]))
     endpoints = [f"{server.urls[0]}{HANGING}{number}" for number in range(NUM_HANGING)]
@@ -65,7 +65,7 @@ def prepare_hanging(testbed: Testbed) -> Comparison:
 
 
 def _start_replying(testbed: Testbed, server: PushServer, name: str) -> Callable[[], float]:
-    """The function posts a reply, and returns the milliseconds until the server has its push."""
+    """Returns a function that posts a reply and measures the ms until its push arrives."""
     subscribers = Subscribers.make(name, [f"{server.urls[0]}/device"])
     testbed.defer(subscribers.unsubscribe)
     [key] = subscribers.notification_ids
@@ -75,15 +75,15 @@ def _start_replying(testbed: Testbed, server: PushServer, name: str) -> Callable
         headers=bearer(token(User.objects.get(id=key.actor_id))),
         body=json.dumps({"content": REPLY}).encode(),
     )
-    address, _ = testbed.web(testbed.network)
+    base_url, _ = testbed.web(testbed.network)
     testbed.relay()
     _drop_earlier_events()
     testbed.worker("notifications", **_environment_for(server))
-    connection = testbed.connect(address)
+    connection = testbed.connect(base_url)
 
     def reply() -> float:
         time.sleep(random.uniform(0, PUNCTUAL_SECONDS))  # so replies meet every part of a tick
-        expected, begun = server.count().pushes + 1, time.monotonic()
+        expected, started_at = server.count().pushes + 1, time.monotonic()
         connection.ask_for_json(post)
         wait_until(
             lambda: server.count().pushes >= expected,
@@ -93,7 +93,7 @@ def _start_replying(testbed: Testbed, server: PushServer, name: str) -> Callable
         counts = server.count()
         if counts.pushes != expected:
             raise CheckFailed("a reply was pushed twice")
-        return (counts.last_at - begun) * 1000
+        return (counts.last_at - started_at) * 1000
 
     return reply
 
@@ -113,32 +113,32 @@ def _environment_for(server: PushServer) -> dict[str, str]:
 def _replace_ended_requests(server: PushServer, subscribers: Subscribers) -> None:
     """A request ends after ten seconds. Each push is at its last attempt, so none piles up."""
     now = timezone.now()
-    pushing = set(Push.objects.values_list("subscription_id", flat=True))
+    pushing_ids = set(Push.objects.values_list("subscription_id", flat=True))
     Push.objects.bulk_create(
         Push(
-            subscription_id=one.id,
+            subscription_id=subscription.id,
             notification_id=id,
-            user_id=one.user_id,
+            user_id=subscription.user_id,
             host=HOST,
             due_at=now,
             num_failures=len(RETRIES),
         )
-        for one, id in zip(
+        for subscription, id in zip(
             subscribers.subscriptions, subscribers.notification_ids.values(), strict=True
         )
-        if one.id not in pushing
+        if subscription.id not in pushing_ids
     )
-    fetching = set(LinkPreview.objects.exclude(due_at=None).values_list("user_id", flat=True))
+    fetching_ids = set(LinkPreview.objects.exclude(due_at=None).values_list("user_id", flat=True))
     LinkPreview.objects.bulk_create(
         LinkPreview(
-            url=f"https://{HOST}:{port}{HANGING}{one.id}",
+            url=f"https://{HOST}:{port}{HANGING}{subscription.id}",
             origin=f"{HOST}:{port}",
-            user_id=one.user_id,
+            user_id=subscription.user_id,
             asked_at=now,
             due_at=now,
         )
-        for one, port in zip(subscribers.subscriptions, itertools.cycle(server.ports))
-        if one.user_id not in fetching
+        for subscription, port in zip(subscribers.subscriptions, itertools.cycle(server.ports))
+        if subscription.user_id not in fetching_ids
     )
 
 

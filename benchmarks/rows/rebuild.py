@@ -9,11 +9,11 @@ from feed import reads, timeline
 FOLLOWED = 1000
 TWEETS = 20_000
 _PAGE = 20
-_READS = 5  # in a round
+_READS = 5
 
 
 def prepare(testbed: Testbed) -> Comparison:
-    """Without a timeline and with an empty cache."""
+    """Measures a feed page without a timeline and with an empty cache."""
     user_id = HeavyReader.make("heavy", followed=FOLLOWED, tweets=TWEETS).user_id
     expected = newest_entries(user_id, _PAGE)
 
@@ -21,11 +21,15 @@ def prepare(testbed: Testbed) -> Comparison:
         slowest = 0.0
         for _ in range(_READS):
             testbed.empty_redis()
-            begun = time.perf_counter()
+            started_at = time.perf_counter()
             page = timeline.read_by_offset(user_id, offset=0, limit=_PAGE)
-            slowest = max(slowest, time.perf_counter() - begun)
-            kept = reads.peek(user_id)
-            if page.count != _PAGE or not kept or kept.entries[:_PAGE] != expected:
+            slowest = max(slowest, time.perf_counter() - started_at)
+            stored_timeline = reads.peek(user_id)
+            if (
+                page.count != _PAGE
+                or not stored_timeline
+                or stored_timeline.entries[:_PAGE] != expected
+            ):
                 raise CheckFailed("the timeline does not start with the newest tweets")
         return Sample(slowest * 1000)
 

@@ -39,7 +39,7 @@ def prepare(testbed: Testbed) -> Comparison:
         _check_queue({str(id) for id in ids})
         return sample
 
-    def limit() -> Sample:
+    def baseline() -> Sample:
         broker().purge(WORKER.queue)
         ids = [str(id) for id in new_ids(EVENTS)]
         body = _body().encode()
@@ -56,7 +56,7 @@ def prepare(testbed: Testbed) -> Comparison:
             raise CheckFailed("events are left in the outbox")
         broker().purge(WORKER.queue)
 
-    return Comparison(ours=ours, limit=limit, check=check, pid=relay.pid)
+    return Comparison(ours=ours, limit=baseline, check=check, pid=relay.pid)
 
 
 def _body() -> str:
@@ -64,7 +64,7 @@ def _body() -> str:
 
 
 def _wait_until_published(cursor: Any, last_id: int) -> None:
-    """The relay publishes in order of id."""
+    """Waits for the last event only, because the relay publishes in order of id."""
 
     def is_published() -> bool:
         cursor.execute("SELECT published_at FROM messaging_outboxevent WHERE id = %s", [last_id])
@@ -74,8 +74,8 @@ def _wait_until_published(cursor: Any, last_id: int) -> None:
 
 
 def _check_queue(expected: set[str]) -> None:
-    seen = amqp.consume(WORKER.queue, EVENTS)
-    if seen != expected or broker().depth(WORKER.queue):
+    seen_ids = amqp.consume(WORKER.queue, EVENTS)
+    if seen_ids != expected or broker().depth(WORKER.queue):
         raise CheckFailed("the queue does not hold each event once")
 
 

@@ -18,25 +18,23 @@ _AHEAD = timedelta(seconds=1)
 
 def prepare(testbed: Testbed) -> Comparison:
     user_ids = [user.id for user in write_users("scheduling", AUTHORS)]
-    posted = Tweet.objects.filter(user_id__in=user_ids)
-    testbed.defer(posted.delete)
+    tweets = Tweet.objects.filter(user_id__in=user_ids)
+    testbed.defer(tweets.delete)
     testbed.relay()
 
     def ours() -> Sample:
-        before, due = posted.count(), timezone.now() + _AHEAD
+        before, due = tweets.count(), timezone.now() + _AHEAD
         times = {"scheduled_at": due, "due_at": due, "updated_at": due}
         Draft.objects.bulk_create(
             Draft(id=id, position=id, user_id=user_id, parts=[{"content": "Snow."}], **times)
             for id, user_id in zip(new_ids(AUTHORS * EACH), user_ids * EACH, strict=True)
         )
-        waiting = Draft.objects.filter(user_id__in=user_ids)
-        wait_until(
-            lambda: not waiting.exists(), problem="drafts were not posted", poll_seconds=0.02
-        )
-        late = time.time() - due.timestamp()
-        if posted.count() - before != AUTHORS * EACH:
+        drafts = Draft.objects.filter(user_id__in=user_ids)
+        wait_until(lambda: not drafts.exists(), problem="drafts were not posted", poll_seconds=0.02)
+        delay = time.time() - due.timestamp()
+        if tweets.count() - before != AUTHORS * EACH:
             raise CheckFailed("the scheduled tweets were not posted once each")
-        return Sample(late * 1000)
+        return Sample(delay * 1000)
 
     return Comparison(ours=ours)
 

@@ -42,30 +42,38 @@ def prepare(testbed: Testbed) -> Comparison:
     fill_index(testbed)
     headers = bearer(token(reader))
     queries = [text for text in QUERIES if _has_hits(text, testbed.social_graph.contents)]
-    address, process = testbed.web()
-    web, elasticsearch = testbed.connect(address), testbed.connect(str(settings.ELASTICSEARCH_URL))
-    ours = [request("GET", f"/search?q={quote(q)}&limit={LIMIT}", headers=headers) for q in queries]
-    with record_requests(elasticsearch_index().client) as sent:
+    base_url, process = testbed.web()
+    web, elasticsearch = testbed.connect(base_url), testbed.connect(str(settings.ELASTICSEARCH_URL))
+    our_requests = [
+        request("GET", f"/search?q={quote(q)}&limit={LIMIT}", headers=headers) for q in queries
+    ]
+    with record_requests(elasticsearch_index().client) as requests:
         for text in queries:
             index().search(parse(text), position=Position(hour=this_hour()), limit=LIMIT)
-    raw = [request(method, target, body=orjson.dumps(body)) for method, target, body in sent]
-    if len(raw) != len(queries):
-        raise CheckFailed(f"{len(queries)} searches send {len(raw)} requests to Elasticsearch")
+    raw_requests = [
+        request(method, target, body=orjson.dumps(body)) for method, target, body in requests
+    ]
+    if len(raw_requests) != len(queries):
+        raise CheckFailed(
+            f"{len(queries)} searches send {len(raw_requests)} requests to Elasticsearch"
+        )
 
-    for text, our_request, raw_request in zip(queries, ours, raw, strict=True):
-        found = [tweet["id"] for tweet in web.ask_for_json(our_request)["results"]]
+    for text, our_request, raw_request in zip(queries, our_requests, raw_requests, strict=True):
+        tweet_ids = [tweet["id"] for tweet in web.ask_for_json(our_request)["results"]]
         hits = elasticsearch.ask_for_json(raw_request).get("hits", {}).get("hits", [])
-        if not found or found != [hit["_id"] for hit in hits[:LIMIT]]:
+        if not tweet_ids or tweet_ids != [hit["_id"] for hit in hits[:LIMIT]]:
             raise CheckFailed(f"the results for {text!r} differ from Elasticsearch's")
 
     warm_at = time.monotonic() + _WARMING_SECONDS
-    while time.monotonic() < warm_at:  # both connections, since a server closes an idle one
-        web.ask(ours[0])
-        for raw_request in raw:
+    while time.monotonic() < warm_at:  # uses both connections to keep them open
+        web.ask(our_requests[0])
+        for raw_request in raw_requests:
             elasticsearch.ask(raw_request)
     return Comparison(
-        ours=lambda: testbed.time_requests(web, ours, expect_ok, ELASTICSEARCH, REDIS),
-        limit=lambda: testbed.time_requests(elasticsearch, raw, expect_ok, ELASTICSEARCH, REDIS),
+        ours=lambda: testbed.time_requests(web, our_requests, expect_ok, ELASTICSEARCH, REDIS),
+        limit=lambda: testbed.time_requests(
+            elasticsearch, raw_requests, expect_ok, ELASTICSEARCH, REDIS
+        ),
         pid=process.pid,
     )
 
@@ -75,7 +83,7 @@ def fill_index(testbed: Testbed) -> None:
     index().clear()
     testbed.defer(index().clear)
     for rows in batched(Tweet.objects.tweets().order_by("id"), BATCH):
-        for pause in waits():  # a cold Elasticsearch may not answer in time
+        for pause in waits():  # a cold Elasticsearch may not respond in time
             try:
                 add([events.created(row.id, row.user_id, row.content) for row in rows])
                 break
@@ -85,7 +93,7 @@ def fill_index(testbed: Testbed) -> None:
 
 
 def _has_hits(text: str, contents: Sequence[str]) -> bool:
-    """Whether a tweet contains the words unstemmed. Generated tweets lack some of them."""
+    """Returns whether a tweet contains the words unstemmed. Generated tweets lack some of them."""
     words = text.strip('"').split()
     if '"' in text:
         return any(" ".join(words) in " ".join(_words(content)) for content in contents)
@@ -97,9 +105,9 @@ def _words(content: str) -> list[str]:
 
 
 def elasticsearch_index() -> ElasticsearchIndex:
-    made = index()
-    assert isinstance(made, ElasticsearchIndex)
-    return made
+    backend = index()
+    assert isinstance(backend, ElasticsearchIndex)
+    return backend
 
 
 def count_indexed() -> int:
@@ -111,11 +119,13 @@ def count_indexed() -> int:
 @contextmanager
 def record_requests(client: Elasticsearch) -> Iterator[list[tuple[str, str, Any]]]:
     """After the block, the list has the method, target and body of each request."""
-    sent: list[tuple[str, str, Any]] = []
+    requests: list[tuple[str, str, Any]] = []
     transport = client.transport
     with patch.object(transport, "perform_request", wraps=transport.perform_request) as perform:
-        yield sent
-    sent += [(call.args[0], call.args[1], call.kwargs["body"]) for call in perform.call_args_list]
+        yield requests
+    requests += [
+        (call.args[0], call.args[1], call.kwargs["body"]) for call in perform.call_args_list
+    ]
 
 
 ROW = Row(

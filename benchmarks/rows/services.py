@@ -21,22 +21,22 @@ def prepare(_: Testbed) -> Comparison:
 
 
 def run(command: str) -> None:
-    answer = subprocess.run(
+    result = subprocess.run(
         [sys.executable, "-m", "deploy.services", command],
         cwd=settings.BASE_DIR,
         capture_output=True,
         text=True,
         check=False,
     )
-    if answer.returncode != 0:
-        raise CheckFailed(answer.stderr.strip() or answer.stdout.strip())
+    if result.returncode != 0:
+        raise CheckFailed(result.stderr.strip() or result.stdout.strip())
 
 
 def _start() -> Sample:
     run("stop")
-    begun = time.perf_counter()
+    started_at = time.perf_counter()
     run("start")
-    seconds = time.perf_counter() - begun
+    seconds = time.perf_counter() - started_at
     run("status")
     return Sample(seconds)
 

@@ -9,15 +9,15 @@ from benchmarks.samples import CheckFailed, Sample
 from benchmarks.testbed import Testbed
 from tweets import services
 
-SMALL = 20  # tweets in a round on an idle system
-_PAUSE_SECONDS = 0.1  # between two small ones
+SMALL = 20  # on an idle system
+_PAUSE_SECONDS = 0.1  # between two tweets of small authors
 _DEADLINE_SECONDS = 60.0
 
 
 class Fanout:
     """One feed worker with its relay and queues.
 
-    A million followers have short timelines; followers of the small authors have full ones.
+    A million followers have short timelines; followers of the small authors have full timelines.
     """
 
     def __init__(self, testbed: Testbed) -> None:
@@ -40,13 +40,13 @@ class Fanout:
             raise CheckFailed(f"the tweet for {million.size} reached {count}")
 
     def iter_delays(self) -> Iterator[float]:
-        """Milliseconds from posting a small author's tweet to its insertion into the last of ten
-        timelines, one tweet after the other.
+        """Yields the milliseconds from posting a small author's tweet to its insertion into the
+        last of ten timelines, one tweet after the other.
         """
         for author_id, followers in itertools.cycle(self._million.small.items()):
-            begun = time.perf_counter()
+            started_at = time.perf_counter()
             timelines.wait_for(self._redis, followers[-1], _post(author_id))
-            yield (time.perf_counter() - begun) * 1000
+            yield (time.perf_counter() - started_at) * 1000
             time.sleep(_PAUSE_SECONDS)
 
 
@@ -56,31 +56,31 @@ def prepare_small(testbed: Testbed) -> Comparison:
 
     def ours() -> Sample:
         large_id = fanout.post_to_all()
-        begun = time.monotonic()
-        small = []
+        started_at = time.monotonic()
+        small_delays = []
         while not timelines.is_headed(testbed.redis, fanout.last_id, large_id):
-            small.append(next(delays))
-            if time.monotonic() - begun > _DEADLINE_SECONDS:
+            small_delays.append(next(delays))
+            if time.monotonic() - started_at > _DEADLINE_SECONDS:
                 raise CheckFailed(f"the large tweet takes more than {_DEADLINE_SECONDS:.0f} s")
         fanout.check_all(large_id)
-        if len(small) < SMALL:
-            raise CheckFailed(f"only {len(small)} small tweets during the large one")
-        return Sample(statistics.median(small))
+        if len(small_delays) < SMALL:
+            raise CheckFailed(f"only {len(small_delays)} small tweets during the large one")
+        return Sample(statistics.median(small_delays))
 
-    def limit() -> Sample:
+    def baseline() -> Sample:
         return Sample(statistics.median(itertools.islice(delays, SMALL)))
 
-    return Comparison(ours=ours, limit=limit)
+    return Comparison(ours=ours, limit=baseline)
 
 
 def prepare_large(testbed: Testbed) -> Comparison:
     fanout = Fanout(testbed)
 
     def ours() -> Sample:
-        begun = time.perf_counter()
+        started_at = time.perf_counter()
         large_id = fanout.post_to_all()
         timelines.wait_for(testbed.redis, fanout.last_id, large_id)
-        seconds = time.perf_counter() - begun
+        seconds = time.perf_counter() - started_at
         fanout.check_all(large_id)
         return Sample(seconds)
 

@@ -16,13 +16,13 @@ from benchmarks.testbed import Testbed
 
 SOCKETS = 500
 IDLE_SOCKETS = 5000
-TWEETS = 20  # in a round, of which the slowest counts
+TWEETS = 20  # the slowest tweet counts
 _CHANNEL = "benchmark"
-_EVENT_BYTES = 1500  # of a tweet
+_EVENT_BYTES = 1500  # the size of a tweet's event
 
 
 def prepare_socket(testbed: Testbed) -> Comparison:
-    """All processes, otherwise idle. Each socket is another follower's."""
+    """Runs all processes, otherwise idle. Each socket belongs to a different follower."""
     author = User.objects.get(id=testbed.popular_author.author_id)
     tokens = _tokens(testbed, SOCKETS)
     numbers = itertools.count(1)
@@ -46,8 +46,8 @@ def prepare_socket(testbed: Testbed) -> Comparison:
 
 def prepare_idle_sockets(testbed: Testbed) -> Comparison:
     tokens = _tokens(testbed, IDLE_SOCKETS)
-    address, process = testbed.live()
-    testbed.enter(closing(Sockets(address, tokens, greeting='"subscribed"')))
+    base_url, process = testbed.live()
+    testbed.enter(closing(Sockets(base_url, tokens, greeting='"subscribed"')))
     return Comparison(ours=lambda: Sample(process.read_memory() / 1e6))
 
 
@@ -58,7 +58,7 @@ def _tokens(testbed: Testbed, count: int) -> list[str]:
 
 @contextmanager
 def _broadcast() -> Iterator[str]:
-    """The address of `benchmarks.broadcast`."""
+    """Runs `benchmarks.broadcast`, and yields its URL."""
     command = [sys.executable, "-m", "benchmarks.broadcast", str(settings.REDIS_URL), _CHANNEL]
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout

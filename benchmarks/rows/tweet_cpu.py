@@ -1,14 +1,14 @@
 """CPU that all processes take for a posted tweet and everything that follows it.
 
-Ours: 32 connections post tweets of authors whom nobody follows, as fast as they are answered. The
+Ours: 32 connections post tweets of authors whom nobody follows, as fast as responses arrive. The
 round ends when the outbox is published and the tweets are in the authors' own timelines, in
 `num_tweets` and in the index. It adds up the CPU seconds (`benchmarks.cpu`) of the web, both gRPC
 servers, relay, three workers, PostgreSQL, Redis and RabbitMQ. Elasticsearch is left out: its
 compiler and garbage collector take CPU whenever they like.
 
-The limit: the same requests go to a bare view on the same server. Then this process brings the same
-rows, messages and list entries about by the fewest plain statements, messages and commands. The CPU
-of the view, of that work and of the three servers counts.
+The baseline: the same requests go to a bare view on the same server. Then this process produces the
+same rows, messages and list entries with the fewest plain statements, messages and commands. The
+CPU of the view, of that work and of the three servers counts.
 """
 
 import json
@@ -34,8 +34,8 @@ from search.index import index
 from tweets.models import Tweet
 
 _SECONDS = 2
-# The relay's batches go by time, so a slower machine has smaller ones and pays more for each tweet.
-# The limit's batches take as long, and shrink in the same way.
+# The relay's batches are timed, so a slower machine has smaller batches and pays more for each
+# tweet. The baseline's batches take as long, and shrink in the same way.
 _BATCHES = round(_SECONDS / GATHER_SECONDS)
 _CONTENT = "The first snow of the year lies on the hills."
 
@@ -52,26 +52,26 @@ def prepare(testbed: Testbed) -> Comparison:
     delete_posts_afterwards(testbed)
     bare_tweets.make_tables(testbed, authors)
     bare_tweets.make_queues()
-    ours_split, limit_split = Split(list), Split(list)
-    address, web = testbed.web(testbed.network, workers=WORKERS, threads=THREADS)
+    ours_split, baseline_split = Split(list), Split(list)
+    base_url, web = testbed.web(testbed.network, workers=WORKERS, threads=THREADS)
     processes = {"web": web} | {f"{n} gRPC": p for n, p in testbed.grpc_servers.items()}
     processes["relay"] = testbed.relay()
     for service in ("feed", "tweets", "search"):
         processes[f"{service} worker"] = testbed.worker(service)
     servers = _find_servers()
     pids = {name: process.pid for name, process in processes.items()} | servers
-    bare, bare_web = testbed.web(module=LIMIT_SETTINGS, workers=WORKERS, threads=THREADS)
-    read_feeds(testbed, address, authors)  # builds the timelines, so that fan-out pushes onto them
-    load, bare_load = (testbed.load(one, connections=CLIENTS) for one in (address, bare))
+    bare_url, bare_web = testbed.web(module=LIMIT_SETTINGS, workers=WORKERS, threads=THREADS)
+    read_feeds(testbed, base_url, authors)  # builds the timelines, so that fan-out pushes onto them
+    load, bare_load = (testbed.load(target, connections=CLIENTS) for target in (base_url, bare_url))
     posts = [post_request(token(author), _CONTENT) for author in authors]
     sql = testbed.sql()
 
     def ours() -> Sample:
         posted: dict[int, list[int]] = {author.id: [] for author in authors}
 
-        def note_id(number: int, answer: Answer) -> None:
-            expect_ok(number, answer)
-            tweet_id = int(json.loads(answer.body)["tweet"]["id"])
+        def note_id(number: int, response: Answer) -> None:
+            expect_ok(number, response)
+            tweet_id = int(json.loads(response.body)["tweet"]["id"])
             posted[authors[number].id].append(tweet_id)
 
         before = cpu.read_trees(pids)
@@ -79,7 +79,7 @@ def prepare(testbed: Testbed) -> Comparison:
         _wait_for_all(testbed, posted)
         return _sample(before, cpu.read_trees(pids), tweets, ours_split)
 
-    def limit() -> Sample:
+    def baseline() -> Sample:
         bare_pids = {"web": bare_web.pid} | servers
         before = cpu.read_trees(bare_pids)
         tweets = bare_load.run(posts, _SECONDS, expect_ok)
@@ -87,16 +87,16 @@ def prepare(testbed: Testbed) -> Comparison:
         if bare_tweets.handle_events(sql, testbed.redis, batch=tweets // _BATCHES + 1) != tweets:
             raise CheckFailed("the bare view did not write an event for each tweet")
         after = {"workers": time.process_time()} | cpu.read_trees(bare_pids)
-        return _sample(before, after, tweets, limit_split)
+        return _sample(before, after, tweets, baseline_split)
 
     def describe() -> str:
-        return f"{_describe(ours_split)}; limit: {_describe(limit_split)}"
+        return f"{_describe(ours_split)}; limit: {_describe(baseline_split)}"
 
-    return Comparison(ours=ours, limit=limit, pid=web.pid, describe=describe)
+    return Comparison(ours=ours, limit=baseline, pid=web.pid, describe=describe)
 
 
 def _sample(before: dict[str, float], after: dict[str, float], tweets: int, split: Split) -> Sample:
-    """Milliseconds of CPU for a tweet, from the seconds by process."""
+    """Returns the milliseconds of CPU for a tweet, from the seconds by process."""
     by_name = {name: (after[name] - before[name]) * 1000 / tweets for name in before}
     for name, milliseconds in by_name.items():
         split[name].append(milliseconds)
@@ -104,12 +104,12 @@ def _sample(before: dict[str, float], after: dict[str, float], tweets: int, spli
 
 
 def _find_servers() -> dict[str, int]:
-    """The roots of their process trees."""
-    found = server_pids.find()
-    if found is None:
+    """Returns the root pid of each server's process tree."""
+    pids = server_pids.find()
+    if pids is None:
         raise NotReady("a server's processes are not visible: run the servers outside containers")
     commands = {"PostgreSQL": POSTGRES, "Redis": REDIS, "RabbitMQ": RABBITMQ}
-    return {name: found[command] for name, command in commands.items()}
+    return {name: pids[command] for name, command in commands.items()}
 
 
 def _wait_for_all(testbed: Testbed, posted: Posted) -> None:
@@ -121,13 +121,13 @@ def _wait_for_all(testbed: Testbed, posted: Posted) -> None:
         entries = testbed.redis.lrange(f"feed:{author}", 0, 2 * len(ids[author]))
         return ids[author] <= set(map(int, entries))
 
-    counted = User.objects.filter(id__in=ids)
+    authors = User.objects.filter(id__in=ids)
     tweets = Tweet.objects.filter(user_id__in=ids)
     number = tweets.count()
     for is_done in (
         lambda: is_in_timeline(last_author),
         lambda: not OutboxEvent.objects.pending().exists(),
-        lambda: sum(counted.values_list("num_tweets", flat=True)) == number,
+        lambda: sum(authors.values_list("num_tweets", flat=True)) == number,
         lambda: count_indexed() >= number,
         lambda: all(map(is_in_timeline, ids)),
     ):
@@ -135,7 +135,7 @@ def _wait_for_all(testbed: Testbed, posted: Posted) -> None:
 
 
 def _describe(split: Split) -> str:
-    """The medians of the rounds, the warm-up included, the largest first."""
+    """Formats the medians of the rounds, the warm-up included, the largest first."""
     medians = {name: statistics.median(values) for name, values in split.items()}
     ordered = sorted(medians.items(), key=lambda pair: -pair[1])
     return ", ".join(f"{name} {milliseconds:.2f}" for name, milliseconds in ordered) + " ms"

@@ -1,4 +1,4 @@
-"""Stream-Framework's fan-out and reads. Obeys one command a line, and answers each with a line."""
+"""Stream-Framework's fan-out and reads. Reads one command per line, and prints each result."""
 
 import json
 import sys
@@ -58,7 +58,7 @@ class Peer:
             self.manager.add_user_activity(author_id, activity)
 
     def read(self, user_ids, limit):
-        """How many entries the pages have."""
+        """Returns how many entries the pages have."""
         return [len(HomeFeed(user_id)[:limit]) for user_id in user_ids]
 
 

@@ -1,4 +1,7 @@
-"""As `startproject` writes them, for an API alone: PEER_DATABASE_URL, RABBITMQ_URL, SECRET_KEY."""
+"""The settings of `startproject`, reduced to an API.
+
+They read PEER_DATABASE_URL, RABBITMQ_URL and SECRET_KEY.
+"""
 
 import os
 from urllib.parse import urlsplit
