@@ -44,7 +44,7 @@ class OutboxEventAdmin(LargeTableAdmin):
 
     @admin.display(description="body")
     def content(self, event: OutboxEvent) -> str:
-        """Leaves out the text of a direct message, and reporters."""
+        """Returns the event's body without a direct message's text or the reporters' ids."""
         body = orjson.loads(event.body)
         if "reporter_ids" in body:
             return orjson.dumps(body | {"reporter_ids": "(hidden)"}).decode()

@@ -47,7 +47,7 @@ def _gauges() -> dict[str, GaugeMetricFamily]:
 
 
 class Backlog(Collector):
-    """A database or broker that is down has no values. The others still have theirs."""
+    """Collects the gauges, without the values of a database or broker that is down."""
 
     def __init__(self) -> None:
         # one thread for each server, which keeps its connection
@@ -83,16 +83,16 @@ class Backlog(Collector):
 
 def _measure_outbox(using: str) -> list[Sample]:
     close_old_connections()
-    waiting = OutboxEvent.objects.using(using).filter(published_at=None)
-    found = waiting.aggregate(count=Count("id"), since=Min("created_at"))
-    age = (timezone.now() - found["since"]).total_seconds() if found["since"] else 0.0
+    pending_events = OutboxEvent.objects.using(using).filter(published_at=None)
+    totals = pending_events.aggregate(count=Count("id"), since=Min("created_at"))
+    age = (timezone.now() - totals["since"]).total_seconds() if totals["since"] else 0.0
     samples = [
-        ("outbox_pending", [using], found["count"]),
+        ("outbox_pending", [using], totals["count"]),
         ("outbox_oldest_seconds", [using], max(age, 0.0)),
     ]
     for worker in workers().values():
-        kept = RefusedMessage.objects.using(using).filter(queue=worker.queue)
-        samples.append(("refused_messages", [using, worker.queue], kept.count()))
+        refused_messages = RefusedMessage.objects.using(using).filter(queue=worker.queue)
+        samples.append(("refused_messages", [using, worker.queue], refused_messages.count()))
     close_old_connections()
     return samples
 

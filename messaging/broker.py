@@ -19,12 +19,12 @@ def dead_queue(queue: str) -> str:
 
 
 def aside_queue(queue: str) -> str:
-    """Messages that concern a part of the system that is down. They return to the queue."""
+    """Returns the name of the queue in which messages wait while a node that they need is down."""
     return f"{queue}.aside"
 
 
 def list_queues() -> list[str]:
-    """All queues of the workers, in the order in which a message can move through them."""
+    """Returns all queues of the workers, in the order in which a message can move through them."""
     queues = [worker.queue for worker in workers().values()]
     return [*map(aside_queue, queues), *queues, *map(dead_queue, queues)]
 
@@ -36,7 +36,7 @@ class Message:
     body: bytes
     timestamp: int  # seconds since 1970
     traceparent: str | None = None
-    queue: str | None = None  # the only queue that gets it; None: all that are bound to its type
+    queue: str | None = None  # the only queue that gets it; None means all bound queues
 
 
 class Broker(Protocol):
@@ -58,10 +58,10 @@ class Broker(Protocol):
         """Handles messages until `stop` is set. Retries after lost connections and outages."""
 
     def depth(self, queue: str) -> int:
-        """The number of messages in the queue."""
+        """Returns the number of messages in the queue."""
 
     def dead_letters(self, worker: Worker, limit: int) -> list[Message]:
-        """The oldest dead letters of the worker's queue. Does not remove them."""
+        """Returns the oldest dead letters of the worker's queue. Does not remove them."""
 
     def send_back(self, worker: Worker, limit: int) -> int:
         """Moves up to `limit` dead letters back to the worker's queue. Returns their number."""

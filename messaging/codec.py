@@ -16,7 +16,7 @@ from common.ids import MAX_ID
 from common.times import format_time, parse_time
 from messaging.events import EVENTS, Event
 
-# Characters of a bad value that an error quotes.
+# An error quotes at most this many characters of a bad value.
 _QUOTED = 100
 
 _Reader = tuple[Callable[[Any], Any], str]
@@ -39,10 +39,10 @@ def decode(routing_key: str, body: bytes) -> Event:
     """Raises `Poison` for an unknown type and for a body that doesn't fit its type.
 
     The publisher may be newer or older than this process, so unknown fields are ignored and missing
-    ones take their default.
+    fields take their default.
     """
-    event = EVENTS.get(routing_key)
-    if event is None:
+    event_class = EVENTS.get(routing_key)
+    if event_class is None:
         raise Poison(f"unknown type {routing_key!r}")
     try:
         data = orjson.loads(body)
@@ -50,28 +50,30 @@ def decode(routing_key: str, body: bytes) -> Event:
         raise Poison(f"not JSON: {error}") from None
     if not isinstance(data, dict):
         raise Poison(f"not a JSON object: {_quote(data)}")
-    readers, defaults = _read_fields(event)  # type: ignore[arg-type]
+    readers, defaults = _read_fields(event_class)  # type: ignore[arg-type]
     values = defaults.copy()
     for name, value in data.items():
         if name in readers:
-            read, wanted = readers[name]
+            read, description = readers[name]
             try:
                 values[name] = read(value)
             except (ValueError, TypeError, OverflowError):
-                raise Poison(f"{name} is not {wanted}: {_quote(value)}") from None
+                raise Poison(f"{name} is not {description}: {_quote(value)}") from None
     if len(values) < len(readers):
         raise Poison(f"{next(name for name in readers if name not in values)} is missing")
     # A frozen dataclass's constructor would take as long as all the rest. Events have no logic.
-    decoded = object.__new__(event)
-    vars(decoded).update(values)
-    return decoded
+    event = object.__new__(event_class)
+    vars(event).update(values)
+    return event
 
 
 @cache
 def _read_fields(event: type[Event]) -> tuple[dict[str, _Reader], dict[str, Any]]:
-    """By the names of a type's fields: their items of `_READ`, and the defaults that exist."""
+    """Returns the readers and the defaults of an event class, both by field name."""
     readers = {field.name: _READ[field.type] for field in fields(event)}
-    return readers, {one.name: one.default for one in fields(event) if one.default is not MISSING}
+    return readers, {
+        field.name: field.default for field in fields(event) if field.default is not MISSING
+    }
 
 
 def _quote(value: Any) -> str:
@@ -88,7 +90,7 @@ def _show(value: Any) -> str | bool | list[str] | None:
 
 
 def _read_id(value: Any) -> int:
-    """Like `common.ids.parse_id`, in less time, because most fields are ids."""
+    """Parses like `common.ids.parse_id` but faster, because most fields are ids."""
     number = int(value)
     if str(number) != value or not 0 < number <= MAX_ID:
         raise ValueError
@@ -119,7 +121,7 @@ def _read_texts(value: Any) -> tuple[str, ...]:
     return tuple(map(_read_text, value))
 
 
-# By the annotation of a field: the function that reads its value, and a description of the value.
+# Maps a field's annotation to the function that reads its value, and a description of the value.
 _READ: dict[Any, _Reader] = {
     int: (_read_id, "an id"),
     int | None: (lambda value: None if value is None else _read_id(value), "an id or null"),

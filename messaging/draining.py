@@ -20,17 +20,19 @@ _ROUNDS = 2
 def wait_until_drained(queues: Sequence[str], seconds: float) -> bool:
     """Waits until the events published so far have left the outbox and the queues.
 
-    Each queue needs to be empty only once, because others may continue to publish. Returns False
-    after `seconds`.
+    Each queue needs to be empty only once, because other processes may continue to publish. Returns
+    False after `seconds`.
     """
     deadline = time.monotonic() + seconds
     return all(_wait_one_round(queues, deadline) for _ in range(_ROUNDS))
 
 
 def _wait_one_round(queues: Sequence[str], deadline: float) -> bool:
-    newest = first_id_at(timezone.now())
-    waiting = list(queues)
-    while _is_pending(newest) or (waiting := [queue for queue in waiting if _has_messages(queue)]):
+    newest_id = first_id_at(timezone.now())
+    busy_queues = list(queues)
+    while _is_pending(newest_id) or (
+        busy_queues := [queue for queue in busy_queues if _has_messages(queue)]
+    ):
         if time.monotonic() > deadline:
             return False
         time.sleep(_POLL_SECONDS)
@@ -44,8 +46,8 @@ def _has_messages(queue: str) -> bool:
     )
 
 
-def _is_pending(newest: int) -> bool:
+def _is_pending(newest_id: int) -> bool:
     return any(
-        OutboxEvent.objects.using(using).pending().filter(id__lte=newest).exists()
+        OutboxEvent.objects.using(using).pending().filter(id__lte=newest_id).exists()
         for using in aliases()
     )

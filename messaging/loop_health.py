@@ -1,4 +1,4 @@
-"""Whether this process's loops are up: the relay, and the worker of each queue.
+"""Tracks whether this process's loops are up: the relay, and the worker of each queue.
 
 A loop that waits for a server is down, and comes up when the server is back.
 """

@@ -6,7 +6,7 @@ from django.db.models import Q
 
 class OutboxEventQuerySet(models.QuerySet["OutboxEvent"]):
     def pending(self) -> "OutboxEventQuerySet":
-        """The events that the broker has not confirmed, oldest first."""
+        """Returns the events that the broker has not confirmed, oldest first."""
         return self.filter(published_at=None).order_by("id")
 
 
@@ -91,7 +91,7 @@ class SiteId(models.Model):
     id = models.SmallIntegerField(primary_key=True, default=1)
     # random; the storage and the search index carry it, too
     value = models.CharField(max_length=32)
-    # the site had no account, tweet or picture when it got the id
+    # the site had no account, tweet or upload when it got the id
     began_empty = models.BooleanField()
 
     def __str__(self) -> str:

@@ -17,7 +17,7 @@ from messaging.codec import encode
 from messaging.events import Event
 from messaging.models import OutboxEvent
 
-# Published events are kept this long, to answer "was it ever sent?".
+# Published events are kept this long, so that operators can check whether an event was sent.
 KEPT = timedelta(days=2)
 # Rows in one statement. Old versions of SQLite accept 999 values.
 _BATCH = 240
@@ -67,14 +67,14 @@ def write_and_publish(
 
 
 def _insert(events: Sequence[Event], using: str) -> None:
-    """Inserts by one statement. Inserts events whose new id is taken again, with another id."""
+    """Inserts the events in batches. If an event's new id is taken, it retries with another id."""
     traceparent = tracing.traceparent()
     connection = connections[using]
     created_at = connection.ops.adapt_datetimefield_value(timezone.now())
     table = connection.ops.quote_name(OutboxEvent._meta.db_table)
-    left = list(events)
-    while left:
-        batch = dict(zip(new_ids(len(left[:_BATCH])), left, strict=False))
+    remaining_events = list(events)
+    while remaining_events:
+        batch = dict(zip(new_ids(len(remaining_events[:_BATCH])), remaining_events, strict=False))
         rows = [
             (id, event.routing_key, encode(event), created_at, traceparent)
             for id, event in batch.items()
@@ -86,11 +86,13 @@ def _insert(events: Sequence[Event], using: str) -> None:
                 "ON CONFLICT (id) DO NOTHING RETURNING id",
                 [value for row in rows for value in row],
             )
-            written = {id for (id,) in cursor.fetchall()}
-        left = [event for id, event in batch.items() if id not in written] + left[len(batch) :]
+            inserted_ids = {id for (id,) in cursor.fetchall()}
+        remaining_events = [
+            event for id, event in batch.items() if id not in inserted_ids
+        ] + remaining_events[len(batch) :]
 
 
 def prune(using: str) -> int:
     """Deletes a batch of old published events. Returns their number."""
-    old = OutboxEvent.objects.using(using).filter(published_at__lt=timezone.now() - KEPT)
-    return db.prune(old, by="published_at")
+    old_events = OutboxEvent.objects.using(using).filter(published_at__lt=timezone.now() - KEPT)
+    return db.prune(old_events, by="published_at")

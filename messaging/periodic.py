@@ -1,6 +1,7 @@
 """Calls the functions that services list in `settings.PERIODIC`, again and again.
 
-The relay runs each in a thread of its own, so that none waits for the broker or for another one.
+The relay runs each in a thread of its own, so that none waits for the broker or for another
+function.
 """
 
 import logging
@@ -32,7 +33,7 @@ _work: dict[Callable[[], object], Sequence[Work]] = {}
 
 
 def punctual(function: F) -> F:
-    """Marks a periodic function that runs twice a second, because people watch the clock for it."""
+    """Marks a periodic function that runs twice a second, because users notice its delay."""
     _punctual.add(function)
     return function
 
@@ -51,12 +52,12 @@ def when(*work: Work) -> Callable[[F], F]:
 
 
 def paths() -> list[str]:
-    """The functions of the services that this process serves."""
+    """Returns the functions of the services that this process serves."""
     return [path for service in settings.SERVICES for path in settings.PERIODIC.get(service, [])]
 
 
 def list_work(path: str) -> list[QuerySet[Any]]:
-    """The queries that `when` has given to the function."""
+    """Returns the queries that `when` has given to the function."""
     return [work(Now()) for work in _work.get(import_string(path), ())]
 
 
@@ -64,19 +65,21 @@ def run(path: str, stop: threading.Event) -> None:
     """Runs until `stop` is set, whatever the function raises."""
     seconds = PUNCTUAL_SECONDS if import_string(path) in _punctual else SECONDS
     with ExitStack() as stack:
-        work = list_work(path)
-        watch = stack.enter_context(watching(*work, seconds=seconds)) if work else None
+        work_queries = list_work(path)
+        watch = (
+            stack.enter_context(watching(*work_queries, seconds=seconds)) if work_queries else None
+        )
         job = Job(path, watch)
-        woken = threading.Event()
+        wake_event = threading.Event()
         if watch:
-            watch.subscribe(woken.set, stop)
+            watch.subscribe(wake_event.set, stop)
         while not stop.is_set():
             job.take_turn()
             if job.idle_seconds > 0:
-                woken.wait(job.idle_seconds)
+                wake_event.wait(job.idle_seconds)
             else:
                 stop.wait(until_next_tick(seconds))
-            woken.clear()
+            wake_event.clear()
     connections.close_all()
 
 

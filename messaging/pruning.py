@@ -18,7 +18,7 @@ def prune_batch(using: str) -> int:
 
     The relay calls it between two batches of events, so that no event waits long.
     """
-    pruned = _count("outbox", outbox.prune(using))
+    pruned_count = _count("outbox", outbox.prune(using))
     for service in settings.SERVICES:
         if alias(service) != using:
             continue
@@ -30,8 +30,8 @@ def prune_batch(using: str) -> int:
             except Exception:  # the relay must continue to publish
                 log.exception("%s failed", path)
                 count = 0
-            pruned += _count(path.rpartition(".prune_")[2], count)
-    return pruned
+            pruned_count += _count(path.rpartition(".prune_")[2], count)
+    return pruned_count
 
 
 def _count(kind: str, count: int) -> int:

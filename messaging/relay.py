@@ -38,7 +38,7 @@ BUSY_BATCH = 8
 GATHER_SECONDS = 0.08
 TIMER_SECONDS = 0.5  # the outbox is checked this often without a wake-up
 RETRY_REFUSED_SECONDS = 1.0
-DECLARE_SECONDS = 60.0  # for a queue that was deleted
+DECLARE_SECONDS = 60.0  # a deleted queue is declared again within this time
 PRUNE_SECONDS = 60.0
 PRUNE_BATCH_SECONDS = 1.0  # the pause after a batch that deleted some rows
 # The smallest full batch of old rows. After it the relay publishes pending events, and then prunes
@@ -48,44 +48,52 @@ FULL_PRUNE_BATCH = 500
 log = logging.getLogger(__name__)
 
 
-def relay_batch(using: str, to: Broker, limit: int = BATCH) -> int:
+def relay_batch(using: str, target_broker: Broker, limit: int = BATCH) -> int:
     """Publishes the oldest pending events and marks them as published. Returns their number.
 
     The rows stay locked until the broker has confirmed them, so two relays share the work. If a
     relay dies in between, the rows stay unmarked and are published again.
     """
-    if isinstance(to, InProcessBroker) and to.can_move_from(using) and not tracing.is_on():
-        count = to.move_pending(limit)
+    if (
+        isinstance(target_broker, InProcessBroker)
+        and target_broker.can_move_from(using)
+        and not tracing.is_on()
+    ):
+        count = target_broker.move_pending(limit)
     else:
-        count = _publish_pending(using, to, limit)
+        count = _publish_pending(using, target_broker, limit)
     if count:
         OUTBOX_PUBLISHED.labels(using).inc(count)
     return count
 
 
-def _publish_pending(using: str, to: Broker, limit: int) -> int:
+def _publish_pending(using: str, target_broker: Broker, limit: int) -> int:
     with _atomic(using):
-        pending = OutboxEvent.objects.using(using).pending().select_for_update(skip_locked=True)
-        events = pending.values_list("id", "routing_key", "body", "created_at", "traceparent")
+        pending_events = (
+            OutboxEvent.objects.using(using).pending().select_for_update(skip_locked=True)
+        )
+        events = pending_events.values_list(
+            "id", "routing_key", "body", "created_at", "traceparent"
+        )
         messages = [_message(*event) for event in events[:limit]]
         if not messages:
             return 0
-        refused = _publish(messages, to)
+        refused_messages = _publish(messages, target_broker)
         _mark(using, (message.message_id for message in messages))
-        _store_refused(using, refused)
+        _store_refused(using, refused_messages)
     return len(messages)
 
 
-def relay_all(to: Broker) -> int:
+def relay_all(target_broker: Broker) -> int:
     """Publishes all pending events and refused messages. Returns their number."""
     total = 0
     for using in aliases():
-        while count := relay_batch(using, to) + publish_refused(using, to):
+        while count := relay_batch(using, target_broker) + publish_refused(using, target_broker):
             total += count
     return total
 
 
-def publish_refused(using: str, to: Broker, limit: int = BATCH) -> int:
+def publish_refused(using: str, target_broker: Broker, limit: int = BATCH) -> int:
     """Publishes the messages that full queues refused to these queues again, oldest first.
 
     Returns the number that the queues accepted.
@@ -94,30 +102,35 @@ def publish_refused(using: str, to: Broker, limit: int = BATCH) -> int:
         cursor.execute("SELECT 1 FROM messaging_refusedmessage LIMIT 1")
         if cursor.fetchone() is None:
             return 0
-    return sum(_publish_to_queue(using, to, worker, limit) for worker in workers().values())
+    return sum(
+        _publish_to_queue(using, target_broker, worker, limit) for worker in workers().values()
+    )
 
 
-def _publish_to_queue(using: str, to: Broker, worker: Worker, limit: int) -> int:
-    kept = RefusedMessage.objects.using(using).filter(queue=worker.queue)
-    if not kept.exists():
+def _publish_to_queue(using: str, target_broker: Broker, worker: Worker, limit: int) -> int:
+    stored_messages = RefusedMessage.objects.using(using).filter(queue=worker.queue)
+    if not stored_messages.exists():
         return 0
-    to.declare([worker])  # without its queue, RabbitMQ would refuse them again
+    target_broker.declare([worker])  # without its queue, RabbitMQ would refuse them again
     with _atomic(using):
-        rows = list(kept.order_by("id").select_for_update(skip_locked=True)[:limit])
-        refused = {m.message_id for m in _publish([_read_refused(row) for row in rows], to)}
-        accepted = [row.id for row in rows if row.message_id not in refused]
-        kept.filter(id__in=accepted).delete()
-    return len(accepted)
+        rows = list(stored_messages.order_by("id").select_for_update(skip_locked=True)[:limit])
+        refused_ids = {
+            message.message_id
+            for message in _publish([_read_refused(row) for row in rows], target_broker)
+        }
+        accepted_ids = [row.id for row in rows if row.message_id not in refused_ids]
+        stored_messages.filter(id__in=accepted_ids).delete()
+    return len(accepted_ids)
 
 
-def _store_refused(using: str, refused: Sequence[Message]) -> None:
-    if not refused:
+def _store_refused(using: str, refused_messages: Sequence[Message]) -> None:
+    if not refused_messages:
         return
-    queues = Counter(message.queue for message in refused)
+    queues = Counter(message.queue for message in refused_messages)
     for queue, count in queues.items():
         log.warning("%s is full or missing: stored %d messages in the database", queue, count)
     RefusedMessage.objects.using(using).bulk_create(
-        RefusedMessage(**asdict(message)) for message in refused
+        RefusedMessage(**asdict(message)) for message in refused_messages
     )
 
 
@@ -137,41 +150,48 @@ def run(stop: threading.Event) -> None:
 
     So an outage of one database delays no other.
     """
-    down = set(aliases())
-    loops = {f"relay-{using}": partial(_relay_database, using, stop, down) for using in aliases()}
+    down_databases = set(aliases())
+    loops = {
+        f"relay-{using}": partial(_relay_database, using, stop, down_databases)
+        for using in aliases()
+    }
     loops |= {path: partial(periodic.run, path, stop) for path in periodic.paths()}
-    ended = SimpleQueue[BaseException | None]()
+    exit_errors = SimpleQueue[BaseException | None]()
     for name, loop in loops.items():
-        Thread(target=_run_thread, args=(loop, ended), name=name, daemon=True).start()
+        Thread(target=_run_thread, args=(loop, exit_errors), name=name, daemon=True).start()
     try:
         for _ in loops:
-            if error := ended.get():
+            if error := exit_errors.get():
                 raise error
     finally:
-        stop.set()  # for the other loops
+        stop.set()  # stops the other loops
 
 
-def _run_thread(loop: Callable[[], None], ended: SimpleQueue[BaseException | None]) -> None:
+def _run_thread(loop: Callable[[], None], exit_errors: SimpleQueue[BaseException | None]) -> None:
     try:
         loop()
     except BaseException as error:
-        ended.put(error)
+        exit_errors.put(error)
     else:
-        ended.put(None)
+        exit_errors.put(None)
 
 
-def _relay_database(using: str, stop: threading.Event, down: set[str]) -> None:
-    pending = OutboxEvent.objects.using(using).pending()
-    refused = RefusedMessage.objects.using(using).order_by("id")
-    with watches.watching(pending, refused, seconds=watches.PUNCTUAL_SECONDS) as watch:
-        _relay(using, watch, stop, down)
+def _relay_database(using: str, stop: threading.Event, down_databases: set[str]) -> None:
+    pending_events = OutboxEvent.objects.using(using).pending()
+    refused_messages = RefusedMessage.objects.using(using).order_by("id")
+    with watches.watching(
+        pending_events, refused_messages, seconds=watches.PUNCTUAL_SECONDS
+    ) as watch:
+        _relay(using, watch, stop, down_databases)
     broker().close()
     connections.close_all()
 
 
-def _relay(using: str, watch: watches.Watch, stop: threading.Event, down: set[str]) -> None:
-    """Retries after outages of the broker and the database. All threads share the set `down`."""
-    to = broker()
+def _relay(
+    using: str, watch: watches.Watch, stop: threading.Event, down_databases: set[str]
+) -> None:
+    """Retries after outages of the broker and the database. All threads share `down_databases`."""
+    target_broker = broker()
     pauses = waits()
     is_woken = True
     declare_at = retry_at = prune_at = time.monotonic()
@@ -179,24 +199,26 @@ def _relay(using: str, watch: watches.Watch, stop: threading.Event, down: set[st
         try:
             close_old_connections()
             if time.monotonic() >= declare_at:
-                to.declare(list(workers().values()))
+                target_broker.declare(list(workers().values()))
                 declare_at = time.monotonic() + DECLARE_SECONDS
             has_work = is_woken or watch.holds()
-            relayed = relay_batch(using, to) if has_work else 0
-            may_have_more = relayed == BATCH
-            down.discard(using)
-            loop_health.mark(loop_health.RELAY, up=not down)
+            relayed_count = relay_batch(using, target_broker) if has_work else 0
+            may_have_more = relayed_count == BATCH
+            down_databases.discard(using)
+            loop_health.mark(loop_health.RELAY, up=not down_databases)
             if has_work and time.monotonic() >= retry_at:
-                accepted = publish_refused(using, to)
-                may_have_more |= accepted > 0
-                retry_at = time.monotonic() + (0.0 if accepted else RETRY_REFUSED_SECONDS)
+                accepted_count = publish_refused(using, target_broker)
+                may_have_more |= accepted_count > 0
+                retry_at = time.monotonic() + (0.0 if accepted_count else RETRY_REFUSED_SECONDS)
             if time.monotonic() >= prune_at:
-                pruned = prune_batch(using)
-                if pruned >= FULL_PRUNE_BATCH:
+                pruned_count = prune_batch(using)
+                if pruned_count >= FULL_PRUNE_BATCH:
                     may_have_more = True
                 else:
-                    prune_at = time.monotonic() + (PRUNE_BATCH_SECONDS if pruned else PRUNE_SECONDS)
-            if relayed >= BUSY_BATCH and not may_have_more:
+                    prune_at = time.monotonic() + (
+                        PRUNE_BATCH_SECONDS if pruned_count else PRUNE_SECONDS
+                    )
+            if relayed_count >= BUSY_BATCH and not may_have_more:
                 stop.wait(GATHER_SECONDS)
             # an event that the batch missed wakes this thread after its commit
             is_woken = wakeup.wait(using, 0.0 if may_have_more else TIMER_SECONDS) or may_have_more
@@ -207,14 +229,14 @@ def _relay(using: str, watch: watches.Watch, stop: threading.Event, down: set[st
                 "could not relay the outbox of database %s, retrying in %.1f s: %s",
                 using, pause, error,
             )  # fmt: skip
-            down.add(using)
+            down_databases.add(using)
             loop_health.mark(loop_health.RELAY, up=False)
             is_woken = True
             stop.wait(pause)
 
 
 def _mark(using: str, ids: Iterable[str]) -> None:
-    """Uses SQL, because the ORM takes longer for 500 parameters than the database for the rows."""
+    """Marks the events by raw SQL. With 500 ids, the ORM takes longer than the database."""
     connection = connections[using]
     table = connection.ops.quote_name(OutboxEvent._meta.db_table)
     now = connection.ops.adapt_datetimefield_value(timezone.now())
@@ -229,12 +251,12 @@ def _atomic(using: str) -> AbstractContextManager[None]:
     return transaction.atomic(using=using)  # noqa: TID251 takes a database, not a service
 
 
-def _publish(messages: Sequence[Message], to: Broker) -> list[Message]:
+def _publish(messages: Sequence[Message], target_broker: Broker) -> list[Message]:
     """Publishes, with a span in the trace of each traced message."""
     with ExitStack() as spans:
         if tracing.is_on():
             messages = [_trace(message, spans) for message in messages]
-        return to.publish(messages)
+        return target_broker.publish(messages)
 
 
 def _trace(message: Message, spans: ExitStack) -> Message:

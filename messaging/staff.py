@@ -25,11 +25,11 @@ class Removed(NamedTuple):
 
 
 def publish_removals(
-    kind: str, removed: Iterable[Removed], *, moderator: str, service: str
+    kind: str, removed_items: Iterable[Removed], *, moderator: str, service: str
 ) -> None:
-    """One event for each owner."""
+    """Publishes one event for each owner."""
     by_owner = defaultdict(list)
-    for subject in removed:
+    for subject in removed_items:
         by_owner[subject.user_id].append(subject)
     events = [
         StaffActed(

@@ -38,7 +38,7 @@ class Wakeup(Protocol):
 
 
 class InProcessWakeup:
-    """For a relay in the same process as the writers."""
+    """Wakes a relay in the same process as the writers."""
 
     def __init__(self) -> None:
         embedded_parts.register("wakeup", self)
@@ -74,7 +74,7 @@ class _LocalRelay:
 
 
 class PostgresWakeup:
-    """For a relay and writers that are processes on one PostgreSQL."""
+    """Wakes a relay in another process, by PostgreSQL's NOTIFY."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
@@ -139,7 +139,10 @@ class PostgresWakeup:
             pause.wait(_QUIET_SECONDS)
 
     def _listen(self, using: str) -> bool:
-        """Returns False if the connection already listens. A pooler would lose notifications."""
+        """Runs LISTEN, unless the connection already listens. Returns whether it did.
+
+        A pooler would lose the notifications.
+        """
         connection = connections[using]
         connection.ensure_connection()
         if self._listening_on.get(using) is connection.connection:
@@ -150,7 +153,7 @@ class PostgresWakeup:
 
 
 def _notify(using: str) -> None:
-    """Uses this thread's connection, or a new one if that is broken."""
+    """Sends NOTIFY on this thread's connection, and reconnects if that is broken."""
     try:
         _execute(using, f"NOTIFY {CHANNEL}")
     except Error:
@@ -166,9 +169,9 @@ def _execute(using: str, statement: str) -> None:
 def _take_notifications(driver: Any) -> bool:
     """Clears the notifications. Returns whether there were any."""
     driver.poll()
-    found = bool(driver.notifies)
+    has_notifications = bool(driver.notifies)
     driver.notifies.clear()
-    return found
+    return has_notifications
 
 
 @cache

@@ -4,8 +4,8 @@ Some thirty loops wait for rows: periodic jobs, the relay and the embedded broke
 each asked by itself, an idle site would spend most of its time on building and running queries.
 
 Time is divided into ticks. The first thread that asks in a tick runs the statement, and the others
-read its result. Idle loops sleep: one thread asks at the beginning of each tick, and wakes those
-that have work.
+read its result. Idle loops sleep: one thread asks at the beginning of each tick, and wakes the
+loops that have work.
 """
 
 import threading
@@ -37,14 +37,14 @@ class Now(Expression):
 
 @dataclass(frozen=True, eq=False)
 class Watch:
-    """A condition that holds while one of some queries has a row."""
+    """A condition that holds while any of its queries has a row."""
 
     sql: str
     values: Sequence[Any]
     group: "_Group"
 
     def holds(self) -> bool:
-        """As of the current tick. It is also true while the database is slow to respond."""
+        """Returns whether a query has a row in this tick. A slow database counts as work, too."""
         return self.group.holds(self)
 
     def subscribe(self, wake: Callable[[], None], stop: threading.Event) -> None:
@@ -78,10 +78,10 @@ class _Group:
             self._lock.release()
 
     def subscribe(self, watch: Watch, wake: Callable[[], None], stop: threading.Event) -> None:
-        first = {watch: wake}
-        subscribers = self._subscribers.setdefault(stop, first)
+        new_subscribers = {watch: wake}
+        subscribers = self._subscribers.setdefault(stop, new_subscribers)
         subscribers[watch] = wake
-        if subscribers is first:
+        if subscribers is new_subscribers:
             threading.Thread(target=self._run, args=(stop,), name="watches", daemon=True).start()
         if stop.is_set():  # the thread may have ended
             wake()
@@ -94,8 +94,8 @@ class _Group:
 
     def _wake_due(self, subscribers: dict[Watch, Callable[[], None]]) -> None:
         # A lock on one loop's table must not delay the other loops.
-        if_slow = threading.Timer(self._seconds, _call_all, [subscribers.values()])
-        if_slow.start()
+        slow_query_timer = threading.Timer(self._seconds, _call_all, [subscribers.values()])
+        slow_query_timer.start()
         try:
             close_old_connections()
             for watch, wake in subscribers.items():
@@ -104,7 +104,7 @@ class _Group:
         except Exception:  # each loop meets the error itself, and reports it
             _call_all(subscribers.values())
         finally:
-            if_slow.cancel()
+            slow_query_timer.cancel()
 
     def _ask(self, watches: tuple[Watch, ...]) -> dict[Watch, bool]:
         connection = connections[self._using]
@@ -113,7 +113,11 @@ class _Group:
             if connection.vendor == "postgresql":
                 cursor.execute(_build_frequent(watches, self._using), {"now": now})
             else:
-                values = [now if isinstance(one, Now) else one for w in watches for one in w.values]
+                values = [
+                    now if isinstance(value, Now) else value
+                    for watch in watches
+                    for value in watch.values
+                ]
                 cursor.execute(_join(watches), values)
             return dict(zip(watches, map(bool, cursor.fetchone()), strict=True))
 
@@ -129,7 +133,7 @@ def _join(watches: Iterable[Watch]) -> str:
 
 @lru_cache(32)
 def _build_frequent(watches: tuple[Watch, ...], using: str) -> Frequent:
-    """The time is its only parameter, so that its one plan can use partial indexes."""
+    """Builds a statement whose only parameter is the time, so its plan can use partial indexes."""
     with connections[using].cursor() as cursor:
         literals = [
             "%(now)s::timestamptz"
@@ -146,12 +150,15 @@ _groups: dict[tuple[str, float], _Group] = {}
 
 @contextmanager
 def watching(*queries: QuerySet[Any], seconds: float) -> Iterator[Watch]:
-    """The queries must have one database. Each needs an order that makes it use its index."""
+    """Yields a watch on the queries.
+
+    They must share a database, and each needs an order that makes it use its index.
+    """
     using = queries[0].db
-    parts = [rows.values("pk")[:1].query.get_compiler(using).as_sql() for rows in queries]
+    subqueries = [rows.values("pk")[:1].query.get_compiler(using).as_sql() for rows in queries]
     watch = Watch(
-        sql=" OR ".join(f"({sql}) IS NOT NULL" for sql, _ in parts),
-        values=[value for _, values in parts for value in values],
+        sql=" OR ".join(f"({sql}) IS NOT NULL" for sql, _ in subqueries),
+        values=[value for _, values in subqueries for value in values],
         group=_groups.setdefault((using, seconds), _Group(using, seconds)),
     )
     watch.group.watches.add(watch)

@@ -37,15 +37,15 @@ BATCH = 100
 
 
 class PartlyUnavailable(Unavailable):
-    """A part of what some messages concern is down: others can be handled meanwhile."""
+    """A node that some messages need is down. Other messages can be handled meanwhile."""
 
     def __init__(self, message: str, *, aside: Set[int], dead: Set[int]) -> None:
         super().__init__(message)
         self.aside = aside  # the tags of the messages to handle later
-        self.dead = dead  # those of dead letters
+        self.dead = dead  # the tags of dead letters
 
 
-# Many times the size of our largest event.
+# This is many times the size of our largest event.
 MAX_BODY_BYTES = 64 * 1024
 
 
@@ -73,7 +73,7 @@ class _Failed:
 
     dead: set[int]
     aside: set[int] = field(default_factory=set)
-    reason: NodeDown | None = None  # to set some aside
+    reason: NodeDown | None = None  # why some messages are set aside
 
     def set_aside(self, group: Sequence[_Readable], reason: NodeDown) -> None:
         self.aside |= {delivery.tag for delivery, _ in group} - self.dead
@@ -87,9 +87,9 @@ class Worker:
     # Handlers of repeated deliveries, where they differ.
     again: Mapping[str, Handler] = field(default_factory=dict)
     batch: int = BATCH
-    # Handles a batch's messages type by type, for handlers that do not depend on their order.
+    # Whether a batch is handled type by type, for handlers that do not depend on their order.
     sorts: bool = False
-    # Paths of functions that are called again and again beside it (`messaging.periodic`).
+    # Paths of functions that are called periodically beside the worker (`messaging.periodic`).
     periodic: Sequence[str] = ()
 
     @property
@@ -99,45 +99,50 @@ class Worker:
     def process(self, deliveries: Sequence[Delivery]) -> set[int]:
         """Handles the deliveries. Returns the tags of those that must become dead letters.
 
-        Raises `Unavailable` while a dependency is down, and `PartlyUnavailable` while a part of one
-        is. All deliveries can be handled again.
+        Raises `Unavailable` while a dependency is down, and `PartlyUnavailable` while only one of
+        its nodes is. All deliveries can be handled again.
         """
-        readable = self._read_all(deliveries)
-        failed = _Failed(dead={one.tag for one in deliveries} - {one.tag for one, _ in readable})
+        decoded_deliveries = self._read_all(deliveries)
+        failures = _Failed(
+            dead={delivery.tag for delivery in deliveries}
+            - {delivery.tag for delivery, _ in decoded_deliveries}
+        )
         if self.sorts:
-            readable.sort(key=_kind)
-        for (routing_key, is_repeated), pairs in groupby(readable, key=_kind):
+            decoded_deliveries.sort(key=_kind)
+        for (routing_key, is_repeated), pairs in groupby(decoded_deliveries, key=_kind):
             group = list(pairs)
             handlers = {**self.handlers, **self.again} if is_repeated else self.handlers
             try:
-                failed.dead |= self._handle(handlers[routing_key], group)
+                failures.dead |= self._handle(handlers[routing_key], group)
             except NodeDown as error:
-                failed.set_aside(group, error)
+                failures.set_aside(group, error)
         try:
             replication.wait()
         except NodeDown as error:
-            failed.set_aside(readable, error)
-        if failed.dead:
-            DEAD_LETTERS.labels(self.queue).inc(len(failed.dead))
-        if failed.reason:
-            message = f"a part of {self.queue}'s dependencies is down: {failed.reason}"
+            failures.set_aside(decoded_deliveries, error)
+        if failures.dead:
+            DEAD_LETTERS.labels(self.queue).inc(len(failures.dead))
+        if failures.reason:
+            message = f"a part of {self.queue}'s dependencies is down: {failures.reason}"
             raise PartlyUnavailable(
-                message, aside=failed.aside, dead=failed.dead
-            ) from failed.reason
-        return failed.dead
+                message, aside=failures.aside, dead=failures.dead
+            ) from failures.reason
+        return failures.dead
 
     def _read_all(self, deliveries: Sequence[Delivery]) -> list[_Readable]:
-        """Leaves out those that cannot be read."""
-        readable = []
+        """Pairs each delivery with its decoded event. Logs and skips unreadable deliveries."""
+        decoded_deliveries = []
         for delivery in deliveries:
             try:
-                readable.append((delivery, self.read(delivery.routing_key, delivery.body)))
+                decoded_deliveries.append(
+                    (delivery, self.read(delivery.routing_key, delivery.body))
+                )
             except Poison as error:
                 log.error(
                     "%s: dead letter %r (%s): %s",
                     self.queue, delivery.message_id, delivery.routing_key, error,
                 )  # fmt: skip
-        return readable
+        return decoded_deliveries
 
     def read(self, routing_key: str, body: bytes) -> Event:
         """Raises `Poison` for a message that none of the handlers can handle."""
@@ -150,7 +155,7 @@ class Worker:
     def _handle(self, handler: Handler, group: Sequence[_Readable]) -> set[int]:
         routing_key = group[0][0].routing_key
         parents = [delivery.traceparent for delivery, _ in group]
-        started = perf_counter()
+        started_at = perf_counter()
         try:
             with tracing.batch(f"{self.queue} {routing_key}", parents):
                 handler([event for _, event in group])
@@ -167,17 +172,17 @@ class Worker:
                 "%s: dead letter %r (%s)", self.queue, delivery.message_id, delivery.routing_key
             )
             return {delivery.tag}
-        HANDLER_SECONDS.labels(self.queue, routing_key).observe(perf_counter() - started)
+        HANDLER_SECONDS.labels(self.queue, routing_key).observe(perf_counter() - started_at)
         MESSAGES_HANDLED.labels(self.queue, routing_key).inc(len(group))
         return set()
 
 
-def _kind(readable: _Readable) -> tuple[str, bool]:
-    delivery = readable[0]
+def _kind(decoded_delivery: _Readable) -> tuple[str, bool]:
+    delivery = decoded_delivery[0]
     return delivery.routing_key, delivery.is_repeated
 
 
 @cache
 def workers() -> dict[str, Worker]:
-    """The declared workers by service. A service's second worker has a name after its service."""
+    """Returns the workers by name: a service's name, or `service.suffix` for further workers."""
     return {name: cast(Worker, import_string(path)) for name, path in settings.WORKERS.items()}

@@ -18,7 +18,7 @@ from messaging.worker import Worker
 
 
 def stop_on_signals() -> threading.Event:
-    """An event that SIGTERM and Ctrl-C set. The batch in progress is finished first."""
+    """Returns an event that SIGTERM and Ctrl-C set. The batch in progress is finished first."""
     stop = threading.Event()
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda *_: stop.set())
@@ -34,7 +34,7 @@ def require_broker() -> None:
 
 
 def list_hosted_workers(service: str) -> list[Worker]:
-    """The workers of the other services that run in this service's processes."""
+    """Returns the workers of the other services that run in this service's processes."""
     return [
         import_string(path)
         for name, path in settings.WORKERS.items()
@@ -50,8 +50,11 @@ class WorkerCommand(BaseCommand):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        hosted = list_hosted_workers(type(self).__module__.partition(".")[0])
-        self.workers = (*self.workers, *(worker for worker in hosted if worker not in self.workers))
+        hosted_workers = list_hosted_workers(type(self).__module__.partition(".")[0])
+        self.workers = (
+            *self.workers,
+            *(worker for worker in hosted_workers if worker not in self.workers),
+        )
 
     def handle(self, *args: Any, **options: Any) -> None:
         require_broker()
@@ -63,14 +66,14 @@ class WorkerCommand(BaseCommand):
         monitor.start(lambda: self._ready(stop))
         paths = [path for worker in self.workers for path in worker.periodic]
         with ThreadPoolExecutor(len(self.workers) + len(paths)) as pool:
-            running = [pool.submit(broker().consume, worker, stop) for worker in self.workers]
-            running += [pool.submit(periodic.run, path, stop) for path in paths]
-            wait(running, return_when=FIRST_EXCEPTION)
+            futures = [pool.submit(broker().consume, worker, stop) for worker in self.workers]
+            futures += [pool.submit(periodic.run, path, stop) for path in paths]
+            wait(futures, return_when=FIRST_EXCEPTION)
             stop.set()
-        for ended in running:
-            ended.result()
+        for future in futures:
+            future.result()
 
     def _ready(self, stop: threading.Event) -> dict[str, bool]:
-        """A queue is up while it is consumed and the servers that its handlers need answer."""
+        """Returns whether each queue is being consumed, with its handlers' servers responding."""
         queues = (worker.queue for worker in self.workers)
         return {queue: loop_health.is_up(queue) and not stop.is_set() for queue in queues}

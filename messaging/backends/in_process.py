@@ -1,7 +1,7 @@
 """The embedded broker. Its queues are rows, so a restart loses no message.
 
 It publishes in the relay's transaction, so an event moves from the outbox to the queues atomically.
-It works in one process only, because an event of `threading` wakes the consumers. A consumer that
+It works in one process only, because a `threading.Event` wakes the consumers. A consumer that
 keeps up also gets its messages in memory, so its only statement is the one that deletes them.
 """
 
@@ -87,7 +87,7 @@ class InProcessBroker:
         pass
 
     def publish(self, messages: Sequence[Message]) -> list[Message]:
-        stored = QueuedMessage.objects.bulk_create(
+        queued_messages = QueuedMessage.objects.bulk_create(
             QueuedMessage(
                 queue=worker.queue,
                 message_id=message.message_id,
@@ -99,12 +99,15 @@ class InProcessBroker:
             for worker in workers().values()
             if message.routing_key in worker.handlers and message.queue in (None, worker.queue)
         )
-        rows = [(m.queue, m.id, m.message_id, m.routing_key, m.body, m.traceparent) for m in stored]
+        rows = [
+            (m.queue, m.id, m.message_id, m.routing_key, m.body, m.traceparent)
+            for m in queued_messages
+        ]
         on_commit("messaging", partial(self._announce, rows))
         return []
 
     def can_move_from(self, using: str) -> bool:
-        """Whether `move_pending` works for the outbox of this database."""
+        """Returns whether `move_pending` works for the outbox of this database."""
         return using == alias("messaging") and _is_postgresql()
 
     def move_pending(self, limit: int) -> int:
@@ -120,8 +123,8 @@ class InProcessBroker:
         return len(deliveries)
 
     def consume(self, worker: Worker, stop: threading.Event) -> None:
-        waiting = self._queue(worker.queue).order_by("id")
-        with watches.watching(waiting, seconds=watches.SECONDS) as watch:
+        queued_messages = self._queue(worker.queue).order_by("id")
+        with watches.watching(queued_messages, seconds=watches.SECONDS) as watch:
             # for messages from other processes, such as dead letters that are sent back
             watch.subscribe(self._arrivals_in(worker.queue).announce, stop)
             self._consume(worker, stop)
@@ -137,7 +140,7 @@ class InProcessBroker:
                 return
             try:
                 close_old_connections()
-                # A read of the table may have found them before they were announced.
+                # A read of the table may have found the messages before they were announced.
                 if not deliveries or deliveries[0].tag <= newest_tag:
                     deliveries = _read_batch(worker)
                 newest_tag = max([newest_tag, *(delivery.tag for delivery in deliveries)])
@@ -187,7 +190,7 @@ class InProcessBroker:
         return QueuedMessage.objects.filter(queue=queue)
 
     def _announce(self, rows: Iterable[Sequence[Any]]) -> None:
-        """Each row has a queue and the arguments of `_delivery`."""
+        """Wakes the consumers. Each row has a queue's name and the arguments of `_delivery`."""
         by_queue = defaultdict(list)
         for queue, *columns in rows:
             by_queue[queue].append(_delivery(*columns))
@@ -206,11 +209,11 @@ def _handle(worker: Worker, deliveries: Sequence[Delivery]) -> None:
     """Handles the messages, and removes them from their queue."""
     if not deliveries:
         return
-    if dead := worker.process(deliveries):
-        QueuedMessage.objects.filter(id__in=dead).update(queue=dead_queue(worker.queue))
-    if tags := [(delivery.tag,) for delivery in deliveries if delivery.tag not in dead]:
-        ending = _WITHOUT_FLUSH if _is_postgresql() else ""
-        execute_frequent("messaging", _DELETE + ending, tags)
+    if dead_tags := worker.process(deliveries):
+        QueuedMessage.objects.filter(id__in=dead_tags).update(queue=dead_queue(worker.queue))
+    if tags := [(delivery.tag,) for delivery in deliveries if delivery.tag not in dead_tags]:
+        suffix = _WITHOUT_FLUSH if _is_postgresql() else ""
+        execute_frequent("messaging", _DELETE + suffix, tags)
 
 
 def _delivery(

@@ -22,7 +22,7 @@ class RemainsSliced(Event):
     routing_key = "tweets.remains_sliced"
     tweet_id: int
     user_id: int  # the deleted tweet's author
-    replies_before: int  # replies with this id or a greater one are done
+    replies_before: int  # replies with this id or greater are done
     at: datetime
 
 
@@ -65,7 +65,7 @@ class AuthorSliced(Event):
 
     routing_key = "search.sliced"
     user_id: int
-    after_id: int  # tweets up to this one, in the index's order, are done
+    after_id: int  # tweets up to this id, in the index's order, are done
     at: datetime
 
 
@@ -83,7 +83,7 @@ class AuthorCheckDeferred(Event):
 class NotificationsSliced(Event):
     """For notifications only: a change concerns more notifications than one message handles.
 
-    They are those that match all ids that are set.
+    The affected notifications match all ids that are set.
     """
 
     routing_key = "notifications.sliced"
@@ -91,7 +91,7 @@ class NotificationsSliced(Event):
     actor_id: int | None = None
     tweet_id: int | None = None
     group_id: int | None = None
-    after: tuple[int, ...] = ()  # the last one that is done: its recipient and its id
+    after: tuple[int, ...] = ()  # the recipient and id of the last processed notification
     at: datetime
 
 
@@ -103,7 +103,7 @@ class PollSliced(Event):
     tweet_id: int
     author_id: int
     after_id: int  # voters up to this id are done
-    kind: str = "poll"  # of the notifications; `edited` for a reset
+    kind: str = "poll"  # the notifications' kind; `edited` for a reset
     at: datetime
 
 
@@ -113,7 +113,7 @@ class FilteringSliced(Event):
 
     routing_key = "notifications.filtering_sliced"
     user_id: int
-    before_id: int  # this notification and newer ones are done
+    before_id: int  # notifications with this id or greater are done
     at: datetime
 
 
@@ -123,7 +123,7 @@ class EditSliced(Event):
 
     routing_key = "notifications.edit_sliced"
     tweet_id: int
-    before_id: int  # those who reacted by this entry or later ones are done
+    before_id: int  # reactions with this entry id or greater are done
     mentioned_ids: tuple[int, ...] = ()  # the users who are notified of a mention
     at: datetime
 
@@ -142,7 +142,7 @@ class EntryRemovalSliced(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class BuildDeferred(Event):
-    """For feed only: a user who followed somebody, among many others, needs a timeline."""
+    """For feed only: one of many users who just followed somebody needs a timeline."""
 
     routing_key = "feed.build_deferred"
     user_id: int
@@ -151,10 +151,10 @@ class BuildDeferred(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class RenamingSliced(Event):
-    """For media only: more of an author's pictures may need new names."""
+    """For media only: more of an author's uploads may need new names."""
 
     routing_key = "media.renaming_sliced"
     user_id: int
     other_ids: tuple[int, ...] = ()  # the other users of blocks; none after a lost follower
-    before_id: int  # this picture and newer ones are done
+    before_id: int  # uploads with this id or greater are done
     at: datetime

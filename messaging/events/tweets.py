@@ -1,4 +1,4 @@
-"""Events about tweets, their polls, drafts and pictures."""
+"""Events about tweets, their polls, drafts and media."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -18,11 +18,12 @@ class TweetCreated(Event):
     quote_of: int | None = None
     quote_user_id: int | None = None  # the quoted tweet's author
     visibility: str = "public"
-    mentioned_ids: tuple[int, ...] = ()  # or the stored recipients of a message
+    mentioned_ids: tuple[int, ...] = ()  # for a direct message, its stored recipients
     language: str = ""
     has: tuple[str, ...] = ()  # see `grpc_services.tweet_parts`
     is_sensitive: bool = False  # it is marked so, or has a content warning
-    other_texts: tuple[str, ...] = ()  # its warning, alt texts and poll options; none of a message
+    # its warning, alt texts and poll options; empty for a direct message
+    other_texts: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -30,9 +31,9 @@ class TweetImported(Event):
     routing_key = "tweet.imported"
     user_id: int
     ids: tuple[int, ...]
-    counting_ids: tuple[int, ...]  # earlier tweets that these answer or quote
+    counting_ids: tuple[int, ...]  # earlier tweets that these tweets reply to or quote
     at: datetime
-    num_messages: int = 0  # among `ids`
+    num_messages: int = 0  # the direct messages among `ids`
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -41,16 +42,16 @@ class TweetEdited(Event):
     id: int
     user_id: int
     edited_at: datetime
-    changed_tags: tuple[str, ...] = ()  # folded hashtags that came or went
-    mentioned_ids: tuple[int, ...] = ()  # whom only the new version mentions
-    unmentioned_ids: tuple[int, ...] = ()  # whom only the version before mentions
+    changed_tags: tuple[str, ...] = ()  # folded hashtags that were added or removed
+    mentioned_ids: tuple[int, ...] = ()  # users whom only the new version mentions
+    unmentioned_ids: tuple[int, ...] = ()  # users whom only the previous version mentions
     poll_round: int | None = None  # the poll's new round, if the edit has reset its votes
-    changed_media_ids: tuple[int, ...] = ()  # uploads that came or went
+    changed_media_ids: tuple[int, ...] = ()  # uploads that were added or removed
 
 
 @dataclass(frozen=True, kw_only=True)
 class TweetsAmended(Event):
-    """These tweets changed without an edit: they lost a picture, or were marked or completed."""
+    """These tweets changed without an edit: they lost media, or were marked or completed."""
 
     routing_key = "tweet.amended"
     ids: tuple[int, ...]
@@ -63,7 +64,7 @@ class TweetDeleted(Event):
     id: int
     user_id: int
     deleted_at: datetime
-    tags: tuple[str, ...] = ()  # of a public tweet, folded
+    tags: tuple[str, ...] = ()  # folded; only for a public tweet
     visibility: str = "public"
     mentioned_ids: tuple[int, ...] = ()  # its recipients
     parent_id: int | None = None
@@ -71,7 +72,7 @@ class TweetDeleted(Event):
     quote_of: int | None = None
     quote_user_id: int | None = None
     deleted_by: str = "author"  # or moderator
-    media_ids: tuple[int, ...] | None = None  # of all versions; None from processes of format 3
+    media_ids: tuple[int, ...] | None = None  # covers all versions; None from processes of format 3
     discarded_media_ids: tuple[int, ...] = ()  # the author does not want to post them again
 
 
@@ -133,7 +134,7 @@ class TweetUnreposted(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class MediaChanged(Event):
-    """Copies of these pictures are outdated: they got new addresses or texts, or were removed."""
+    """Copies of these uploads are outdated: they got new URLs or alt texts, or were removed."""
 
     routing_key = "media.changed"
     ids: tuple[int, ...]
@@ -144,7 +145,7 @@ class MediaChanged(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class LinkChanged(Event):
-    """The link of a tweet that should have a preview came, changed, went or gave no preview."""
+    """A tweet's link for a preview was added, changed or removed, or it gave no preview."""
 
     routing_key = "tweet.link_changed"
     tweet_id: int
@@ -161,7 +162,7 @@ class LinkPreviewed(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class PreviewChanged(Event):
-    """A tweet got or lost its link preview. That is no edit."""
+    """A tweet got or lost its link preview. That is not an edit."""
 
     routing_key = "tweet.preview_changed"
     tweet_id: int
@@ -173,7 +174,7 @@ class TrendModerated(Event):
     """A moderator took a hashtag or a tweet out of the trends, or put it back."""
 
     routing_key = "trend.moderated"
-    id: int  # of the log's entry
+    id: int  # the id of the log entry
     moderator: str  # a username
     kind: str  # hide_trend or show_trend
     tag: str  # folded; empty for a tweet

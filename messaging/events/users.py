@@ -50,14 +50,14 @@ class StaffActed(Event):
     """A member of staff acted on an account in the admin, outside moderation's queue."""
 
     routing_key = "staff.acted"
-    id: int  # of the action
+    id: int  # the action's id
     user_id: int
     moderator: str  # a username
     kind: str  # suspend, restore, remove, remove_media or remove_preview
-    subject_ids: tuple[int, ...] = ()  # the tweets, the pictures, or the suspensions that end
-    texts: tuple[str, ...] = ()  # of the first of those tweets
-    media_ids: tuple[int, ...] = ()  # of those tweets
-    link_keys: tuple[str, ...] = ()  # of their removed previews
+    subject_ids: tuple[int, ...] = ()  # the tweets, the uploads, or the suspensions that end
+    texts: tuple[str, ...] = ()  # the texts of the first few tweets
+    media_ids: tuple[int, ...] = ()  # the tweets' uploads
+    link_keys: tuple[str, ...] = ()  # the keys of their removed previews
     at: datetime
 
 
@@ -66,7 +66,7 @@ class ModerationDecided(Event):
     """Moderators took, undid or upheld an action that concerns a user."""
 
     routing_key = "moderation.decided"
-    id: int  # of the log's entry
+    id: int  # the id of the log entry
     user_id: int
     at: datetime
 
@@ -85,7 +85,7 @@ class ReportsClosed(Event):
     """An action closed reports of these users. It does not say whom they reported."""
 
     routing_key = "reports.closed"
-    id: int  # of this event
+    id: int  # this event's id
     reporter_ids: tuple[int, ...]
     at: datetime
 
@@ -197,7 +197,7 @@ class UserUnmuted(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class FiltersChanged(Event):
-    """A user's muted words changed, or the time of one is up."""
+    """A user's muted words changed, or a muted word expired."""
 
     routing_key = "user.filters_changed"
     user_id: int

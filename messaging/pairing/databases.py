@@ -1,4 +1,4 @@
-"""The site id in the databases. All databases of a site get the same one when they are migrated."""
+"""The site id in the databases. All databases of a site get the same id when they are migrated."""
 
 import secrets
 from collections.abc import Collection
@@ -13,32 +13,34 @@ from messaging.pairing.rules import Mismatch, Site
 
 
 def get_site(service: str) -> Site:
-    """The id in the service's database, which gets one if it has none."""
+    """Returns the site id in the service's database, and creates the id if it is missing."""
     return _get(alias(service))
 
 
 def give_id(databases: Collection[str], *, began_empty: bool) -> None:
-    """Gives one new id to those of the databases that have none.
+    """Assigns the same new id to each database that has none.
 
-    A database that joins a site later gets another id than the site's: it may be the wrong one.
+    A database that joins a site later gets a different id, because it may be the wrong database.
     """
-    lacking = sorted(using for using in databases if not SiteId.objects.using(using).exists())
+    unpaired_databases = sorted(
+        using for using in databases if not SiteId.objects.using(using).exists()
+    )
     value = secrets.token_hex(16)
     # Another process may be first. The databases commit one right after the other.
     with suppress(IntegrityError), ExitStack() as transactions:
-        for using in lacking:
-            transactions.enter_context(transaction.atomic(using))  # noqa: TID251 of no service
+        for using in unpaired_databases:
+            transactions.enter_context(transaction.atomic(using))  # noqa: TID251 not for a service
             SiteId.objects.using(using).create(value=value, began_empty=began_empty)
 
 
 def require_one_site(databases: Collection[str]) -> None:
-    """Raises `Mismatch` unless they have the same id."""
-    first, *others = databases
-    site_id = _get(first).id
-    for using in others:
+    """Raises `Mismatch` unless the databases have the same id."""
+    first_database, *other_databases = databases
+    site_id = _get(first_database).id
+    for using in other_databases:
         if _get(using).id != site_id:
             raise Mismatch(
-                f"{describe(using)} and {describe(first)} belong to different sites",
+                f"{describe(using)} and {describe(first_database)} belong to different sites",
                 part="databases",
                 variables="each service's …_DATABASE_URL",
             )

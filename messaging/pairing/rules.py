@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass
 
-# Files or documents that are looked up in the database. Far more than the demo has: listings are
-# ordered, so a small sample could hold nothing else.
+# This many files or documents are looked up in the database. It is far more than the demo has:
+# listings are ordered, so a small sample could hold nothing else.
 SAMPLE = 20_000
 
 REMEDY = (
@@ -13,7 +13,7 @@ REMEDY = (
 
 
 class Mismatch(Exception):
-    """The parts belong to different sites, so nothing may be deleted."""
+    """The backends belong to different sites, so nothing may be deleted."""
 
     def __init__(self, problem: str, *, part: str, variables: str) -> None:
         self.problem, self.part = problem, part
@@ -29,7 +29,7 @@ class Site:
 
 @dataclass(frozen=True, slots=True)
 class Sample:
-    """Some files or documents, by whether the database has a row for them."""
+    """The numbers of sampled files or documents with and without a row in the database."""
 
     known: int = 0
     unknown: int = 0
@@ -42,8 +42,9 @@ class Sample:
 
 
 def is_evident(site: Site, sample: Sample) -> bool:
-    """A database that began empty must know everything.
+    """Returns whether the database has rows for most of the sample.
 
-    Otherwise a development database could outnumber a small site's files by its demo data.
+    A database that began empty must have rows for all of it. Otherwise a development database could
+    outnumber a small site's files by its demo data.
     """
     return not sample.unknown or (not site.began_empty and sample.known > sample.unknown)

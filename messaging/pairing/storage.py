@@ -26,7 +26,8 @@ KEY = "site-id"
 _MAX_BYTES = 64
 _PAUSE_SECONDS = 600.0
 
-# The storage that `may_delete` last refused: its place, its id and the database's; and the time.
+# The last refusal of `may_delete`: (the storage's location, its id, the database's id), and the
+# time.
 _refused: tuple[tuple[str, str | None, str], float] | None = None
 
 
@@ -43,12 +44,12 @@ def read_id() -> str | None:
 
 
 def check() -> bool:
-    """Whether the storage has its id yet. Raises `Mismatch`, and writes nothing to the storage."""
-    site, found = databases.get_site("media"), read_id()
+    """Returns whether the storage has its id yet. Raises `Mismatch`, and writes no file."""
+    site, storage_id = databases.get_site("media"), read_id()
     database = databases.describe(alias("media"))
-    if found == site.id:
+    if storage_id == site.id:
         return True
-    if found is not None:
+    if storage_id is not None:
         problem = f"{describe()} belongs to another site than {database}"
     elif is_evident(site, sample := take_sample()):
         return False
@@ -65,7 +66,7 @@ def require() -> None:
 
 
 def may_delete() -> bool:
-    """`require` for periodic jobs. It logs a mismatch, and samples again only after a pause."""
+    """Runs `require` for periodic jobs. Logs a mismatch, and samples again only after a pause."""
     global _refused
     state = (describe(), read_id(), databases.get_site("media").id)
     if _refused and _refused[0] == state and time.monotonic() < _refused[1] + _PAUSE_SECONDS:
@@ -81,7 +82,7 @@ def may_delete() -> bool:
 
 
 def is_of_another_site() -> bool:
-    """False for a storage without an id."""
+    """Returns whether the storage has another site's id. A missing id does not count."""
     return read_id() not in (None, databases.get_site("media").id)
 
 
@@ -94,13 +95,13 @@ def adopt() -> None:
             return
         path = Path(default_storage.path(KEY))
         path.parent.mkdir(parents=True, exist_ok=True)
-        aside = path.with_name(f".{KEY}-{secrets.token_hex(8)}")
+        temporary_path = path.with_name(f".{KEY}-{secrets.token_hex(8)}")
         try:
-            aside.write_text(content)
-            aside.chmod(0o644)  # no secret: the site must read it after a command of root
-            aside.replace(path)
+            temporary_path.write_text(content)
+            temporary_path.chmod(0o644)  # not secret; the site must read it even if root wrote it
+            temporary_path.replace(path)
         finally:
-            aside.unlink(missing_ok=True)
+            temporary_path.unlink(missing_ok=True)
 
 
 def take_sample() -> Sample:

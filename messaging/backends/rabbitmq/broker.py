@@ -27,9 +27,9 @@ from messaging.backends.rabbitmq.queues import (
 from messaging.broker import EXCHANGE, Message, dead_queue
 from messaging.worker import BATCH, Worker, workers
 
-# RabbitMQ keeps giving messages to the consumer of a dead host until it has missed two of these.
+# RabbitMQ keeps giving messages to the consumer of a dead host until it has missed two heartbeats.
 HEARTBEAT_SECONDS = 10
-# Nothing answers the heartbeats of a connection for single calls while it is idle.
+# A connection for single calls sends no heartbeats while it is idle.
 IDLE_HEARTBEAT_SECONDS = 60
 # A publisher holds rows of the outbox, so it finds a dead connection sooner.
 PUBLISHER_HEARTBEAT_SECONDS = 5
@@ -50,7 +50,9 @@ class RabbitMQBroker:
         self._thread = threading.local()
 
     def declare(self, workers: Sequence[Worker]) -> None:
-        """Uses a new connection: an idle one may be dead, which takes a minute to find out."""
+        """Declares on a new connection. An idle connection may be dead, which takes a minute to
+        detect.
+        """
         try:
             with connect(self._publisher_parameters) as connection:
                 channel = connection.channel()
@@ -61,26 +63,29 @@ class RabbitMQBroker:
             raise Unavailable(f"RabbitMQ: {reason(error)}") from error
 
     def publish(self, messages: Sequence[Message]) -> list[Message]:
-        """Publishes a refused message to each of its queues separately, and returns those refused.
+        """Publishes the messages, and returns those that a queue refused.
 
-        RabbitMQ doesn't say which queue refused a message. The queues with room get it twice.
+        RabbitMQ doesn't say which queue refused a message, so it is published again to each of its
+        queues separately. The queues with room get it twice.
         """
         if not messages:
             return []
         publisher = self._publisher()
-        refused = publisher.publish(messages)
+        refused_messages = publisher.publish(messages)
         retries = [
             replace(message, queue=worker.queue)
             for worker in workers().values()
-            for message in refused
+            for message in refused_messages
             if message.queue is None and message.routing_key in worker.handlers
         ]
-        refused = [message for message in refused if message.queue] + publisher.publish(retries)
+        refused_messages = [
+            message for message in refused_messages if message.queue
+        ] + publisher.publish(retries)
         publisher.forget()
-        return refused
+        return refused_messages
 
     def _publisher(self) -> Publisher:
-        """This thread's. Declares all queues before it opens a new one.
+        """Returns this thread's publisher. Declares all queues before it opens a new publisher.
 
         RabbitMQ may have lost them with the last connection, and drops messages without a queue.
         """
@@ -93,7 +98,8 @@ class RabbitMQBroker:
     def run_once(self, worker: Worker) -> int:
         def handle(channel: BlockingChannel) -> int:
             deliveries = [
-                read_delivery(*found) for found in get_messages(channel, worker.queue, worker.batch)
+                read_delivery(*message)
+                for message in get_messages(channel, worker.queue, worker.batch)
             ]
             if deliveries:
                 acknowledge(channel, deliveries, worker.process(deliveries))
@@ -141,24 +147,30 @@ class RabbitMQBroker:
         self._call(lambda channel: channel.queue_purge(queue))
 
     def dead_letters(self, worker: Worker, limit: int) -> list[Message]:
-        """Replaces dead letters that were often returned to their queue by copies.
+        """Returns the oldest dead letters, and replaces often-returned messages by fresh copies.
 
         RabbitMQ counts how often a message was returned, and deletes it at the queue's delivery
         limit, which is 20 by default since version 4.0.
         """
-        dead = dead_queue(worker.queue)
+        queue = dead_queue(worker.queue)
 
         def read(channel: BlockingChannel) -> list[Message]:
-            found = list(get_messages(channel, dead, limit))
-            self._move(channel, [one for one in found if count_returns(*one) >= _MAX_RETURNS], dead)
-            return [read_message(*message) for message in found]
+            messages = list(get_messages(channel, queue, limit))
+            self._move(
+                channel,
+                [message for message in messages if count_returns(*message) >= _MAX_RETURNS],
+                queue,
+            )
+            return [read_message(*message) for message in messages]
 
         return self._call_apart(read)
 
     def send_back(self, worker: Worker, limit: int) -> int:
         def move(channel: BlockingChannel) -> int:
-            dead = get_messages(channel, dead_queue(worker.queue), limit)
-            return sum(self._move(channel, batch, worker.queue) for batch in batched(dead, BATCH))
+            dead_messages = get_messages(channel, dead_queue(worker.queue), limit)
+            return sum(
+                self._move(channel, batch, worker.queue) for batch in batched(dead_messages, BATCH)
+            )
 
         self.declare([worker])
         return self._call_apart(move)
@@ -166,17 +178,17 @@ class RabbitMQBroker:
     def _move(self, channel: BlockingChannel, messages: Sequence[Received], queue: str) -> int:
         """Publishes copies to the queue and acknowledges the messages. Returns their number."""
         copies = [replace(read_message(*message), queue=queue) for message in messages]
-        refused = {id(copy) for copy in self.publish(copies)}
-        if refused:
-            log.warning("%s is full: %d messages stay where they are", queue, len(refused))
+        refused_ids = {id(copy) for copy in self.publish(copies)}
+        if refused_ids:
+            log.warning("%s is full: %d messages stay where they are", queue, len(refused_ids))
         for (method, *_), copy in zip(messages, copies, strict=True):
-            if id(copy) not in refused:
+            if id(copy) not in refused_ids:
                 channel.basic_ack(method.delivery_tag)
-        return len(copies) - len(refused)
+        return len(copies) - len(refused_ids)
 
     def close(self) -> None:
-        kept = vars(self._thread)
-        channel, publisher = kept.pop("channel", None), kept.pop("publisher", None)
+        thread_state = vars(self._thread)
+        channel, publisher = thread_state.pop("channel", None), thread_state.pop("publisher", None)
         if channel is not None and channel.is_open:
             with suppress(AMQPError):  # RabbitMQ closed it while it was idle
                 channel.connection.close()
@@ -192,11 +204,11 @@ class RabbitMQBroker:
             raise Unavailable(f"RabbitMQ: {reason(error)}") from error
 
     def _call_apart(self, action: Callable[[BlockingChannel], T]) -> T:
-        """Runs `action` on a new channel. What it gets and doesn't acknowledge is returned."""
+        """Runs `action` on a new channel. Unacknowledged messages return to their queue."""
 
         def call(channel: BlockingChannel) -> T:
-            with channel.connection.channel() as own:
-                return action(own)
+            with channel.connection.channel() as new_channel:
+                return action(new_channel)
 
         return self._call(call)
 

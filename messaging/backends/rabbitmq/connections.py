@@ -54,7 +54,7 @@ def url_parameters(url: str, *, heartbeat: int) -> pika.URLParameters:
 
 
 def reason(error: BaseException) -> str:
-    """The text of the innermost error. pika nests errors, and some of them have no text."""
+    """Returns the innermost error's text. pika nests errors, and some of them have no text."""
     while inner := _inner(error):
         error = inner
     return str(error) or type(error).__name__

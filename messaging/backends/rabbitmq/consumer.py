@@ -23,7 +23,7 @@ from messaging.backends.rabbitmq.queues import acknowledge, declare_queue
 from messaging.broker import EXCHANGE, Message, aside_queue
 from messaging.worker import Delivery, PartlyUnavailable, Worker
 
-# Messages and batches that a consumer holds at most. Other consumers handle the rest meanwhile.
+# A consumer holds at most this many messages and batches. Other consumers handle the rest.
 _PREFETCH = 1000
 _PREFETCHED_BATCHES = 10
 
@@ -33,11 +33,11 @@ log = logging.getLogger(__name__)
 
 
 class Heartbeats:
-    """Answers a connection's heartbeats from a second thread while a handler runs.
+    """Sends a connection's heartbeats from a second thread while a handler runs.
 
     Without them RabbitMQ closes the connection during a long handler, delivers all its messages to
     another worker and counts each towards the queue's delivery limit. pika's connections are not
-    thread-safe, so only the thread that holds the lock uses this one.
+    thread-safe, so only the thread that holds the lock uses the connection.
     """
 
     def __init__(self, connection: pika.BlockingConnection, *, every_seconds: float) -> None:
@@ -59,7 +59,7 @@ class Heartbeats:
 
     @contextmanager
     def in_background(self) -> Iterator[None]:
-        """The caller must not use the connection inside the block."""
+        """Sends heartbeats, so the caller must not use the connection inside the block."""
         self._in_use.release()
         try:
             yield
@@ -89,7 +89,7 @@ class Consumer:
         stop: threading.Event,
         publish: Callable[[Sequence[Message]], list[Message]],
     ) -> None:
-        """`publish` uses another connection: an alarm of RabbitMQ blocks those that publish."""
+        """`publish` uses another connection: RabbitMQ's alarms block publishing connections."""
         self._connection = connection
         self._heartbeats = heartbeats
         self._worker = worker
@@ -116,7 +116,7 @@ class Consumer:
             close_old_connections()  # a worker has no requests after which Django would do it
             try:
                 with self._heartbeats.in_background():
-                    dead = self._process(batch)
+                    dead_tags = self._process(batch)
             except (Unavailable, *OUTAGES) as error:
                 loop_health.mark(queue, up=False)
                 log.warning("%s: retrying in %.1f s: %s", queue, pause, error)
@@ -125,7 +125,7 @@ class Consumer:
                     return False  # RabbitMQ requeues the batch when the connection closes
                 batch = [replace(delivery, is_repeated=True) for delivery in batch]
             else:
-                acknowledge(self._channel, batch, dead)
+                acknowledge(self._channel, batch, dead_tags)
                 loop_health.mark(queue, up=True)
                 break
         return True
@@ -136,17 +136,19 @@ class Consumer:
         try:
             return self._worker.process(batch)
         except PartlyUnavailable as error:
-            aside = [
+            aside_messages = [
                 make_message(delivery, queue=aside_queue(queue))
                 for delivery in batch
                 if delivery.tag in error.aside
             ]
-            log.warning("%s: %d messages are set aside: %s", queue, len(aside), error)
-            self._set_aside(aside)
+            log.warning("%s: %d messages are set aside: %s", queue, len(aside_messages), error)
+            self._set_aside(aside_messages)
             return set(error.dead)
 
     def _set_aside(self, messages: Sequence[Message]) -> None:
-        """Retries by itself: to handle the batch again would set aside a second copy."""
+        """Publishes with its own retries, as handling the batch again would set aside a second
+        copy.
+        """
         for pause in waits():
             try:
                 messages = self._publish(messages)
@@ -173,13 +175,13 @@ class Consumer:
         self._inbox.append(read_delivery(method, properties, body))
 
     def _wait(self, seconds: float) -> None:
-        """Sleeps and answers heartbeats."""
+        """Sleeps and keeps the heartbeats going."""
         while seconds > 0 and not self._stop.is_set():
             self._require_open()
             self._connection.sleep(min(seconds, _POLL_SECONDS))
             seconds -= _POLL_SECONDS
 
     def _require_open(self) -> None:
-        """Heartbeats may have found the connection lost. Then pika's calls raise ValueError."""
+        """Raises if a heartbeat has found the connection lost. pika would raise ValueError."""
         if not self._connection.is_open:
             raise AMQPConnectionError("the connection was lost during a handler")

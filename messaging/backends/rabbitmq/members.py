@@ -1,4 +1,4 @@
-"""Finds quorum queues that could not lose a node, because a member is offline or behind.
+"""Finds quorum queues that would not survive a node's loss, because a member is offline or behind.
 
 A member that has returned counts as online before it has caught up with its leader.
 """
@@ -14,7 +14,7 @@ Ask = Callable[[str], Any]
 # The members of one queue, as the management API lists them.
 Status = list[dict[str, Any]]
 
-# Enough for a healthy follower to write what the others had committed.
+# In this time a healthy follower writes the entries that the other members have committed.
 _CATCHING_UP_SECONDS = 1
 
 
@@ -26,7 +26,7 @@ class QuorumQueue:
     online: int
 
 
-def list_quorum_queues(ask: Ask, virtual_host: str) -> list[QuorumQueue]:
+def list_quorum_queues(fetch_json: Ask, virtual_host: str) -> list[QuorumQueue]:
     path = f"queues/{quote(virtual_host, safe='')}?columns=name,type,members,online"
     return [
         QuorumQueue(
@@ -35,43 +35,46 @@ def list_quorum_queues(ask: Ask, virtual_host: str) -> list[QuorumQueue]:
             members=len(queue.get("members") or ()),
             online=len(queue.get("online") or ()),
         )
-        for queue in ask(path)
+        for queue in fetch_json(path)
         if queue["type"] == "quorum"
     ]
 
 
 def find_lagging_queues(
-    ask: Ask, queues: Sequence[QuorumQueue], *, has_status: bool = True
+    fetch_json: Ask, queues: Sequence[QuorumQueue], *, has_status: bool = True
 ) -> list[str]:
-    """`has_status` says whether the API has the status of a queue, as that of RabbitMQ 4.2 does."""
-    offline = [queue.name for queue in queues if queue.online < queue.members]
+    """Returns the names of the queues with a member that is offline or behind.
+
+    `has_status` says whether the API reports a queue's status, as it does in RabbitMQ 4.2.
+    """
+    offline_names = [queue.name for queue in queues if queue.online < queue.members]
     # RabbitMQ needs ten seconds for the status of a queue with a member that is offline.
-    if offline or not has_status:
-        return offline
+    if offline_names or not has_status:
+        return offline_names
 
     # Under load a follower is always a little behind, so it gets a second look.
-    behind = {}
+    target_indexes = {}
     for queue in queues:
-        status = _read_status(ask, queue)
-        committed = max(_read_number(member, "Commit Index") for member in status)
-        if not _has_reached(status, committed):
-            behind[queue] = committed
-    if behind:
+        status = _read_status(fetch_json, queue)
+        commit_index = max(_read_number(member, "Commit Index") for member in status)
+        if not _has_reached(status, commit_index):
+            target_indexes[queue] = commit_index
+    if target_indexes:
         time.sleep(_CATCHING_UP_SECONDS)
     return [
         queue.name
-        for queue, index in behind.items()
-        if not _has_reached(_read_status(ask, queue), index)
+        for queue, index in target_indexes.items()
+        if not _has_reached(_read_status(fetch_json, queue), index)
     ]
 
 
-def _read_status(ask: Ask, queue: QuorumQueue) -> Status:
+def _read_status(fetch_json: Ask, queue: QuorumQueue) -> Status:
     virtual_host, name = quote(queue.virtual_host, safe=""), quote(queue.name, safe="")
-    return list(ask(f"queues/quorum/{virtual_host}/{name}/status"))
+    return list(fetch_json(f"queues/quorum/{virtual_host}/{name}/status"))
 
 
 def _has_reached(status: Status, index: int) -> bool:
-    """Whether all members agree on one leader, and have written their logs up to the index."""
+    """Returns whether all members agree on a leader and have written their logs up to the index."""
     states = sorted(member["Raft State"] for member in status)
     return (
         states == ["follower"] * (len(status) - 1) + ["leader"]
@@ -81,5 +84,5 @@ def _has_reached(status: Status, index: int) -> bool:
 
 
 def _read_number(member: dict[str, Any], column: str) -> int:
-    """A member that does not answer has an empty text in each column."""
+    """Returns 0 for a member that does not respond, whose columns are empty."""
     return int(member[column] or 0)

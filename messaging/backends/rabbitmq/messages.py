@@ -12,7 +12,7 @@ from messaging.worker import MAX_BODY_BYTES, Delivery
 
 
 def read_delivery(method: Any, properties: BasicProperties, body: bytes) -> Delivery:
-    """Cuts a body that is too large, because a thousand messages may be prefetched."""
+    """Builds a delivery. Truncates an oversized body, as a thousand messages may be prefetched."""
     return Delivery(
         tag=method.delivery_tag,
         message_id=_text(properties.message_id),
@@ -34,13 +34,13 @@ def read_message(method: Any, properties: BasicProperties, body: bytes) -> Messa
 
 
 def count_returns(method: Any, properties: BasicProperties, body: bytes) -> int:
-    """How often the message was returned to its queue."""
+    """Returns how often the message was returned to its queue."""
     count = (properties.headers or {}).get("x-delivery-count")
     return count if isinstance(count, int) else 0
 
 
 def _routing_key(method: Any, properties: BasicProperties) -> str:
-    """The event's type. The routing key of a dead letter is the name of its queue instead."""
+    """Returns the event's type. A dead letter's routing key is its queue's name instead."""
     if properties.type:
         return _text(properties.type)
     deaths: Any = (properties.headers or {}).get("x-death")
@@ -50,7 +50,7 @@ def _routing_key(method: Any, properties: BasicProperties) -> str:
 
 
 def _text(value: Any) -> str:
-    """pika returns bytes for text that is not valid UTF-8."""
+    """Converts to a string. pika returns bytes for text that is not valid UTF-8."""
     return value.decode(errors="backslashreplace") if isinstance(value, bytes) else str(value or "")
 
 
@@ -60,7 +60,7 @@ def _traceparent(properties: BasicProperties) -> str | None:
 
 
 def make_message(delivery: Delivery, *, queue: str) -> Message:
-    """A copy of the delivery for one queue."""
+    """Returns a copy of the delivery for one queue."""
     return Message(
         message_id=delivery.message_id,
         routing_key=delivery.routing_key,

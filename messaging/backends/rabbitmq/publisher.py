@@ -20,7 +20,7 @@ from messaging.broker import EXCHANGE, Message
 _CONFIRM_SECONDS = 10.0
 _CLOSE_SECONDS = 2.0
 
-# What tells one message from another: its id, its only queue and its body.
+# A message is identified by its id, its target queue and its body.
 _Key: TypeAlias = tuple[str, str | None, bytes]
 
 
@@ -106,26 +106,29 @@ class Publisher:
         Raises `Unavailable` during an alarm, or if the confirms take too long.
         """
         self.wait()
-        new = [message for message in messages if _key(message) not in self._tags]
-        if new:
-            first = self._oldest = self._last + 1
-            self._last += len(new)
-            self._unconfirmed = set(range(first, self._last + 1))
-            self._tags |= {_key(message): tag for tag, message in enumerate(new, first)}
-            ready = [
-                (*_address(message), message.body, make_properties(message)) for message in new
+        new_messages = [message for message in messages if _key(message) not in self._tags]
+        if new_messages:
+            first_tag = self._oldest = self._last + 1
+            self._last += len(new_messages)
+            self._unconfirmed = set(range(first_tag, self._last + 1))
+            self._tags |= {
+                _key(message): tag for tag, message in enumerate(new_messages, first_tag)
+            }
+            publish_arguments = [
+                (*_address(message), message.body, make_properties(message))
+                for message in new_messages
             ]
-            self._connection.ioloop.add_callback_threadsafe(lambda: self._send(ready))
+            self._connection.ioloop.add_callback_threadsafe(lambda: self._send(publish_arguments))
             self.wait()
         return [message for message in messages if self._tags[_key(message)] in self._refused]
 
     def forget(self) -> None:
-        """The next `publish` publishes every message."""
+        """Forgets the published messages, so that the next `publish` skips none of them."""
         self._tags = {}
         self._refused = set()
 
     def wait(self) -> None:
-        """Waits until RabbitMQ has confirmed all messages. Raises `Unavailable` as `publish`."""
+        """Waits until RabbitMQ has confirmed all messages. Raises `Unavailable` like `publish`."""
         with self._changed:
             self._changed.wait_for(
                 lambda: self._error or self._alarm or not self._unconfirmed, _CONFIRM_SECONDS
@@ -138,7 +141,9 @@ class Publisher:
                 raise Unavailable(f"RabbitMQ: no confirm within {_CONFIRM_SECONDS:.0f} s")
 
     def close(self) -> None:
-        """Does not wait for the end of an alarm: the connection closes after it."""
+        """Closes the connection. During an alarm it returns at once, and the connection closes
+        later.
+        """
 
         def close() -> None:
             if self._connection.is_open:
@@ -150,7 +155,7 @@ class Publisher:
         self._connection.ioloop.add_callback_threadsafe(close)
         self._thread.join(0 if self._alarm else _CLOSE_SECONDS)
 
-    # All that follows runs in the thread of the event loop.
+    # The following methods run in the thread of the event loop.
 
     def _run(self) -> None:
         try:
@@ -184,11 +189,11 @@ class Publisher:
                     self._channel.basic_publish(
                         exchange, routing_key, body, properties, mandatory=True
                     )
-        except Exception as error:  # would end the thread
+        except Exception as error:  # an uncaught error would end the thread
             self._channel_closed(None, error)
 
     def _returned(self, _: Any, method: Any, properties: BasicProperties, body: bytes) -> None:
-        """The message is in no queue. Its confirm follows."""
+        """Marks a message that reached no queue as refused. Its confirm follows."""
         queue = None if method.exchange else method.routing_key
         tag = self._tags.get((str(properties.message_id or ""), queue, body))
         if tag is not None:
@@ -196,10 +201,10 @@ class Publisher:
 
     def _confirmed(self, frame: Any) -> None:
         tag = frame.method.delivery_tag
-        first = self._oldest if frame.method.multiple else tag
+        first_tag = self._oldest if frame.method.multiple else tag
         if isinstance(frame.method, Basic.Nack):
-            self._refused.update(self._unconfirmed.intersection(range(first, tag + 1)))
-        self._unconfirmed.difference_update(range(first, tag + 1))
+            self._refused.update(self._unconfirmed.intersection(range(first_tag, tag + 1)))
+        self._unconfirmed.difference_update(range(first_tag, tag + 1))
         if frame.method.multiple:
             self._oldest = tag + 1
         if not self._unconfirmed:
@@ -232,5 +237,5 @@ def _key(message: Message) -> _Key:
 
 
 def _address(message: Message) -> tuple[str, str]:
-    """The exchange and routing key. The default exchange, "", routes by the queue's name."""
+    """Returns the exchange and routing key. The default exchange, "", routes by queue name."""
     return ("", message.queue) if message.queue else (EXCHANGE, message.routing_key)

@@ -13,7 +13,7 @@ from messaging.worker import Delivery, Worker
 DELIVERY_LIMIT = 50
 MAX_LENGTH = 1_000_000
 MAX_DEAD = 100_000
-# Messages that are set aside return to their queue after this.
+# Messages that are set aside return to their queue after this time.
 ASIDE_SECONDS = 2.0
 
 Received: TypeAlias = tuple[Any, BasicProperties, bytes]  # pika's method, properties and body
@@ -21,11 +21,11 @@ Received: TypeAlias = tuple[Any, BasicProperties, bytes]  # pika's method, prope
 
 def declare_queue(channel: BlockingChannel, worker: Worker) -> None:
     """Declares the worker's queue and bindings, `dead_queue` and `aside_queue`."""
-    dead = dead_queue(worker.queue)
+    dead_letter_queue = dead_queue(worker.queue)
     aside_ms = round(ASIDE_SECONDS * 1000)
     queues = {
-        dead: {"x-max-length": MAX_DEAD},
-        worker.queue: _passing_to(dead) | {"x-delivery-limit": DELIVERY_LIMIT},
+        dead_letter_queue: {"x-max-length": MAX_DEAD},
+        worker.queue: _passing_to(dead_letter_queue) | {"x-delivery-limit": DELIVERY_LIMIT},
         aside_queue(worker.queue): _passing_to(worker.queue) | {"x-message-ttl": aside_ms},
     }
     for name, arguments in queues.items():
@@ -35,7 +35,7 @@ def declare_queue(channel: BlockingChannel, worker: Worker) -> None:
 
 
 def _passing_to(queue: str) -> dict[str, Any]:
-    """The arguments of a queue whose rejected and expired messages go to another."""
+    """Returns the arguments that send a queue's rejected and expired messages to `queue`."""
     return {
         "x-max-length": MAX_LENGTH,
         "x-overflow": "reject-publish",  # a condition of at-least-once dead letters
@@ -45,17 +45,17 @@ def _passing_to(queue: str) -> dict[str, Any]:
     }
 
 
-def acknowledge(channel: BlockingChannel, batch: Sequence[Delivery], dead: Set[int]) -> None:
-    """Dead-letters the deliveries with the tags `dead` and acknowledges the others."""
-    for tag in sorted(dead):
+def acknowledge(channel: BlockingChannel, batch: Sequence[Delivery], dead_tags: Set[int]) -> None:
+    """Dead-letters the deliveries with `dead_tags` and acknowledges the others."""
+    for tag in sorted(dead_tags):
         channel.basic_reject(tag, requeue=False)
-    handled = [delivery.tag for delivery in batch if delivery.tag not in dead]
-    if handled:
-        channel.basic_ack(handled[-1], multiple=True)
+    handled_tags = [delivery.tag for delivery in batch if delivery.tag not in dead_tags]
+    if handled_tags:
+        channel.basic_ack(handled_tags[-1], multiple=True)
 
 
 def get_messages(channel: BlockingChannel, queue: str, limit: int) -> Iterator[Received]:
-    """Up to `limit` messages of the queue, not acknowledged."""
+    """Yields up to `limit` messages of the queue without acknowledging them."""
     for _ in range(limit):
         method, properties, body = channel.basic_get(queue)
         if method is None or properties is None or body is None:

@@ -22,11 +22,11 @@ class Command(BaseCommand):
         queues = [worker.queue for worker in workers().values()]
         actions = parser.add_subparsers(dest="action", required=True)
         actions.add_parser("list", help="the number of each queue's dead letters")
-        show = actions.add_parser(
+        print_parser = actions.add_parser(
             "show", help="the oldest of a queue, one per line: id, type, reason, body"
         )
-        send = actions.add_parser("send-back", help="move them back to their queue")
-        for action in (show, send):
+        send_parser = actions.add_parser("send-back", help="move them back to their queue")
+        for action in (print_parser, send_parser):
             action.add_argument("queue", choices=queues)
             action.add_argument("--limit", type=count, default=100, help="the most messages (100)")
 
@@ -52,8 +52,8 @@ class Command(BaseCommand):
             body = message.body[:_SHOWN_BYTES].decode(errors="backslashreplace")
             if len(message.body) > _SHOWN_BYTES:
                 body += f"… ({len(message.body)} bytes)"
-            parts = (message.message_id, message.routing_key, _reason(worker, message), body)
-            self.stdout.write("\t".join(map(_printable, parts)))
+            columns = (message.message_id, message.routing_key, _reason(worker, message), body)
+            self.stdout.write("\t".join(map(_printable, columns)))
 
     def _send_back(self, worker: Worker, limit: int) -> None:
         count = broker().send_back(worker, limit)
