@@ -17,7 +17,7 @@ _UNREACHABLE = "cannot get this message"
 
 
 def check_list(recipient_ids: Sequence[int], *, author_id: int, visibility: str | None) -> None:
-    """Checks what needs no other service."""
+    """Runs the checks that need no other service."""
     if visibility and visibility != MENTIONED:
         raise Invalid.of_field("visibility", f"must be {MENTIONED} beside recipient_ids")
     for index, id in enumerate(recipient_ids):
@@ -28,21 +28,30 @@ def check_list(recipient_ids: Sequence[int], *, author_id: int, visibility: str 
 
 
 def check_addressed(message: Tweet, recipient_ids: Sequence[int]) -> None:
-    """For a message that was asked for with this list. The error names all who can't get it."""
+    """Checks a message with explicit recipients. The error names all who are unreachable."""
     if (message.parent_user_id or message.user_id) not in (message.user_id, *recipient_ids):
         raise Invalid.of_field("recipient_ids", "must include the author of the answered tweet")
-    if refused := _find_refusing(message):
-        names = [f"recipient_ids[{i}]" for i, id in enumerate(recipient_ids) if id in refused]
+    if unreachable_ids := _find_refusing(message):
+        names = [
+            f"recipient_ids[{i}]" for i, id in enumerate(recipient_ids) if id in unreachable_ids
+        ]
         fields = {name: [_UNREACHABLE] for name in names}
         raise Invalid(f"{names[0]}: {_UNREACHABLE}", fields=fields)
 
 
 def check_mentioned(message: Tweet, *, known_ids: Collection[int] = ()) -> None:
-    """For a message whose recipients follow from its text. `known_ids` could read it before."""
+    """Checks a message whose recipients follow from its text.
+
+    `known_ids` are the users who could read it before an edit.
+    """
     check_hosts(message.content)
-    if refused := _find_refusing(message, known_ids):
-        named = (f"@{one.username}" for one in message.entities.mentions if one.user_id in refused)
-        subject = next(named, "the author of the answered tweet")
+    if unreachable_ids := _find_refusing(message, known_ids):
+        handles = (
+            f"@{mention.username}"
+            for mention in message.entities.mentions
+            if mention.user_id in unreachable_ids
+        )
+        subject = next(handles, "the author of the answered tweet")
         raise Invalid.of_field("content", f"{subject} {_UNREACHABLE}")
 
 
@@ -55,9 +64,9 @@ def check_hosts(content: str) -> None:
 
 
 def find_unreachable(contacts: Mapping[int, Contact], chat_id: int) -> set[int]:
-    """Those of a chat's members who can't get a message from the viewer of the contacts."""
-    is_asked = any(one.refuses_new_chats for one in contacts.values())
-    writers = find_writers(chat_id) if is_asked else set()
+    """Returns the chat's members who can't get a message from the viewer of the contacts."""
+    needs_writers = any(contact.refuses_new_chats for contact in contacts.values())
+    writers = find_writers(chat_id) if needs_writers else set()
     return {
         id
         for id, contact in contacts.items()
@@ -66,9 +75,10 @@ def find_unreachable(contacts: Mapping[int, Contact], chat_id: int) -> set[int]:
 
 
 def _find_refusing(message: Tweet, known_ids: Collection[int] = ()) -> set[int]:
-    found = get_contacts(message.recipient_ids, viewer_id=message.user_id)
-    # An edit keeps a reader who is suspended, but starts no chat with one who takes none.
+    current_contacts = get_contacts(message.recipient_ids, viewer_id=message.user_id)
+    # An edit keeps a reader who is suspended, but starts no chat with a user who refuses new chats.
     contacts = {
-        id: replace(one, is_gone=False) if id in known_ids else one for id, one in found.items()
+        id: replace(contact, is_gone=False) if id in known_ids else contact
+        for id, contact in current_contacts.items()
     }
     return find_unreachable(contacts, chat_id_of([message.user_id, *message.recipient_ids]))

@@ -107,7 +107,7 @@ class TweetAdmin(ContentAdmin):
         "visibility",
         "content_warning",
         "content",
-        "pictures",
+        "attachments",
         "poll_options",
         "preview_of_link",
         "parent_id",
@@ -123,10 +123,14 @@ class TweetAdmin(ContentAdmin):
         name: str | None = getattr(tweet, "author_name", None)
         return name
 
-    @admin.display
-    def pictures(self, tweet: Tweet) -> str:
-        shown = ((one.url, one.preview_url, one.alt or one.kind) for one in media.load(tweet.media))
-        return format_html_join(" ", '<a href="{}"><img src="{}" alt="{}" height="160"></a>', shown)
+    @admin.display(description="pictures")
+    def attachments(self, tweet: Tweet) -> str:
+        thumbnails = (
+            (item.url, item.preview_url, item.alt or item.kind) for item in media.load(tweet.media)
+        )
+        return format_html_join(
+            " ", '<a href="{}"><img src="{}" alt="{}" height="160"></a>', thumbnails
+        )
 
     @admin.display
     def poll_options(self, tweet: Tweet) -> str:
@@ -146,7 +150,9 @@ class TweetAdmin(ContentAdmin):
     @admin.action(description="Remove the link previews of selected tweets", permissions=["delete"])
     def remove_link_previews(self, request: HttpRequest, queryset: QuerySet[Tweet]) -> None:
         tweets = list(queryset)
-        services.remove_previews_as_staff([one.id for one in tweets], moderator=str(request.user))
+        services.remove_previews_as_staff(
+            [tweet.id for tweet in tweets], moderator=str(request.user)
+        )
         for tweet in tweets:
             if tweet.link_preview:
                 self.log_change(request, tweet, "Removed the link preview.")
@@ -210,7 +216,10 @@ class TweetAdmin(ContentAdmin):
 
 
 def _by_id(queryset: QuerySet[Tweet], id: int) -> QuerySet[Tweet]:
-    """One condition for all three meanings would make PostgreSQL read the table."""
+    """Matches the id as an author's, or else as a tweet's or a parent's.
+
+    One condition for all three would make PostgreSQL read the whole table.
+    """
     if newest_of(Tweet.objects.all(), "user_id", id).first():
         return newest_of(queryset, "user_id", id)
     reply_ids = select_replies(id).reverse().values_list("id", flat=True)[:MAX_ROWS]
@@ -232,8 +241,8 @@ class LikeAdmin(LargeTableAdmin):
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Like]:
         # PostgreSQL would turn NOT EXISTS into a join that reads all older tweets.
-        liked = Tweet.objects.filter(id=OuterRef("tweet_id")).values("visibility")
-        likes = Like.objects.alias(visibility=Coalesce(Subquery(liked), Value("")))
+        liked_tweet = Tweet.objects.filter(id=OuterRef("tweet_id")).values("visibility")
+        likes = Like.objects.alias(visibility=Coalesce(Subquery(liked_tweet), Value("")))
         return likes.exclude(visibility=MENTIONED).order_by("-id")
 
     def get_search_results(

@@ -1,4 +1,4 @@
-"""The visibility of a new tweet that names none."""
+"""The default visibility of a new tweet."""
 
 import orjson
 
@@ -12,14 +12,14 @@ from hydration.visibility import People
 def usual_visibility(
     user_id: int, *, parent: Tweet | None = None, author: People | None = None
 ) -> Visibility:
-    """Followers for a locked account, else public, and never wider than a reply's parent.
+    """Returns `followers` for a locked account, else `public`, but never wider than the parent.
 
-    `author` saves reading the user's profile again. Raises `Unavailable` if it is not known,
+    `author` saves reading the user's profile again. Raises `Unavailable` if the profile is unknown,
     because accounts is down.
     """
     users = (author or load_people([user_id], viewer_id=user_id)).users
     if user_id not in users:
         raise Unavailable("accounts is down: name the tweet's visibility, or try again later")
     json = users[user_id]  # None for an account that was just deleted
-    own = PUBLIC if json and not orjson.loads(json)["locked"] else FOLLOWERS
-    return narrowest(own, parent.visibility) if parent else own
+    visibility = PUBLIC if json and not orjson.loads(json)["locked"] else FOLLOWERS
+    return narrowest(visibility, parent.visibility) if parent else visibility

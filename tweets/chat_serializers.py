@@ -1,4 +1,4 @@
-"""The bodies and answers of the operations on chats, which the API calls conversations."""
+"""The requests and responses of the operations on chats, which the API calls conversations."""
 
 from typing import Any
 

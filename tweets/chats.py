@@ -1,7 +1,7 @@
 """Chats as one member sees them.
 
-Suspended and deleted members are left out with their tweets, but blocked ones stay. Tweets of muted
-members neither list a chat nor mark it unread, but the chat itself shows them.
+Suspended and deleted members are left out with their tweets, but blocked members stay. Tweets of
+muted members neither list a chat nor mark it unread, but the chat itself shows them.
 """
 
 import time
@@ -38,7 +38,7 @@ class _Chat(NamedTuple):
 
 def list_chats(viewer_id: int, *, bounds: Bounds, limit: int) -> Page[Json]:
     page = fill_page(
-        lambda key, asked: chats.list_memberships(viewer_id, before_id=key, limit=asked),
+        lambda key, count: chats.list_memberships(viewer_id, before_id=key, limit=count),
         lambda rows: [chat if chat.is_listed else None for chat in _read(rows, viewer_id)],
         bounds=bounds,
         limit=limit,
@@ -48,7 +48,7 @@ def list_chats(viewer_id: int, *, bounds: Bounds, limit: int) -> Page[Json]:
 
 
 def get_chat(chat_id: int, *, viewer_id: int) -> Json:
-    """Raises `NotFound` if the viewer is no member, or nothing is left of the chat."""
+    """Raises `NotFound` if the viewer is not a member, or nothing is left of the chat."""
     membership = chats.get_membership(chat_id, viewer_id)
     [chat] = _read([membership], viewer_id)
     if not (chat.users or chat.last_id):
@@ -57,7 +57,7 @@ def get_chat(chat_id: int, *, viewer_id: int) -> Json:
 
 
 def find_chat(user_ids: Collection[int], *, viewer_id: int) -> Json:
-    """The viewer's chat with these other users, which need not have a message yet."""
+    """Returns the viewer's chat with these other users, which need not have a message yet."""
     chat_id = chat_id_of([viewer_id, *user_ids])
     if membership := chats.find_membership(chat_id, viewer_id):
         [chat] = _read([membership], viewer_id)
@@ -69,34 +69,39 @@ def find_chat(user_ids: Collection[int], *, viewer_id: int) -> Json:
 
 
 def count_unread(viewer_id: int) -> int:
-    """Takes one query if all is read."""
+    """Counts the viewer's unread chats. It takes only one query if there are none."""
     rows = chats.list_memberships(viewer_id, limit=MAX_UNREAD, only_unread=True)
     return sum(chat.is_listed and chat.is_unread for chat in _read(rows, viewer_id))
 
 
 def _read(rows: Sequence[ChatMember], viewer_id: int) -> list[_Chat]:
-    """A tweet in a thread or chat that the viewer muted does not mark its chat."""
+    """Loads the chats. A tweet in a muted thread or chat does not make its chat unread."""
     if not rows:
         return []
-    found = list(_with_people(rows, viewer_id))
-    unread = [ThreadMute(chat.last_id, viewer_id) for chat in found if chat.is_unread]
-    muted = {mute.tweet_id for mute in selectors.find_thread_mutes(unread)}
-    return [chat._replace(is_unread=False) if chat.last_id in muted else chat for chat in found]
+    viewer_chats = list(_with_people(rows, viewer_id))
+    unread = [ThreadMute(chat.last_id, viewer_id) for chat in viewer_chats if chat.is_unread]
+    muted_ids = {mute.tweet_id for mute in selectors.find_thread_mutes(unread)}
+    return [
+        chat._replace(is_unread=False) if chat.last_id in muted_ids else chat
+        for chat in viewer_chats
+    ]
 
 
 def _with_people(rows: Sequence[ChatMember], viewer_id: int) -> Iterator[_Chat]:
-    written = chats.find_written([row.chat_id for row in rows])
-    ids = {id for members in written.values() for id in members} - {viewer_id}
+    written_ids = chats.find_written([row.chat_id for row in rows])
+    ids = {id for members in written_ids.values() for id in members} - {viewer_id}
     people = load_people(ids, viewer_id=viewer_id)
     if not ids <= people.users.keys() & people.relations.keys():
         raise Unavailable("accounts is down: try again later")
     now = time.time()
-    shown = {id for id in ids if not people.is_gone(id)}
-    unmuted = {id for id in shown if people.is_blocked(id) or people.left_out_until([id]) <= now}
+    visible_ids = {id for id in ids if not people.is_gone(id)}
+    unmuted_ids = {
+        id for id in visible_ids if people.is_blocked(id) or people.left_out_until([id]) <= now
+    }
     for row in rows:
-        members = written[row.chat_id]
-        last_id = max([row.written_id, *(members[id] for id in members if id in unmuted)])
-        users = [people.show(id) for id in members if id in shown]
+        members = written_ids[row.chat_id]
+        last_id = max([row.written_id, *(members[id] for id in members if id in unmuted_ids)])
+        users = [people.show(id) for id in members if id in visible_ids]
         is_listed, is_unread = last_id > row.hidden_up_to, last_id > row.read_up_to
         yield _Chat(row.chat_id, users, last_id, is_listed, is_unread)
 
@@ -109,18 +114,18 @@ def _add_contacts(chat: _Chat, other_ids: Collection[int], viewer_id: int) -> Js
     }
 
 
-def _show(found: Sequence[_Chat], viewer_id: int) -> list[Json]:
-    tweets = selectors.get_readable([chat.last_id for chat in found], viewer_id=viewer_id)
+def _show(viewer_chats: Sequence[_Chat], viewer_id: int) -> list[Json]:
+    tweets = selectors.get_readable([chat.last_id for chat in viewer_chats], viewer_id=viewer_id)
     hydrated = show(tweets, viewer_id=viewer_id, get_tweets=selectors.get_tweets)
-    last = {one.tweet_id: orjson.loads(one.json) for one in hydrated}
-    muted = chats.find_muted([chat.id for chat in found], viewer_id)
+    last_tweets = {tweet.tweet_id: orjson.loads(tweet.json) for tweet in hydrated}
+    muted_ids = chats.find_muted([chat.id for chat in viewer_chats], viewer_id)
     return [
         {
             "id": str(chat.id),
             "users": list(map(orjson.loads, chat.users)),
             "unread": chat.is_unread,
-            "muted": chat.id in muted,
-            "last_tweet": last.get(chat.last_id),
+            "muted": chat.id in muted_ids,
+            "last_tweet": last_tweets.get(chat.last_id),
         }
-        for chat in found
+        for chat in viewer_chats
     ]

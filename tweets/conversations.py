@@ -1,4 +1,4 @@
-"""A tweet with the replies to its replies. The number of queries grows with the depth alone."""
+"""Builds the tree of replies below a tweet. The number of queries grows only with the depth."""
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
@@ -21,7 +21,7 @@ from tweets.selectors.threads import Place
 
 Sort = Literal["oldest", "newest", "top"]
 
-# Deeper replies fill a page up to this many tweets. A page that is full gets some, too.
+# Deeper replies fill a page up to this many tweets. Even a full page gets a minimum of them.
 _FULL = 24
 _LEAST_DEEPER = 10
 _MOST_COUNTED = 1000
@@ -33,24 +33,26 @@ def read_conversation(
 ) -> Json:
     """Raises `NotFound` if the viewer may not see the tweet."""
     ancestors = conversations.find_ancestors_with_gaps(tweet)
-    shown = _show_top(tweet, read_entries([tweet.entry_id, *ancestors.ids], viewer_id), viewer_id)
+    top_tweets = _show_top(
+        tweet, read_entries([tweet.entry_id, *ancestors.ids], viewer_id), viewer_id
+    )
 
     gaps = conversations.find_gaps(tweet)
-    part_ids = conversations.find_parts(tweet, gaps)
-    find = partial(find_replies, gaps.add_to([tweet.id]), sort=sort, without=part_ids)
+    post_ids = conversations.find_parts(tweet, gaps)
+    find = partial(find_replies, gaps.add_to([tweet.id]), sort=sort, without=post_ids)
     page = read_page(find, viewer_id=viewer_id, context="threads", cursor=cursor, limit=limit)
 
     tree = _Tree(tweet.id, gaps, viewer_id)
-    level = tree.add_parts(part_ids) if cursor is None else []
+    level = tree.add_parts(post_ids) if cursor is None else []
     level += [tree.add(orjson.loads(json)) for json in page.items]
-    room = max(_FULL - len(page.items), _LEAST_DEEPER)
+    capacity = max(_FULL - len(page.items), _LEAST_DEEPER)
     for _ in range(depth - 1):
-        level = tree.add_replies(level, room)
-        room -= len(level)
+        level = tree.add_replies(level, capacity)
+        capacity -= len(level)
     tree.count_more()
     return {
-        "tweet": shown[tweet.id],
-        "ancestors": [shown.get(id) for id in ancestors.ids],
+        "tweet": top_tweets[tweet.id],
+        "ancestors": [top_tweets.get(id) for id in ancestors.ids],
         "ancestors_more": ancestors.has_more,
         "replies": tree.replies,
         "more": 0 if page.next is None else len(find(page.next, _MOST_COUNTED)),
@@ -59,7 +61,7 @@ def read_conversation(
 
 
 def read_context(tweet: Place, *, viewer_id: int | None) -> Json:
-    """The visible ancestors, and the descendants as one list, depth first.
+    """Returns the visible ancestors, and the descendants as one list, depth first.
 
     As in `read_conversation`, a reply that the viewer may not see hides its branch.
     """
@@ -67,32 +69,32 @@ def read_context(tweet: Place, *, viewer_id: int | None) -> Json:
     gaps = conversations.find_gaps(tweet)
     replies = conversations.list_descendants(tweet.id, gaps, limit=MAX_DESCENDANTS)
     top_ids = [tweet.entry_id, *ancestors.ids]
-    found = read_entries([*top_ids, *(reply.id for reply in replies)], viewer_id)
-    top = [entry for entry in found if entry.entry_id in top_ids]
-    shown = _show_top(tweet, top, viewer_id)
-    visible = _keep_visible(found[len(top) :], viewer_id, may_hide=True)
+    entries = read_entries([*top_ids, *(reply.id for reply in replies)], viewer_id)
+    top = [entry for entry in entries if entry.entry_id in top_ids]
+    top_tweets = _show_top(tweet, top, viewer_id)
+    visible_replies = _keep_visible(entries[len(top) :], viewer_id, may_hide=True)
 
-    below: defaultdict[int, list[int]] = defaultdict(list)
+    children: defaultdict[int, list[int]] = defaultdict(list)
     for reply in replies:
-        if reply.id in visible:
-            below[gaps.skip(reply.parent_id)].append(reply.id)
+        if reply.id in visible_replies:
+            children[gaps.skip(reply.parent_id)].append(reply.id)
 
-    descendants, waiting = [], below[tweet.id][::-1]
-    while waiting:
-        descendants.append(visible[id := waiting.pop()])
-        waiting += reversed(below[id])
+    descendants, stack = [], children[tweet.id][::-1]
+    while stack:
+        descendants.append(visible_replies[id := stack.pop()])
+        stack += reversed(children[id])
     return {
-        "ancestors": [shown[id] for id in ancestors.ids if id in shown],
+        "ancestors": [top_tweets[id] for id in ancestors.ids if id in top_tweets],
         "descendants": descendants,
     }
 
 
-def _show_top(tweet: Place, found: list[HydratedTweet], viewer_id: int | None) -> dict[int, Json]:
+def _show_top(tweet: Place, entries: list[HydratedTweet], viewer_id: int | None) -> dict[int, Json]:
     """Keeps the tweet and its visible ancestors. Raises `NotFound` unless the tweet is visible."""
-    shown = _keep_visible(reveal_kept(found, viewer_id), viewer_id, may_hide=False)
-    if tweet.id not in shown:
+    top_tweets = _keep_visible(reveal_kept(entries, viewer_id), viewer_id, may_hide=False)
+    if tweet.id not in top_tweets:
         raise no_such("tweet")
-    return shown
+    return top_tweets
 
 
 def find_replies(
@@ -103,12 +105,12 @@ def find_replies(
     sort: Sort,
     without: Collection[int] = (),
 ) -> list[Listed]:
-    asked = limit + len(without)
+    fetch_limit = limit + len(without)
     if sort == "top":
-        rows = listings.top_replies_to(parent_ids, key, asked)
+        rows = listings.top_replies_to(parent_ids, key, fetch_limit)
     else:
         replies = conversations.list_replies(
-            parent_ids, each=asked, key=key, newest_first=sort == "newest"
+            parent_ids, each=fetch_limit, key=key, newest_first=sort == "newest"
         )
         rows = [Listed(reply.id, reply.id) for reply in replies]
     return [row for row in rows if row.entry_id not in without][:limit]
@@ -121,14 +123,15 @@ def _read(
 
 
 def _keep_visible(
-    found: list[HydratedTweet], viewer_id: int | None, *, may_hide: bool
+    entries: list[HydratedTweet], viewer_id: int | None, *, may_hide: bool
 ) -> dict[int, Json]:
-    """The tweets that the viewer may see, by id, in the given order.
+    """Returns the tweets that the viewer may see, by id, in the given order.
 
-    Muted words hide only others' replies: a thread can't be read without the rest, which they fold.
+    Muted words hide only other users' replies. They fold the remaining tweets, without which a
+    thread can't be read.
     """
-    found = apply_filters(found, "threads", viewer_id=viewer_id, may_hide=may_hide)
-    return {tweet.tweet_id: orjson.loads(tweet.json) for tweet in found if tweet.is_visible}
+    entries = apply_filters(entries, "threads", viewer_id=viewer_id, may_hide=may_hide)
+    return {tweet.tweet_id: orjson.loads(tweet.json) for tweet in entries if tweet.is_visible}
 
 
 class _Tree:
@@ -138,48 +141,52 @@ class _Tree:
         self.replies: list[Json] = []
         self._gaps = gaps
         self._viewer_id = viewer_id
-        self._below = {tweet_id: self.replies}
-        self._shown: dict[int, Json] = {}
+        self._children = {tweet_id: self.replies}
+        self._replies_by_id: dict[int, Json] = {}
         self._hidden: list[Reply] = []
 
     def add(self, reply: Json) -> int:
         id = int(reply["id"])
-        self._below[self._above(reply)].append(reply)
-        self._below[id] = reply["replies"] = []
-        self._shown[id] = reply
+        self._children[self._above(reply)].append(reply)
+        self._children[id] = reply["replies"] = []
+        self._replies_by_id[id] = reply
         return id
 
-    def add_parts(self, part_ids: Sequence[int]) -> list[int]:
-        """Returns the last part in reading order, if any: its replies interrupt no other part."""
-        for part in _read(part_ids, self._viewer_id).values():
-            if self._above(part) in self._below:
-                self.add(part)
-        last, below = [], self.replies
-        while below:
-            last, below = [int(below[-1]["id"])], below[-1]["replies"]
+    def add_parts(self, post_ids: Sequence[int]) -> list[int]:
+        """Adds the further posts of the author's thread.
+
+        Returns the last post in reading order, if any, because only its replies do not interrupt
+        the thread.
+        """
+        for post in _read(post_ids, self._viewer_id).values():
+            if self._above(post) in self._children:
+                self.add(post)
+        last, children = [], self.replies
+        while children:
+            last, children = [int(children[-1]["id"])], children[-1]["replies"]
         return last
 
-    def add_replies(self, parent_ids: Sequence[int], room: int) -> list[int]:
-        """Adds the oldest replies. Parents take turns, so that one cannot use all the room."""
-        asked = 2 * room  # some may be hidden
+    def add_replies(self, parent_ids: Sequence[int], capacity: int) -> list[int]:
+        """Adds the oldest replies. Parents take turns, so that no parent uses all the capacity."""
+        fetch_limit = 2 * capacity  # some may be hidden
         by_parent: dict[int, list[Reply]] = {id: [] for id in parent_ids}
-        for row in conversations.list_replies(self._gaps.add_to(parent_ids), each=asked):
+        for row in conversations.list_replies(self._gaps.add_to(parent_ids), each=fetch_limit):
             by_parent[self._gaps.skip(row.parent_id)].append(row)
-        rows = [row for row in chain(*zip_longest(*by_parent.values())) if row][:asked]
-        visible = _read([row.id for row in rows], self._viewer_id, may_hide=True)
-        self._hidden += [row for row in rows if row.id not in visible]
-        return [self.add(reply) for reply in list(visible.values())[:room]]
+        rows = [row for row in chain(*zip_longest(*by_parent.values())) if row][:fetch_limit]
+        visible_replies = _read([row.id for row in rows], self._viewer_id, may_hide=True)
+        self._hidden += [row for row in rows if row.id not in visible_replies]
+        return [self.add(reply) for reply in list(visible_replies.values())[:capacity]]
 
     def count_more(self) -> None:
         """Sets each reply's `more`. `num_replies` lacks the replies below gaps."""
-        others: defaultdict[int, int] = defaultdict(int)
-        gap_ids = set(self._gaps.add_to(self._shown)).difference(self._shown)
+        corrections: defaultdict[int, int] = defaultdict(int)
+        gap_ids = set(self._gaps.add_to(self._replies_by_id)).difference(self._replies_by_id)
         for row in conversations.list_replies(gap_ids, each=conversations.MAX_PARTS):
-            others[self._gaps.skip(row.parent_id)] += 1
+            corrections[self._gaps.skip(row.parent_id)] += 1
         for row in self._hidden:
-            others[self._gaps.skip(row.parent_id)] -= 1
-        for id, reply in self._shown.items():
-            reply["more"] = max(reply["num_replies"] + others[id] - len(reply["replies"]), 0)
+            corrections[self._gaps.skip(row.parent_id)] -= 1
+        for id, reply in self._replies_by_id.items():
+            reply["more"] = max(reply["num_replies"] + corrections[id] - len(reply["replies"]), 0)
 
     def _above(self, reply: Json) -> int:
         return self._gaps.skip(int(reply["parent_id"]))

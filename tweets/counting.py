@@ -1,4 +1,6 @@
-"""How events change `num_tweets` and `last_tweeted_on` in accounts. Messages do not count."""
+"""How events change `num_tweets` and `last_tweeted_on` in accounts. Direct messages do not
+count.
+"""
 
 from collections.abc import Iterable
 
@@ -10,9 +12,10 @@ Counted = TweetCreated | TweetDeleted | TweetImported
 
 
 def increments_of(events: Iterable[Counted]) -> list[TweetIncrement]:
-    """The idempotency key is the event's, so a repeated event counts once, in any order and batch.
+    """Builds an increment for each event. Its idempotency key comes from the event, so a repeated
+    event counts once, in any order and batch.
 
-    An event that changes nothing gets no increment, because `IncrementTweets` takes 0 for 1.
+    An event that changes nothing gets no increment, because `IncrementTweets` treats 0 as 1.
     """
     return [
         TweetIncrement(

@@ -1,4 +1,4 @@
-"""The bodies and answers of threads and drafts."""
+"""The requests and responses of threads and drafts."""
 
 from typing import Any, get_args
 
@@ -19,7 +19,7 @@ _TIME = "a time with its zone within two years, such as 2027-03-01T09:00:00+01:0
 
 
 class TimeField(TextField):
-    """Gives the time's text in UTC, with milliseconds."""
+    """Normalizes a time to text in UTC, with milliseconds."""
 
     default_error_messages = {  # noqa: RUF012
         "invalid": "must be a time with its zone, such as 2027-03-01T09:00:00Z"
@@ -65,17 +65,19 @@ class ThreadBody(StrictSerializer):
     recipient_ids = recipients_field()
 
     def to_internal_value(self, data: Any) -> Any:
-        """Names the errors of a part as `tweets.services.threads.naming_part` does."""
+        """Names the errors of a post as `tweets.services.threads.naming_part` does."""
         try:
             return super().to_internal_value(data)
         except serializers.ValidationError as error:
-            found: Any = error.detail
-            if isinstance(found.get("parts"), dict):
-                for index, of_part in found.pop("parts").items():
-                    if isinstance(of_part, dict):
-                        found |= {f"parts[{index}].{name}": of_part[name] for name in of_part}
+            errors: Any = error.detail
+            if isinstance(errors.get("parts"), dict):
+                for index, post_errors in errors.pop("parts").items():
+                    if isinstance(post_errors, dict):
+                        errors |= {
+                            f"parts[{index}].{name}": post_errors[name] for name in post_errors
+                        }
                     else:
-                        found[f"parts[{index}]"] = of_part
+                        errors[f"parts[{index}]"] = post_errors
             raise
 
 

@@ -31,7 +31,7 @@ from tweets.models import Tweet
 
 MAX_MENTIONS = 50
 
-# Most contents have no sign of a hashtag, and neither the dot nor the slashes of a link.
+# Most tweets have no hash sign, and neither the dot nor the slashes of a link.
 _SIGN = re.compile(r"[#＃]|\.\w|://")  # noqa: RUF001 a sign of East Asian keyboards
 _MAY_BE_LINK = re.compile(r"\.\w|://")
 
@@ -61,17 +61,17 @@ def has_link(content: str) -> bool:
 
 
 def find_tags(content: str, visibility: str) -> list[str]:
-    """The folded hashtags whose pages show the tweet."""
+    """Returns the folded hashtags whose pages show the tweet."""
     return hashtags(content) if visibility == PUBLIC else []
 
 
 def resolve_mentions(
     content: str, *, author_id: int, visibility: str = PUBLIC, earlier: Sequence[Mention] = ()
 ) -> tuple[Mention, ...]:
-    """The mentions of accounts that exist and neither block the author nor are blocked.
+    """Returns the mentions of accounts that exist and neither block the author nor are blocked.
 
     In a tweet for everyone, `@dr.no` names `dr` if no account has ever been `dr.no`. In other
-    tweets a mention makes a reader, so only the whole word counts. A handle of another host
+    tweets a mention grants access, so only the whole word counts. A handle of another host
     mentions nobody.
 
     A name among the `earlier` mentions still means the same account, even one that is renamed,
@@ -82,41 +82,44 @@ def resolve_mentions(
         return ()
     owners = accounts.find_owners(_names_in(candidates))
     people = load_people({user.id for user in owners.values() if user}, viewer_id=author_id)
-    linked: dict[str, _Link] = {
+    targets: dict[str, _Link] = {
         name: (user.id, user.username) if user and people.may_see(None, author_id=user.id) else None
         for name, user in owners.items()
     }
-    linked |= {one.username.lower(): (one.user_id, one.username) for one in earlier}
-    return _link(candidates, linked)
+    targets |= {
+        mention.username.lower(): (mention.user_id, mention.username) for mention in earlier
+    }
+    return _link(candidates, targets)
 
 
-def resolve_late(written: Collection[Tweet]) -> dict[int, tuple[Mention, ...]]:
-    """The mentions of tweets that were written without them, by tweet, in a few calls for all.
+def resolve_late(tweets: Collection[Tweet]) -> dict[int, tuple[Mention, ...]]:
+    """Returns the mentions of tweets that were written without them, by tweet, in a few calls for
+    all.
 
-    As `resolve_mentions`, but a name means an account that is older than the tweet: nobody who took
-    over a name was mentioned. Tweets without mentions are left out.
+    It works like `resolve_mentions`, but a name means an account that is older than the tweet:
+    nobody who took over a name was mentioned. Tweets without mentions are left out.
     """
     candidates = {
-        tweet.id: _find_candidates(tweet.content, is_restricted=False) for tweet in written
+        tweet.id: _find_candidates(tweet.content, is_restricted=False) for tweet in tweets
     }
-    names = {tweet.id: _names_in(candidates[tweet.id]) for tweet in written}
+    names = {tweet.id: _names_in(candidates[tweet.id]) for tweet in tweets}
     owners = accounts.find_owners(set().union(*names.values()))
-    meant = {
-        tweet: [user for name in names[tweet.id] if (user := owners.get(name))] for tweet in written
+    named_users = {
+        tweet: [user for name in names[tweet.id] if (user := owners.get(name))] for tweet in tweets
     }
-    pairs = {(tweet.user_id, user.id) for tweet, users in meant.items() for user in users}
-    blocked = accounts.find_relations(pairs, facts=["blocking", "blocked_by"])
-    found = {}
-    for tweet, users in meant.items():
+    pairs = {(tweet.user_id, user.id) for tweet, users in named_users.items() for user in users}
+    blocks = accounts.find_relations(pairs, facts=["blocking", "blocked_by"])
+    mentions_by_tweet = {}
+    for tweet, users in named_users.items():
         withheld = (name for name in names[tweet.id] if name in owners and not owners[name])
-        linked: dict[str, _Link] = dict.fromkeys(withheld)
+        targets: dict[str, _Link] = dict.fromkeys(withheld)
         for user in users:
             if user.id < tweet.id:
-                is_blocked = (tweet.user_id, user.id) in blocked
-                linked[user.username.lower()] = None if is_blocked else (user.id, user.username)
-        if mentions := _link(candidates[tweet.id], linked):
-            found[tweet.id] = mentions
-    return found
+                is_blocked = (tweet.user_id, user.id) in blocks
+                targets[user.username.lower()] = None if is_blocked else (user.id, user.username)
+        if mentions := _link(candidates[tweet.id], targets):
+            mentions_by_tweet[tweet.id] = mentions
+    return mentions_by_tweet
 
 
 def _find_candidates(content: str, *, is_restricted: bool) -> list[_Candidate]:
@@ -136,24 +139,24 @@ def _names_in(candidates: Iterable[_Candidate]) -> set[str]:
     return {name for _, names in candidates for name in names}
 
 
-def _link(candidates: Iterable[_Candidate], linked: Mapping[str, _Link]) -> tuple[Mention, ...]:
-    """The mentions of the `linked` accounts, which are by name in lower case."""
-    found = []
+def _link(candidates: Iterable[_Candidate], targets: Mapping[str, _Link]) -> tuple[Mention, ...]:
+    """Builds the mentions of the accounts in `targets`, whose keys are lower-case usernames."""
+    mentions = []
     for word, names in candidates:
-        name = next((name for name in names if name in linked), "")
-        if link := linked.get(name):
-            user_id, username = link
+        name = next((name for name in names if name in targets), "")
+        if target := targets.get(name):
+            user_id, username = target
             end = word.end if word.host else word.start + 1 + len(name)
-            found.append(Mention(user_id=user_id, username=username, start=word.start, end=end))
-    return tuple(found)
+            mentions.append(Mention(user_id=user_id, username=username, start=word.start, end=end))
+    return tuple(mentions)
 
 
 def dump_mentions(mentions: Sequence[Mention]) -> str:
-    """The form in which a row stores them; empty without mentions."""
+    """Serializes mentions for a row. The result is empty without mentions."""
     stored = [asdict(mention) | {"user_id": str(mention.user_id)} for mention in mentions]
     return orjson.dumps(stored).decode() if stored else ""
 
 
 def load_mentions(stored: str) -> tuple[Mention, ...]:
-    found = orjson.loads(stored) if stored else ()
-    return tuple(Mention(**one | {"user_id": int(one["user_id"])}) for one in found)
+    items = orjson.loads(stored) if stored else ()
+    return tuple(Mention(**item | {"user_id": int(item["user_id"])}) for item in items)

@@ -1,4 +1,4 @@
-"""Makes the events that say what somebody wrote.
+"""Builds the events of new tweets and reposts.
 
 Posting, the demo data and `manage.py audit --repair` call these functions, so an event that is
 published again equals the first one.
@@ -58,7 +58,7 @@ class Written(Protocol):
 
 
 def tweet_created(tweet: Written, mentions: Iterable[Mention]) -> TweetCreated:
-    """A row has its media, its poll and its preview as JSON."""
+    """Builds the event from a record, or from a row, whose media, poll and preview are JSON."""
     attachments = media.load(tweet.media) if isinstance(tweet.media, str) else tweet.media
     return TweetCreated(
         id=tweet.id,
@@ -70,7 +70,8 @@ def tweet_created(tweet: Written, mentions: Iterable[Mention]) -> TweetCreated:
         quote_of=tweet.quote_of,
         quote_user_id=tweet.quote_user_id,
         visibility=tweet.visibility,
-        mentioned_ids=tweet.addressed_ids or tuple(sorted({one.user_id for one in mentions})),
+        mentioned_ids=tweet.addressed_ids
+        or tuple(sorted({mention.user_id for mention in mentions})),
         language=tweet.language,
         has=list_parts(
             has_link=has_link(tweet.content), media=attachments, has_poll=bool(tweet.poll)

@@ -33,16 +33,16 @@ from messaging.worker import Handler, Worker
 from tweets import services
 from tweets.counting import Counted, increments_of
 
-# The batches of a deleted account's or tweet's rows that one message deletes. The next message
-# waits behind their events, so no other event finds more than these in front of it in any queue.
+# One message deletes this many batches of a deleted account's or tweet's rows. The next message
+# queues behind their events, so no other event ever waits for more batches than this.
 BATCHES = 2
 
 
 def count_created(events: Sequence[TweetCreated]) -> None:
     drop(Change(entries=_counting(events)))
     services.file_in_chats([event.id for event in events if event.visibility == MENTIONED])
-    without_account = _count(events)
-    services.remove_tweets([event.id for event in events if event.user_id in without_account])
+    deleted_user_ids = _count(events)
+    services.remove_tweets([event.id for event in events if event.user_id in deleted_user_ids])
     services.announce_links([event.id for event in events if "link" in event.has])
 
 
@@ -93,7 +93,7 @@ def check_voted(events: Sequence[PollVoted]) -> None:
 
 
 def store_previews(events: Sequence[LinkPreviewed]) -> None:
-    """One by one, because of two for the same tweet, either may be that of its present link."""
+    """Stores previews one by one, because any of a tweet's previews may match its current link."""
     for event in events:
         services.store_previews({event.tweet_id: link_previews.load(event.preview)})
 
@@ -103,7 +103,7 @@ def drop_changed(events: Sequence[PollEnded] | Sequence[PreviewChanged]) -> None
 
 
 def drop_liked(events: Sequence[TweetLiked | TweetUnliked | PollVoted]) -> None:
-    """Repeats the writer's drop from the cache, in case the writer died before it."""
+    """Repeats the writer's cache invalidation, in case the writer died before it."""
     for event in events:
         drop(Change(entries=[event.tweet_id], viewer=event.user_id))
 
@@ -121,7 +121,7 @@ def drop_marks(events: Sequence[MarksChanged]) -> None:
 
 
 def refresh_pictures(events: Sequence[MediaChanged]) -> None:
-    """Also those of profiles, because accounts has no worker."""
+    """Refreshes the media of tweets, and also profile images, because accounts has no worker."""
     services.refresh_media({id for event in events if event.purpose == "tweet" for id in event.ids})
     accounts.refresh_pictures({event.user_id for event in events if event.purpose != "tweet"})
 
@@ -132,26 +132,28 @@ def _remove(user_ids: Sequence[int]) -> None:
     Other messages do not wait for a large account, and a crash repeats little work.
     """
     batches = BATCHES
-    left = list(user_ids)
-    while left and batches:
-        if services.remove_user_batch(left[0]) or accounts.remove_follows(user_id=left[0]):
+    remaining_ids = list(user_ids)
+    while remaining_ids and batches:
+        if services.remove_user_batch(remaining_ids[0]) or accounts.remove_follows(
+            user_id=remaining_ids[0]
+        ):
             batches -= 1
         else:
-            left.pop(0)
-    if left:
-        services.publish_next_removals(left)
+            remaining_ids.pop(0)
+    if remaining_ids:
+        services.publish_next_removals(remaining_ids)
 
 
 def _counting(events: Sequence[TweetCreated] | Sequence[TweetDeleted]) -> list[int]:
-    """The tweets whose counters of replies and quotes changed."""
-    counting = (id for event in events for id in (event.parent_id, event.quote_of))
-    return [id for id in counting if id is not None]
+    """Returns the tweets whose counters of replies and quotes changed."""
+    ids = (id for event in events for id in (event.parent_id, event.quote_of))
+    return [id for id in ids if id is not None]
 
 
 def _without_account(
     events: Sequence[TweetLiked | TweetReposted | PollVoted],
 ) -> dict[int, list[int]]:
-    """The ids of the events' tweets by user, for users whose account is deleted."""
+    """Returns the ids of the events' tweets by user, for users whose account is deleted."""
     deleted = accounts.find_deleted({event.user_id for event in events})
     return {
         user_id: [event.tweet_id for event in events if event.user_id == user_id]
@@ -162,8 +164,10 @@ def _without_account(
 def _count(events: Sequence[Counted]) -> set[int]:
     """Counts the events in accounts. Returns the authors whose account is deleted."""
     increments = increments_of(events)
-    uncounted = {event.user_id for event in events} - {one.user_id for one in increments}
-    return accounts.increment_tweets(increments) | accounts.find_deleted(uncounted)
+    uncounted_ids = {event.user_id for event in events} - {
+        increment.user_id for increment in increments
+    }
+    return accounts.increment_tweets(increments) | accounts.find_deleted(uncounted_ids)
 
 
 HANDLERS: dict[str, Handler] = {

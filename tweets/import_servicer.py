@@ -40,14 +40,14 @@ class ImportServicer:
         self, request: pb.FindImportedReq, context: grpc.ServicerContext
     ) -> pb.FindImportedRes:
         check_size("keys", request.keys)
-        known = origins.find_known(
+        ids_by_key = origins.find_known(
             [*map(_read_key, request.keys)], user_id=require_id(request.user_id, "user")
         )
-        existing = origins.describe_known(known)
+        known_tweets = origins.describe_known(ids_by_key)
         return pb.FindImportedRes(
-            keys=list(known),
-            without_pictures=[tweet.key for tweet in existing if not tweet.media_ids],
-            tweets=map(KNOWN.to_proto, existing),
+            keys=list(ids_by_key),
+            without_pictures=[tweet.key for tweet in known_tweets if not tweet.media_ids],
+            tweets=map(KNOWN.to_proto, known_tweets),
         )
 
     def ImportBookmarks(
@@ -59,7 +59,7 @@ class ImportServicer:
         if len(folders) != len(request.tweet_ids):
             raise Malformed("folders: must be as many as tweet_ids")
         bookmarks = zip(request.tweet_ids, folders, strict=True)
-        return pb.ImportBookmarksRes(refusals=[_bookmark(*one, user_id) for one in bookmarks])
+        return pb.ImportBookmarksRes(refusals=[_bookmark(*pair, user_id) for pair in bookmarks])
 
 
 def _bookmark(tweet_id: str, folder: str, user_id: int) -> str:

@@ -10,7 +10,7 @@ MAX_LENGTH = 280
 
 
 def check_content(content: str, *, may_be_empty: bool = False, is_addressed: bool = False) -> str:
-    """The content without white space around it. Raises `Invalid`.
+    """Returns the content without white space around it. Raises `Invalid`.
 
     A message with stored recipients may be longer, and each of its characters counts as one.
     """

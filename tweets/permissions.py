@@ -1,7 +1,7 @@
 """The rules for acting on tweets.
 
-Callers check first whether the user may see the tweet (`hydration.visibility`): nobody can act on
-another one.
+Callers check first whether the user may see the tweet (`hydration.visibility`): nobody can act on a
+hidden tweet.
 """
 
 from collections.abc import Container, Mapping
@@ -29,14 +29,14 @@ def delete_tweet(*, user_id: int, author_id: int) -> Decision:
 
 @Rule
 def add_first_media(*, is_marked_by_moderator: bool) -> Decision:
-    """The mark would then veil the media, and no longer the text."""
+    """Refuses media under a moderator's mark, which would then hide the media and not the text."""
     problem = "a moderator marked this text as sensitive, so you cannot add media to it"
     return not is_marked_by_moderator or Forbidden(problem)
 
 
 @Rule
 def unmark_sensitive(*, by_moderator: bool) -> Decision:
-    """Authors remove only their own mark."""
+    """Lets authors remove their own mark, but not a moderator's."""
     problem = "was set by a moderator; you can appeal against that in the settings"
     return not by_moderator or Forbidden.of_field("sensitive", problem)
 
@@ -48,7 +48,7 @@ def edit_tweet(*, user_id: int, author_id: int) -> Decision:
 
 @Rule
 def edit_message(*, is_under_block: bool) -> Decision:
-    """A recipient may need the message as evidence."""
+    """Refuses edits under a block, because a recipient may need the message as evidence."""
     problem = "this message can no longer be changed, but you can delete it"
     return not is_under_block or Forbidden(problem)
 
@@ -63,7 +63,7 @@ def send_message(*, recipient: Contact, has_written: bool) -> Decision:
 
 @Rule
 def use_draft(*, user_id: int, author_id: int) -> Decision:
-    """Read, change, post or delete it. Others don't learn that it exists."""
+    """Lets only the author read, change, post or delete a draft, or learn that it exists."""
     return user_id == author_id or no_such("draft")
 
 
@@ -84,7 +84,7 @@ def pin_one_more(*, num_pinned: int, limit: int) -> Decision:
 
 @Rule
 def share_tweet(*, user_id: int, author_id: int, visibility: Visibility) -> Decision:
-    """Repost or quote it, which shows it to one's own followers."""
+    """Decides whether a user may repost or quote a tweet, which shows it to their followers."""
     if visibility in (PUBLIC, UNLISTED):
         return True
     if user_id == author_id and visibility == FOLLOWERS:

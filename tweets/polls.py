@@ -1,4 +1,4 @@
-"""The rules of a poll: how it starts, takes a vote, and changes. Nothing here reads or writes."""
+"""The rules of a poll: how it starts, takes a vote, and changes. Nothing here does I/O."""
 
 from collections.abc import Collection
 from dataclasses import replace
@@ -20,33 +20,33 @@ class AskedPoll(TypedDict, total=False):
     hide_totals: bool
 
 
-def start_poll(asked: AskedPoll) -> Poll:
+def start_poll(request: AskedPoll) -> Poll:
     return Poll(
-        options=tuple(asked["options"]),
-        votes=(0,) * len(asked["options"]),
-        expires_at=_after(asked.get("expires_in", USUAL_SECONDS)),
-        multiple=asked.get("multiple", False),
-        hide_totals=asked.get("hide_totals", False),
+        options=tuple(request["options"]),
+        votes=(0,) * len(request["options"]),
+        expires_at=_after(request.get("expires_in", USUAL_SECONDS)),
+        multiple=request.get("multiple", False),
+        hide_totals=request.get("hide_totals", False),
     )
 
 
-def change_poll(poll: Poll | None, asked: AskedPoll) -> Poll:
-    """Fields that the request lacks stay. Any change but that of the time resets the votes."""
+def change_poll(poll: Poll | None, request: AskedPoll) -> Poll:
+    """Applies an edit, keeping omitted fields. Any change except the expiry resets the votes."""
     if poll is None:
         raise Invalid.of_field("poll", "the tweet has no poll; post a new tweet with one")
-    changed = replace(
+    new_poll = replace(
         poll,
-        options=tuple(asked["options"]),
-        multiple=asked.get("multiple", poll.multiple),
-        hide_totals=asked.get("hide_totals", poll.hide_totals),
+        options=tuple(request["options"]),
+        multiple=request.get("multiple", poll.multiple),
+        hide_totals=request.get("hide_totals", poll.hide_totals),
     )
-    if changed != poll:
-        changed = reset_poll(changed)
-    if "expires_in" in asked:
-        changed = replace(changed, expires_at=_after(asked["expires_in"]))
-    if changed != poll and is_over(poll):
+    if new_poll != poll:
+        new_poll = reset_poll(new_poll)
+    if "expires_in" in request:
+        new_poll = replace(new_poll, expires_at=_after(request["expires_in"]))
+    if new_poll != poll and is_over(poll):
         raise Invalid.of_field("poll", "has ended, so it cannot be changed")
-    return changed
+    return new_poll
 
 
 def reset_poll(poll: Poll) -> Poll:
@@ -54,7 +54,7 @@ def reset_poll(poll: Poll) -> Poll:
 
 
 def is_over(poll: Poll) -> bool:
-    """True from its time on, also before the relay has ended it."""
+    """Returns whether the poll has expired, even if the relay has not ended it yet."""
     return poll.ended or poll.expires_at <= timezone.now()
 
 

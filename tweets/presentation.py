@@ -26,46 +26,52 @@ from tweets.serializers import VERSION
 def show_one(
     message: str, tweet: Tweet | None, *, viewer_id: int, people: People | None = None
 ) -> bytes:
-    """Never as a repost. `people` saves reading those whom the caller has read."""
+    """Returns a message with the tweet, which is never shown as a repost.
+
+    `people` has the users that the caller has already loaded.
+    """
     if tweet is None:
         return b'{"message":%b,"tweet":null}' % orjson.dumps(message)
     if tweet.entry_id != tweet.id:
         tweet = replace(tweet, entry_id=tweet.id, reposted_by_id=None)
-    [shown] = _show([tweet], viewer_id, people)
-    return b'{"message":%b,"tweet":%b}' % (orjson.dumps(message), shown.json)
+    [hydrated_tweet] = _show([tweet], viewer_id, people)
+    return b'{"message":%b,"tweet":%b}' % (orjson.dumps(message), hydrated_tweet.json)
 
 
 def show_posted(ids: Sequence[int], *, viewer_id: int) -> bytes:
-    """The parts of the viewer's new thread."""
-    shown = _show(selectors.get_tweets(ids, viewer_id=viewer_id), viewer_id)
-    return b'{"message":"tweets created","tweets":%b}' % join([one.json for one in shown])
+    """Returns the response with the posts of the viewer's new thread."""
+    tweets = _show(selectors.get_tweets(ids, viewer_id=viewer_id), viewer_id)
+    return b'{"message":"tweets created","tweets":%b}' % join([tweet.json for tweet in tweets])
 
 
-def show_page(page: Page[bytes], **others: bytes) -> bytes:
-    """`others` are further fields, as JSON."""
-    fields = {name: orjson.Fragment(json) for name, json in others.items()}
+def show_page(page: Page[bytes], **extra_fields: bytes) -> bytes:
+    """Returns a page of tweets as JSON. The values of `extra_fields` must be JSON already."""
+    fields = {name: orjson.Fragment(json) for name, json in extra_fields.items()}
     return JoinedList("tweets", page.items, orjson.dumps(show_cursors(page) | fields))
 
 
-def show_own_page(page: TweetPage, **others: bytes) -> bytes:
-    """As `show_page`, for what the viewer marked or reposted. Hidden tweets are named, so that the
-    viewer can take back the mark.
+def show_own_page(page: TweetPage, **extra_fields: bytes) -> bytes:
+    """Works like `show_page`, for tweets that the viewer marked or reposted.
+
+    It adds the ids of hidden tweets, so that the viewer can remove their marks.
     """
-    return show_page(page, **others, unavailable=orjson.dumps(list(map(str, page.hidden))))
+    return show_page(page, **extra_fields, unavailable=orjson.dumps(list(map(str, page.hidden))))
 
 
 def show_thread(tweet: Place, replies: Page[bytes], *, viewer_id: int | None) -> bytes:
     """Raises `NotFound` if the viewer may not see the tweet. Ancestors that are hidden are null."""
     ancestors = selectors.find_ancestors(tweet)
-    found = selectors.reveal_kept(
+    tweets = selectors.reveal_kept(
         read_entries([tweet.entry_id, *ancestors.ids], viewer_id), viewer_id
     )
-    if not (found and found[0].entry_id == tweet.entry_id and found[0].is_visible):
+    if not (tweets and tweets[0].entry_id == tweet.entry_id and tweets[0].is_visible):
         raise no_such("tweet")
-    shown, *others = apply_filters(found, "threads", viewer_id=viewer_id, may_hide=False)
+    main_tweet, *ancestor_tweets = apply_filters(
+        tweets, "threads", viewer_id=viewer_id, may_hide=False
+    )
     return b'{"tweet":%b,"ancestors":%b,"ancestors_more":%b,"replies":%b,"next":%b}' % (
-        shown.json,
-        join([other.json if other.is_visible else b"null" for other in others]),
+        main_tweet.json,
+        join([ancestor.json if ancestor.is_visible else b"null" for ancestor in ancestor_tweets]),
         orjson.dumps(ancestors.has_more),
         join(replies.items),
         orjson.dumps(format_cursor(replies.next)),
@@ -73,11 +79,13 @@ def show_thread(tweet: Place, replies: Page[bytes], *, viewer_id: int | None) ->
 
 
 def show_versions(page: Page[Version]) -> Json:
-    mentioned = {one.user_id for version in page.items for one in version.entities.mentions}
-    people = load_people(mentioned, viewer_id=None)
+    mentioned_ids = {
+        mention.user_id for version in page.items for mention in version.entities.mentions
+    }
+    people = load_people(mentioned_ids, viewer_id=None)
     versions = [
-        shapes.show(VERSION, replace(one, entities=keep_current(one.entities, people)))
-        for one in page.items
+        shapes.show(VERSION, replace(version, entities=keep_current(version.entities, people)))
+        for version in page.items
     ]
     return {"versions": versions, "next": format_cursor(page.next)}
 

@@ -25,7 +25,7 @@ def chat_of(tweet: Tweet) -> int | None:
 
 
 def names(user_id: int) -> Q:
-    """The tweet or version stores the user as a recipient or a mention.
+    """Matches tweets or versions that store the user as a recipient or a mention.
 
     The only other recipient is the parent's author, whom stored recipients always include.
     """
@@ -33,14 +33,16 @@ def names(user_id: int) -> Q:
 
 
 def concerns(user_id: int | None) -> Q:
-    """The user is the author or a recipient of the tweet."""
+    """Matches tweets of which the user is the author or a recipient."""
     if user_id is None:
         return Q(pk__in=[])
     return Q(user_id=user_id) | Q(parent_user_id=user_id) | names(user_id)
 
 
 def addresses_viewer() -> Q:
-    """The viewer is a recipient. The parameters are `viewer_id` and those that `spell` returns."""
+    """Matches tweets addressed to the viewer. Its parameters are `viewer_id` and those of
+    `spell`.
+    """
     return Q(parent_user_id=Param("viewer_id")) | _names(Param("recipient"), Param("mention"))
 
 

@@ -31,9 +31,10 @@ OLDEST = timedelta(days=2)
 # Only the newest likes count, and the reposts among as many entries. This bounds the time on large
 # sites, to about half a second.
 _MOST_ROWS = 50_000
-# The tweets with the most people, among which those that may trend are sought.
+# Only this many of the most popular tweets are checked for whether they may trend.
 _CANDIDATES = 5000
-# Accounts is asked whether so many people of each leading tweet are limited or suspended.
+# Accounts is asked whether this many of the users who reacted to each leading tweet are limited or
+# suspended.
 _CHECKED_PEOPLE = 50
 _KEY = "trending-tweets"
 
@@ -67,10 +68,10 @@ class _Candidate(NamedTuple):
 
 
 def find(key: int | None, limit: int) -> list[Listed]:
-    """The tweets with the most people first. The key is a position, as in `top_replies_to`."""
-    first = key or 0
-    ids = once_a_minute(_KEY, calculate)[first : first + limit]
-    return [Listed(position, id) for position, id in enumerate(ids, start=first + 1)]
+    """Lists the most popular tweets first. The key is a position, as in `top_replies_to`."""
+    offset = key or 0
+    ids = once_a_minute(_KEY, calculate)[offset : offset + limit]
+    return [Listed(position, id) for position, id in enumerate(ids, start=offset + 1)]
 
 
 def invalidate() -> None:
@@ -78,20 +79,24 @@ def invalidate() -> None:
 
 
 def calculate() -> list[int]:
-    """Is empty while accounts is down, because any author may have declined to trend."""
-    ranked = _rank(_find_candidates())
-    author_ids = list(dict.fromkeys(one.author_id for one in ranked))[:MAX_IDS]
+    """Returns the trending ids, or none while accounts is down: any author may have opted out."""
+    candidates = _rank(_find_candidates())
+    author_ids = list(dict.fromkeys(tweet.author_id for tweet in candidates))[:MAX_IDS]
     try:
-        willing = accounts.find_discoverable(author_ids)
-        leading = [one for one in ranked if one.author_id in willing][: 2 * SHOWN]
+        discoverable_ids = accounts.find_discoverable(author_ids)
+        leaders = [tweet for tweet in candidates if tweet.author_id in discoverable_ids][
+            : 2 * SHOWN
+        ]
         # The newest accounts have the highest ids, and are the likeliest to be a spammer's.
-        checked = {id for one in leading for id in sorted(one.people)[-_CHECKED_PEOPLE:]}
-        hidden = accounts.find_hidden(checked, with_limited=True).user_ids
+        user_ids = {id for tweet in leaders for id in sorted(tweet.people)[-_CHECKED_PEOPLE:]}
+        hidden_ids = accounts.find_hidden(user_ids, with_limited=True).user_ids
     except Unavailable as error:
         log.warning("no tweets trend for a minute: %s", error)
         return []
-    counted = [one._replace(people=one.people - hidden) for one in leading]
-    return [one.tweet_id for one in _rank(counted)[:SHOWN]]
+    finalists = [
+        _Candidate(tweet.tweet_id, tweet.author_id, tweet.people - hidden_ids) for tweet in leaders
+    ]
+    return [tweet.tweet_id for tweet in _rank(finalists)[:SHOWN]]
 
 
 def _find_candidates() -> list[_Candidate]:
@@ -106,6 +111,8 @@ def _find_candidates() -> list[_Candidate]:
 
 
 def _rank(candidates: Sequence[_Candidate]) -> list[_Candidate]:
-    """Of two with as many people, the newer one comes first."""
-    liked = [one for one in candidates if one.people]
-    return sorted(liked, key=lambda one: (len(one.people), one.tweet_id), reverse=True)
+    """Sorts by the number of users who reacted. The newer tweet wins a tie."""
+    with_reactions = [tweet for tweet in candidates if tweet.people]
+    return sorted(
+        with_reactions, key=lambda tweet: (len(tweet.people), tweet.tweet_id), reverse=True
+    )

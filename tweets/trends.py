@@ -1,8 +1,8 @@
 """The hashtags that most people use now.
 
 A hashtag's score is the number of its authors, each weighted by the age of the newest use: half
-after six hours. So one author cannot make a trend by many tweets, nor two. Imported tweets don't
-count, and neither do the hashtags that moderators hide.
+after six hours. So one or two authors cannot make a trend, however often they post. Imported tweets
+don't count, and neither do the hashtags that moderators hide.
 """
 
 import logging
@@ -30,7 +30,7 @@ HALF_LIFE = timedelta(hours=6)
 OLDEST = timedelta(days=7)
 # Bounds the time on large sites, to about a second.
 _MOST_USES = 200_000
-# Rounds in which hidden authors are found and left out.
+# Each round finds hidden authors, which the next round leaves out.
 _ROUNDS = 5
 # Earlier versions write "named-trends", and their result includes hidden hashtags.
 _KEY = "shown-trends"
@@ -70,7 +70,7 @@ class Trend(NamedTuple):
 
 
 def read() -> dict[str, Trend]:
-    """By the hashtag as most people write it, the highest score first."""
+    """Returns the trends by their most common spelling, highest score first."""
     return once_a_minute(_KEY, _calculate_named)
 
 
@@ -85,20 +85,20 @@ def _calculate_named() -> dict[str, Trend]:
 
 
 def calculate() -> list[Trend]:
-    hidden: set[int] = {0}  # SQL needs one
+    hidden_ids: set[int] = {0}  # SQL's IN needs at least one value
     trends: dict[str, Trend] = {}
     for _ in range(_ROUNDS):
-        rows = _find(hidden)
+        rows = _find(hidden_ids)
         trends = {tag: Trend(tag, num_authors) for tag, num_authors, _ in rows}
-        found = _find_hidden({user_id for _, _, user_id in rows})
-        if not found:
+        new_hidden_ids = _find_hidden({user_id for _, _, user_id in rows})
+        if not new_hidden_ids:
             break
-        hidden |= found
+        hidden_ids |= new_hidden_ids
     return list(trends.values())[:SHOWN]
 
 
 def _find(hidden: Collection[int]) -> list[tuple[str, int, int]]:
-    """A hashtag, the number of its authors, and one of the newest."""
+    """Returns rows of a hashtag, the number of its authors, and one of its newest authors."""
     now = timezone.now()
     since, until = first_id_at(now - OLDEST), first_id_at(now)
     decay = (until - first_id_at(now - HALF_LIFE)) / math.log(2)
@@ -116,7 +116,7 @@ def _find(hidden: Collection[int]) -> list[tuple[str, int, int]]:
 
 
 def _find_hidden(user_ids: Collection[int]) -> set[int]:
-    """Those who are limited, suspended or deleted; nobody while accounts is down."""
+    """Returns the limited, suspended or deleted users, or nobody while accounts is down."""
     try:
         return set(accounts.find_hidden(user_ids, with_limited=True).user_ids)
     except Unavailable as error:

@@ -45,10 +45,10 @@ class HiddenTweetForm(forms.ModelForm):  # type: ignore[type-arg]
 
     def clean_id(self) -> int:
         text = self.cleaned_data["id"]
-        given = url.tweet_id if (url := parse_tweet_url(text)) else parse_id(text)
-        public = Tweet.objects.tweets().filter(visibility=PUBLIC)
-        ids = possible_tweet_ids(given) if given else ()
-        id = next((id for id in ids if public.filter(id=id).exists()), None)
+        entered_id = url.tweet_id if (url := parse_tweet_url(text)) else parse_id(text)
+        public_tweets = Tweet.objects.tweets().filter(visibility=PUBLIC)
+        ids = possible_tweet_ids(entered_id) if entered_id else ()
+        id = next((id for id in ids if public_tweets.filter(id=id).exists()), None)
         if id is None:
             raise forms.ValidationError("Enter the URL or the id of a public tweet.")
         if HiddenTrendingTweet.objects.filter(id=id).exists():

@@ -1,6 +1,7 @@
 """Chats: direct messages, grouped by their author and recipients.
 
-The API calls a chat a conversation. Only a member's marks and mutes don't follow from the tweets.
+The API calls a chat a conversation. Everything here is derived from the tweets, except a member's
+read and hidden positions and mutes.
 """
 
 from typing import ClassVar
@@ -33,13 +34,13 @@ class ChatMember(models.Model):
 
     id = models.BigAutoField(primary_key=True)
     chat_id = models.BigIntegerField()
-    # accounts' id
+    # the user's id in accounts
     user_id = models.BigIntegerField()
     # the chat's newest tweet
     newest_id = models.BigIntegerField(default=0)
-    # the member's own newest tweet, or 0; by these, readers skip members whom they block or mute
+    # the member's own newest tweet, or 0; with it, readers skip members whom they block or mute
     written_id = models.BigIntegerField(default=0)
-    # the member has read or answered the tweets up to this id
+    # the member has read or replied to the tweets up to this id
     read_up_to = models.BigIntegerField(default=0)
     # the member's list leaves the chat out until it has a tweet with a greater id
     hidden_up_to = models.BigIntegerField(default=0, db_default=0)
@@ -62,16 +63,16 @@ class ChatMember(models.Model):
 
     @property
     def key(self) -> int:
-        """Its place in the member's list of chats."""
+        """The chat's position in the member's list of chats."""
         return self.newest_id
 
 
 class ChatMute(models.Model):
-    """A user muted a chat. The row outlives the chat's tweets, because their authors may go on."""
+    """A user muted a chat. The row outlives the chat's tweets, because new ones may follow."""
 
     id = models.BigAutoField(primary_key=True)
     chat_id = models.BigIntegerField()
-    # accounts' id
+    # the user's id in accounts
     user_id = models.BigIntegerField()
 
     class Meta:

@@ -9,20 +9,20 @@ from grpc_services.words import Visibility, narrowest
 
 
 class Draft(models.Model):
-    """The transaction that posts a draft deletes its row, so it is posted once."""
+    """A saved tweet or thread. The transaction that posts it deletes it, so it is posted once."""
 
     id = models.BigIntegerField(primary_key=True)
-    # accounts' id
+    # the user's id in accounts
     user_id = models.BigIntegerField()
     # one `PartBody` for each tweet, as the API validated it
     parts = models.JSONField()
-    # the tweet that the first part answers, which may have been deleted since
+    # the tweet that the first post replies to, which may have been deleted since
     reply_to = models.BigIntegerField(null=True)
-    # of all parts; empty for the usual one, see `tweets.audience`
+    # applies to all posts; empty for the default, see `tweets.audience`
     visibility = models.CharField(max_length=16, default="")
     # set if the author chose no visibility: see `tweets.services.draft_audience`
     widest = models.CharField(max_length=9, default="", db_default="")
-    # of a direct message, in the order given
+    # the recipients of a direct message, in the order given
     recipient_ids = models.JSONField(null=True)
     scheduled_at = models.DateTimeField(null=True)
     # the account's id, or None, that each @name meant when it was scheduled
@@ -31,9 +31,9 @@ class Draft(models.Model):
     due_at = models.DateTimeField(null=True)
     # why it was not posted at its time, until its author changes it
     failure = models.TextField(default="")
-    # A writer that read an earlier value changes nothing.
+    # an optimistic lock: a write that is based on an earlier value changes nothing
     updated_at = models.DateTimeField()
-    # the cursor in its author's list: an id of `scheduled_at`, or else of `updated_at`
+    # the cursor in its author's list: an id derived from `scheduled_at`, or else from `updated_at`
     position = models.BigIntegerField()
 
     class Meta:
@@ -51,7 +51,7 @@ class Draft(models.Model):
 
     @property
     def media_ids(self) -> list[int]:
-        return [int(id) for part in self.parts for id in part.get("media_ids", ())]
+        return [int(id) for post in self.parts for id in post.get("media_ids", ())]
 
     @property
     def ceiling(self) -> Visibility | None:
@@ -59,12 +59,12 @@ class Draft(models.Model):
         return narrowest(self.widest, self.visibility) if self.widest else None
 
     def if_unchanged(self) -> "models.QuerySet[Draft]":
-        """The draft's row, unless it has changed since it was read."""
+        """Selects the draft's row, unless it has changed since it was read."""
         return Draft.objects.filter(id=self.id, updated_at=self.updated_at)
 
 
 class AddressedDraft(models.Model):
-    """A draft has `recipient_ids`.
+    """Marks a draft that has `recipient_ids`.
 
     Processes of format 3 would post it to the names in its text. They don't delete this row, so its
     foreign key makes their transaction fail.
@@ -79,9 +79,9 @@ class AddressedDraft(models.Model):
 
 
 class DraftMedia(models.Model):
-    """A draft has an upload, so media does not prune it. The primary key refuses a second draft."""
+    """An upload of a draft, which media must not prune. The primary key refuses a second draft."""
 
-    # media's id
+    # the upload's id in media
     media_id = models.BigIntegerField(primary_key=True)
     draft_id = models.BigIntegerField(db_index=True)
 

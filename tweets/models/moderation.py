@@ -8,7 +8,7 @@ class SensitiveMark(models.Model):
 
     id = models.BigAutoField(primary_key=True)
     tweet_id = models.BigIntegerField()
-    # moderation's id
+    # the action's id in moderation
     action_id = models.BigIntegerField()
     # the author's own choice, which holds again after the last mark is lifted
     was_sensitive = models.BooleanField()
@@ -42,7 +42,7 @@ class HiddenTrend(models.Model):
 class HiddenTrendingTweet(models.Model):
     """Moderators keep a tweet out of the trends."""
 
-    # the tweet's
+    # the tweet's id
     id = models.BigIntegerField(primary_key=True)
 
     class Meta:

@@ -4,15 +4,15 @@ from django.db import models
 
 
 class Origin(models.Model):
-    """A tweet was imported, or a moderator removed it.
+    """Records that a tweet was imported, or that a moderator removed it.
 
     The row outlives the tweet, and is deleted with the account. So a later archive does not restore
     a deleted tweet, and no other tweet gets its id. A granted appeal against a removal deletes it.
     """
 
-    # the tweet's
+    # the tweet's id
     id = models.BigIntegerField(primary_key=True)
-    # accounts' id
+    # the user's id in accounts
     user_id = models.BigIntegerField()
     # the tweet's name in the archive: see `grpc_services.clients.imports.ImportedTweet`
     key = models.CharField(max_length=40)

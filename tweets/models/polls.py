@@ -11,7 +11,7 @@ class Vote(models.Model):
     id = models.BigAutoField(primary_key=True)
     # no constraint in the database: the worker deletes a popular poll's votes after the tweet
     tweet_id = models.BigIntegerField()
-    # accounts' id
+    # the user's id in accounts
     user_id = models.BigIntegerField(db_index=True)
     # the positions of the chosen options, a digit each, ascending
     choices = models.CharField(max_length=10)

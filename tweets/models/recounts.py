@@ -5,7 +5,7 @@ class Recount(models.Model):
     """The progress of `tweets.services.recounting`. The row is deleted when it has finished."""
 
     id = models.BigAutoField(primary_key=True)
-    # A process may go on after this time. The working process has postponed it.
+    # Any process may continue after this time. The working process postpones it as a lease.
     due_at = models.DateTimeField()
     is_second_pass = models.BooleanField(default=False)
     # this pass has recounted the users up to this id

@@ -28,14 +28,14 @@ MAY_BE_A_NOTE = Q(visibility=MENTIONED) & (Q(recipients__isnull=True) | Q(recipi
 
 class TweetQuerySet(models.QuerySet["Tweet"]):
     def tweets(self) -> "TweetQuerySet":
-        """Without the reposts."""
+        """Excludes reposts."""
         return self.filter(repost_of=None)
 
     def reposts(self) -> "TweetQuerySet":
         return self.filter(repost_of__isnull=False)
 
     def lock(self, ids: Collection[int]) -> "dict[int, Tweet]":
-        """The existing tweets (no reposts), locked until the transaction ends.
+        """Returns the existing tweets (no reposts), locked until the transaction ends.
 
         All callers lock in the same order, so they cannot deadlock.
         """
@@ -47,9 +47,9 @@ class Tweet(models.Model):
     """An entry of a timeline: a tweet, or a user's repost of one."""
 
     id = models.BigIntegerField(primary_key=True)
-    # accounts' id of the author or reposter; no foreign key crosses services
+    # the author's or reposter's id in accounts; no foreign key crosses services
     user_id = models.BigIntegerField()
-    # empty in a repost, and in some tweets with pictures
+    # empty in a repost, and in some tweets with attachments
     content = models.TextField(blank=True)
     # who may see the tweet: see `grpc_services.clients.tweets.Visibility`
     visibility = models.CharField(max_length=9, default=PUBLIC, db_default=PUBLIC)
@@ -57,9 +57,10 @@ class Tweet(models.Model):
     mentions = models.TextField(blank=True, default="", db_default="")
     # the stored recipients of a message, as JSON: see `grpc_services.recipients`
     recipients = models.TextField(null=True, blank=True)  # noqa: DJ001 null is not an empty list
-    # They are those of the thread's post above, until an edit names somebody. Null means no.
+    # The recipients are those of the thread's previous post, until an edit names somebody. Null
+    # means no.
     inherits_recipients = models.BooleanField(null=True, blank=True)
-    # copies of its pictures, as JSON: see `grpc_services.clients.media`
+    # copies of its attachments, as JSON: see `grpc_services.clients.media`
     media = models.TextField(blank=True, default="", db_default="")
     # its poll with the numbers of votes, as JSON: see `grpc_services.clients.polls`
     poll = models.TextField(blank=True, default="", db_default="")
@@ -135,7 +136,7 @@ class Tweet(models.Model):
         ]
         indexes: ClassVar = [
             models.Index(fields=["user_id", "-id"], name="tweets_tweet_by_author"),
-            # By these two, timelines and `/public` don't read past large imports.
+            # With these two indexes, timelines and `/public` don't read past large imports.
             models.Index(
                 fields=["user_id", "-id"], condition=_POSTED, name="tweets_tweet_posted_by"
             ),
@@ -192,9 +193,9 @@ class Tweet(models.Model):
 
 
 class Gap(models.Model):
-    """The place of a deleted reply that has replies. It holds their thread together."""
+    """A placeholder for a deleted reply that has replies. It holds their thread together."""
 
-    # these three are the deleted reply's
+    # All three fields are copied from the deleted reply.
     id = models.BigIntegerField(primary_key=True)
     parent_id = models.BigIntegerField(db_index=True)
     root_id = models.BigIntegerField()
@@ -218,7 +219,7 @@ class Like(models.Model):
         db_index=False,
         related_name="likes",
     )
-    # accounts' id
+    # the user's id in accounts
     user_id = models.BigIntegerField()
     created_at = models.DateTimeField(default=timezone.now)
 
@@ -246,9 +247,10 @@ class TweetVersion(models.Model):
     content_warning = models.CharField(max_length=100, blank=True)
     sensitive = models.BooleanField(default=False, db_default=False)
     language = models.CharField(max_length=3, blank=True, default="", db_default="")
-    # a line each
+    # one option per line
     poll_options = models.TextField(blank=True, default="", db_default="")
-    # The id and the alt text of each attachment. Null means that the version has the tweet's.
+    # The id and the alt text of each attachment. Null means that the version has the tweet's
+    # current attachments.
     descriptions = models.JSONField(null=True, blank=True)
     # when this version was posted
     written_at = models.DateTimeField()
@@ -267,7 +269,7 @@ class TweetTag(models.Model):
     # folded, see `common.text.folding`
     tag = models.TextField()
     tweet_id = models.BigIntegerField()
-    # a copy of the tweet's
+    # a copy of the tweet's flag
     imported = models.BooleanField(default=False, db_default=False)
 
     class Meta:
@@ -285,9 +287,9 @@ class TweetTag(models.Model):
 
 
 class TweetMedia(models.Model):
-    """A tweet has a picture in some version. The primary key refuses a second tweet with it."""
+    """A tweet has an upload in some version. The primary key refuses a second tweet with it."""
 
-    # media's id
+    # the upload's id in media
     media_id = models.BigIntegerField(primary_key=True)
     tweet_id = models.BigIntegerField(db_index=True)
 
@@ -302,7 +304,7 @@ class Marked(models.Model):
     """
 
     id = models.BigIntegerField(primary_key=True)
-    # accounts' id
+    # the user's id in accounts
     user_id = models.BigIntegerField()
     tweet_id = models.BigIntegerField()
 
@@ -323,7 +325,7 @@ class Marked(models.Model):
 
 
 class Bookmark(Marked):
-    """Only its owner knows of it."""
+    """A bookmark, which only its owner can see."""
 
     # the owner's name for a group of bookmarks, or empty
     folder = models.CharField(max_length=50, blank=True)
@@ -354,7 +356,7 @@ class IdempotencyKey(models.Model):
     """The key that a tweet or reply was posted with, written in the tweet's transaction."""
 
     id = models.BigAutoField(primary_key=True)
-    # accounts' id of the sender
+    # the sender's id in accounts
     user_id = models.BigIntegerField()
     # chosen by the client
     key = models.CharField(max_length=255)
@@ -364,7 +366,8 @@ class IdempotencyKey(models.Model):
     tweet_id = models.BigIntegerField()
     # the tweet it replies to
     parent_id = models.BigIntegerField(null=True, blank=True)
-    # what the request left open, such as the visibility, as JSON: see `tweets.services.posting`
+    # the defaults that the server chose, such as the visibility, as JSON: see
+    # `tweets.services.posting`
     decided = models.TextField(blank=True, default="", db_default="")
     created_at = models.DateTimeField(default=timezone.now, db_index=True)
 
@@ -380,13 +383,13 @@ class IdempotencyKey(models.Model):
 class Completion(models.Model):
     """The progress of the backfill: see `tweets.services.backfill`."""
 
-    # of what tweets store; a new version begins anew
+    # the version of the data that tweets store; a new version restarts the backfill
     version = models.IntegerField(primary_key=True)
     started_at = models.DateTimeField()
     # the ids of the complete tweets begin here and end before `next_id`
     first_id = models.BigIntegerField()
     next_id = models.BigIntegerField()
-    # one process works at a time; another may take over then
+    # the end of the working process's lease, after which another may take over
     claimed_until = models.DateTimeField()
 
     def __str__(self) -> str:

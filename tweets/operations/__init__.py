@@ -1,4 +1,4 @@
-"""What people can do with tweets: see `operations.declaring`."""
+"""The API's operations on tweets: see `operations.declaring`."""
 
 from tweets.operations.about import get_context, get_history, list_likes, list_quotes, list_reposts
 from tweets.operations.chats import (

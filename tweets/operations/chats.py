@@ -47,8 +47,8 @@ def list_conversations(
 ) -> Json:
     """My conversations.
 
-    Direct messages, grouped by their author and recipients. The conversation with the newest
-    message comes first. Hidden ones are left out.
+    A conversation has the direct messages with the same author and recipients. The conversation
+    with the newest message comes first. Hidden conversations are left out.
     """
     page = chats.list_chats(
         caller.viewer_id, bounds=Bounds.read(cursor=cursor, **lower), limit=limit
@@ -96,7 +96,7 @@ def get_conversation(
 ) -> bytes:
     """A conversation with its tweets.
 
-    Newest first. Reading does not mark it as read.
+    The newest comes first. This request does not mark the conversation as read.
     """
     chat_id, viewer_id = require_id(conversation_id, "conversation"), caller.viewer_id
     chat = chats.get_chat(chat_id, viewer_id=viewer_id)
@@ -122,18 +122,18 @@ def change_conversation(
 ) -> Json:
     """Mute or hide a conversation, or mark it as unread.
 
-    The others are not told.
+    The other members are not notified.
     """
     chat_id, user_id = require_id(conversation_id, "conversation"), caller.viewer_id
-    last = chats.get_chat(chat_id, viewer_id=user_id)["last_tweet"]
+    last_tweet = chats.get_chat(chat_id, viewer_id=user_id)["last_tweet"]
     if muted is not None:
         services.mute_chat(chat_id=chat_id, user_id=user_id, is_muted=muted)
     if hidden is not None:
         services.hide_chat(chat_id=chat_id, user_id=user_id, is_hidden=hidden)
     if unread is False:
         services.mark_chat_read(chat_id=chat_id, user_id=user_id, up_to=MAX_ID)
-    elif unread and last:
-        services.mark_chat_unread(chat_id=chat_id, user_id=user_id, last_id=int(last["id"]))
+    elif unread and last_tweet:
+        services.mark_chat_unread(chat_id=chat_id, user_id=user_id, last_id=int(last_tweet["id"]))
     return {"conversation": chats.get_chat(chat_id, viewer_id=user_id)}
 
 
@@ -151,7 +151,8 @@ def mark_conversation_read(
 ) -> Json:
     """Mark a conversation as read.
 
-    Writing in it does so, too. The others are not told. The answer has the number of unread ones.
+    Writing in it does so, too. The other members are not notified. The response has the number of
+    unread conversations.
     """
     services.mark_chat_read(
         chat_id=require_id(conversation_id, "conversation"),

@@ -1,4 +1,4 @@
-"""Threads in one go, drafts, and scheduled tweets: drafts with a time."""
+"""The operations on whole threads, drafts and scheduled tweets, which are drafts with a time."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -25,7 +25,7 @@ from tweets.services import drafts, threads
 _POSTS_ONCE = key_header("within two days posts nothing and gets the tweets as they are then")
 _SAVES_ONCE = key_header("within two days saves nothing and gets the draft, or 404 if it is gone")
 
-_PARTS = {"parts": [{"content": one["content"]} for one in (TWEET_EXAMPLE, examples.REPLY)]}
+_PARTS = {"parts": [{"content": tweet["content"]} for tweet in (TWEET_EXAMPLE, examples.REPLY)]}
 _TIME = {"scheduled_at": "2027-12-01T08:00:00.000Z"}
 _POSTED = {"message": "tweets created", "tweets": [TWEET_EXAMPLE, TWEET_EXAMPLE | examples.REPLY]}
 _DRAFT: Json = {
@@ -72,8 +72,8 @@ def post_thread(
 ) -> bytes:
     """Post a thread: all parts, or none.
 
-    Each part answers the one before it, and counts for the rate of tweets. With the visibility
-    `mentioned`, a later part that names nobody gets the recipients of the part above it.
+    Each post replies to the previous post, and counts against the rate limit for tweets. With the
+    visibility `mentioned`, a later post that names nobody gets the recipients of the previous post.
     """
     check_may_post(caller.viewer_id)
     ids = threads.post_thread(
@@ -99,13 +99,13 @@ def post_thread(
     response_example={"draft": _DRAFT},
 )
 def save_draft(
-    caller: SignedIn, idempotency_key: str | None = None, **given: Unpack[Given]
+    caller: SignedIn, idempotency_key: str | None = None, **arguments: Unpack[Given]
 ) -> Json:
     """Save a tweet or a thread as a draft.
 
     Its uploads are kept as long as the draft.
     """
-    return _save(caller, idempotency_key, given)
+    return _save(caller, idempotency_key, arguments)
 
 
 @operation(
@@ -119,14 +119,16 @@ def save_draft(
     request_example=_PARTS | _TIME,
     response_example={"draft": _DRAFT | _TIME},
 )
-def schedule(caller: SignedIn, idempotency_key: str | None = None, **given: Unpack[Given]) -> Json:
+def schedule(
+    caller: SignedIn, idempotency_key: str | None = None, **arguments: Unpack[Given]
+) -> Json:
     """Schedule a tweet or a thread.
 
     It is a draft with a time: `/users/me/drafts/{draft_id}` changes and deletes it. A poll begins
     when it is posted. If it is refused then, it stays a draft with a `failure`, and you get the
     notification `draft_failed`.
     """
-    return _save(caller, idempotency_key, given)
+    return _save(caller, idempotency_key, arguments)
 
 
 @operation(
@@ -180,11 +182,11 @@ def get_draft(caller: SignedIn, draft_id: str) -> Json:
     request_example=_TIME,
     response_example={"draft": _DRAFT | _TIME},
 )
-def change_draft(caller: SignedIn, draft_id: str, **given: Unpack[Given]) -> Json:
+def change_draft(caller: SignedIn, draft_id: str, **arguments: Unpack[Given]) -> Json:
     """Change one's draft, or set, move or cancel its time."""
     id = require_id(draft_id, "draft")
     return _show_one(
-        drafts.change_draft(draft_id=id, user_id=caller.viewer_id, **_read(caller, given))
+        drafts.change_draft(draft_id=id, user_id=caller.viewer_id, **_read(caller, arguments))
     )
 
 
@@ -217,26 +219,28 @@ def post_draft(caller: SignedIn, draft_id: str, idempotency_key: str | None = No
     return show_posted(ids, viewer_id=viewer_id)
 
 
-def _save(caller: SignedIn, key: str | None, given: Given) -> Json:
-    draft = drafts.save_draft(user_id=caller.viewer_id, idempotency_key=key, **_read(caller, given))
+def _save(caller: SignedIn, key: str | None, arguments: Given) -> Json:
+    draft = drafts.save_draft(
+        user_id=caller.viewer_id, idempotency_key=key, **_read(caller, arguments)
+    )
     return _show_one(draft)
 
 
-def _read(caller: SignedIn, given: Given) -> drafts.Fields:
-    if given.get("scheduled_at"):
+def _read(caller: SignedIn, arguments: Given) -> drafts.Fields:
+    if arguments.get("scheduled_at"):
         check_may_post(caller.viewer_id)
     fields: drafts.Fields = {}
-    if "parts" in given:
-        fields["parts"] = given["parts"]
-    if (reply_to := given.get("reply_to")) is not None:
+    if "parts" in arguments:
+        fields["parts"] = arguments["parts"]
+    if (reply_to := arguments.get("reply_to")) is not None:
         fields["reply_to"] = parse_id(reply_to)
-    if visibility := given.get("visibility"):
+    if visibility := arguments.get("visibility"):
         fields["visibility"] = "" if visibility == "usual" else visibility
-    if widest := given.get("widest_visibility"):
+    if widest := arguments.get("widest_visibility"):
         fields["widest"] = widest
-    if (recipient_ids := given.get("recipient_ids")) is not None:
+    if (recipient_ids := arguments.get("recipient_ids")) is not None:
         fields["recipient_ids"] = list(map(int, recipient_ids))
-    if (time := given.get("scheduled_at")) is not None:
+    if (time := arguments.get("scheduled_at")) is not None:
         fields["scheduled_at"] = parse_time(time) if time else None
     return fields
 
@@ -245,10 +249,10 @@ def _show_one(draft: Draft) -> Json:
     return {"draft": _show([draft])[0]}
 
 
-def _show(found: Sequence[Draft]) -> list[Json]:
-    pictures = {}
+def _show(rows: Sequence[Draft]) -> list[Json]:
+    attachments = {}
     with suppress(Unavailable):
-        pictures = media.get_attachments([id for draft in found for id in draft.media_ids])
+        attachments = media.get_attachments([id for draft in rows for id in draft.media_ids])
     return [
         {
             "id": str(draft.id),
@@ -259,10 +263,12 @@ def _show(found: Sequence[Draft]) -> list[Json]:
             else draft.visibility or None,
             "widest_visibility": draft.ceiling,
             "recipient_ids": draft.recipient_ids and list(map(str, draft.recipient_ids)),
-            "media": [one.show() for id in draft.media_ids if (one := pictures.get(id))],
+            "media": [
+                attachment.show() for id in draft.media_ids if (attachment := attachments.get(id))
+            ],
             "scheduled_at": format_time(draft.scheduled_at) if draft.scheduled_at else None,
             "failure": draft.failure or None,
             "updated_at": format_time(draft.updated_at),
         }
-        for draft in found
+        for draft in rows
     ]

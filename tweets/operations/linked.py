@@ -1,4 +1,4 @@
-"""The tweets of this site to which other tweets link. Pages show them as they show quoted ones."""
+"""The tweets of this site to which other tweets link. Pages show them like quoted tweets."""
 
 import orjson
 
@@ -19,24 +19,30 @@ from tweets import serializers as shapes
 def look_up_linked(caller: OptionalAuth, ids: str, linked_by: str) -> Json:
     """Returns the tweet of each link, or null if the link must stay only a link.
 
-    That is so if the viewer may not see the tweet, or mutes its author or one of its words, and
-    for a direct message. A block between the two authors prevents it as it prevents a quote.
+    The result is null if the viewer may not see the tweet, or mutes its author or one of its words,
+    and for a direct message. A block between the two authors prevents it as it prevents a quote.
     """
     viewer_id, tweet_ids, linker_ids = caller.viewer_id, ids.split(","), linked_by.split(",")
     if len(tweet_ids) != len(linker_ids):
         raise Invalid("linked_by: must have one id for each tweet")
-    possible = {id for given in read_ids(ids) for id in possible_tweet_ids(given)}
-    loaded = load(list(possible), viewer_id=viewer_id)
-    marked = apply_filters(loaded, "threads", viewer_id=viewer_id, may_hide=False)
-    visible = (orjson.loads(tweet.json) for tweet in marked if tweet.is_visible)
-    found = {
+    candidate_ids = {id for linked_id in read_ids(ids) for id in possible_tweet_ids(linked_id)}
+    tweets = load(list(candidate_ids), viewer_id=viewer_id)
+    filtered_tweets = apply_filters(tweets, "threads", viewer_id=viewer_id, may_hide=False)
+    visible_tweets = (orjson.loads(tweet.json) for tweet in filtered_tweets if tweet.is_visible)
+    tweets_by_id = {
         int(tweet.get("entry_id", tweet["id"])): tweet
-        for tweet in visible
+        for tweet in visible_tweets
         if tweet["visibility"] != MENTIONED and not tweet.get("filtered")
     }
     links = [
-        (int(linker), next((found[id] for id in possible_tweet_ids(given) if id in found), None))
-        for linker, given in zip(linker_ids, map(int, tweet_ids), strict=True)
+        (
+            int(linker),
+            next(
+                (tweets_by_id[id] for id in possible_tweet_ids(linked_id) if id in tweets_by_id),
+                None,
+            ),
+        )
+        for linker, linked_id in zip(linker_ids, map(int, tweet_ids), strict=True)
     ]
     relations = accounts.find_relations(
         {

@@ -45,7 +45,7 @@ def list_bookmarks(
 ) -> bytes:
     """My bookmarks.
 
-    The last marked first. The first page has the names of your folders.
+    The newest bookmark comes first. The first page has the names of your folders.
     """
     viewer_id = caller.viewer_id
     find = partial(listings.bookmarked_by, viewer_id, folder=folder)
@@ -67,7 +67,7 @@ def list_liked(
 ) -> bytes:
     """The tweets that I like.
 
-    The last liked first.
+    The newest like comes first.
     """
     find = partial(listings.liked_by, caller.viewer_id)
     return show_own_page(
@@ -94,19 +94,19 @@ def list_of_user(
 ) -> bytes:
     """A user's tweets.
 
-    By id or username. Includes replies and reposts, newest first. The first page has the pinned
-    tweets.
+    `name` is an id or a username. Includes replies and reposts, newest first. The first page has
+    the pinned tweets.
     """
     viewer_id = caller.viewer_id
     author_id = selectors.get_author_id(name)
     people = load_people([author_id], viewer_id=viewer_id)
     if not people.may_see(None, author_id=author_id):
-        # For the blocked, their blocker does not exist.
+        # To a blocked user, the blocker appears not to exist.
         if viewer_id is None or people.is_gone(author_id) or not _is_blocking(viewer_id, author_id):
             raise no_such("user")
         return show_page(Page([], None), pinned=join([]))
     author = orjson.loads(people.show(author_id))  # None while accounts is down
-    left_out = set(filter(None, without.split(",")))
+    excluded_kinds = set(filter(None, without.split(",")))
     find = partial(
         profiles.of_author,
         author_id,
@@ -114,22 +114,24 @@ def list_of_user(
         follows=people.follows(author_id),
         is_locked=author is None or author["locked"],
         only=only,
-        with_replies="replies" not in left_out,
+        with_replies="replies" not in excluded_kinds,
     )
     if not only:
-        left_out.discard("replies")  # `find` does that
+        excluded_kinds.discard("replies")  # `find` does that
     condition = conditions.of_tags(needed=_fold_tags(all_of))
-    for kind in left_out:
+    for kind in excluded_kinds:
         condition &= conditions.WITHOUT[kind]
     tweets = read_page(
         find, viewer_id=viewer_id, condition=condition, cursor=cursor, limit=limit, **lower
     )
-    show = show_own_page if viewer_id == author_id else show_page
+    serialize = show_own_page if viewer_id == author_id else show_page
     if cursor is not None or lower:
-        return show(tweets)
-    pinned = selectors.pinned_by(author_id)
-    shown = [tweet.json for tweet in read_entries(pinned, viewer_id) if tweet.is_visible]
-    return show(tweets, pinned=join(shown))
+        return serialize(tweets)
+    pinned_ids = selectors.pinned_by(author_id)
+    pinned_tweets = [
+        tweet.json for tweet in read_entries(pinned_ids, viewer_id) if tweet.is_visible
+    ]
+    return serialize(tweets, pinned=join(pinned_tweets))
 
 
 @lists_tweets("GET /users/{name}/tweets/public", id="list_public_tweets_of_user")
@@ -138,8 +140,9 @@ def list_public_of_user(
 ) -> bytes:
     """A user's public tweets.
 
-    By id or username, newest first. Includes replies, but neither reposts nor imported tweets. It
-    covers the user's newest 10,000 tweets and reposts. The user's RSS feed shows the first page.
+    `name` is an id or a username. The newest tweet comes first. Includes replies, but neither
+    reposts nor imported tweets. It covers the user's newest 10,000 tweets and reposts. The user's
+    RSS feed shows the first page.
     """
     viewer_id, author_id = caller.viewer_id, selectors.get_author_id(name)
     if not load_people([author_id], viewer_id=viewer_id).may_see(None, author_id=author_id):
@@ -150,7 +153,7 @@ def list_public_of_user(
 
 @operation("GET", internal=True, scope="read", query=shapes.TagUsesQuery)
 def count_tag_uses(caller: OptionalAuth, user_id: str, tags: str) -> Json:
-    """How often a user has used each of these hashtags in public, and when for the last time."""
+    """Returns how often, and when last, a user has used each of these hashtags in public."""
     author_id = int(user_id)
     if not load_people([author_id], viewer_id=caller.viewer_id).may_see(None, author_id=author_id):
         raise no_such("user")
@@ -162,7 +165,7 @@ def count_tag_uses(caller: OptionalAuth, user_id: str, tags: str) -> Json:
 
 
 def _is_blocking(viewer_id: int, user_id: int) -> bool:
-    """The cached relation does not say who blocks whom."""
+    """Asks accounts, because the cached relation does not say who blocks whom."""
     return accounts.get_relations(viewer_id=viewer_id, user_ids=[user_id])[user_id].blocking
 
 
@@ -180,12 +183,12 @@ def list_of_hashtag(
 ) -> bytes:
     """The tweets with a hashtag.
 
-    The newest first. Case and accents do not matter.
+    The newest comes first. Case and accents do not matter.
     """
-    folded = require_hashtag(tag)
-    find: Find = partial(listings.tagged, folded)
+    folded_tag = require_hashtag(tag)
+    find: Find = partial(listings.tagged, folded_tag)
     if any_of:
-        find = partial(listings.tagged_with_any, {folded, *_fold_tags(any_of)})
+        find = partial(listings.tagged_with_any, {folded_tag, *_fold_tags(any_of)})
     condition = conditions.of_tags(needed=_fold_tags(all_of), refused=_fold_tags(none_of))
     return _show_timeline(find, caller, limit, only, condition, cursor=cursor, **lower)
 
@@ -202,7 +205,7 @@ def _show_timeline(
     condition: Q,
     **bounds: Unpack[BoundsQuery],
 ) -> bytes:
-    """A public timeline, to which the caller's mutes and muted words apply."""
+    """Returns a public timeline, to which the caller's mutes and muted words apply."""
     return show_page(
         read_page(
             find,
@@ -227,12 +230,12 @@ def _show_timeline(
 def search_tags(caller: SignedIn, q: str, limit: int = DEFAULT_LIMIT) -> Json:
     """Find hashtags by their beginning.
 
-    For suggestions while one types. Those that many people use now come first.
+    Use this for autocompletion. Trending hashtags come first.
     """
     prefix = fold(q.removeprefix("#"))
-    popular = [trend.tag for trend in trends.read().values() if trend.tag.startswith(prefix)]
-    found = selectors.find_tags(prefix, viewer_id=caller.viewer_id)
-    tags = list(dict.fromkeys([*popular, *found]))[:limit]
+    trending_tags = [trend.tag for trend in trends.read().values() if trend.tag.startswith(prefix)]
+    matches = selectors.find_tags(prefix, viewer_id=caller.viewer_id)
+    tags = list(dict.fromkeys([*trending_tags, *matches]))[:limit]
     names = find_spellings(tags, viewer_id=caller.viewer_id)
     return {"tags": tags, "names": [names.get(tag, tag) for tag in tags]}
 
@@ -248,11 +251,11 @@ def search_tags(caller: SignedIn, q: str, limit: int = DEFAULT_LIMIT) -> Json:
 def name_tags(caller: SignedIn, q: str) -> Json:
     """Spell hashtags as most people write them.
 
-    In the order of `q`. A hashtag that nobody uses stays as it is given.
+    The names are in the order of `q`. A hashtag that nobody uses stays as it is given.
     """
-    given = q.split()[: accounts.MAX_TAGS]
-    names = find_spellings(set(map(fold, given)), viewer_id=caller.viewer_id)
-    return {"names": [names.get(fold(tag), tag) for tag in given]}
+    tags = q.split()[: accounts.MAX_TAGS]
+    names = find_spellings(set(map(fold, tags)), viewer_id=caller.viewer_id)
+    return {"names": [names.get(fold(tag), tag) for tag in tags]}
 
 
 @operation(
@@ -264,13 +267,17 @@ def name_tags(caller: SignedIn, q: str) -> Json:
 def list_trends(caller: OptionalAuth) -> Json:
     """The hashtags that most people use now.
 
-    Counts authors, not tweets. Leaves out sensitive tweets, and the hashtags that I mute.
+    Counts authors, not tweets. Leaves out sensitive tweets, and the hashtags that you mute.
     """
-    found = trends.read()
+    trends_by_name = trends.read()
     return {
         "trends": [
-            {"tag": found[name].tag, "name": name, "num_authors": found[name].num_authors}
-            for name in drop_muted_hashtags(found, viewer_id=caller.viewer_id)
+            {
+                "tag": trends_by_name[name].tag,
+                "name": name,
+                "num_authors": trends_by_name[name].num_authors,
+            }
+            for name in drop_muted_hashtags(trends_by_name, viewer_id=caller.viewer_id)
         ]
     }
 
@@ -281,8 +288,8 @@ def list_trending_tweets(
 ) -> bytes:
     """The tweets that most people like or repost now.
 
-    Up to 100 public tweets of the last two days. Their order changes once a minute, so a later page
-    may repeat or miss a tweet.
+    Returns up to 100 public tweets of the last two days. Their order changes once a minute, so a
+    later page may repeat or miss a tweet.
     """
     return _show_timeline(trending_tweets.find, caller, limit, "", Q(), cursor=cursor)
 
@@ -298,7 +305,7 @@ def list_public(
 ) -> bytes:
     """The newest tweets of all.
 
-    Without replies and reposts.
+    Replies and reposts are left out.
     """
     find = partial(listings.public, with_threads=threads == "true", only_media=bool(only))
     return _show_timeline(find, caller, limit, only, Q(), cursor=cursor, **lower)
@@ -314,8 +321,8 @@ def list_public(
 def look_up_tweets(caller: OptionalAuth, ids: str) -> bytes:
     """Look up several tweets.
 
-    In the order given, without those that do not exist or that you may not see. The id of a repost
-    gives the reposted tweet with `reposted_by`.
+    Returns the tweets in the order given, without those that do not exist or that you may not see.
+    The id of a repost gives the reposted tweet with `reposted_by`.
     """
-    found = reveal_kept(read_entries(read_ids(ids), caller.viewer_id), caller.viewer_id)
-    return b'{"tweets":%b}' % join([tweet.json for tweet in found if tweet.is_visible])
+    tweets = reveal_kept(read_entries(read_ids(ids), caller.viewer_id), caller.viewer_id)
+    return b'{"tweets":%b}' % join([tweet.json for tweet in tweets if tweet.is_visible])

@@ -16,14 +16,14 @@ from tweets.presentation import show_one
 from tweets.selectors.listings import find_repost_id
 
 
-def _marks(route: str, shown: Json, **options: Unpack[Options]) -> Declare:
-    """An operation that marks a tweet, or takes the mark back. `shown` is an example answer."""
-    shared: Options = {
+def _marks(route: str, example: Json, **options: Unpack[Options]) -> Declare:
+    """Declares an operation that sets or removes a mark on a tweet."""
+    defaults: Options = {
         "scope": "write",
         "response": shapes.TakenBackAnswer if route.startswith("DELETE") else shapes.TweetAnswer,
-        "response_example": shown,
+        "response_example": example,
     }
-    return operation(route, **(shared | options))
+    return operation(route, **(defaults | options))
 
 
 @_marks("POST /tweet/{tweet_id}/like", examples.one("tweet liked", liked=True))
@@ -39,7 +39,7 @@ def like(caller: SignedIn, tweet_id: str) -> bytes:
 def unlike(caller: SignedIn, tweet_id: str) -> bytes:
     """Unlike a tweet.
 
-    Unliking a tweet that one does not like is no error.
+    Unliking a tweet that you have not liked also succeeds.
     """
     return _act(services.unlike, "like taken back", caller, tweet_id)
 
@@ -60,15 +60,15 @@ def repost(caller: SignedIn, tweet_id: str) -> bytes:
     check_may_post(caller.viewer_id)
     tweet = services.repost(tweet_id=require_id(tweet_id, "tweet"), user_id=caller.viewer_id)
     id = find_repost_id(tweet.id, user_id=caller.viewer_id)
-    shown = show_one("tweet reposted", tweet, viewer_id=caller.viewer_id)
-    return b'%b,"repost_id":%b}' % (shown[:-1], orjson.dumps(id and str(id)))
+    response = show_one("tweet reposted", tweet, viewer_id=caller.viewer_id)
+    return b'%b,"repost_id":%b}' % (response[:-1], orjson.dumps(id and str(id)))
 
 
 @_marks("DELETE /tweet/{tweet_id}/repost", examples.one("repost taken back"))
 def undo_repost(caller: SignedIn, tweet_id: str) -> bytes:
     """Undo a repost.
 
-    Undoing a repost that does not exist is no error.
+    Undoing a repost that does not exist also succeeds.
     """
     return _act(services.undo_repost, "repost taken back", caller, tweet_id)
 
@@ -83,7 +83,7 @@ def undo_repost(caller: SignedIn, tweet_id: str) -> bytes:
 def bookmark(caller: SignedIn, tweet_id: str, folder: str | None = None) -> bytes:
     """Bookmark a tweet.
 
-    Only you know of it. Bookmarking again moves it to the folder.
+    Only you can see the bookmark. Bookmarking again moves it to the folder.
     """
     return _act(services.bookmark, "tweet bookmarked", caller, tweet_id, folder=folder)
 
@@ -146,8 +146,10 @@ def _act(
     tweet_id: str,
     **options: Any,
 ) -> bytes:
-    """Users take back their marks of any tweet. The answer says nothing about one that they may not
-    see, not even whether it exists.
+    """Calls `write` and responds with the tweet.
+
+    Users can remove their marks from any tweet. If they may not see it, the response reveals
+    nothing about it, not even whether it exists.
     """
     viewer_id = caller.viewer_id
     tweet = write(tweet_id=require_id(tweet_id, "tweet"), user_id=viewer_id, **options)

@@ -31,7 +31,7 @@ def vote(caller: SignedIn, tweet_id: str, choices: list[int], round: int | None 
     """Vote in a poll.
 
     Sending the same vote twice counts it once. Another vote, or one after the end, is refused
-    (409). The author cannot vote (403). Nobody is shown who voted.
+    (409). The author cannot vote (403). Nobody can see who voted.
     """
     viewer_id = caller.viewer_id
     tweet = services.vote(

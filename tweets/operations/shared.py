@@ -1,4 +1,4 @@
-"""What operations that list tweets share."""
+"""Helpers for the operations that list tweets."""
 
 from typing import TypeAlias, Unpack
 
@@ -12,11 +12,11 @@ Cursor: TypeAlias = str | None
 
 
 def lists_tweets(route: str, **options: Unpack[Options]) -> Declare:
-    """An operation that answers with a page of tweets."""
-    shared: Options = {
+    """Declares an operation that responds with a page of tweets."""
+    defaults: Options = {
         "scope": "read",
         "query": PageQuery,
         "response": shapes.TweetsAnswer,
         "response_example": examples.page(TWEET_EXAMPLE),
     }
-    return operation(route, **(shared | options))
+    return operation(route, **(defaults | options))

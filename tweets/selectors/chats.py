@@ -13,11 +13,11 @@ from tweets.recipients import chat_of, recipients_of
 from tweets.selectors.listings import Listed
 
 
-def find_misfiled(tweet_ids: Collection[int], existing: Iterable[Tweet]) -> set[int]:
-    """Those of the ids whose `ChatTweet` is missing, wrong or surplus."""
-    wanted = {one.id: chat_of(one) for one in existing}
-    stored = dict(ChatTweet.objects.filter(id__in=tweet_ids).values_list("id", "chat_id"))
-    return {id for id in tweet_ids if wanted.get(id) != stored.get(id)}
+def find_misfiled(tweet_ids: Collection[int], tweets: Iterable[Tweet]) -> set[int]:
+    """Returns the ids whose `ChatTweet` is missing, wrong or surplus."""
+    expected_chats = {tweet.id: chat_of(tweet) for tweet in tweets}
+    stored_chats = dict(ChatTweet.objects.filter(id__in=tweet_ids).values_list("id", "chat_id"))
+    return {id for id in tweet_ids if expected_chats.get(id) != stored_chats.get(id)}
 
 
 def find_membership(chat_id: int, user_id: int) -> ChatMember | None:
@@ -25,16 +25,16 @@ def find_membership(chat_id: int, user_id: int) -> ChatMember | None:
 
 
 def get_membership(chat_id: int, user_id: int) -> ChatMember:
-    found = find_membership(chat_id, user_id)
-    if found is None:
+    membership = find_membership(chat_id, user_id)
+    if membership is None:
         raise no_such("conversation")
-    return found
+    return membership
 
 
 def list_memberships(
     user_id: int, *, before_id: int | None = None, limit: int, only_unread: bool = False
 ) -> list[ChatMember]:
-    """The chat with the newest tweet first, without hidden ones. A muted one is never unread."""
+    """Returns the user's chats that are not hidden, newest first. A muted chat is never unread."""
     rows = ChatMember.objects.filter(
         user_id=user_id, newest_id__lt=before_id or MAX_ID, newest_id__gt=F("hidden_up_to")
     )
@@ -50,7 +50,7 @@ def find_muted(chat_ids: Collection[int], user_id: int) -> set[int]:
 
 
 def find_members(membership: ChatMember) -> set[int]:
-    """Also those whose account is deleted, and who therefore have no row."""
+    """Returns the chat's members, including deleted accounts, which have no row."""
     newest = Tweet.objects.filter(id=membership.newest_id).first()
     if newest and chat_of(newest) == membership.chat_id:
         return {newest.user_id, *recipients_of(newest)}
@@ -58,17 +58,17 @@ def find_members(membership: ChatMember) -> set[int]:
 
 
 def find_writers(chat_id: int) -> set[int]:
-    """The members who have a tweet in the chat."""
+    """Returns the members who have a tweet in the chat."""
     return {id for id, written_id in find_written([chat_id])[chat_id].items() if written_id}
 
 
 def find_written(chat_ids: Collection[int]) -> dict[int, dict[int, int]]:
-    """Each member's newest tweet or 0, by chat and member."""
-    found: dict[int, dict[int, int]] = defaultdict(dict)
+    """Returns the id of each member's newest tweet, or 0, by chat and member."""
+    written_ids: dict[int, dict[int, int]] = defaultdict(dict)
     rows = ChatMember.objects.filter(chat_id__in=chat_ids).order_by("user_id")
     for chat_id, user_id, written_id in rows.values_list("chat_id", "user_id", "written_id"):
-        found[chat_id][user_id] = written_id
-    return found
+        written_ids[chat_id][user_id] = written_id
+    return written_ids
 
 
 def tweets_of(chat_id: int, key: int | None, limit: int) -> list[Listed]:

@@ -18,9 +18,9 @@ WITH_MEDIA = TABS["media"]
 
 
 def of_tags(*, needed: Collection[str] = (), refused: Collection[str] = ()) -> Q:
-    """For folded hashtags. Only public tweets count as having any."""
+    """Builds a condition on folded hashtags. Only public tweets count as having any."""
     if not (needed or refused):
         return Q()
-    own = TweetTag.objects.filter(tweet_id=OuterRef("id"))
-    has_all = Q(*(Exists(own.filter(tag=tag)) for tag in needed))
-    return has_all & ~Q(Exists(own.filter(tag__in=refused))) if refused else has_all
+    tweet_tags = TweetTag.objects.filter(tweet_id=OuterRef("id"))
+    has_all = Q(*(Exists(tweet_tags.filter(tag=tag)) for tag in needed))
+    return has_all & ~Q(Exists(tweet_tags.filter(tag__in=refused))) if refused else has_all

@@ -1,4 +1,4 @@
-"""The ids of the conversation around a tweet. Each function takes two queries at most."""
+"""The ids of the reply tree around a tweet. Each function takes two queries at most."""
 
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
@@ -16,7 +16,7 @@ from tweets.models import Gap, Tweet
 from tweets.selectors.listings import select_page
 from tweets.selectors.threads import MAX_ANCESTORS, Ancestors, Place
 
-# Each part nests a response by two levels, and some parsers of JSON stop at 128.
+# Each post of a thread nests a response by two levels, and some parsers of JSON stop at 128.
 MAX_PARTS = 50
 # Each gap is one more parent whose replies a page reads.
 _MAX_GAPS = 200
@@ -37,7 +37,7 @@ SELECT id FROM chain WHERE id IS NOT NULL ORDER BY depth DESC
 """
 # The subquery hides the limit from the planner: see `common.index_order`.
 _FIRST_REPLIES = """
-SELECT id FROM tweets_tweet WHERE parent_id = parent.id AND {rest} LIMIT (SELECT %(each)s)
+SELECT id FROM tweets_tweet WHERE parent_id = parent.id AND {rest} LIMIT (SELECT %(limit)s)
 """
 _OLDEST = _FIRST_REPLIES.format(rest="id > %(key)s ORDER BY id")
 _NEWEST = _FIRST_REPLIES.format(rest="id < %(key)s ORDER BY id DESC")
@@ -71,18 +71,18 @@ class Gaps:
     parents: Mapping[int, int]
 
     def skip(self, tweet_id: int) -> int:
-        """The tweet itself, or for a gap the nearest tweet above."""
+        """Returns the tweet itself, or for a gap the nearest tweet above."""
         while tweet_id in self.parents:
             tweet_id = self.parents[tweet_id]
         return tweet_id
 
     def add_to(self, tweet_ids: Collection[int]) -> list[int]:
-        """The tweets, and the gaps directly below them."""
+        """Returns the tweets, and the gaps directly below them."""
         return [*tweet_ids, *(id for id in self.parents if self.skip(id) in tweet_ids)]
 
 
 def find_gaps(tweet: Place) -> Gaps:
-    """The first gaps of the tweet's thread that are newer than the tweet."""
+    """Returns the first gaps of the tweet's thread that are newer than the tweet."""
     if not tweet.has_gaps:
         return Gaps({})
     rows = Gap.objects.filter(root_id=tweet.root_id or tweet.id, id__gt=tweet.id).order_by("id")
@@ -90,7 +90,7 @@ def find_gaps(tweet: Place) -> Gaps:
 
 
 def find_ancestors_with_gaps(tweet: Place) -> Ancestors:
-    """The tweets that this one answers, deleted ones included."""
+    """Returns the tweet's ancestors, including deleted tweets."""
     if tweet.parent_id is None:
         return Ancestors([], has_more=False)
     ids = [id for (id,) in fetch("tweets", _ANCESTORS, id=tweet.id, depth=MAX_ANCESTORS)]
@@ -100,47 +100,47 @@ def find_ancestors_with_gaps(tweet: Place) -> Ancestors:
 
 
 def find_parts(tweet: Place, gaps: Gaps) -> list[int]:
-    """The author's replies to the tweet, to those replies, and so on, oldest first."""
-    parts: list[int] = []
+    """Returns the author's replies to the tweet, to those replies, and so on, oldest first."""
+    post_ids: list[int] = []
     for id, parent_id in _iter_continuations(tweet):
-        if parent_id and gaps.skip(parent_id) in (tweet.id, *parts):
-            parts.append(id)
-        if len(parts) == MAX_PARTS:
+        if parent_id and gaps.skip(parent_id) in (tweet.id, *post_ids):
+            post_ids.append(id)
+        if len(post_ids) == MAX_PARTS:
             break
-    return parts
+    return post_ids
 
 
 def _iter_continuations(tweet: Place) -> Iterator[tuple[int, ...]]:
-    """Takes a second query only if the caller needs more rows than a thread can have parts."""
+    """Yields the author's self-replies. A second query runs only beyond `MAX_PARTS` rows."""
     thread = {"root_id": tweet.root_id or tweet.id, "user_id": tweet.user_id}
     read = partial(fetch, "tweets", _select_continuations(), **thread)
-    yield from (first := read(id=tweet.id, limit=MAX_PARTS))
-    if len(first) == MAX_PARTS:
-        yield from read(id=first[-1][0], limit=_MAX_CONTINUATIONS - MAX_PARTS)
+    yield from (first_rows := read(id=tweet.id, limit=MAX_PARTS))
+    if len(first_rows) == MAX_PARTS:
+        yield from read(id=first_rows[-1][0], limit=_MAX_CONTINUATIONS - MAX_PARTS)
 
 
 @cache
 def _select_continuations() -> str:
-    own = Tweet.objects.filter(
+    self_replies = Tweet.objects.filter(
         root_id=Param("root_id"), id__gt=Param("id"), parent_user_id=F("user_id")
     )
-    continuations = by_index(own, "user_id", Param("user_id"), ("user_id", "id"))
+    continuations = by_index(self_replies, "user_id", Param("user_id"), ("user_id", "id"))
     return select_page(continuations, "id", "parent_id")
 
 
 def list_replies(
     parent_ids: Collection[int], *, each: int, key: int | None = None, newest_first: bool = False
 ) -> list[Reply]:
-    """Up to `each` replies to each tweet, after the id `key`. Reads no further rows."""
+    """Returns up to `each` replies to each tweet, after the id `key`. Reads no further rows."""
     if not parent_ids:
         return []
     select, start = (_NEWEST, MAX_ID) if newest_first else (_OLDEST, 0)
     statement = _REPLIES[connections[alias("tweets")].vendor].format(select)
-    rows = fetch("tweets", statement, ids=list(parent_ids), key=key or start, each=each)
+    rows = fetch("tweets", statement, ids=list(parent_ids), key=key or start, limit=each)
     return sorted(map(Reply._make, rows), reverse=newest_first)
 
 
 def list_descendants(tweet_id: int, gaps: Gaps, *, limit: int) -> list[Reply]:
-    """The nearest replies on all levels, oldest first. A gap may be in another branch."""
+    """Returns the nearest replies on all levels, oldest first. A gap may be in another branch."""
     rows = fetch("tweets", _DESCENDANTS, ids=[tweet_id, *gaps.parents], limit=limit)
     return sorted(map(Reply._make, rows))

@@ -1,4 +1,4 @@
-"""Reads of drafts. Only its author sees one."""
+"""Reads of drafts. Only its author can see a draft."""
 
 from collections.abc import Collection
 
@@ -20,7 +20,7 @@ def get_own(draft_id: int, *, user_id: int) -> Draft:
 
 
 def list_unscheduled(user_id: int, *, cursor: int | None, limit: int) -> Page[Draft]:
-    """The last changed first."""
+    """Returns the user's drafts without a time, most recently changed first."""
     rows = Draft.objects.filter(user_id=user_id, scheduled_at=None)
     return _page(rows.filter(position__lt=cursor or MAX_ID).order_by("-position"), limit)
 
@@ -28,7 +28,7 @@ def list_unscheduled(user_id: int, *, cursor: int | None, limit: int) -> Page[Dr
 def list_scheduled(
     user_id: int, *, cursor: int | None, limit: int, only_simple: bool = False
 ) -> Page[Draft]:
-    """In the order in which they will be posted."""
+    """Returns the user's scheduled drafts in the order in which they will be posted."""
     rows = Draft.objects.filter(user_id=user_id).exclude(scheduled_at=None)
     if only_simple:
         rows = rows.filter(parts__1__isnull=True, recipient_ids__isnull=True)
@@ -36,8 +36,8 @@ def list_scheduled(
 
 
 def find_failed(draft_ids: Collection[int]) -> list[int]:
-    failed = Draft.objects.filter(id__in=draft_ids).exclude(failure="")
-    return list(failed.values_list("id", flat=True))
+    drafts = Draft.objects.filter(id__in=draft_ids).exclude(failure="")
+    return list(drafts.values_list("id", flat=True))
 
 
 def find_drafted_media(media_ids: Collection[int]) -> list[int]:

@@ -30,9 +30,11 @@ SELECT id, parent_id, root_id FROM above
 
 
 def count_tweets(user_ids: Collection[int]) -> dict[int, int]:
-    """The number of tweets by user, without direct messages. Users without any are left out."""
-    written = Tweet.objects.tweets().filter(user_id__in=user_ids)
-    return _count_by("user_id", written.exclude(visibility=MENTIONED))
+    """Returns the number of tweets by user, without direct messages. Users without any are left
+    out.
+    """
+    tweets = Tweet.objects.tweets().filter(user_id__in=user_ids)
+    return _count_by("user_id", tweets.exclude(visibility=MENTIONED))
 
 
 def find_counter_drift(*, after_id: int = 0, limit: int = 1000) -> Page[Drift]:
@@ -48,17 +50,17 @@ def find_counter_drift(*, after_id: int = 0, limit: int = 1000) -> Page[Drift]:
 
 def counter_drift(tweets: Sequence[Tweet]) -> list[Drift]:
     ids = [tweet.id for tweet in tweets]
-    counted = {
+    actual_counts = {
         "num_likes": _count_by("tweet_id", Like.objects.filter(tweet_id__in=ids)),
         "num_replies": _count_by("parent_id", Tweet.objects.filter(parent_id__in=ids)),
         "num_reposts": _count_by("repost_of_id", Tweet.objects.filter(repost_of__in=ids)),
         "num_quotes": _count_by("quote_of", Tweet.objects.filter(quote_of__in=ids)),
     }
-    return find_drift("tweet", tweets, counted)
+    return find_drift("tweet", tweets, actual_counts)
 
 
 def hashtag_drift(tweets: Sequence[Tweet]) -> list[int]:
-    """The tweets whose rows of `TweetTag` differ from their content."""
+    """Returns the tweets whose rows of `TweetTag` differ from their content."""
     stored: dict[int, set[str]] = {tweet.id: set() for tweet in tweets}
     for tweet_id, tag in TweetTag.objects.filter(tweet_id__in=stored).values_list(
         "tweet_id", "tag"
@@ -74,10 +76,10 @@ def hashtag_drift(tweets: Sequence[Tweet]) -> list[int]:
 
 
 def thread_drift(tweets: Collection[Tweet]) -> dict[int, int]:
-    """The right `root_id` by reply, where it differs from the stored one, in one query.
+    """Returns the correct `root_id` by reply, where it differs from the stored one, in one query.
 
     Includes the replies above the given ones, since finding them takes as long as finding the first
-    tweet. A deleted tweet ends the way up.
+    tweet. A deleted tweet ends the chain.
     """
     if not tweets:
         return {}
@@ -87,19 +89,25 @@ def thread_drift(tweets: Collection[Tweet]) -> dict[int, int]:
         stored = {id: (parent_id, root_id) for id, parent_id, root_id in cursor.fetchall()}
     roots: dict[int, int] = {}
     for id in stored:
-        way = []
+        path = []
         while id in stored and id not in roots:
-            way.append(id)
-            roots[id] = id  # ends a circle
+            path.append(id)
+            roots[id] = id  # stops a cycle
             parent_id, root_id = stored[id]
             id = root_id or parent_id
-        roots |= dict.fromkeys(way, roots.get(id, id))
+        roots |= dict.fromkeys(path, roots.get(id, id))
     return {id: root_id for id, root_id in roots.items() if root_id != stored[id][1]}
 
 
 def find_parent_authors(tweets: Sequence[Tweet]) -> dict[int, int]:
-    """The right `parent_user_id` by reply, where it is not stored and the parent exists."""
-    parents = {t.id: t.parent_id for t in tweets if t.parent_id and not t.parent_user_id}
+    """Returns the correct `parent_user_id` by reply, where it is not stored and the parent
+    exists.
+    """
+    parents = {
+        tweet.id: tweet.parent_id
+        for tweet in tweets
+        if tweet.parent_id and not tweet.parent_user_id
+    }
     rows = Tweet.objects.filter(id__in=set(parents.values())).values_list("id", "user_id")
     authors = dict(rows)
     return {id: authors[parent_id] for id, parent_id in parents.items() if parent_id in authors}

@@ -1,8 +1,8 @@
-"""Lists of entries, newest first unless a docstring differs.
+"""Lists of entries, newest first unless a docstring says otherwise.
 
 Each function takes the key below which (or above which) the list goes on, and a limit. Callers
-apply the rule of who may see the tweets (`tweets.pages`); conditions here only leave out what the
-rule would drop in bulk.
+apply the rule of who may see the tweets (`tweets.pages`); conditions here only leave out entries
+that the rule would drop in bulk.
 """
 
 from collections.abc import Collection
@@ -23,7 +23,7 @@ from tweets.selectors.conditions import IN_OWN_THREAD, WITH_MEDIA
 from tweets.selectors.unions import select_newest
 
 MAX_FOLDERS = 100
-# The first replies to a tweet, which `top_replies_to` ranks.
+# `top_replies_to` ranks only this many of a tweet's first replies.
 MAX_RANKED = 10_000
 KEY = Param("key")
 
@@ -50,14 +50,14 @@ def list_bookmarked_ids(user_id: int, *, limit: int) -> list[int]:
 
 
 def pinned_by(author_id: int) -> list[int]:
-    """The last pinned first."""
+    """Returns the ids of the author's pinned tweets, most recently pinned first."""
     return [id for (id,) in fetch("tweets", _PINNED, author_id=author_id)]
 
 
 def public(
     key: int | None, limit: int, *, with_threads: bool = False, only_media: bool = False
 ) -> list[Listed]:
-    """Everyone's tweets for everyone, without replies, reposts and imported ones.
+    """Lists all public tweets, without replies, reposts and imported tweets.
 
     `with_threads` adds the replies of authors to their own tweets. With `only_media`, a tweet
     without media keeps its place, so that the query stays bounded, but names no entry.
@@ -68,10 +68,10 @@ def public(
 
 @cache
 def _select_public(with_threads: bool) -> str:
-    posted = Tweet.objects.tweets().filter(visibility=PUBLIC, imported=False, id__lt=KEY)
-    shown = Q(parent_id=None) | IN_OWN_THREAD if with_threads else Q(parent_id=None)
+    tweets = Tweet.objects.tweets().filter(visibility=PUBLIC, imported=False, id__lt=KEY)
+    condition = Q(parent_id=None) | IN_OWN_THREAD if with_threads else Q(parent_id=None)
     return select_page(
-        posted.filter(shown).annotate(has_media=WITH_MEDIA).order_by("-id"), "id", "has_media"
+        tweets.filter(condition).annotate(has_media=WITH_MEDIA).order_by("-id"), "id", "has_media"
     )
 
 
@@ -86,8 +86,10 @@ def _select_of_tag() -> str:
 
 
 def tagged_with_any(tags: Collection[str], key: int | None, limit: int) -> list[Listed]:
-    parts = (select_tagged(FollowedTag(tag=tag, after_id=0), key) for tag in tags)
-    return [Listed(id, id) for (id,) in execute("tweets", *select_newest(parts, "tweet_id", limit))]
+    querysets = (select_tagged(FollowedTag(tag=tag, after_id=0), key) for tag in tags)
+    return [
+        Listed(id, id) for (id,) in execute("tweets", *select_newest(querysets, "tweet_id", limit))
+    ]
 
 
 def select_tagged(tag: FollowedTag, before_id: int | None) -> QuerySet[TweetTag]:
@@ -103,43 +105,45 @@ def quotes_of(tweet_id: int, key: int | None, limit: int) -> list[Listed]:
 def bookmarked_by(
     user_id: int, key: int | None, limit: int, *, folder: str | None = None
 ) -> list[Listed]:
-    """The last marked first. None is every folder."""
+    """Lists the user's bookmarks, newest first. Without a `folder`, it lists all of them."""
     marks = Bookmark.objects.all() if folder is None else Bookmark.objects.filter(folder=folder)
     return _marked(newest_of(marks, "user_id", user_id), key, limit)
 
 
 def list_folders(user_id: int) -> list[str]:
-    """The names of the user's folders of bookmarks, sorted; `MAX_FOLDERS` at most."""
-    filed = Bookmark.objects.filter(user_id=user_id).exclude(folder="")
-    names = filed.order_by("folder").values_list("folder", flat=True).distinct()
+    """Returns the names of the user's folders of bookmarks, sorted; `MAX_FOLDERS` at most."""
+    bookmarks = Bookmark.objects.filter(user_id=user_id).exclude(folder="")
+    names = bookmarks.order_by("folder").values_list("folder", flat=True).distinct()
     return list(names[:MAX_FOLDERS])
 
 
 def liked_by(user_id: int, key: int | None, limit: int) -> list[Listed]:
-    """The last liked first."""
+    """Lists the tweets that the user likes, most recently liked first."""
     return _marked(newest_of(Like.objects.all(), "user_id", user_id), key, limit)
 
 
 def select_replies(tweet_id: int) -> QuerySet[Tweet]:
-    """The oldest first."""
+    """Selects the tweet's replies, oldest first."""
     return by_index(Tweet.objects.all(), "parent_id", tweet_id, ("parent_id", "id"))
 
 
 def top_replies_to(tweet_ids: Collection[int], key: int | None, limit: int) -> list[Listed]:
-    """Those with the most likes, replies, reposts and quotes first. The key is a position.
+    """Lists replies by their sum of likes, replies, reposts and quotes. The key is a position.
 
     The replies after the first `MAX_RANKED` follow in the order of their time. Ranks change while a
     client reads, so a later page may repeat or miss a reply.
     """
-    first = key or 0
-    places = ", ".join(["%s"] * len(tweet_ids))
-    ranked = [*tweet_ids, MAX_RANKED, limit, first]
-    rows = execute("tweets", _RANKED.format(places), ranked) if first < MAX_RANKED else []
+    offset = key or 0
+    placeholders = ", ".join(["%s"] * len(tweet_ids))
+    parameters = [*tweet_ids, MAX_RANKED, limit, offset]
+    rows = (
+        execute("tweets", _RANKED.format(placeholders), parameters) if offset < MAX_RANKED else []
+    )
     ids = [id for (id,) in rows]
-    if first + len(ids) >= MAX_RANKED:
+    if offset + len(ids) >= MAX_RANKED:
         replies = Tweet.objects.filter(parent_id__in=tweet_ids).order_by("parent_id", "id")
-        ids += replies.values_list("id", flat=True)[first + len(ids) : first + limit]
-    return [Listed(position, id) for position, id in enumerate(ids, start=first + 1)]
+        ids += replies.values_list("id", flat=True)[offset + len(ids) : offset + limit]
+    return [Listed(position, id) for position, id in enumerate(ids, start=offset + 1)]
 
 
 def select_page(rows: QuerySet[Any], *columns: str) -> str:
@@ -160,7 +164,7 @@ def _marked(
 
 
 def find_authors(entry_ids: Collection[int], condition: Q | None = None) -> dict[int, int]:
-    """The author or reposter of each entry that exists and meets the condition."""
+    """Returns the author or reposter of each entry that exists and meets the condition."""
     entries = Tweet.objects.filter(condition or Q(), id__in=entry_ids)
     return dict(entries.values_list("id", "user_id"))
 
@@ -174,12 +178,12 @@ def find_repost_id(tweet_id: int, *, user_id: int) -> int | None:
 
 
 def find_ids_by_media(media_ids: Collection[int]) -> set[int]:
-    """The tweets that have these pictures."""
+    """Returns the ids of the tweets that have these uploads."""
     return set(TweetMedia.objects.filter(media_id__in=media_ids).values_list("tweet_id", flat=True))
 
 
 def list_reply_ids(parent_ids: Collection[int], *, limit: int) -> list[int]:
-    """The ids of up to `limit` replies to the tweets. The tweets may be deleted."""
+    """Returns the ids of up to `limit` replies to the tweets. The tweets may be deleted."""
     replies = Tweet.objects.filter(parent_id__in=parent_ids)
     return list(replies.values_list("id", flat=True)[:limit])
 

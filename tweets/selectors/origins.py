@@ -9,44 +9,46 @@ from tweets.models import Origin, Tweet
 
 
 def find_known(keys: Collection[str], *, user_id: int) -> dict[str, int]:
-    """The ids, by key, of the tweets that the user has imported, or has exported from here."""
+    """Returns the ids, by key, of the tweets that the user has imported, or has exported from
+    here.
+    """
     origins = Origin.objects.filter(user_id=user_id)
     # An export names a tweet by its id here, even an imported one.
     ids = list(filter(None, map(parse_id, keys)))
-    existing = Tweet.objects.tweets().filter(id__in=ids).values_list("id", "user_id")
-    recorded = Origin.objects.filter(id__in=ids).values_list("id", "user_id")
-    known = {str(id): id for id, author in (*existing, *recorded) if author == user_id}
+    tweet_rows = Tweet.objects.tweets().filter(id__in=ids).values_list("id", "user_id")
+    origin_rows = Origin.objects.filter(id__in=ids).values_list("id", "user_id")
+    ids_by_key = {str(id): id for id, author in (*tweet_rows, *origin_rows) if author == user_id}
     aliases = origins.filter(alias__in=keys, alias__isnull=False).values_list("alias", "id")
-    known |= {str(alias): id for alias, id in aliases}
-    return known | dict(origins.filter(key__in=keys).values_list("key", "id"))
+    ids_by_key |= {str(alias): id for alias, id in aliases}
+    return ids_by_key | dict(origins.filter(key__in=keys).values_list("key", "id"))
 
 
-def describe_known(known: dict[str, int]) -> list[KnownTweet]:
-    """Takes the result of `find_known`. Deleted tweets are left out."""
+def describe_known(ids_by_key: dict[str, int]) -> list[KnownTweet]:
+    """Builds a `KnownTweet` for each result of `find_known`, except for deleted tweets."""
     columns = ("media", "imported", "edited_at", "visibility")
-    tweets = Tweet.objects.only(*columns).in_bulk(known.values())
-    repairable = find_repairable(tweets.values())
+    tweets = Tweet.objects.only(*columns).in_bulk(ids_by_key.values())
+    repairable_keys = find_repairable(tweets.values())
     return [
         KnownTweet(
             key=key,
             id=id,
             media_ids=[attachment.id for attachment in media.load(tweets[id].media)],
-            is_repairable=repairable.get(id) == key,
+            is_repairable=repairable_keys.get(id) == key,
             visibility=tweets[id].visibility,
         )
-        for key, id in known.items()
+        for key, id in ids_by_key.items()
         if id in tweets
     ]
 
 
 def find_repairable(tweets: Collection[Tweet]) -> dict[int, str]:
-    """The keys, by id, of the imported tweets that their author has not edited."""
+    """Returns the keys, by id, of the imported tweets that their author has not edited."""
     ids = [tweet.id for tweet in tweets if tweet.imported and not tweet.edited_at]
     return dict(Origin.objects.filter(id__in=ids).values_list("id", "key"))
 
 
 def find_first_keys(tweet_ids: Collection[int], *, user_id: int) -> dict[int, str]:
-    """The key, by id, that each of the user's imported tweets had in its first archive."""
+    """Returns the key, by id, that each of the user's imported tweets had in its first archive."""
     origins = Origin.objects.filter(id__in=tweet_ids).values_list("id", "user_id", "key", "alias")
     return {id: alias or key for id, author_id, key, alias in origins if author_id == user_id}
 

@@ -1,4 +1,4 @@
-"""A user's received messages and muted chats, with their people, for an export."""
+"""A user's received messages and muted chats, with their users, for an export."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
@@ -15,19 +15,21 @@ from tweets.selectors.readable import get_readable
 
 
 def select_received(user_id: int) -> QuerySet[Any]:
-    """Others' messages in the user's chats. `show_received` leaves out the unreadable ones."""
+    """Selects others' messages in the user's chats. `show_received` omits unreadable messages."""
     chat_ids = ChatMember.objects.filter(user_id=user_id).values("chat_id")
     rows = ChatTweet.objects.filter(chat_id__in=chat_ids).exclude(user_id=user_id)
     return rows.annotate(reader_id=Value(user_id, BigIntegerField()))
 
 
 def show_received(rows: Sequence[Any]) -> Iterator[Row]:
-    """The rows lack `visibility`. Without it, no version's import takes the file for tweets."""
+    """Omits `visibility`, so that no version's import mistakes these rows for own tweets."""
     if not rows:
         return
     reader_id = rows[0].reader_id
     messages = get_readable([row.id for row in rows], viewer_id=reader_id)
-    people = find_people(id for one in messages for id in (one.user_id, *one.recipient_ids))
+    people = find_people(
+        id for message in messages for id in (message.user_id, *message.recipient_ids)
+    )
     for message in messages:
         ballot = find_ballot(message, reader_id) or NO_BALLOT
         yield {
@@ -40,13 +42,13 @@ def show_received(rows: Sequence[Any]) -> Iterator[Row]:
             **attributes_of(message),
             "created_at": message.created_at,
             "edited_at": message.edited_at,
-            "media": [show_picture(picture) for picture in message.media],
+            "media": [show_picture(attachment) for attachment in message.media],
             "poll": message.poll and show_poll(message.poll, ballot),
         }
 
 
 def show_muted_chats(mutes: Sequence[ChatMute]) -> Iterator[Row]:
-    """A chat without messages has no `users`."""
+    """Yields a row for each mute. A chat without messages has no `users`."""
     members = find_written([mute.chat_id for mute in mutes])
     people = find_people(id for ids in members.values() for id in ids)
     for mute in mutes:
@@ -55,7 +57,7 @@ def show_muted_chats(mutes: Sequence[ChatMute]) -> Iterator[Row]:
 
 
 def find_people(user_ids: Iterable[int]) -> dict[int, Row]:
-    """Has every id. The `username` of a suspended or deleted user is None."""
+    """Returns a row for every id. The `username` of a suspended or deleted user is None."""
     ids = set(user_ids)
     names = {id: user.username for id, user in accounts.get_users(ids).items()}
     return {id: {"id": str(id), "username": names.get(id)} for id in ids}

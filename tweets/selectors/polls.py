@@ -15,21 +15,21 @@ from tweets.polls import is_over
 
 
 def find_choices(
-    found: Mapping[int, Poll], user_ids: Collection[int]
+    polls_by_tweet: Mapping[int, Poll], user_ids: Collection[int]
 ) -> dict[Marked, tuple[int, ...]]:
-    """The options that these users chose in the polls, which are given by tweet."""
-    votes = Vote.objects.filter(tweet_id__in=list(found), user_id__in=user_ids)
+    """Returns the options that these users chose in the polls."""
+    votes = Vote.objects.filter(tweet_id__in=list(polls_by_tweet), user_id__in=user_ids)
     return {
         Marked(vote.tweet_id, vote.user_id): tuple(map(int, vote.choices))
         for vote in votes
-        if vote.round == found[vote.tweet_id].round
+        if vote.round == polls_by_tweet[vote.tweet_id].round
     }
 
 
 def list_voter_ids(
     tweet_id: int, *, after_id: int | None, limit: int, were_reset: bool = False
 ) -> Page[int]:
-    """In the order of their ids. `were_reset` lists those of earlier rounds instead."""
+    """Returns a page of voters by id. `were_reset` lists the voters of earlier rounds instead."""
     poll = _find_poll(tweet_id)
     if poll is None:
         return Page([], None)
@@ -40,7 +40,7 @@ def list_voter_ids(
 
 
 def find_voters_of_reset(tweet_id: int, *, among: Collection[int]) -> list[int]:
-    """Those of the users who have voted in any round, if the poll has had several."""
+    """Returns the users in `among` who voted in any round, if the poll has been reset."""
     poll = _find_poll(tweet_id)
     if poll is None or not poll.round:
         return []
@@ -52,19 +52,21 @@ def _find_poll(tweet_id: int) -> Poll | None:
     return polls.load(Tweet.objects.filter(id=tweet_id).values_list("poll", flat=True).first())
 
 
-def recount(found: Mapping[int, Poll]) -> dict[int, Poll]:
-    """The polls with the numbers that their votes' rows give, by tweet.
+def recount(polls_by_tweet: Mapping[int, Poll]) -> dict[int, Poll]:
+    """Returns the polls by tweet, with their numbers recounted from the rows of votes.
 
     A poll that is over keeps higher numbers, because it still counts deleted accounts' votes.
     """
     voters: Counter[int] = Counter()
     votes: Counter[tuple[int, int]] = Counter()  # by tweet and option
-    rows = Vote.objects.filter(tweet_id__in=list(found)).values_list("tweet_id", "round", "choices")
+    rows = Vote.objects.filter(tweet_id__in=list(polls_by_tweet)).values_list(
+        "tweet_id", "round", "choices"
+    )
     for id, round, choices, number in rows.annotate(number=Count("id")):
-        if round == found[id].round:
+        if round == polls_by_tweet[id].round:
             voters[id] += number
             votes.update({(id, int(choice)): number for choice in choices})
-    for id, poll in found.items():
+    for id, poll in polls_by_tweet.items():
         if is_over(poll):
             voters |= Counter({id: poll.num_voters})
             votes |= Counter({(id, option): number for option, number in enumerate(poll.votes)})
@@ -74,5 +76,5 @@ def recount(found: Mapping[int, Poll]) -> dict[int, Poll]:
             num_voters=voters[id],
             votes=tuple(votes[id, option] for option in range(len(poll.options))),
         )
-        for id, poll in found.items()
+        for id, poll in polls_by_tweet.items()
     }

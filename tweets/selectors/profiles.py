@@ -4,7 +4,8 @@ Each tab of a profile has an index by author and visibility. A page merges the v
 viewer may read, so it steps over no tweet of another tab, no message and no hidden tweet.
 
 No index finds the tweets that the viewer may read only as a recipient, or the replies within an
-author's own threads. A page seeks them among a bounded number of the author's tweets.
+author's own threads. A page searches for these "exceptions" among a bounded number of the author's
+tweets.
 """
 
 from collections.abc import Collection, Iterable, Iterator
@@ -26,17 +27,17 @@ from tweets.recipients import addresses_viewer, spell
 from tweets.selectors.conditions import IN_OWN_THREAD, WITHOUT
 from tweets.selectors.listings import KEY, Listed, fetch_below, select_page
 
-PUBLIC_DEPTH = 10_000  # the newest entries of an author, among which public tweets are sought
-TAG_USES_DEPTH = 10_000  # the newest entries of an author, in which hashtags are counted
-EXCEPTIONS_DEPTH = 10_000  # the tweets among which a page seeks those without an index
+PUBLIC_DEPTH = 10_000  # how many of an author's newest entries are searched for public tweets
+TAG_USES_DEPTH = 10_000  # how many of an author's newest entries are searched for hashtags
+EXCEPTIONS_DEPTH = 10_000  # how many tweets a page searches for exceptions
 
 # The tabs of a profile. Tweets include reposts. No tab has messages.
 Only = Literal["tweets", "replies", "media"]
-_Viewer = Literal["guest", "stranger", "follower", "author"]
+_Viewer = Literal["anonymous", "stranger", "follower", "author"]
 
 _AUTHOR = Param("author_id")
 
-# The exceptions are sought only as far down as the page reaches without them.
+# The exceptions are searched for only as far down as the page reaches without them.
 _WITH_EXCEPTIONS = """
 WITH usual (id) AS ({usual})
 SELECT id FROM usual UNION ALL SELECT * FROM ({exceptions}) exceptions
@@ -65,14 +66,14 @@ def of_author(
     only: Only | None = None,
     with_replies: bool = True,
 ) -> list[Listed]:
-    """Tweets, replies and reposts. `follows` says whether the viewer follows the author.
+    """Lists tweets, replies and reposts. `follows` says whether the viewer follows the author.
 
     Reposts of a locked account are for its followers. Without `with_replies`, the author's own
     threads stay; that option has no effect on a tab.
     """
     viewer: _Viewer = "follower" if follows else "stranger"
     if viewer_id in (None, author_id):
-        viewer = "guest" if viewer_id is None else "author"
+        viewer = "anonymous" if viewer_id is None else "author"
     statement = _select(viewer, is_locked, only, with_replies, EXCEPTIONS_DEPTH)
     viewer_id = viewer_id or 0
     return fetch_below(
@@ -84,48 +85,60 @@ def of_author(
 def _select(
     viewer: _Viewer, is_locked: bool, only: Only | None, with_replies: bool, depth: int
 ) -> str:
-    is_own, is_close = viewer == "author", viewer in ("author", "follower")
+    is_own, has_follower_access = viewer == "author", viewer in ("author", "follower")
     entries = Tweet.objects.filter(id__lt=KEY)
-    if is_locked and not is_close:
+    if is_locked and not has_follower_access:
         entries = entries.filter(repost_of=None)
-    readable = [PUBLIC, UNLISTED, *[FOLLOWERS] * is_close, *[MENTIONED] * (is_own and not only)]
+    visibilities = [
+        PUBLIC,
+        UNLISTED,
+        *[FOLLOWERS] * has_follower_access,
+        *[MENTIONED] * (is_own and not only),
+    ]
     tabs = [TABS[only or "tweets"]]
     if with_replies and not only:
         tabs.append(TABS["replies"])
-    own = entries.filter(user_id=_AUTHOR)
-    usual = _merge(
-        newest_of(own.filter(tab), "visibility", word) for tab in tabs for word in readable
+    author_entries = entries.filter(user_id=_AUTHOR)
+    indexed_sql = _merge(
+        newest_of(author_entries.filter(tab), "visibility", visibility)
+        for tab in tabs
+        for visibility in visibilities
     )
 
     exceptions = list(_exceptions(entries, viewer, only))
     if not (only or with_replies):
-        replies = own.filter(TABS["replies"])
+        replies = author_entries.filter(TABS["replies"])
         exceptions = [
-            *((rows, wanted & WITHOUT["replies"]) for rows, wanted in exceptions),
-            *((newest_of(replies, "visibility", word), IN_OWN_THREAD) for word in readable),
+            *((rows, condition & WITHOUT["replies"]) for rows, condition in exceptions),
+            *(
+                (newest_of(replies, "visibility", visibility), IN_OWN_THREAD)
+                for visibility in visibilities
+            ),
         ]
     if not exceptions:
-        return usual
-    above = Q(id__gt=RawSQL(_END_OF_PAGE, [Param("limit")]))  # noqa: S611 a constant
-    others = _merge(_cap(rows.filter(above), depth).filter(wanted) for rows, wanted in exceptions)
-    return _WITH_EXCEPTIONS.format(usual=usual, exceptions=others)
+        return indexed_sql
+    is_in_page = Q(id__gt=RawSQL(_END_OF_PAGE, [Param("limit")]))  # noqa: S611 a constant
+    exceptions_sql = _merge(
+        _cap(rows.filter(is_in_page), depth).filter(condition) for rows, condition in exceptions
+    )
+    return _WITH_EXCEPTIONS.format(usual=indexed_sql, exceptions=exceptions_sql)
 
 
-def _merge(parts: Iterable[QuerySet[Tweet]]) -> str:
-    """Selects the newest ids of all parts. No entry may be in two of them."""
-    pages = (f"SELECT * FROM ({select_page(rows, 'id')}) part" for rows in parts)  # noqa: S608
+def _merge(querysets: Iterable[QuerySet[Tweet]]) -> str:
+    """Selects the newest ids of all querysets. No entry may be in two of them."""
+    pages = (f"SELECT * FROM ({select_page(rows, 'id')}) part" for rows in querysets)  # noqa: S608
     return f"{' UNION ALL '.join(pages)} ORDER BY 1 DESC LIMIT %(limit)s"
 
 
 def _cap(rows: QuerySet[Tweet], depth: int) -> QuerySet[Tweet]:
-    beyond = Subquery(rows.values("id")[depth : depth + 1])
-    return rows.filter(id__gt=Coalesce(beyond, 0))
+    cutoff_id = Subquery(rows.values("id")[depth : depth + 1])
+    return rows.filter(id__gt=Coalesce(cutoff_id, 0))
 
 
 def _exceptions(
     entries: QuerySet[Tweet], viewer: _Viewer, only: Only | None
 ) -> Iterator[tuple[QuerySet[Tweet], Q]]:
-    """The entries that the viewer may read for another reason than their visibility.
+    """Yields the entries that the viewer may read for another reason than their visibility.
 
     Each kind is the rows of an index, and a condition on them.
     """
@@ -137,25 +150,25 @@ def _exceptions(
         in_no_chat = Q(~Exists(ChatTweet.objects.filter(id=OuterRef("id"))))
         yield newest_of(entries.filter(MAY_BE_A_NOTE), "user_id", _AUTHOR), in_tab & in_no_chat
     if viewer in ("stranger", "follower") and not only:
-        own = entries.filter(user_id=_AUTHOR)
+        author_entries = entries.filter(user_id=_AUTHOR)
         for tab in (TABS["tweets"], TABS["replies"]):
-            yield newest_of(own.filter(tab), "visibility", MENTIONED), addresses_viewer()
+            yield newest_of(author_entries.filter(tab), "visibility", MENTIONED), addresses_viewer()
 
 
 def public_of_author(author_id: int, key: int | None, limit: int) -> list[Listed]:
-    """The author's tweets and replies for everyone, without reposts and imported ones."""
+    """Lists the author's public tweets and replies, without reposts and imported tweets."""
     rows = execute("tweets", _PUBLIC, [author_id, PUBLIC_DEPTH, PUBLIC, key or MAX_ID, limit])
     return [Listed(id, id) for (id,) in rows]
 
 
 def count_tag_uses(author_id: int, tags: Collection[str]) -> dict[str, tuple[int, int]]:
-    """The number of the author's public tweets with each hashtag, and the newest one's id.
+    """Returns the number of the author's public tweets with each hashtag, and the newest one's id.
 
     Only the author's newest `TAG_USES_DEPTH` entries count.
     """
     newest = newest_of(Tweet.objects.all(), "user_id", author_id).values("id")[:TAG_USES_DEPTH]
-    # Spares reading a popular hashtag's uses from before these entries.
+    # This avoids reading a popular hashtag's uses from before these entries.
     since_id = newest.aggregate(oldest=Min("id"))["oldest"] or 0
     uses = TweetTag.objects.filter(tweet_id__in=newest, tweet_id__gte=since_id, tag__in=tags)
-    counted = uses.values_list("tag").annotate(Count("id"), Max("tweet_id"))
-    return {tag: (number, id) for tag, number, id in counted}
+    counts = uses.values_list("tag").annotate(Count("id"), Max("tweet_id"))
+    return {tag: (number, id) for tag, number, id in counts}

@@ -19,19 +19,22 @@ from tweets.selectors.versions import turn_back
 
 
 def get_readable(entry_ids: Collection[int], *, viewer_id: int | None) -> list[Tweet]:
-    """In the order of the ids. Under a block, a message is as it was before the block."""
-    found = get_tweets(entry_ids, viewer_id=viewer_id)
-    user_ids = {id for one in found for id in (one.user_id, one.reposted_by_id) if id}
+    """Returns the readable tweets in the order of the ids.
+
+    Under a block, a direct message is returned as it was before the block.
+    """
+    tweets = get_tweets(entry_ids, viewer_id=viewer_id)
+    user_ids = {id for tweet in tweets for id in (tweet.user_id, tweet.reposted_by_id) if id}
     people = load_people(user_ids, viewer_id=viewer_id)
-    readable, kept = {}, []
-    for one in found:
-        audience = audience_of(one)
-        if people.may_see(audience, author_id=one.user_id, reposter_id=one.reposted_by_id):
-            readable[one.entry_id] = one
-        elif people.may_still_read(audience, author_id=one.user_id):
-            kept.append(one)
-    if kept and viewer_id:
-        readable |= {one.id: one for one in _as_before_blocks(kept, viewer_id)}
+    readable, blocked_messages = {}, []
+    for tweet in tweets:
+        audience = audience_of(tweet)
+        if people.may_see(audience, author_id=tweet.user_id, reposter_id=tweet.reposted_by_id):
+            readable[tweet.entry_id] = tweet
+        elif people.may_still_read(audience, author_id=tweet.user_id):
+            blocked_messages.append(tweet)
+    if blocked_messages and viewer_id:
+        readable |= {tweet.id: tweet for tweet in _as_before_blocks(blocked_messages, viewer_id)}
     return [readable[id] for id in entry_ids if id in readable]
 
 
@@ -41,24 +44,35 @@ def get_readable_tweet(entry_id: int, *, viewer_id: int | None) -> Tweet:
     raise no_such("tweet")
 
 
-def reveal_kept(shown: Sequence[HydratedTweet], viewer_id: int | None) -> list[HydratedTweet]:
+def reveal_kept(tweets: Sequence[HydratedTweet], viewer_id: int | None) -> list[HydratedTweet]:
     """Makes visible the messages that the viewer may still read. Costs nothing for other tweets."""
-    ids = [one.entry_id for one in shown if not one.is_visible and is_message(one)]
+    ids = [tweet.entry_id for tweet in tweets if not tweet.is_visible and is_message(tweet)]
     if not ids or viewer_id is None:
-        return list(shown)
-    found = show(get_readable(ids, viewer_id=viewer_id), viewer_id=viewer_id, get_tweets=get_tweets)
-    kept = {one.entry_id: one._replace(is_visible=True) for one in found}
-    return [kept.get(one.entry_id, one) for one in shown]
+        return list(tweets)
+    messages = show(
+        get_readable(ids, viewer_id=viewer_id), viewer_id=viewer_id, get_tweets=get_tweets
+    )
+    messages_by_id = {tweet.entry_id: tweet._replace(is_visible=True) for tweet in messages}
+    return [messages_by_id.get(tweet.entry_id, tweet) for tweet in tweets]
 
 
 def _as_before_blocks(messages: Sequence[Tweet], viewer_id: int) -> list[Tweet]:
-    """Processes of format 3 allow edits under a block, and an edit may race with one."""
-    contacts = get_contacts({one.user_id for one in messages if one.edited_at}, viewer_id=viewer_id)
+    """Reverts the edits that were made after a block.
+
+    Processes of format 3 allow such edits, and an edit may race with a block.
+    """
+    contacts = get_contacts(
+        {tweet.user_id for tweet in messages if tweet.edited_at}, viewer_id=viewer_id
+    )
     unchanged, times = [], {}
-    for one in messages:
-        if one.edited_at and (at := contacts[one.user_id].blocked_at) and at < one.edited_at:
-            # An earlier version may mention others, but it stays in today's chat.
-            times[replace(one, addressed_ids=one.recipient_ids)] = at
+    for tweet in messages:
+        if (
+            tweet.edited_at
+            and (blocked_at := contacts[tweet.user_id].blocked_at)
+            and blocked_at < tweet.edited_at
+        ):
+            # An earlier version may mention others, but it stays in the current chat.
+            times[replace(tweet, addressed_ids=tweet.recipient_ids)] = blocked_at
         else:
-            unchanged.append(one)
+            unchanged.append(tweet)
     return unchanged + turn_back(times, viewer_id)

@@ -23,7 +23,7 @@ class MarkedTweet(NamedTuple):
 
 
 def get_tweets(entry_ids: Collection[int], *, viewer_id: int | None = None) -> list[TweetRecord]:
-    """The existing entries in the order of their ids. A repost's id gives its original.
+    """Returns the existing entries in the order of their ids. A repost's id gives its original.
 
     Takes one query, another for the originals of reposts that are not among the ids, and one for
     the viewer's votes if there are polls.
@@ -33,17 +33,17 @@ def get_tweets(entry_ids: Collection[int], *, viewer_id: int | None = None) -> l
     rows |= _find_rows(originals - rows.keys(), viewer_id)
     if viewer_id is not None:
         _add_choices(rows, viewer_id)
-    shown = []
+    tweets = []
     for entry_id in entry_ids:
         row = rows.get(entry_id)
         if row is None:
             continue
         if row.repost_of_id is None:
-            shown.append(row.tweet)
+            tweets.append(row.tweet)
         elif original := rows.get(row.repost_of_id):
             reposter_id = row.tweet.user_id
-            shown.append(replace(original.tweet, entry_id=entry_id, reposted_by_id=reposter_id))
-    return shown
+            tweets.append(replace(original.tweet, entry_id=entry_id, reposted_by_id=reposter_id))
+    return tweets
 
 
 def get_tweet(entry_id: int, *, viewer_id: int | None = None) -> TweetRecord:
@@ -65,8 +65,9 @@ def get_visible_tweet(entry_id: int, *, viewer_id: int | None = None) -> TweetRe
 
 
 def find_marked(entry_id: int, *, viewer_id: int) -> MarkedTweet:
-    """The tweet whose mark the viewer takes back. Raises nothing, so that the answer does not tell
-    a hidden tweet from one that does not exist.
+    """Returns the tweet from which the viewer removes a mark.
+
+    It raises nothing, so that the response is the same for a hidden and for a missing tweet.
     """
     tweet = find_tweet(entry_id, viewer_id=viewer_id)
     if tweet is None:
@@ -78,23 +79,25 @@ def find_marked(entry_id: int, *, viewer_id: int) -> MarkedTweet:
 
 
 def list_tweets(*, after_id: int | None = None, limit: int) -> list[TweetRecord]:
-    """The tweets (no reposts) above `after_id` in order of id."""
+    """Returns the tweets (no reposts) above `after_id` in order of id."""
     return [row.tweet for row in _read(_AFTER, None, after_id=after_id or 0, limit=limit)]
 
 
 def find_marks(pairs: Collection[Marked]) -> dict[Marked, Marks]:
-    """For the pairs with any mark or a vote. Takes one query, and another if there are polls."""
+    """Returns the marks of each pair that has a mark or a vote, in one query, or two with polls."""
     rows = execute_with_values("tweets", _MARKED, pairs)
-    stored = {tweet_id: poll for tweet_id, _, poll, *_ in rows}
-    asked = {id: poll for id, json in stored.items() if (poll := polls.load(json))}
-    chosen = find_choices(asked, {pair.user_id for pair in pairs}) if asked else {}
+    stored_polls = {tweet_id: poll for tweet_id, _, poll, *_ in rows}
+    polls_by_tweet = {id: poll for id, json in stored_polls.items() if (poll := polls.load(json))}
+    choices = (
+        find_choices(polls_by_tweet, {pair.user_id for pair in pairs}) if polls_by_tweet else {}
+    )
     return {
         Marked(tweet_id, user_id): Marks(
-            choices=chosen.get(Marked(tweet_id, user_id), ()),
-            **dict(zip(_MARKS, map(bool, found), strict=True)),
+            choices=choices.get(Marked(tweet_id, user_id), ()),
+            **dict(zip(_MARKS, map(bool, flags), strict=True)),
         )
-        for tweet_id, user_id, _, *found in rows
-        if any(found) or Marked(tweet_id, user_id) in chosen
+        for tweet_id, user_id, _, *flags in rows
+        if any(flags) or Marked(tweet_id, user_id) in choices
     }
 
 
@@ -110,15 +113,17 @@ def _find_rows(ids: Collection[int], viewer_id: int | None) -> dict[int, _Row]:
 
 
 def _add_choices(rows: dict[int, _Row], viewer_id: int) -> None:
-    if asked := {id: row.tweet.poll for id, row in rows.items() if row.tweet.poll}:
-        for (id, _), choices in find_choices(asked, [viewer_id]).items():
+    if polls_by_tweet := {id: row.tweet.poll for id, row in rows.items() if row.tweet.poll}:
+        for (id, _), choices in find_choices(polls_by_tweet, [viewer_id]).items():
             rows[id] = _Row(replace(rows[id].tweet, choices=choices), None)
 
 
 def _is_marked(table: str, tweet_id: str = "mark.tweet_id = tweet.id") -> str:
-    """For `EXISTS`, PostgreSQL might read all of the viewer's marks."""
-    found = f"SELECT 1 FROM {table} mark WHERE {tweet_id} AND mark.user_id = %(viewer_id)s"  # noqa: S608 our names
-    return f"({found} LIMIT 1) IS NOT NULL"
+    """Builds a subquery without `EXISTS`, for which PostgreSQL might read all the viewer's
+    marks.
+    """
+    subquery = f"SELECT 1 FROM {table} mark WHERE {tweet_id} AND mark.user_id = %(viewer_id)s"  # noqa: S608 our names
+    return f"({subquery} LIMIT 1) IS NOT NULL"
 
 
 # The viewer's marks of a shown tweet. Each takes the viewer as a parameter.
@@ -160,12 +165,12 @@ _NO_VIEWER = 0
 
 
 def _read(statement: str, viewer_id: int | None, **values: int | list[int]) -> list[_Row]:
-    found = fetch("tweets", statement, viewer_id=viewer_id or _NO_VIEWER, **values)
-    return [_row(selected, repost_of_id, viewer_id) for repost_of_id, *selected in found]
+    rows = fetch("tweets", statement, viewer_id=viewer_id or _NO_VIEWER, **values)
+    return [_row(columns, repost_of_id, viewer_id) for repost_of_id, *columns in rows]
 
 
-def _row(selected: Sequence[Any], repost_of_id: int | None, viewer_id: int | None) -> _Row:
-    values = dict(zip(_SELECTED, selected, strict=True))
+def _row(columns: Sequence[Any], repost_of_id: int | None, viewer_id: int | None) -> _Row:
+    values = dict(zip(_SELECTED, columns, strict=True))
     for name in _FLAGS:
         values[name] = bool(values[name])
     if viewer_id is None:

@@ -26,7 +26,8 @@ ORDER BY tweet_id
 
 
 def find_spellings(tags: Collection[str], *, viewer_id: int | None) -> dict[str, str]:
-    """The most common spelling in the newest uses of up to 100 folded hashtags, in one query.
+    """Returns the most common spelling in the newest uses of up to 100 folded hashtags, in one
+    query.
 
     Each author whom the viewer may see counts once, and the earlier author wins a tie. A hashtag
     without such an author is left out.
@@ -37,14 +38,14 @@ def find_spellings(tags: Collection[str], *, viewer_id: int | None) -> dict[str,
     people = load_people({author_id for _, author_id in contents}, viewer_id=viewer_id)
     votes: defaultdict[str, Counter[str]] = defaultdict(Counter)
     for (tag, author_id), content in contents.items():
-        used = next((one for one in find_hashtags(content) if one.name == tag), None)
-        if used and people.may_see(None, author_id=author_id):
-            votes[tag][to_normal_form("NFC", content[used.start + 1 : used.end])] += 1
-    return {tag: counted.most_common(1)[0][0] for tag, counted in votes.items()}
+        use = next((hashtag for hashtag in find_hashtags(content) if hashtag.name == tag), None)
+        if use and people.may_see(None, author_id=author_id):
+            votes[tag][to_normal_form("NFC", content[use.start + 1 : use.end])] += 1
+    return {tag: counts.most_common(1)[0][0] for tag, counts in votes.items()}
 
 
 def _find_contents(tags: Collection[str]) -> dict[tuple[str, int], str]:
-    """The newest content by hashtag and author."""
+    """Returns the newest content by hashtag and author."""
     limit = min(_NEWEST, MAX_IDS // len(tags))
     statement = _FIND.format(uses="UNION ALL".join([_USES_OF_ONE] * len(tags)))
     with connections[alias("tweets")].cursor() as cursor:

@@ -1,4 +1,4 @@
-"""Finds hashtags by their beginning, while one is being typed."""
+"""Finds hashtags by their prefix, for autocompletion."""
 
 from collections.abc import Collection
 
@@ -8,8 +8,8 @@ from common.db import alias
 from hydration.read import load_people
 
 # Looks up one hashtag after the other in the index, however many tweets have it. A collation may
-# sort others between those that begin alike, so the statement reads some more than it finds.
-# Each comes with the author of its newest use, without those who are hidden.
+# sort other hashtags between those with the same prefix, so the statement reads more than it finds.
+# Each hashtag comes with its newest author who is not hidden.
 _FIND = """
 WITH RECURSIVE found(tag, number) AS (
     SELECT (SELECT min(tag) FROM tweets_tweettag WHERE tag >= %s), 1
@@ -26,38 +26,38 @@ SELECT tag, (
 FROM found WHERE tag IS NOT NULL
 """
 _READ = 100
-# The newest uses of a hashtag among which somebody must be visible.
+# One of this many newest uses of a hashtag must have a visible author.
 _NEWEST = 100
-# Rounds in which hidden authors are found and left out.
+# Each round finds hidden authors, which the next round leaves out.
 _ROUNDS = 5
 
 
 def find_tags(prefix: str, *, viewer_id: int) -> list[str]:
-    """Some of the hashtags that begin with this folded text, in the order of the alphabet.
+    """Returns some hashtags with this folded prefix, in alphabetical order.
 
-    People whom the viewer may see used each of them: nobody else's words are suggested.
+    It suggests only hashtags that were used by somebody whom the viewer may see.
     """
-    hidden = {0}  # SQL needs one
-    shown: list[str] = []
+    hidden_ids = {0}  # SQL's IN needs at least one value
+    tags: list[str] = []
     for _ in range(_ROUNDS):
-        authors = _find(prefix, hidden)
+        authors = _find(prefix, hidden_ids)
         people = load_people(set(authors.values()), viewer_id=viewer_id)
-        unseen = {
+        new_hidden_ids = {
             id
             for id in authors.values()
             if not (people.may_see(None, author_id=id) and people.is_listed(id))
         }
-        shown = [tag for tag, author_id in authors.items() if author_id not in unseen]
-        if not unseen:
+        tags = [tag for tag, author_id in authors.items() if author_id not in new_hidden_ids]
+        if not new_hidden_ids:
             break
-        hidden |= unseen
-    return shown
+        hidden_ids |= new_hidden_ids
+    return tags
 
 
 def _find(prefix: str, hidden: Collection[int]) -> dict[str, int]:
-    """Each hashtag with the author of its newest use."""
+    """Returns each hashtag with the author of its newest use."""
     statement = _FIND.format(hidden=", ".join(["%s"] * len(hidden)))
     with connections[alias("tweets")].cursor() as cursor:
         cursor.execute(statement, [prefix, _READ, _NEWEST, *hidden])
-        found: list[tuple[str, int | None]] = cursor.fetchall()
-    return {tag: id for tag, id in found if id is not None and tag.startswith(prefix)}
+        rows: list[tuple[str, int | None]] = cursor.fetchall()
+    return {tag: id for tag, id in rows if id is not None and tag.startswith(prefix)}

@@ -75,7 +75,7 @@ SELECT id FROM chain WHERE depth > 0 ORDER BY depth DESC
 class Place(NamedTuple):
     """The position of a tweet in its thread."""
 
-    entry_id: int  # by which it was asked for; it may be a repost's
+    entry_id: int  # the requested id, which may be a repost's
     id: int
     user_id: int
     parent_id: int | None
@@ -89,7 +89,7 @@ class Reactor(NamedTuple):
 
 
 class Ancestors(NamedTuple):
-    ids: list[int]  # the nearest ones, the first of the thread first
+    ids: list[int]  # the nearest ancestors, oldest first
     has_more: bool
 
 
@@ -101,7 +101,7 @@ def get_place(entry_id: int) -> Place:
 
 
 def find_ancestors(tweet: Place) -> Ancestors:
-    """The tweets that this one answers, in one query at most. A deleted tweet ends them."""
+    """Returns the tweet's ancestors up to the first deleted tweet, in one query at most."""
     if tweet.parent_id is None:
         return Ancestors([], has_more=False)
     ids = [id for (id,) in fetch("tweets", _ANCESTORS, id=tweet.id, depth=MAX_ANCESTORS)]
@@ -109,15 +109,17 @@ def find_ancestors(tweet: Place) -> Ancestors:
 
 
 def find_thread_mutes(pairs: Collection[ThreadMute]) -> list[ThreadMute]:
-    """Those among the pairs whose user muted the tweet's thread or chat.
+    """Returns the pairs whose user muted the tweet's thread or chat.
 
     Takes one query, and two more if there are messages.
     """
-    rows = execute_frequent("tweets", _THREAD_MUTES, [(p.tweet_id, p.user_id) for p in pairs])
-    muted = {ThreadMute(*pair) for *pair, _, is_muted in rows if is_muted}
+    rows = execute_frequent(
+        "tweets", _THREAD_MUTES, [(pair.tweet_id, pair.user_id) for pair in pairs]
+    )
+    muted_pairs = {ThreadMute(*pair) for *pair, _, is_muted in rows if is_muted}
     if messages := [ThreadMute(*pair) for *pair, visibility, _ in rows if visibility == MENTIONED]:
-        muted.update(_find_chat_mutes(messages))
-    return [pair for pair in pairs if pair in muted]
+        muted_pairs.update(_find_chat_mutes(messages))
+    return [pair for pair in pairs if pair in muted_pairs]
 
 
 def _find_chat_mutes(pairs: Collection[ThreadMute]) -> list[ThreadMute]:
@@ -127,12 +129,12 @@ def _find_chat_mutes(pairs: Collection[ThreadMute]) -> list[ThreadMute]:
     mutes = models.ChatMute.objects.filter(
         user_id__in={pair.user_id for pair in pairs}, chat_id__in=set(chats.values())
     )
-    muted = set(mutes.values_list("chat_id", "user_id"))
-    return [pair for pair in pairs if (chats.get(pair.tweet_id), pair.user_id) in muted]
+    muted_pairs = set(mutes.values_list("chat_id", "user_id"))
+    return [pair for pair in pairs if (chats.get(pair.tweet_id), pair.user_id) in muted_pairs]
 
 
 def find_undone(kind: ReactionKind, reactions: Collection[tuple[int, int]]) -> set[tuple[int, int]]:
-    """Those that do not exist, each a tweet and a user. Rows of a deleted tweet do not count."""
+    """Returns the (tweet, user) reactions that do not exist, or whose tweet is deleted."""
     if not reactions:
         return set()
     return {
@@ -142,32 +144,32 @@ def find_undone(kind: ReactionKind, reactions: Collection[tuple[int, int]]) -> s
 
 
 def list_involved_ids(tweet_id: int, *, before_id: int | None, limit: int) -> Page[int]:
-    """The users who reposted, quoted or answered the tweet, the last one first.
+    """Returns the users who reposted, quoted or replied to the tweet, most recent first.
 
     A page is cut by entries, so a user may be there twice. Each kind is read in the order of its
     index: a popular tweet's million entries are never sorted.
     """
-    found: set[tuple[int, int]] = set()
+    rows: set[tuple[int, int]] = set()
     for entries in (
         newest_of(Tweet.objects.all(), "repost_of_id", tweet_id),
         newest_of(Tweet.objects.all(), "quote_of", tweet_id),
         select_replies(tweet_id).reverse(),
     ):
-        older = entries.filter(id__lt=before_id or MAX_ID)
-        found.update(older.values_list("id", "user_id")[: limit + 1])
-    page = cut(sorted(found, reverse=True), limit, key=lambda entry: entry[0])
+        older_entries = entries.filter(id__lt=before_id or MAX_ID)
+        rows.update(older_entries.values_list("id", "user_id")[: limit + 1])
+    page = cut(sorted(rows, reverse=True), limit, key=lambda entry: entry[0])
     return Page([user_id for _, user_id in page.items], page.next)
 
 
 def find_involved_ids(tweet_id: int, *, among: Collection[int], before_id: int | None) -> list[int]:
-    """Those of the users who reposted, quoted or answered the tweet."""
-    involving = Q(*((column, tweet_id) for column in _INVOLVING), _connector=Q.OR)
-    entries = Tweet.objects.filter(involving, user_id__in=among, id__lt=before_id or MAX_ID)
+    """Returns the users in `among` who reposted, quoted or replied to the tweet."""
+    refers_to_tweet = Q(*((column, tweet_id) for column in _INVOLVING), _connector=Q.OR)
+    entries = Tweet.objects.filter(refers_to_tweet, user_id__in=among, id__lt=before_id or MAX_ID)
     return list(entries.values_list("user_id", flat=True).distinct())
 
 
 def list_reactors(tweet_id: int, key: int | None, limit: int, *, kind: Kind) -> list[Reactor]:
-    """The users who like or reposted the tweet, the last one first."""
+    """Returns the users who like or reposted the tweet, most recent first."""
     rows = (
         newest_of(models.Like.objects.all(), "tweet_id", tweet_id)
         if kind == "likes"

@@ -19,8 +19,9 @@ _COLUMNS = ("id", "user_id", "repost_of_id")
 
 # With a list of authors, PostgreSQL reads either everybody's newest tweets until it has enough, or
 # all that the authors have ever written. This statement reads a few entries of each author. They
-# show how far down the result can reach, and only the authors with more above that are read on.
-# The subqueries hide the limits from the planner, which would sort all of an author's entries.
+# show how far down the result can reach, and only the authors with more above that are read
+# further. The subqueries hide the limits from the planner, which would sort all of an author's
+# entries.
 _OF_AUTHORS = """
 WITH
 first AS (
@@ -45,37 +46,52 @@ def list_entries(
     before_id: int | None = None,
     limit: int,
 ) -> list[Entry]:
-    """The authors' tweets and reposts, and the hashtags' public tweets, without imported ones.
+    """Lists the authors' tweets and reposts and the hashtags' public tweets, except imports.
 
     Messages are left out, unless the viewer wrote or received them.
     """
-    posted = Tweet.objects.filter(imported=False).order_by("-id")
-    shown = posted.filter(~Q(visibility=MENTIONED) | concerns(viewer_id))
-    rows = _of_authors(shown, set(author_ids), before_id or MAX_ID, limit) if author_ids else []
+    entries = Tweet.objects.filter(imported=False).order_by("-id")
+    visible_entries = entries.filter(~Q(visibility=MENTIONED) | concerns(viewer_id))
+    rows = (
+        _of_authors(visible_entries, set(author_ids), before_id or MAX_ID, limit)
+        if author_ids
+        else []
+    )
     if tags:
         rows += Tweet.objects.filter(id__in=_tagged(tags, before_id, limit)).values_list(*_COLUMNS)
         rows = sorted(set(rows), reverse=True)[:limit]
-    return [Entry(id, user_id, of or id) for id, user_id, of in rows]
+    return [Entry(id, user_id, original_id or id) for id, user_id, original_id in rows]
 
 
 def _of_authors(
-    shown: QuerySet[Tweet], author_ids: Collection[int], before_id: int, limit: int
+    visible_entries: QuerySet[Tweet], author_ids: Collection[int], before_id: int, limit: int
 ) -> list[tuple[Any, ...]]:
     using = alias("tweets")
     if connections[using].vendor != "postgresql":  # SQLite stops early for each author by itself
-        rows = shown.filter(user_id__in=author_ids, id__lt=before_id)
+        rows = visible_entries.filter(user_id__in=author_ids, id__lt=before_id)
         return list(rows.values_list(*_COLUMNS)[:limit])
-    own = shown.filter(user_id=RawSQL("author.id", [])).values_list(*_COLUMNS)
-    first, first_values = own.filter(id__lt=before_id).query.get_compiler(using).as_sql()
+    author_entries = visible_entries.filter(user_id=RawSQL("author.id", [])).values_list(*_COLUMNS)
+    first, first_values = author_entries.filter(id__lt=before_id).query.get_compiler(using).as_sql()
     below = Q(id__lt=RawSQL("author.read_to", []), id__gt=RawSQL("SELECT id FROM lowest", []))
-    rest, rest_values = own.filter(below).query.get_compiler(using).as_sql()
-    each = min(2 * limit // len(author_ids) + 1, limit)
+    rest, rest_values = author_entries.filter(below).query.get_compiler(using).as_sql()
+    per_author = min(2 * limit // len(author_ids) + 1, limit)
     ids = f"{{{','.join(map(str, author_ids))}}}"
-    values = [ids, *first_values, each, limit - 1, each, *rest_values, limit - each, limit]
+    values = [
+        ids,
+        *first_values,
+        per_author,
+        limit - 1,
+        per_author,
+        *rest_values,
+        limit - per_author,
+        limit,
+    ]
     return execute("tweets", _OF_AUTHORS.format(first=first, rest=rest), values)
 
 
 def _tagged(tags: Iterable[FollowedTag], before_id: int | None, limit: int) -> list[int]:
-    """One query, which reads `limit` rows of each hashtag at most, however many tweets it has."""
-    parts = (select_tagged(tag, before_id).filter(imported=False) for tag in tags)
-    return [id for (id,) in execute("tweets", *select_newest(parts, "tweet_id", limit))]
+    """Takes one query, which reads `limit` rows of each hashtag at most, however many tweets it
+    has.
+    """
+    querysets = (select_tagged(tag, before_id).filter(imported=False) for tag in tags)
+    return [id for (id,) in execute("tweets", *select_newest(querysets, "tweet_id", limit))]

@@ -1,4 +1,4 @@
-"""Keeps tweets' copies of their pictures current: see `grpc_services.clients.media`."""
+"""Keeps tweets' copies of their attachments current: see `grpc_services.clients.media`."""
 
 from collections.abc import Collection
 
@@ -15,7 +15,7 @@ from tweets.models import Tweet, TweetMedia
 from tweets.services.editing import write_edit
 from tweets.services.media_edits import find_new_descriptions
 
-# The pictures of one transaction.
+# The number of uploads in one transaction.
 BATCH = 200
 
 # `bulk_update` takes twice as long.
@@ -27,7 +27,7 @@ WHERE id IN (SELECT id FROM copies)
 
 
 def refresh_media(media_ids: Collection[int]) -> None:
-    """Idempotent. Only a changed description counts as an edit, and makes a version."""
+    """Updates the copies. Only a changed description counts as an edit. Idempotent."""
     for ids in batched(media_ids, BATCH):
         if tweet_ids := selectors.find_ids_by_media(ids):
             _refresh(tweet_ids, ids)
@@ -37,18 +37,18 @@ def _refresh(tweet_ids: Collection[int], media_ids: Collection[int]) -> None:
     current = media.get_attachments(media_ids)
     with atomic("tweets"):
         tweets = Tweet.objects.lock(tweet_ids).values()
-        reduced = []
+        amended_ids = []
         for tweet in tweets:
-            if edited := find_new_descriptions(tweet, current):
-                write_edit(tweet, edited)
+            if changes := find_new_descriptions(tweet, current):
+                write_edit(tweet, changes)
             copies = media.load(tweet.media)
-            kept = media.refreshed(copies, current)
-            tweet.media = media.dump(kept)
-            if len(kept) < len(copies):
-                reduced.append(tweet.id)
+            new_copies = media.refreshed(copies, current)
+            tweet.media = media.dump(new_copies)
+            if len(new_copies) < len(copies):
+                amended_ids.append(tweet.id)
         execute_with_values("tweets", _UPDATE, [(tweet.id, tweet.media) for tweet in tweets])
-        if reduced:
-            publish(TweetsAmended(ids=tuple(reduced), at=timezone.now()), service="tweets")
+        if amended_ids:
+            publish(TweetsAmended(ids=tuple(amended_ids), at=timezone.now()), service="tweets")
     drop(Change(entries=tweet_ids))
-    # Last, because a retry after an outage of the cache finds the tweets by these rows.
+    # This comes last, because a retry after an outage of the cache finds the tweets by these rows.
     TweetMedia.objects.filter(media_id__in=[id for id in current if not current[id]]).delete()

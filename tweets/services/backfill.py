@@ -33,15 +33,15 @@ from tweets.services.hashtags import replace_tags
 VERSION = 3
 
 PAGE = 500
-# Tweets that one transaction locks.
+# The number of tweets that one transaction locks.
 BATCH = 100
-# One call works for so long, so that the database gets pauses.
+# One call works for this long, so that the database gets pauses.
 SECONDS = 1.0
-# Longer than a page takes. If a process is killed, another one goes on after this time.
+# This is longer than a page takes. If a process is killed, another takes over after this time.
 CLAIM = timedelta(minutes=1)
 # During an upgrade, processes of the earlier version still write incomplete tweets.
 UPGRADE = timedelta(days=1)
-# A tweet's row is visible this long after the time in its id.
+# A tweet's row commits at most this long after the time in its id.
 VISIBLE = timedelta(seconds=30)
 
 # `bulk_update` takes several times as long.
@@ -56,7 +56,7 @@ WHERE id IN (SELECT id FROM facts)
 
 
 def backfill_tweets(*, tweet_ids: Collection[int]) -> None:
-    """Writes what the tweets lack, and the replies above them. Idempotent."""
+    """Fills in the missing data of the tweets, and of the replies above them. Idempotent."""
     for batch in batched(tweet_ids, PAGE):
         _backfill(list(Tweet.objects.tweets().filter(id__in=batch)))
 
@@ -78,19 +78,19 @@ def complete_old_tweets() -> None:
     rows = Completion.objects.filter(version=VERSION)
     if _next_page(rows.first() or _start(now)) is None:
         return
-    claim = now + CLAIM
-    if not rows.filter(claimed_until__lte=now).update(claimed_until=claim):
+    lease_until = now + CLAIM
+    if not rows.filter(claimed_until__lte=now).update(claimed_until=lease_until):
         return
-    ours = rows.filter(claimed_until=claim)
+    leased_rows = rows.filter(claimed_until=lease_until)
     ends_at = time.monotonic() + SECONDS
     try:
-        while (progress := ours.first()) and (page := _next_page(progress)):
+        while (progress := leased_rows.first()) and (page := _next_page(progress)):
             backfill_tweets(tweet_ids=page.tweet_ids)
-            ours.update(first_id=page.first_id, next_id=page.next_id)
+            leased_rows.update(first_id=page.first_id, next_id=page.next_id)
             if time.monotonic() > ends_at:
                 break
     finally:
-        ours.update(claimed_until=now)
+        leased_rows.update(claimed_until=now)
 
 
 def _start(now: datetime) -> Completion:
@@ -107,30 +107,30 @@ def _start(now: datetime) -> Completion:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Page:
     tweet_ids: Sequence[int]
-    # of `Completion`, after the page
+    # The values that `Completion` gets after this page.
     first_id: int
     next_id: int
 
 
 def _next_page(progress: Completion) -> _Page | None:
-    """New tweets come first, then old ones, the newest first. None if nothing is left for now."""
+    """Returns a page of new tweets, or else of old tweets, newest first, or None for now."""
     tweets = Tweet.objects.tweets()
     until = min(timezone.now() - VISIBLE, progress.started_at + UPGRADE)
-    new = tweets.filter(id__gte=progress.next_id, id__lt=first_id_at(until)).order_by("id")
-    if ids := list(new.values_list("id", flat=True)[:PAGE]):
+    new_tweets = tweets.filter(id__gte=progress.next_id, id__lt=first_id_at(until)).order_by("id")
+    if ids := list(new_tweets.values_list("id", flat=True)[:PAGE]):
         return _Page(tweet_ids=ids, first_id=progress.first_id, next_id=ids[-1] + 1)
     if not progress.first_id:
         return None
-    old = tweets.filter(id__lt=progress.first_id).order_by("-id")
-    ids = list(old.values_list("id", flat=True)[:PAGE])
+    old_tweets = tweets.filter(id__lt=progress.first_id).order_by("-id")
+    ids = list(old_tweets.values_list("id", flat=True)[:PAGE])
     return _Page(tweet_ids=ids, first_id=min(ids, default=0), next_id=progress.next_id)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Facts:
-    """What the rows should have, by tweet, where they lack it."""
+    """The values that the rows lack, by tweet."""
 
-    contents: Mapping[int, str]  # to which the mentions belong
+    contents: Mapping[int, str]  # the texts in which the mentions were found
     mentions: Mapping[int, tuple[Mention, ...]]
     root_ids: Mapping[int, int]
     parent_user_ids: Mapping[int, int]
@@ -141,23 +141,27 @@ def _backfill(tweets: Sequence[Tweet]) -> None:
         contents={tweet.id: tweet.content for tweet in tweets},
         # earlier versions had public tweets only
         mentions=resolve_late(
-            [t for t in tweets if t.visibility == PUBLIC and not (t.mentions or t.imported)]
+            [
+                tweet
+                for tweet in tweets
+                if tweet.visibility == PUBLIC and not (tweet.mentions or tweet.imported)
+            ]
         ),
         root_ids=selectors.thread_drift(tweets),
         parent_user_ids=selectors.find_parent_authors(tweets),
     )
-    changed = {*facts.mentions, *facts.root_ids, *facts.parent_user_ids}
-    changed.update(selectors.hashtag_drift(tweets))
-    for batch in batched(sorted(changed), BATCH):
+    changed_ids = {*facts.mentions, *facts.root_ids, *facts.parent_user_ids}
+    changed_ids.update(selectors.hashtag_drift(tweets))
+    for batch in batched(sorted(changed_ids), BATCH):
         with atomic("tweets"):
             _write(Tweet.objects.lock(batch), facts)
-    for batch in batched((t.id for t in tweets if t.visibility == MENTIONED), BATCH):
+    for batch in batched((tweet.id for tweet in tweets if tweet.visibility == MENTIONED), BATCH):
         file_in_chats(batch)
 
 
 def _write(tweets: Mapping[int, Tweet], facts: _Facts) -> None:
-    """The caller has locked the tweets."""
-    replace_tags({id: find_tags(t.content, t.visibility) for id, t in tweets.items()})
+    """Stores the missing values. The caller has locked the tweets."""
+    replace_tags({id: find_tags(tweet.content, tweet.visibility) for id, tweet in tweets.items()})
     rows = []
     for id, tweet in tweets.items():
         mentions = tweet.mentions
@@ -175,13 +179,13 @@ def _write(tweets: Mapping[int, Tweet], facts: _Facts) -> None:
         publish(TweetsAmended(ids=ids, at=timezone.now()), service="tweets")
         # If this fails, the old fragments expire within an hour.
         drop_after_commit("tweets", Change(entries=ids))
-    moved = facts.root_ids.keys() & tweets.keys()
-    for mute in ThreadMute.objects.filter(tweet_id__in=moved):
+    moved_ids = facts.root_ids.keys() & tweets.keys()
+    for mute in ThreadMute.objects.filter(tweet_id__in=moved_ids):
         _move(mute, facts.root_ids[mute.tweet_id])
 
 
 def _move(mute: ThreadMute, root_id: int) -> None:
-    """A mute is stored at the thread's first tweet."""
+    """Moves a mute to the thread's first tweet, where mutes are stored."""
     if ThreadMute.objects.filter(user_id=mute.user_id, tweet_id=root_id).exists():
         mute.delete()
     else:

@@ -1,8 +1,8 @@
-"""Files tweets in their chats, and keeps the members' marks: read, hidden and muted.
+"""Assigns direct messages to their chats, and keeps each member's state: read, hidden and muted.
 
-Edits, deletions and threads file in their transaction. Posting is one statement, so it files
-afterwards, and the worker does it again. Writers lock tweets first, then chats in the order of
-their ids.
+Edits, deletions and threads assign them in their transaction. Posting is one statement, so it
+assigns afterwards, and the worker does it again. Writers lock tweets first, then chats in the order
+of their ids.
 """
 
 from collections.abc import Collection
@@ -22,35 +22,37 @@ from tweets.selectors.chats import find_misfiled, get_membership
 def file_in_chats(tweet_ids: Collection[int], *, is_scheduled: bool = False) -> None:
     """Makes the chats agree with these tweets, which may be deleted. Idempotent.
 
-    The author of a message has read those before it, unless it `is_scheduled`.
+    The author of a message counts as having read the earlier messages, unless it `is_scheduled`.
     """
     if not tweet_ids:
         return
     with atomic("tweets"):
         tweets = Tweet.objects.lock(tweet_ids)
-        if misfiled := find_misfiled(tweet_ids, tweets.values()):
-            chat_ids = _move(misfiled, [tweets[id] for id in misfiled & tweets.keys()])
-            _mark_written(chat_ids, misfiled, is_scheduled=is_scheduled)
+        if misfiled_ids := find_misfiled(tweet_ids, tweets.values()):
+            chat_ids = _move(misfiled_ids, [tweets[id] for id in misfiled_ids & tweets.keys()])
+            _mark_written(chat_ids, misfiled_ids, is_scheduled=is_scheduled)
 
 
 def mark_chat_read(*, chat_id: int, user_id: int, up_to: int) -> None:
-    """Never backwards, and never beyond the newest tweet."""
+    """Advances the member's read position, never backwards and never beyond the newest tweet."""
     member = get_membership(chat_id, user_id)
-    last = min(up_to, member.newest_id)
-    if last > member.read_up_to:
+    last_id = min(up_to, member.newest_id)
+    if last_id > member.read_up_to:
         with atomic("tweets"):
-            ChatMember.objects.filter(id=member.id, read_up_to__lt=last).update(read_up_to=last)
-            publish(_chat_read(member, last), service="tweets")
+            ChatMember.objects.filter(id=member.id, read_up_to__lt=last_id).update(
+                read_up_to=last_id
+            )
+            publish(_chat_read(member, last_id), service="tweets")
 
 
 def mark_chat_unread(*, chat_id: int, user_id: int, last_id: int) -> None:
-    """`last_id` is the newest tweet that the member sees."""
+    """Moves the read position back before `last_id`, the newest tweet that the member sees."""
     member = ChatMember.objects.filter(chat_id=chat_id, user_id=user_id)
     member.update(read_up_to=Least("read_up_to", max(last_id - 1, 0)))
 
 
 def hide_chat(*, chat_id: int, user_id: int, is_hidden: bool) -> None:
-    """The chat's next message shows it again."""
+    """Hides or unhides the chat. Its next message also unhides it."""
     member = ChatMember.objects.filter(chat_id=chat_id, user_id=user_id)
     member.update(hidden_up_to=F("newest_id") if is_hidden else 0)
 
@@ -63,20 +65,20 @@ def mute_chat(*, chat_id: int, user_id: int, is_muted: bool) -> None:
         ChatMute.objects.filter(chat_id=chat_id, user_id=user_id).delete()
 
 
-def _move(tweet_ids: Collection[int], existing: Collection[Tweet]) -> Collection[int]:
-    """Returns the chats that gained tweets."""
-    old = ChatTweet.objects.filter(id__in=tweet_ids)
-    new, members = [], {}
-    for tweet in existing:
+def _move(tweet_ids: Collection[int], tweets: Collection[Tweet]) -> Collection[int]:
+    """Moves the tweets to their correct chats. Returns the chats that gained tweets."""
+    old_rows = ChatTweet.objects.filter(id__in=tweet_ids)
+    new_rows, members = [], {}
+    for tweet in tweets:
         if chat_id := chat_of(tweet):
             members[chat_id] = (tweet.user_id, *recipients_of(tweet))
-            new.append(ChatTweet(id=tweet.id, user_id=tweet.user_id, chat_id=chat_id))
-    chat_ids = sorted({*members, *old.values_list("chat_id", flat=True)})
+            new_rows.append(ChatTweet(id=tweet.id, user_id=tweet.user_id, chat_id=chat_id))
+    chat_ids = sorted({*members, *old_rows.values_list("chat_id", flat=True)})
     for chat_id in chat_ids:
         lock("tweets", f"chat {chat_id}")
 
-    old.delete()
-    ChatTweet.objects.bulk_create(new)
+    old_rows.delete()
+    ChatTweet.objects.bulk_create(new_rows)
     ChatMember.objects.bulk_create(
         (ChatMember(chat_id=id, user_id=user_id) for id in members for user_id in members[id]),
         ignore_conflicts=True,
@@ -91,18 +93,18 @@ def _mark_written(
     chat_ids: Collection[int], tweet_ids: Collection[int], *, is_scheduled: bool
 ) -> None:
     """Marks the chats as read for the authors of the tweets. `_move` has locked their rows."""
-    passed = _of_chat().filter(id__gt=OuterRef("read_up_to"), id__lt=OuterRef("filed_id"))
+    unread_messages = _of_chat().filter(id__gt=OuterRef("read_up_to"), id__lt=OuterRef("filed_id"))
     authors = (
         ChatMember.objects.filter(chat_id__in=chat_ids)
         .annotate(filed_id=_newest(_of_member().filter(id__in=tweet_ids)))
         .filter(read_up_to__lt=F("filed_id"))
-        .annotate(has_unread=Exists(passed.exclude(user_id=OuterRef("user_id"))))
+        .annotate(has_unread=Exists(unread_messages.exclude(user_id=OuterRef("user_id"))))
     )
-    marked = [author for author in authors if not (is_scheduled and author.has_unread)]
-    for author in marked:
+    readers = [author for author in authors if not (is_scheduled and author.has_unread)]
+    for author in readers:
         author.read_up_to = author.filed_id
-    ChatMember.objects.bulk_update(marked, ["read_up_to"])
-    if events := [_chat_read(one, one.read_up_to) for one in marked if one.has_unread]:
+    ChatMember.objects.bulk_update(readers, ["read_up_to"])
+    if events := [_chat_read(member, member.read_up_to) for member in readers if member.has_unread]:
         publish(*events, service="tweets")
 
 

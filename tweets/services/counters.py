@@ -38,8 +38,8 @@ def write_and_count(
     statement only. `viewer` is the user who likes or reposts the tweet. Raises `NotFound` if the
     tweet is deleted.
     """
-    counted = Increment(model=Tweet, id=tweet_id, counter=counter)
-    count = _write(rows, event=event, counted=counted, viewer=viewer)
+    increment = Increment(model=Tweet, id=tweet_id, counter=counter)
+    count = _write(rows, event=event, counted=increment, viewer=viewer)
     if count is None:
         raise no_such("tweet")
     return count
@@ -58,10 +58,10 @@ def write_reply(*rows: Row, event: TweetCreated, parent_id: int) -> bool:
     Replies therefore commit in the order of their ids, and a client that pages through them, oldest
     first, misses none that commits late.
     """
-    counted = Increment(
+    increment = Increment(
         model=Tweet, id=parent_id, counter="num_replies", raised=("last_reply_id", event.id)
     )
-    return _write(rows, event=event, counted=counted) is not None
+    return _write(rows, event=event, counted=increment) is not None
 
 
 def _write(
@@ -76,9 +76,9 @@ def _write(
 def repair_counters(*, tweet_ids: Collection[int]) -> list[Drift]:
     """Sets the tweets' counters to the numbers of rows. Returns the drift that it repaired."""
     with atomic("tweets"):
-        locked = Tweet.objects.lock(tweet_ids)  # blocks likes, reposts and replies
-        drift = selectors.counter_drift(list(locked.values()))
-        for wrong in drift:
-            Tweet.objects.filter(id=wrong.id).update(**{wrong.counter: wrong.counted})
-        drop_after_commit("tweets", Change(entries=[wrong.id for wrong in drift]))
+        tweets = Tweet.objects.lock(tweet_ids)  # blocks likes, reposts and replies
+        drift = selectors.counter_drift(list(tweets.values()))
+        for mismatch in drift:
+            Tweet.objects.filter(id=mismatch.id).update(**{mismatch.counter: mismatch.counted})
+        drop_after_commit("tweets", Change(entries=[mismatch.id for mismatch in drift]))
     return drift

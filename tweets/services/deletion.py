@@ -52,7 +52,7 @@ from tweets.services.likes import unlike_locked
 from tweets.services.polls import remove_votes
 from tweets.services.reposts import delete_entries, undo_reposts_locked
 
-# The most rows of a kind that one transaction deletes.
+# The maximum number of rows of a kind that one transaction deletes.
 BATCH = 200
 MARKS = (Bookmark, Pin, ThreadMute)
 
@@ -70,7 +70,7 @@ def delete_tweet(*, tweet_id: int, user_id: int, deletes_media: bool = False) ->
 
 
 def remove_tweets(tweet_ids: Collection[int], *, by_moderator: bool = False) -> int:
-    """Deletes tweets of any author, a batch a transaction. Returns the number that existed."""
+    """Deletes tweets of any author, in batches. Returns the number that existed."""
     batches = batched(sorted(set(tweet_ids), reverse=True), BATCH)
     return sum(_remove(batch, by_moderator) for batch in batches)
 
@@ -81,14 +81,15 @@ def clear_remains(authors: Mapping[int, int], batches: int, replies_before: int 
     A cached reply still says that its parent exists. `authors` maps tweets to their authors; tweets
     that exist are skipped. After `batches` batches, publishes messages for the rest.
     """
-    existing = set(Tweet.objects.filter(id__in=list(authors)).values_list("id", flat=True))
-    gone = {id: author for id, author in authors.items() if id not in existing}
-    TweetMedia.objects.filter(tweet_id__in=list(gone)).delete()  # older processes leave them
-    SensitiveMark.objects.filter(tweet_id__in=list(gone)).delete()
-    HiddenTrendingTweet.objects.filter(id__in=list(gone)).delete()
-    replies_before = _drop_replies(list(gone), batches, replies_before)
-    if _clear(gone, batches) or replies_before:
-        _publish_remains(gone, replies_before or 1)  # an event's ids begin at 1
+    existing_ids = set(Tweet.objects.filter(id__in=list(authors)).values_list("id", flat=True))
+    authors_of_deleted = {id: author for id, author in authors.items() if id not in existing_ids}
+    # older processes leave them
+    TweetMedia.objects.filter(tweet_id__in=list(authors_of_deleted)).delete()
+    SensitiveMark.objects.filter(tweet_id__in=list(authors_of_deleted)).delete()
+    HiddenTrendingTweet.objects.filter(id__in=list(authors_of_deleted)).delete()
+    replies_before = _drop_replies(list(authors_of_deleted), batches, replies_before)
+    if _clear(authors_of_deleted, batches) or replies_before:
+        _publish_remains(authors_of_deleted, replies_before or 1)  # an event's ids begin at 1
 
 
 def _drop_replies(parent_ids: Collection[int], batches: int, before_id: int) -> int:
@@ -119,13 +120,13 @@ def remove_user(user_id: int) -> None:
 
 
 def remove_user_batch(user_id: int) -> bool:
-    """Deletes a batch of what the user wrote, liked or marked. Returns False if nothing is left.
+    """Deletes a batch of the user's tweets, likes or marks. Returns False if nothing is left.
 
     The counters of others' tweets are exact after each batch. Likes and reposts of deleted tweets
     are left to `clear_remains`.
     """
-    written = newest_of(Tweet.objects.tweets(), "user_id", user_id)
-    if ids := list(written.values_list("id", flat=True)[:BATCH]):
+    tweets = newest_of(Tweet.objects.tweets(), "user_id", user_id)
+    if ids := list(tweets.values_list("id", flat=True)[:BATCH]):
         remove_tweets(ids)
         return True
     reposts = Tweet.objects.reposts().filter(user_id=user_id, repost_of__user_id__isnull=False)
@@ -167,53 +168,53 @@ def publish_next_removals(user_ids: Collection[int]) -> None:
 def _publish_remains(authors: Mapping[int, int], replies_before: int) -> None:
     """Publishes a message for each deleted tweet that has likes, reposts or cached replies left."""
     now = timezone.now()
-    left = [
+    events = [
         RemainsSliced(tweet_id=id, user_id=author, replies_before=replies_before, at=now)
         for id, author in authors.items()
         if any(rows.exists() for rows in (Like.objects.filter(tweet_id=id), *_marks_of([id])))
         or Tweet.objects.filter(repost_of=id).exists()
         or Tweet.objects.filter(parent_id=id, id__lt=replies_before).exists()
     ]
-    publish_alone(*left, service="tweets")
+    publish_alone(*events, service="tweets")
 
 
 def _remove(tweet_ids: Collection[int], by_moderator: bool, deletes_media: bool = False) -> int:
-    answered = Tweet.objects.filter(id__in=tweet_ids).values_list("parent_id", "quote_of")
-    counting = {id for pair in answered for id in pair if id is not None}
+    references = Tweet.objects.filter(id__in=tweet_ids).values_list("parent_id", "quote_of")
+    referenced_ids = {id for pair in references for id in pair if id is not None}
     with atomic("tweets"):
-        locked = Tweet.objects.lock({*tweet_ids, *counting})
-        removed = [locked[id] for id in tweet_ids if id in locked]
-        if not removed:
+        locked_tweets = Tweet.objects.lock({*tweet_ids, *referenced_ids})
+        tweets = [locked_tweets[id] for id in tweet_ids if id in locked_tweets]
+        if not tweets:
             return 0
-        removed_ids = [tweet.id for tweet in removed]
+        removed_ids = [tweet.id for tweet in tweets]
         Tweet.objects.filter(id__in=removed_ids).delete()
-        _leave_gaps(removed)
+        _leave_gaps(tweets)
         if by_moderator:
-            prevent_import({tweet.id: tweet.user_id for tweet in removed})
-        file_in_chats([one.id for one in removed if one.visibility == MENTIONED])
+            prevent_import({tweet.id: tweet.user_id for tweet in tweets})
+        file_in_chats([tweet.id for tweet in tweets if tweet.visibility == MENTIONED])
         drop_after_commit("tweets", Change(entries=removed_ids))
         # `parent_deleted` changes in the replies. The worker drops those beyond the first batch.
         drop_after_commit(
             "tweets", Change(entries=selectors.list_reply_ids(removed_ids, limit=BATCH))
         )
-        media_ids = list_media_ids(removed)
+        media_ids = list_media_ids(tweets)
         TweetMedia.objects.filter(tweet_id__in=[id for id in media_ids if media_ids[id]]).delete()
-        OpenPoll.objects.filter(tweet_id__in=[one.id for one in removed if one.poll]).delete()
+        OpenPoll.objects.filter(tweet_id__in=[tweet.id for tweet in tweets if tweet.poll]).delete()
         TweetTag.objects.filter(tweet_id__in=removed_ids).delete()
         TweetVersion.objects.filter(tweet_id__in=removed_ids).delete()
-        _uncount([tweet.parent_id for tweet in removed], "num_replies")
-        _uncount([tweet.quote_of for tweet in removed], "num_quotes")
-        _clear_batch({tweet.id: tweet.user_id for tweet in removed})
+        _uncount([tweet.parent_id for tweet in tweets], "num_replies")
+        _uncount([tweet.quote_of for tweet in tweets], "num_quotes")
+        _clear_batch({tweet.id: tweet.user_id for tweet in tweets})
         now = timezone.now()
-        events = (_event(one, now, by_moderator, media_ids[one.id]) for one in removed)
+        events = (_event(tweet, now, by_moderator, media_ids[tweet.id]) for tweet in tweets)
         if deletes_media:
-            events = (replace(one, discarded_media_ids=one.media_ids or ()) for one in events)
+            events = (replace(event, discarded_media_ids=event.media_ids or ()) for event in events)
         publish(*events, service="tweets")
-    return len(removed)
+    return len(tweets)
 
 
-def _leave_gaps(removed: Collection[Tweet]) -> None:
-    replies = [tweet for tweet in removed if tweet.parent_id]
+def _leave_gaps(tweets: Collection[Tweet]) -> None:
+    replies = [tweet for tweet in tweets if tweet.parent_id]
     gaps_below = Gap.objects.filter(parent_id__in=[reply.id for reply in replies])
     above_gaps = set(gaps_below.values_list("parent_id", flat=True).distinct())
     Gap.objects.bulk_create(
@@ -224,15 +225,15 @@ def _leave_gaps(removed: Collection[Tweet]) -> None:
 
 
 def prevent_import(authors: Mapping[int, int]) -> None:
-    """An earlier export has these tweets. Imported ones have their rows already."""
+    """Keeps an earlier export from restoring these tweets. Imported tweets have a row already."""
     rows = [Origin(id=id, user_id=author, key=str(id), number=0) for id, author in authors.items()]
     Origin.objects.bulk_create(rows, ignore_conflicts=True)
 
 
 def allow_import(tweet_ids: Collection[int], *, user_id: int) -> None:
-    """Undoes `prevent_import`. An existing tweet keeps its row, or an import would double it."""
-    existing = Tweet.objects.filter(id__in=tweet_ids).values("id")
-    Origin.objects.filter(id__in=tweet_ids, user_id=user_id).exclude(id__in=existing).delete()
+    """Undoes `prevent_import`. An existing tweet keeps its row, or an import would copy it."""
+    existing_ids = Tweet.objects.filter(id__in=tweet_ids).values("id")
+    Origin.objects.filter(id__in=tweet_ids, user_id=user_id).exclude(id__in=existing_ids).delete()
 
 
 def _event(
@@ -255,27 +256,29 @@ def _event(
 
 
 def _uncount(tweet_ids: Iterable[int | None], counter: selectors.Counter) -> None:
-    lost = Counter(id for id in tweet_ids if id is not None)
-    for number in set(lost.values()):
-        uncount([id for id in lost if lost[id] == number], counter, number)
+    decrements = Counter(id for id in tweet_ids if id is not None)
+    for number in set(decrements.values()):
+        uncount([id for id in decrements if decrements[id] == number], counter, number)
 
 
 def _clear_batch(authors: Mapping[int, int]) -> bool:
-    """Returns whether there may be more. Skips rows that another transaction has locked."""
+    """Deletes a batch, skipping locked rows. Returns whether there may be more."""
     likes = Like.objects.filter(tweet_id__in=list(authors)).select_for_update(skip_locked=True)
     like_ids = list(likes.values_list("id", flat=True)[:BATCH])
     Like.objects.filter(id__in=like_ids).delete()
     reposts = Tweet.objects.filter(repost_of__in=list(authors)).select_for_update(skip_locked=True)
     entries = list(reposts[:BATCH])
     delete_entries(entries, authors)
-    cleared = [len(like_ids), len(entries)]
+    counts = [len(like_ids), len(entries)]
     for marks in _marks_of(authors):
         ids = list(marks.select_for_update(skip_locked=True).values_list("id", flat=True)[:BATCH])
         marks.model.objects.filter(id__in=ids).delete()
-        cleared.append(len(ids))
-    return BATCH in cleared
+        counts.append(len(ids))
+    return BATCH in counts
 
 
 def _marks_of(tweet_ids: Collection[int]) -> list[QuerySet[Any]]:
-    """The marks of deleted tweets, without mutes: a thread may go on without its first tweet."""
+    """Selects the marks of deleted tweets, without mutes: a thread may go on without its first
+    tweet.
+    """
     return [model.objects.filter(tweet_id__in=tweet_ids) for model in (Bookmark, Pin, Vote)]

@@ -1,7 +1,7 @@
 """The audience of a draft, which never widens by itself.
 
-A visibility that the author chose is used as it is. Otherwise each saving narrows the draft's
-`widest` to the default of that moment, and posting narrows it once more. A private ceiling is also
+A visibility that the author chose is used as it is. Otherwise each save narrows the draft's
+`widest` to the default of that moment, and posting narrows it once more. A private `widest` is also
 stored as `visibility`, because processes of format 3 read only that column.
 """
 
@@ -14,27 +14,29 @@ from tweets.models import Draft
 
 
 def set_audience(draft: Draft, *, visibility: str | None, reply_to: int | None) -> None:
-    """Gives the draft this parent, and the visibility. Empty is the usual one; None keeps it."""
+    """Sets the draft's parent and visibility. An empty string means the default; None keeps it."""
     earlier_parent, draft.reply_to = draft.reply_to, reply_to
-    if chosen := visibility or (visibility is None and not draft.widest and draft.visibility):
-        draft.visibility, draft.widest = chosen, ""
+    if explicit_visibility := visibility or (
+        visibility is None and not draft.widest and draft.visibility
+    ):
+        draft.visibility, draft.widest = explicit_visibility, ""
         return
-    ceiling = draft.ceiling
-    if earlier_parent and earlier_parent != reply_to and not (ceiling or draft.visibility):
-        ceiling = _find_visibility(earlier_parent, draft.user_id)
-        if ceiling is None:
+    widest = draft.ceiling
+    if earlier_parent and earlier_parent != reply_to and not (widest or draft.visibility):
+        widest = _find_visibility(earlier_parent, draft.user_id)
+        if widest is None:
             raise Invalid.of_field(
                 "visibility", "must be chosen, because the answered tweet is gone"
             )
-    of_parent = _find_visibility(reply_to, draft.user_id) if reply_to else PUBLIC
-    if of_parent is None and not (ceiling and earlier_parent == reply_to):
+    parent_visibility = _find_visibility(reply_to, draft.user_id) if reply_to else PUBLIC
+    if parent_visibility is None and not (widest and earlier_parent == reply_to):
         draft.visibility = draft.widest = ""  # the author must choose, as above
         return
     try:
-        own = usual_visibility(draft.user_id)
+        user_default = usual_visibility(draft.user_id)
     except Unavailable:  # people can write while accounts is down
-        own = ceiling or FOLLOWERS
-    draft.widest = narrowest(own, ceiling or "", of_parent or "")
+        user_default = widest or FOLLOWERS
+    draft.widest = narrowest(user_default, widest or "", parent_visibility or "")
     draft.visibility = draft.widest if draft.widest in (FOLLOWERS, MENTIONED) else ""
 
 

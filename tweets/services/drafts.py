@@ -25,10 +25,11 @@ from tweets.services.posting import used_upload
 from tweets.services.repeats import Record, create_once
 from tweets.services.threads import Address
 
-# The limits of one person. The scheduled count as drafts.
+# These limits are per user. Scheduled tweets count as drafts.
 MAX_DRAFTS = 300
 MAX_AHEAD = timedelta(days=730)
-# Scheduled tweets within a minute of a new one. More would flood feeds and delay other people's.
+# The limit on tweets scheduled within a minute of a new one. More would flood feeds and delay other
+# people's.
 MAX_IN_A_MINUTE = 60
 _MINUTE = timedelta(minutes=1)
 
@@ -47,7 +48,9 @@ class Fields(TypedDict, total=False):
 def save_draft(
     *, user_id: int, idempotency_key: str | None = None, **fields: Unpack[Fields]
 ) -> Draft:
-    """A repeated key returns the draft as it is now, or raises `NotFound` if it is gone."""
+    """Saves a draft. A repeated key returns its current state, or raises `NotFound` if it is
+    gone.
+    """
     draft = Draft(user_id=user_id)
 
     def insert(id: int, record: Record) -> list[int]:
@@ -75,11 +78,11 @@ def save_draft(
 
 
 def change_draft(*, draft_id: int, user_id: int, **changes: Unpack[Fields]) -> Draft:
-    """Any change clears the draft's failure."""
+    """Changes the draft, and clears its failure."""
     draft = get_own(draft_id, user_id=user_id)
     num_counted = len(draft.parts) if draft.scheduled_at else 0
     if not draft.scheduled_at:
-        draft.meanings = None  # scheduling it anew accepts today's owners of the names
+        draft.meanings = None  # scheduling it again accepts the current owners of the names
     _check_time(changes.get("scheduled_at"))
     _apply(draft, changes)
     if draft.scheduled_at or "parts" in changes:  # cancelling a time needs no other service
@@ -101,14 +104,14 @@ def delete_draft(*, draft_id: int, user_id: int) -> None:
 
 
 def post_draft(*, draft_id: int, user_id: int, idempotency_key: str | None = None) -> list[int]:
-    """Posts it now. Returns the ids of the tweets."""
+    """Posts the draft now. Returns the ids of the tweets."""
 
     def create(record: Record) -> list[int]:
         draft = get_own(draft_id, user_id=user_id)
-        unsaved = prepare(draft)
+        unsaved_tweets = prepare(draft)
         threads.count_parts(user_id, draft.parts)
         with atomic("tweets"):
-            ids = replace_by_tweets(draft, unsaved)
+            ids = replace_by_tweets(draft, unsaved_tweets)
             record(ids)
         return ids
 
@@ -116,14 +119,17 @@ def post_draft(*, draft_id: int, user_id: int, idempotency_key: str | None = Non
 
 
 def prepare(draft: Draft, author: People | None = None) -> list[Tweet]:
-    """Refuses a scheduled private text if one of its names has changed hands."""
-    address = Address(
+    """Builds the draft's unsaved tweets.
+
+    Refuses a scheduled private draft if one of its @names now belongs to another account.
+    """
+    audience = Address(
         reply_to=draft.reply_to,
         visibility="" if draft.ceiling or draft.recipient_ids else draft.visibility,
         widest=draft.ceiling or PUBLIC,
         recipient_ids=draft.recipient_ids or (),
     )
-    tweets = threads.prepare(draft.user_id, draft.parts, address, author)
+    tweets = threads.prepare(draft.user_id, draft.parts, audience, author)
     if draft.scheduled_at and draft.meanings and tweets[0].visibility in (FOLLOWERS, MENTIONED):
         for name, user_id in _find_meanings(tweets).items():
             if draft.meanings.get(name, user_id) != user_id:
@@ -135,22 +141,25 @@ def prepare(draft: Draft, author: People | None = None) -> list[Tweet]:
 
 
 def replace_by_tweets(
-    draft: Draft, unsaved: Sequence[Tweet], *, is_scheduled: bool = False
+    draft: Draft, unsaved_tweets: Sequence[Tweet], *, is_scheduled: bool = False
 ) -> list[int]:
-    """Needs a transaction. Raises `Conflict` if the draft has changed since it was read."""
+    """Deletes the draft and writes its tweets, in the caller's transaction.
+
+    Raises `Conflict` if the draft has changed since it was read.
+    """
     _remove(draft)
-    return threads.write(unsaved, is_scheduled=is_scheduled)
+    return threads.write(unsaved_tweets, is_scheduled=is_scheduled)
 
 
 def remove_drafts_of(user_id: int) -> bool:
-    """For a deleted account. Returns whether it had any."""
-    own = Draft.objects.filter(user_id=user_id)
-    if not own.exists():
+    """Deletes the drafts of a deleted account. Returns whether it had any."""
+    drafts = Draft.objects.filter(user_id=user_id)
+    if not drafts.exists():
         return False
     with atomic("tweets"):
-        DraftMedia.objects.filter(draft_id__in=own.values("id")).delete()
-        AddressedDraft.objects.filter(draft__in=own).delete()
-        own.delete()
+        DraftMedia.objects.filter(draft_id__in=drafts.values("id")).delete()
+        AddressedDraft.objects.filter(draft__in=drafts).delete()
+        drafts.delete()
     return True
 
 
@@ -176,24 +185,32 @@ def _check_time(moment: datetime | None) -> None:
 
 
 def _check_parts(draft: Draft) -> None:
-    """A draft may be unfinished, but a scheduled one must be fit to post now.
+    """Requires a scheduled draft to be valid now. Other drafts may be unfinished.
 
-    Both claim new uploads, so that media prunes none before the draft is written.
+    It claims the new uploads of both kinds, so that media prunes none before the draft is written.
     """
     if draft.scheduled_at:
         draft.meanings = _find_meanings(prepare(draft))
         return
-    held = set(DraftMedia.objects.filter(draft_id=draft.id or 0).values_list("pk", flat=True))
-    for index, part in enumerate(draft.parts):
-        ids = list(map(int, part.get("media_ids", ())))
-        if not held.issuperset(ids):  # a lost picture must not keep another part from being saved
+    claimed_ids = set(
+        DraftMedia.objects.filter(draft_id=draft.id or 0).values_list("pk", flat=True)
+    )
+    for index, post in enumerate(draft.parts):
+        ids = list(map(int, post.get("media_ids", ())))
+        # a lost upload must not keep another post from being saved
+        if not claimed_ids.issuperset(ids):
             with threads.naming_part(index):
                 media.claim(ids, owner_id=draft.user_id, purpose="tweet")
 
 
 def _find_meanings(tweets: Sequence[Tweet]) -> dict[str, int | None]:
-    tweets = [tweet for tweet in tweets if tweet.addressed_ids is None]  # others' names are text
-    ids = {one.username.lower(): one.user_id for tweet in tweets for one in tweet.entities.mentions}
+    # In a message with stored recipients, @names are plain text.
+    tweets = [tweet for tweet in tweets if tweet.addressed_ids is None]
+    ids = {
+        mention.username.lower(): mention.user_id
+        for tweet in tweets
+        for mention in tweet.entities.mentions
+    }
     return {name: ids.get(name) for tweet in tweets for name in find_whole_names(tweet.content)}
 
 
@@ -213,34 +230,37 @@ def _store(draft: Draft, *, is_new: bool) -> None:
 
 
 def _find_position(draft: Draft, moment: datetime) -> int:
-    """Behind the author's others of the same time. Raises `Invalid` if too many are near."""
-    near = Draft.objects.filter(
+    """Returns a position after the author's other drafts of the same time.
+
+    Raises `Invalid` if too many tweets are scheduled within a minute.
+    """
+    nearby_drafts = Draft.objects.filter(
         user_id=draft.user_id, scheduled_at__gt=moment - _MINUTE, scheduled_at__lt=moment + _MINUTE
     ).exclude(id=draft.id)
-    if sum(len(one.parts) for one in (draft, *near)) > MAX_IN_A_MINUTE:
+    if sum(len(other.parts) for other in (draft, *nearby_drafts)) > MAX_IN_A_MINUTE:
         problem = f"must be another minute: at most {MAX_IN_A_MINUTE} of your tweets fit into one"
         raise Invalid.of_field("scheduled_at", problem)
     if draft.position and created_at(draft.position) == moment:
         return draft.position  # an edit keeps the order
-    behind = [one.position + 1 for one in near if one.scheduled_at == moment]
-    return max(behind, default=first_id_at(moment))
+    positions = [other.position + 1 for other in nearby_drafts if other.scheduled_at == moment]
+    return max(positions, default=first_id_at(moment))
 
 
 def _hold_media(draft: Draft) -> None:
     DraftMedia.objects.filter(draft_id=draft.id).delete()
     ids = draft.media_ids
-    drafted = set(DraftMedia.objects.filter(pk__in=ids).values_list("pk", flat=True))
+    drafted_ids = set(DraftMedia.objects.filter(pk__in=ids).values_list("pk", flat=True))
     to_post = ids if draft.scheduled_at else []
-    posted = set(TweetMedia.objects.filter(pk__in=to_post).values_list("pk", flat=True))
-    for index, part in enumerate(draft.parts):
-        own = set(map(int, part.get("media_ids", ())))
+    posted_ids = set(TweetMedia.objects.filter(pk__in=to_post).values_list("pk", flat=True))
+    for index, post in enumerate(draft.parts):
+        post_media_ids = set(map(int, post.get("media_ids", ())))
         with threads.naming_part(index):
-            if own & posted:
+            if post_media_ids & posted_ids:
                 raise used_upload()
-            if own & drafted:
+            if post_media_ids & drafted_ids:
                 problem = "another draft or part has this upload; upload the file again"
                 raise Invalid.of_field("media_ids", problem)
-        drafted |= own
+        drafted_ids |= post_media_ids
     DraftMedia.objects.bulk_create(DraftMedia(media_id=id, draft_id=draft.id) for id in ids)
 
 
@@ -258,8 +278,8 @@ def _remove(draft: Draft) -> None:
 def _clear_failure(draft: Draft) -> None:
     if draft.failure:
         draft.failure = ""
-        cleared = DraftFailureCleared(id=draft.id, user_id=draft.user_id, at=timezone.now())
-        publish(cleared, service="tweets")
+        event = DraftFailureCleared(id=draft.id, user_id=draft.user_id, at=timezone.now())
+        publish(event, service="tweets")
 
 
 def _changed() -> Conflict:

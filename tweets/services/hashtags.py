@@ -12,16 +12,16 @@ def replace_tags(tags: Mapping[int, Collection[str]]) -> set[str]:
     The caller has locked the tweets. Returns the hashtags that were added or removed.
     """
     rows = TweetTag.objects.filter(tweet_id__in=tags)
-    stored = {(row.tag, row.tweet_id): row.id for row in rows}
-    wanted = {(tag, tweet_id) for tweet_id, names in tags.items() for tag in names}
-    rows.filter(id__in=[id for use, id in stored.items() if use not in wanted]).delete()
-    added = wanted - stored.keys()
-    tagged = Tweet.objects.filter(id__in={tweet_id for _, tweet_id in added})
-    imported = set(tagged.filter(imported=True).values_list("id", flat=True))
-    untagged = find_untagged(imported)
+    stored_uses = {(row.tag, row.tweet_id): row.id for row in rows}
+    expected_uses = {(tag, tweet_id) for tweet_id, names in tags.items() for tag in names}
+    rows.filter(id__in=[id for use, id in stored_uses.items() if use not in expected_uses]).delete()
+    new_uses = expected_uses - stored_uses.keys()
+    tweets = Tweet.objects.filter(id__in={tweet_id for _, tweet_id in new_uses})
+    imported_ids = set(tweets.filter(imported=True).values_list("id", flat=True))
+    untagged_ids = find_untagged(imported_ids)
     TweetTag.objects.bulk_create(
-        TweetTag(tag=tag, tweet_id=id, imported=id in imported)
-        for tag, id in added
-        if id not in untagged
+        TweetTag(tag=tag, tweet_id=id, imported=id in imported_ids)
+        for tag, id in new_uses
+        if id not in untagged_ids
     )
-    return {tag for tag, _ in wanted ^ stored.keys()}
+    return {tag for tag, _ in expected_uses ^ stored_uses.keys()}

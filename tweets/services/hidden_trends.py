@@ -13,23 +13,23 @@ from tweets.models import HiddenTrend, HiddenTrendingTweet
 
 
 def hide_trend(tag: str, *, moderator: str) -> HiddenTrend:
-    """Takes a folded hashtag. Idempotent."""
+    """Keeps a folded hashtag out of the trends. Idempotent."""
     with atomic("tweets"):
-        hidden, is_new = HiddenTrend.objects.get_or_create(tag=tag)
+        row, is_new = HiddenTrend.objects.get_or_create(tag=tag)
         if is_new:
-            _announce("hide_trend", moderator, tag=hidden.tag)
-    return hidden
+            _announce("hide_trend", moderator, tag=row.tag)
+    return row
 
 
 def show_trends(ids: Collection[int], *, moderator: str) -> None:
     with atomic("tweets"):
-        for hidden in HiddenTrend.objects.filter(id__in=ids).order_by("id").select_for_update():
-            _announce("show_trend", moderator, tag=hidden.tag)
+        for row in HiddenTrend.objects.filter(id__in=ids).order_by("id").select_for_update():
+            _announce("show_trend", moderator, tag=row.tag)
         HiddenTrend.objects.filter(id__in=ids).delete()
 
 
 def hide_trending_tweet(tweet_id: int, *, moderator: str) -> None:
-    """Idempotent."""
+    """Keeps a tweet out of the trends. Idempotent."""
     with atomic("tweets"):
         if HiddenTrendingTweet.objects.get_or_create(id=tweet_id)[1]:
             _announce("hide_trend", moderator, tweet_id=tweet_id)
@@ -38,8 +38,8 @@ def hide_trending_tweet(tweet_id: int, *, moderator: str) -> None:
 def show_trending_tweets(tweet_ids: Collection[int], *, moderator: str) -> None:
     rows = HiddenTrendingTweet.objects.filter(id__in=tweet_ids)
     with atomic("tweets"):
-        for hidden in rows.order_by("id").select_for_update():
-            _announce("show_trend", moderator, tweet_id=hidden.id)
+        for row in rows.order_by("id").select_for_update():
+            _announce("show_trend", moderator, tweet_id=row.id)
         rows.delete()
 
 

@@ -6,14 +6,14 @@ from common.text.storable import storable
 from grpc_services.clients.imports import ImportedTweet
 from tweets.models import Tweet
 
-# An archive's values have passed no serializer. Pages link to this URL.
+# An archive's values are not validated yet. Pages link to this URL.
 _URL = re.compile(r"https?://[\w.-]+(:\d+)?(/[!#-;=?-~]*)?")
 _MAX_URL = 500
 _NAME = re.compile(r"[\w.-]{1,64}(@[\w.:-]{1,100})?")
 
 
 def link_parent(row: Tweet, parent: Tweet) -> None:
-    """Also counts the row in its parent, without saving."""
+    """Makes the row a reply to the parent, and updates the parent's counter. Saves neither."""
     row.parent_id, row.parent_user_id = parent.id, parent.user_id
     row.root_id = parent.root_id or parent.id
     row.parent_url = row.parent_name = None
@@ -22,19 +22,19 @@ def link_parent(row: Tweet, parent: Tweet) -> None:
 
 
 def mark_as_reply(row: Tweet, tweet: ImportedTweet) -> None:
-    """For a tweet whose parent is not here. Other tweets stay as they are."""
+    """Records the URL and the author of a parent that is not on this site, if there is one."""
     if (url := tweet.parent_url) is not None:
         row.parent_url = url if len(url) <= _MAX_URL and _URL.fullmatch(url) else ""
         row.parent_name = tweet.parent_name if _NAME.fullmatch(tweet.parent_name) else ""
 
 
 def link_quote(row: Tweet, quoted: Tweet) -> None:
-    """Also counts the row in the quoted tweet, without saving."""
+    """Makes the row a quote of the other tweet, and updates that tweet's counter. Saves neither."""
     row.quote_of, row.quote_user_id = quoted.id, quoted.user_id
     quoted.num_quotes += 1
 
 
 def content_of(tweet: ImportedTweet, *, is_quote: bool) -> str:
-    """A quote needs no link to the quoted tweet, unless that is all its text."""
+    """Returns the text to store. A quote loses its link, unless that is its whole text."""
     content = storable(tweet.content)
     return (is_quote and content.removesuffix(tweet.quote_url).rstrip()) or content

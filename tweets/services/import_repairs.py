@@ -1,4 +1,4 @@
-"""Adds to an imported tweet what an earlier import of it lost. A repair never takes anything away.
+"""Restores the data that an earlier import of a tweet lost. A repair never removes anything.
 
 The earlier file may have been the more complete one, such as X's ZIP file before its `tweets.js`.
 
@@ -26,18 +26,18 @@ COLUMNS = (
     *("parent_id", "parent_user_id", "root_id", "parent_url", "parent_name"),
 )
 _LINKS = re.compile(r"\s*https?://\S+(\s+https?://\S+)?")
-_MAX_THREAD = 500  # tweets that move to another thread
+_MAX_THREAD = 500  # per thread that gets another root
 
 
 def repair(
     row: Tweet,
     tweet: ImportedTweet,
-    claimed: Mapping[int, media.Attachment],
+    claimed_media: Mapping[int, media.Attachment],
     *,
     parent: Tweet | None,
     quoted: Tweet | None,
 ) -> list[Tweet]:
-    """The caller has locked the three rows, and saves them.
+    """Repairs the row from the archive. The caller has locked the three rows, and saves them.
 
     Returns the row and the replies whose root this has changed, or nothing if nothing changed.
     """
@@ -47,9 +47,9 @@ def repair(
     gains_quote = bool(quoted and not row.quote_of)
     if quoted and gains_quote:
         link_quote(row, quoted)
-    present = {one.id: one for one in media.load(row.media)}
-    if present.keys() <= set(tweet.media_ids) <= {*present, *claimed}:
-        _add_media(row, [present.get(id) or claimed[id] for id in tweet.media_ids])
+    current_media = {item.id: item for item in media.load(row.media)}
+    if current_media.keys() <= set(tweet.media_ids) <= {*current_media, *claimed_media}:
+        _add_media(row, [current_media.get(id) or claimed_media[id] for id in tweet.media_ids])
         if row.media != before.media:  # an archive's flag counts only with its media
             row.sensitive |= tweet.sensitive
         content = content_of(tweet, is_quote=bool(row.quote_of))
@@ -63,37 +63,37 @@ def repair(
     elif not row.parent_id and not row.parent_url:
         mark_as_reply(row, tweet)
 
-    changed = {name for name in COLUMNS if getattr(row, name) != getattr(before, name)}
-    if changed & {"content", "media", "quote_of"} and _has_reactions(row):
-        keep_version(before, changes_media="media" in changed)
+    changed_columns = {name for name in COLUMNS if getattr(row, name) != getattr(before, name)}
+    if changed_columns & {"content", "media", "quote_of"} and _has_reactions(row):
+        keep_version(before, changes_media="media" in changed_columns)
         row.edited_at = timezone.now()
-    return [row, *replies] if changed else []
+    return [row, *replies] if changed_columns else []
 
 
 def _has_reactions(row: Tweet) -> bool:
-    """The author's own replies and quotes do not count."""
+    """Returns whether the tweet has likes, reposts, or other users' replies or quotes."""
     if row.num_likes or row.num_reposts:
         return True
     others = Tweet.objects.exclude(user_id=row.user_id)
-    is_answered = row.num_replies > 0 and others.filter(parent_id=row.id).exists()
-    return is_answered or (row.num_quotes > 0 and others.filter(quote_of=row.id).exists())
+    has_replies = row.num_replies > 0 and others.filter(parent_id=row.id).exists()
+    return has_replies or (row.num_quotes > 0 and others.filter(quote_of=row.id).exists())
 
 
 def _add_media(row: Tweet, attachments: list[media.Attachment]) -> None:
-    added = {one.id for one in attachments} - {one.id for one in media.load(row.media)}
-    if added:
+    new_ids = {item.id for item in attachments} - {item.id for item in media.load(row.media)}
+    if new_ids:
         row.media = media.dump(attachments)
-        TweetMedia.objects.bulk_create(TweetMedia(media_id=id, tweet_id=row.id) for id in added)
+        TweetMedia.objects.bulk_create(TweetMedia(media_id=id, tweet_id=row.id) for id in new_ids)
 
 
 def _complete_text(row: Tweet, content: str, *, may_lose_link: bool) -> None:
-    """The text grows, or loses the link that stood for its media or its quoted tweet."""
+    """Extends a truncated text, or drops the link that stood for its media or its quoted tweet."""
     beginning, _, end = row.content.rpartition("…")
     beginning = beginning.rstrip()
-    goes_on = content.startswith(beginning) and content[len(beginning) :].lstrip()[:1] not in "…"
+    continues = content.startswith(beginning) and content[len(beginning) :].lstrip()[:1] not in "…"
     is_better = (
         content.startswith(row.content)
-        or (beginning and goes_on and (not end or _LINKS.fullmatch(end)))
+        or (beginning and continues and (not end or _LINKS.fullmatch(end)))
         or (
             may_lose_link
             and row.content.startswith(content)
@@ -111,11 +111,15 @@ def _lock_own_thread(root: Tweet) -> list[Tweet] | None:
     Returns None if others have replied, a user has muted the thread, or it has a gap. Those rows
     store the root's id.
     """
-    own = Tweet.objects.filter(root_id=root.id, user_id=root.user_id, parent_user_id=F("user_id"))
-    replies = Tweet.objects.lock(list(own.values_list("id", flat=True)[:_MAX_THREAD])).values()
-    is_alone = (
+    self_replies = Tweet.objects.filter(
+        root_id=root.id, user_id=root.user_id, parent_user_id=F("user_id")
+    )
+    replies = Tweet.objects.lock(
+        list(self_replies.values_list("id", flat=True)[:_MAX_THREAD])
+    ).values()
+    can_move = (
         sum(tweet.num_replies for tweet in (root, *replies)) == len(replies)
         and not Gap.objects.filter(root_id=root.id).exists()
         and not ThreadMute.objects.filter(tweet_id=root.id).exists()
     )
-    return list(replies) if is_alone else None
+    return list(replies) if can_move else None

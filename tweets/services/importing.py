@@ -1,8 +1,8 @@
 """Writes the tweets of a person's archive, each once. A later import repairs them.
 
-An imported tweet concerns nobody else: it mentions nobody, has no recipients, and answers or quotes
-only its author's tweets. A reply to somebody else only links to its parent. It may be longer than
-a posted one.
+An imported tweet concerns nobody else: it mentions nobody, has no recipients, and replies to or
+quotes only its author's tweets. A reply to somebody else only links to its parent. An imported
+tweet may be longer than a posted tweet.
 """
 
 import random
@@ -35,13 +35,13 @@ from tweets.selectors.origins import find_known, find_repairable
 from tweets.services import import_repairs, marks
 from tweets.services.import_links import content_of, link_parent, link_quote, mark_as_reply
 
-MAX_IMPORTED = 500_000  # for one person
+MAX_IMPORTED = 500_000  # per user
 OLDEST = datetime(2006, 1, 1, tzinfo=UTC)  # Twitter's first year
 # Tweets that are dated less than this before their import stay off the pages of hashtags.
 # Otherwise an import could fill those pages, at no rate limit.
 RECENT = timedelta(days=7)
 
-# At this rate the years before ids begin fit into their first day.
+# At this rate, all years before the epoch of ids fit into the ids of its first day.
 _IDS_PER_OLD_MS = 800
 # The ranges of an id's random part. A batch that meets a taken id tries the next range.
 _SPREADS = (2**9, 2**13, 2**17, 2**20, 2**22)
@@ -54,15 +54,15 @@ _Claimed = Mapping[int, media.Attachment]
 
 
 def import_tweets(tweets: Sequence[ImportedTweet], *, user_id: int) -> Imported:
-    """Writes the new ones in one transaction. Takes the oldest first."""
+    """Writes the new tweets in one transaction. They must be ordered oldest first."""
     if any(tweet.visibility != PUBLIC for tweet in tweets):
         privacy.check_known_everywhere()
-    pictures = {tweet.key: _claim(tweet, user_id) for tweet in tweets if tweet.media_ids}
+    media_by_key = {tweet.key: _claim(tweet, user_id) for tweet in tweets if tweet.media_ids}
     for spread in _SPREADS:
         try:
             with atomic("tweets"):
                 lock("tweets", f"imports of {user_id}")
-                return _write(tweets, pictures, user_id, spread)
+                return _write(tweets, media_by_key, user_id, spread)
         except IntegrityError as error:
             if not violated(error, *_TAKEN):
                 raise
@@ -70,45 +70,58 @@ def import_tweets(tweets: Sequence[ImportedTweet], *, user_id: int) -> Imported:
 
 
 def _claim(tweet: ImportedTweet, user_id: int) -> _Claimed:
-    """The copies of the uploads that no tweet has. Empty if one was removed since its upload."""
-    used = TweetMedia.objects.filter(media_id__in=tweet.media_ids).values_list("pk", flat=True)
-    if ids := [id for id in tweet.media_ids if id not in used]:
+    """Claims the uploads that no tweet has. Returns nothing if any of them has been removed."""
+    used_ids = TweetMedia.objects.filter(media_id__in=tweet.media_ids).values_list("pk", flat=True)
+    if ids := [id for id in tweet.media_ids if id not in used_ids]:
         with suppress(Invalid):
-            return {one.id: one for one in media.claim(ids, owner_id=user_id, purpose="tweet")}
+            return {
+                attachment.id: attachment
+                for attachment in media.claim(ids, owner_id=user_id, purpose="tweet")
+            }
     return {}
 
 
 def _write(
-    tweets: Sequence[ImportedTweet], pictures: Mapping[str, _Claimed], user_id: int, spread: int
+    tweets: Sequence[ImportedTweet], media_by_key: Mapping[str, _Claimed], user_id: int, spread: int
 ) -> Imported:
-    keys = {key for one in tweets for key in (one.key, one.alias, one.parent_key, one.quote_key)}
-    known = find_known(keys - {""}, user_id=user_id)
-    known = {one.key: known[one.alias] for one in tweets if one.alias in known} | known
-    existing = Tweet.objects.lock(list(known.values()))
-    rows = {key: existing[id] for key, id in known.items() if id in existing}
-    repairable = find_repairable(existing.values())
-    last = Origin.objects.filter(user_id=user_id).order_by("-number").first()
-    number = last.number if last else 0
-    previous = Tweet.objects.filter(id=last.id).first() if last else None
+    keys = {
+        key
+        for tweet in tweets
+        for key in (tweet.key, tweet.alias, tweet.parent_key, tweet.quote_key)
+    }
+    ids_by_key = find_known(keys - {""}, user_id=user_id)
+    ids_by_key = {
+        tweet.key: ids_by_key[tweet.alias] for tweet in tweets if tweet.alias in ids_by_key
+    } | ids_by_key
+    rows_by_id = Tweet.objects.lock(list(ids_by_key.values()))
+    rows = {key: rows_by_id[id] for key, id in ids_by_key.items() if id in rows_by_id}
+    repairable_keys = find_repairable(rows_by_id.values())
+    last_origin = Origin.objects.filter(user_id=user_id).order_by("-number").first()
+    number = last_origin.number if last_origin else 0
+    previous = Tweet.objects.filter(id=last_origin.id).first() if last_origin else None
 
-    imported = Imported({}, set())
+    result = Imported({}, set())
     origins: list[Origin] = []
-    repaired: list[Tweet] = []
+    repaired_rows: list[Tweet] = []
     for tweet in tweets:
-        claimed = pictures.get(tweet.key, {})
+        claimed_media = media_by_key.get(tweet.key, {})
         parent, quoted = rows.get(tweet.parent_key), rows.get(tweet.quote_key)
         if row := rows.get(tweet.key) or rows.get(tweet.alias):
             rows[tweet.key] = row
-            if tweet.alias and tweet.alias not in known:  # an older export lacked it
+            if tweet.alias and tweet.alias not in ids_by_key:  # an older export lacked it
                 Origin.objects.filter(id=row.id, key=tweet.key).update(alias=tweet.alias)
                 rows.setdefault(tweet.alias, row)
-            if repairable.get(row.id) == tweet.key:
-                older = {"parent": _if_older(parent, row), "quoted": _if_older(quoted, row)}
-                repaired += _repair(row, tweet, claimed, rows.values(), **older)
+            if repairable_keys.get(row.id) == tweet.key:
+                links = {"parent": _if_older(parent, row), "quoted": _if_older(quoted, row)}
+                repaired_rows += _repair(row, tweet, claimed_media, rows.values(), **links)
             continue
-        copies = media.dump([*claimed.values()]) if len(claimed) == len(tweet.media_ids) else None
-        if refusal := _find_refusal(tweet, copies, number, is_deleted=tweet.key in known):
-            imported.refusals[tweet.key] = refusal
+        copies = (
+            media.dump([*claimed_media.values()])
+            if len(claimed_media) == len(tweet.media_ids)
+            else None
+        )
+        if refusal := _find_refusal(tweet, copies, number, is_deleted=tweet.key in ids_by_key):
+            result.refusals[tweet.key] = refusal
             continue
         id = _draw_id(tweet.created_at, [previous, parent], spread)
         rows[tweet.key] = previous = row = _row(tweet, id, user_id, copies or "")
@@ -116,25 +129,29 @@ def _write(
             rows[tweet.alias] = row
         _link(row, tweet, parent=_if_older(parent, row), quoted=_if_older(quoted, row))
         if tweet.quote_key and not row.quote_of:
-            imported.unquoted.add(tweet.key)
+            result.unquoted.add(tweet.key)
         number += 1
         origins.append(_origin(row, tweet, number))
 
-    new = [rows[origin.key] for origin in origins]
-    counting = existing.keys() & {
-        id for row in (*new, *repaired) for id in (row.parent_id, row.quote_of) if id
+    new_rows = [rows[origin.key] for origin in origins]
+    referenced_ids = rows_by_id.keys() & {
+        id for row in (*new_rows, *repaired_rows) for id in (row.parent_id, row.quote_of) if id
     }
-    Tweet.objects.bulk_update([existing[id] for id in counting], _COUNTERS)
-    drop_after_commit("tweets", Change(entries={*counting, *(row.id for row in repaired)}))
-    if repaired:
-        ids = tuple({row.id for row in repaired})
+    Tweet.objects.bulk_update([rows_by_id[id] for id in referenced_ids], _COUNTERS)
+    drop_after_commit(
+        "tweets", Change(entries={*referenced_ids, *(row.id for row in repaired_rows)})
+    )
+    if repaired_rows:
+        ids = tuple({row.id for row in repaired_rows})
         publish(TweetsAmended(ids=ids, at=timezone.now()), service="tweets")
     if origins:
         Origin.objects.bulk_create(origins)
-        _insert(new, origins, counting, user_id)
-        pinned = {tweet.key for tweet in tweets if tweet.is_pinned}
-        marks.pin_imported([one.id for one in origins if one.key in pinned], user_id=user_id)
-    return imported
+        _insert(new_rows, origins, referenced_ids, user_id)
+        pinned_keys = {tweet.key for tweet in tweets if tweet.is_pinned}
+        marks.pin_imported(
+            [origin.id for origin in origins if origin.key in pinned_keys], user_id=user_id
+        )
+    return result
 
 
 def _if_older(other: Tweet | None, row: Tweet) -> Tweet | None:
@@ -144,18 +161,18 @@ def _if_older(other: Tweet | None, row: Tweet) -> Tweet | None:
 def _repair(
     row: Tweet,
     tweet: ImportedTweet,
-    claimed: _Claimed,
-    loaded: Iterable[Tweet],
+    claimed_media: _Claimed,
+    batch_rows: Iterable[Tweet],
     **links: Tweet | None,
 ) -> list[Tweet]:
     """Saves the row, and keeps the roots of the batch's other rows current."""
-    changed = import_repairs.repair(row, tweet, claimed, **links)
-    if changed:
+    changed_rows = import_repairs.repair(row, tweet, claimed_media, **links)
+    if changed_rows:
         row.save(update_fields=import_repairs.COLUMNS)
-        for other in loaded:
+        for other in batch_rows:
             if other.root_id == row.id:
                 other.root_id = row.root_id or row.id
-    return changed
+    return changed_rows
 
 
 def _origin(row: Tweet, tweet: ImportedTweet, number: int) -> Origin:
@@ -187,13 +204,15 @@ def _find_refusal(
     return ""
 
 
-def _draw_id(moment: datetime, earlier: Iterable[Tweet | None], spread: int) -> int:
-    """An id that sorts by the date. Tweets of the same moment keep the order of their import."""
+def _draw_id(moment: datetime, predecessors: Iterable[Tweet | None], spread: int) -> int:
+    """Returns an id that sorts by the date. Tweets of the same moment keep the order of their
+    import.
+    """
     if moment >= EPOCH:
         first = first_id_at(moment)
     else:
         first = (moment - OLDEST) // timedelta(milliseconds=1) * _IDS_PER_OLD_MS
-    first = max([first, *(row.id for row in earlier if row and row.created_at <= moment)])
+    first = max([first, *(row.id for row in predecessors if row and row.created_at <= moment)])
     return first + random.randint(1, spread)  # noqa: S311 ids are not secret
 
 
@@ -211,7 +230,7 @@ def _row(tweet: ImportedTweet, id: int, user_id: int, copies: str) -> Tweet:
 
 
 def _storable_attributes(tweet: ImportedTweet) -> dict[str, Any]:
-    """An archive's values have passed no serializer, so this cuts each text to fit its column."""
+    """Cuts each text to fit its column, because no serializer has validated the archive."""
     values = attributes_of(tweet)
     if not _LANGUAGE.fullmatch(tweet.language):
         values["language"] = ""
@@ -232,23 +251,28 @@ def _link(row: Tweet, tweet: ImportedTweet, *, parent: Tweet | None, quoted: Twe
 
 
 def _insert(
-    new: Sequence[Tweet], origins: Sequence[Origin], counting: Collection[int], user_id: int
+    new_rows: Sequence[Tweet],
+    origins: Sequence[Origin],
+    referenced_ids: Collection[int],
+    user_id: int,
 ) -> None:
-    Tweet.objects.bulk_create(new)
+    Tweet.objects.bulk_create(new_rows)
     TweetTag.objects.bulk_create(
         TweetTag(tag=tag, tweet_id=row.id, imported=True)
-        for row, origin in zip(new, origins, strict=True)
+        for row, origin in zip(new_rows, origins, strict=True)
         if not origin.was_recent
         for tag in find_tags(row.content, row.visibility)
     )
     TweetMedia.objects.bulk_create(
-        TweetMedia(media_id=one.id, tweet_id=row.id) for row in new for one in media.load(row.media)
+        TweetMedia(media_id=item.id, tweet_id=row.id)
+        for row in new_rows
+        for item in media.load(row.media)
     )
     event = TweetImported(
         user_id=user_id,
-        ids=tuple(row.id for row in new),
-        counting_ids=tuple(sorted(counting)),
+        ids=tuple(row.id for row in new_rows),
+        counting_ids=tuple(sorted(referenced_ids)),
         at=timezone.now(),
-        num_messages=sum(row.visibility == MENTIONED for row in new),
+        num_messages=sum(row.visibility == MENTIONED for row in new_rows),
     )
     publish(event, service="tweets")

@@ -17,8 +17,9 @@ from tweets.services.counters import uncount, write_and_count
 
 
 def like(*, tweet_id: int, user_id: int) -> TweetRecord:
-    """Returns the tweet as it is afterwards, without another query. A repost's id means its
-    original.
+    """Likes the tweet and returns its new state, without another query.
+
+    A repost's id means its original.
     """
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     if tweet.liked:
@@ -40,26 +41,26 @@ def like(*, tweet_id: int, user_id: int) -> TweetRecord:
 
 
 def unlike(*, tweet_id: int, user_id: int) -> TweetRecord | None:
-    """Returns the same tweet as `like`, or None if the user may not see it."""
-    marked = selectors.find_marked(tweet_id, viewer_id=user_id)
+    """Removes the like. Returns the tweet's new state, or None if the user may not see it."""
+    target = selectors.find_marked(tweet_id, viewer_id=user_id)
     with atomic("tweets"):
-        unlike_locked(Tweet.objects.lock([marked.id]), user_id)
-    return marked.shown and selectors.find_tweet(marked.id, viewer_id=user_id)
+        unlike_locked(Tweet.objects.lock([target.id]), user_id)
+    return target.shown and selectors.find_tweet(target.id, viewer_id=user_id)
 
 
 def unlike_locked(tweets: Mapping[int, Tweet], user_id: int) -> None:
     """Deletes the user's likes of the tweets, which the caller has locked."""
     likes = Like.objects.filter(user_id=user_id, tweet_id__in=list(tweets))
-    liked = list(likes.values_list("tweet_id", flat=True))
-    if not liked:
+    liked_ids = list(likes.values_list("tweet_id", flat=True))
+    if not liked_ids:
         return
     likes.delete()
-    uncount(liked, "num_likes", viewer=user_id)
+    uncount(liked_ids, "num_likes", viewer=user_id)
     now = timezone.now()
     publish(
         *(
             TweetUnliked(tweet_id=id, user_id=user_id, author_id=tweets[id].user_id, at=now)
-            for id in liked
+            for id in liked_ids
         ),
         service="tweets",
     )

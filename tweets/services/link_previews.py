@@ -20,31 +20,37 @@ from tweets.models import Tweet
 
 
 def announce_links(tweet_ids: Collection[int]) -> None:
-    """For new tweets. The worker calls it, so posting pays nothing for previews."""
+    """Requests previews for new tweets. The worker calls it, so previews don't slow posting."""
     if settings.LINK_PREVIEWS and tweet_ids:
-        linking = filter(find_links, Tweet.objects.filter(id__in=tweet_ids))
+        tweets = filter(find_links, Tweet.objects.filter(id__in=tweet_ids))
         now = timezone.now()
-        publish_alone(*(LinkChanged(tweet_id=one.id, at=now) for one in linking), service="tweets")
+        publish_alone(
+            *(LinkChanged(tweet_id=tweet.id, at=now) for tweet in tweets), service="tweets"
+        )
 
 
 def follow_edit(tweet: Tweet, *, content: str, media: str) -> None:
-    """In the transaction that gives the locked tweet these columns."""
+    """Drops an outdated preview and requests a new one, in the edit's transaction."""
     if not (settings.LINK_PREVIEWS or tweet.link_preview):
         return
-    edited = copy(tweet)
-    edited.content, edited.media = content, media
-    before, after = find_links(tweet), find_links(edited)
+    edited_tweet = copy(tweet)
+    edited_tweet.content, edited_tweet.media = content, media
+    before, after = find_links(tweet), find_links(edited_tweet)
     if before == after:
         return
-    shown = link_previews.load(tweet.link_preview)
-    num_tried = before.index(shown.url) + 1 if shown and shown.url in before else None
+    current_preview = link_previews.load(tweet.link_preview)
+    num_tried = (
+        before.index(current_preview.url) + 1
+        if current_preview and current_preview.url in before
+        else None
+    )
     if before[:num_tried] != after[:num_tried]:
         _write(tweet, None)
     publish(LinkChanged(tweet_id=tweet.id, at=timezone.now()), service="tweets")
 
 
 def store_previews(previews: Mapping[int, LinkPreview | None]) -> None:
-    """By tweet. Ignores a preview that an edit has outdated."""
+    """Stores the previews, which are keyed by tweet. Ignores those that an edit has outdated."""
     with atomic("tweets"):
         for tweet in Tweet.objects.lock(previews).values():
             preview = previews[tweet.id]
@@ -53,9 +59,11 @@ def store_previews(previews: Mapping[int, LinkPreview | None]) -> None:
 
 
 def _is_wanted(preview: LinkPreview, tweet: Tweet) -> bool:
-    """Whether the tweet has its link, and shows no preview of an earlier link."""
-    urls, shown = find_links(tweet), link_previews.load(tweet.link_preview)
-    return preview.url in urls and not (shown and shown.url in urls[: urls.index(preview.url)])
+    """Returns whether the tweet has the preview's link, and no preview of an earlier link."""
+    urls, current_preview = find_links(tweet), link_previews.load(tweet.link_preview)
+    return preview.url in urls and not (
+        current_preview and current_preview.url in urls[: urls.index(preview.url)]
+    )
 
 
 def remove_own_preview(*, tweet_id: int, user_id: int) -> TweetRecord:
@@ -68,14 +76,14 @@ def remove_own_preview(*, tweet_id: int, user_id: int) -> TweetRecord:
 
 
 def remove_previews(tweet_ids: Collection[int]) -> None:
-    """For good. It also stops a preview that is still being fetched."""
+    """Removes the previews permanently, including previews that are still being fetched."""
     with atomic("tweets"):
         tweets = Tweet.objects.lock(tweet_ids).values()
         decline_previews([tweet for tweet in tweets if tweet.link_preview or find_links(tweet)])
 
 
 def decline_previews(tweets: Collection[Tweet]) -> None:
-    """In the transaction that has locked the tweets. They never get a preview again."""
+    """Removes the previews permanently. The caller has locked the tweets."""
     Tweet.objects.filter(id__in=[tweet.id for tweet in tweets]).update(is_preview_removed=True)
     for tweet in tweets:
         if settings.LINK_PREVIEWS or tweet.link_preview:

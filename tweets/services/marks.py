@@ -1,6 +1,6 @@
-"""A user's own marks on tweets: bookmarks, pins and muted threads. Marking twice is marking once.
+"""A user's own marks on tweets: bookmarks, pins and muted threads. Marking is idempotent.
 
-Users take back their marks of tweets that they may not see any more, too.
+Users can also remove their marks from tweets that they may no longer see.
 
 Nobody else sees bookmarks and mutes, so their event does not name the tweet. It only makes the
 worker drop the user's cached marks again.
@@ -26,23 +26,23 @@ MAX_PINNED = 5
 
 
 def bookmark(*, tweet_id: int, user_id: int, folder: str | None = None) -> TweetRecord:
-    """Marking again moves the bookmark to the folder, if one is given. An empty name is none."""
+    """Bookmarks the tweet, or moves the bookmark to `folder`. An empty name means no folder."""
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     _mark(Bookmark, tweet.id, user_id, {} if folder is None else {"folder": folder})
     return replace(tweet, bookmarked=True)
 
 
 def bookmark_imported(tweet_id: int, folder: str, *, user_id: int) -> None:
-    """A bookmark that is in a folder stays there, since that may be newer than the archive."""
-    filed = Bookmark.objects.filter(user_id=user_id, tweet_id=tweet_id).exclude(folder="")
-    is_moved = folder and not filed.exists()
+    """Imports a bookmark. An existing folder is kept, since it may be newer than the archive."""
+    in_folder = Bookmark.objects.filter(user_id=user_id, tweet_id=tweet_id).exclude(folder="")
+    is_moved = folder and not in_folder.exists()
     bookmark(tweet_id=tweet_id, user_id=user_id, folder=folder if is_moved else None)
 
 
 def remove_bookmark(*, tweet_id: int, user_id: int) -> TweetRecord | None:
-    marked = selectors.find_marked(tweet_id, viewer_id=user_id)
-    _unmark(Bookmark, marked.id, user_id)
-    return marked.shown and replace(marked.shown, bookmarked=False)
+    target = selectors.find_marked(tweet_id, viewer_id=user_id)
+    _unmark(Bookmark, target.id, user_id)
+    return target.shown and replace(target.shown, bookmarked=False)
 
 
 def pin(*, tweet_id: int, user_id: int) -> TweetRecord:
@@ -57,18 +57,18 @@ def pin_imported(tweet_ids: Sequence[int], *, user_id: int) -> None:
     """Pins as many of the user's new tweets as there is room for, in their transaction."""
     if tweet_ids:
         lock("tweets", f"pins of {user_id}")
-        room = max(MAX_PINNED - Pin.objects.filter(user_id=user_id).count(), 0)
+        free_slots = max(MAX_PINNED - Pin.objects.filter(user_id=user_id).count(), 0)
         Pin.objects.bulk_create(
             Pin(id=id, user_id=user_id, tweet_id=tweet_id)
-            for id, tweet_id in zip(new_ids(room), tweet_ids, strict=False)
+            for id, tweet_id in zip(new_ids(free_slots), tweet_ids, strict=False)
         )
         _announce(user_id)
 
 
 def unpin(*, tweet_id: int, user_id: int) -> TweetRecord | None:
-    marked = selectors.find_marked(tweet_id, viewer_id=user_id)
-    _unmark(Pin, marked.id, user_id)
-    return marked.shown and replace(marked.shown, pinned=False)
+    target = selectors.find_marked(tweet_id, viewer_id=user_id)
+    _unmark(Pin, target.id, user_id)
+    return target.shown and replace(target.shown, pinned=False)
 
 
 def mute_thread(*, tweet_id: int, user_id: int) -> TweetRecord:
@@ -79,9 +79,9 @@ def mute_thread(*, tweet_id: int, user_id: int) -> TweetRecord:
 
 
 def unmute_thread(*, tweet_id: int, user_id: int) -> TweetRecord | None:
-    marked = selectors.find_marked(tweet_id, viewer_id=user_id)
-    _unmark(ThreadMute, marked.root_id, user_id)
-    return marked.shown and replace(marked.shown, muted=False)
+    target = selectors.find_marked(tweet_id, viewer_id=user_id)
+    _unmark(ThreadMute, target.root_id, user_id)
+    return target.shown and replace(target.shown, muted=False)
 
 
 def _mark(
@@ -107,13 +107,13 @@ def _mark(
 
 
 def _check_pin(tweet_id: int, user_id: int) -> None:
-    """Concurrent requests of one user wait for each other, so that each counts all pins.
+    """Checks the limit of pins under a lock per user, so that concurrent requests count all pins.
 
-    Under the tweet's lock, no pin outlives its tweet: nobody could unpin it.
+    It also locks the tweet, because nobody could remove a pin that outlived its tweet.
     """
     lock("tweets", f"pins of {user_id}")
-    others = Pin.objects.filter(user_id=user_id).exclude(tweet_id=tweet_id)
-    permissions.pin_one_more.check(num_pinned=others.count(), limit=MAX_PINNED)
+    other_pins = Pin.objects.filter(user_id=user_id).exclude(tweet_id=tweet_id)
+    permissions.pin_one_more.check(num_pinned=other_pins.count(), limit=MAX_PINNED)
     if not Tweet.objects.lock([tweet_id]):
         raise no_such("tweet")
 

@@ -19,11 +19,11 @@ Current = Mapping[int, Attachment | None]
 
 
 def read_attachments(tweet: TweetRecord, media_ids: Sequence[int] | None) -> Current:
-    """Claims the new list, and takes in the descriptions that were changed just before the edit."""
+    """Claims the new list, and fetches the descriptions that were changed just before the edit."""
     ids = [attachment.id for attachment in tweet.media]
     if media_ids and list(media_ids) != ids:
-        claimed = media.claim(media_ids, owner_id=tweet.user_id, purpose="tweet")
-        return {attachment.id: attachment for attachment in claimed}
+        attachments = media.claim(media_ids, owner_id=tweet.user_id, purpose="tweet")
+        return {attachment.id: attachment for attachment in attachments}
     try:
         return media.get_attachments(ids) if ids else {}
     except Unavailable:  # the event `media.changed` brings it later
@@ -31,21 +31,21 @@ def read_attachments(tweet: TweetRecord, media_ids: Sequence[int] | None) -> Cur
 
 
 def find_new_descriptions(tweet: Tweet, current: Current) -> dict[str, object]:
-    """The new value of the column `media`, if a description has changed."""
+    """Returns the new value of the column `media`, if a description has changed."""
     copies = media.load(tweet.media)
-    refreshed = media.refreshed(copies, current)
-    earlier = {copy.id: copy.alt for copy in copies}
-    is_changed = any(copy.alt != earlier[copy.id] for copy in refreshed)
-    return {"media": media.dump(refreshed)} if is_changed else {}
+    new_copies = media.refreshed(copies, current)
+    old_alts = {copy.id: copy.alt for copy in copies}
+    is_changed = any(copy.alt != old_alts[copy.id] for copy in new_copies)
+    return {"media": media.dump(new_copies)} if is_changed else {}
 
 
 def change_media(tweet: Tweet, ids: Sequence[int] | None, current: Current) -> dict[str, object]:
-    """The new value of the locked tweet's column `media`, if it changes. None keeps the list."""
+    """Returns the locked tweet's new column `media`, if it changes. `ids=None` keeps the list."""
     copies = media.load(tweet.media)
     if ids is None or list(ids) == [copy.id for copy in copies]:
         return find_new_descriptions(tweet, current)
-    known = {**current, **{copy.id: copy for copy in media.refreshed(copies, current)}}
-    attachments = [attachment for id in ids if (attachment := known.get(id))]
+    by_id = {**current, **{copy.id: copy for copy in media.refreshed(copies, current)}}
+    attachments = [attachment for id in ids if (attachment := by_id.get(id))]
     if len(attachments) < len(ids):  # another request has just changed the tweet
         raise Invalid.of_field("media_ids", "has an upload that was just removed; try again")
     _hold(tweet.id, ids)
@@ -53,25 +53,31 @@ def change_media(tweet: Tweet, ids: Sequence[int] | None, current: Current) -> d
 
 
 def find_changed_ids(tweet: Tweet, values: Mapping[str, object]) -> tuple[int, ...]:
-    """The uploads that these new values of its columns add to the tweet, or remove from it."""
+    """Returns the uploads that these new values of its columns add to the tweet, or remove from
+    it.
+    """
     columns = (tweet.media, str(values.get("media", tweet.media)))
     before, after = ({copy.id for copy in media.load(column)} for column in columns)
     return tuple(sorted(before ^ after))
 
 
 def keep_for_history(tweet: Tweet, ids: Collection[int]) -> None:
-    """After the commit. The event `tweet.edited` repeats it, but old workers ignore that."""
+    """Makes media keep the uploads. Call it after the commit.
+
+    The event `tweet.edited` has the same effect, but old workers ignore it.
+    """
     if ids:
         with suppress(Unavailable):
             media.keep_for_history(ids, tweet_id=tweet.id, visibility=tweet.visibility)
 
 
 def _hold(tweet_id: int, ids: Collection[int]) -> None:
-    rows = [TweetMedia(media_id=id, tweet_id=tweet_id) for id in sorted(ids)]  # as posting orders
+    # Posting inserts in the same order, which prevents deadlocks.
+    rows = [TweetMedia(media_id=id, tweet_id=tweet_id) for id in sorted(ids)]
     TweetMedia.objects.bulk_create(rows, ignore_conflicts=True)
-    held = set(TweetMedia.objects.filter(tweet_id=tweet_id).values_list("pk", flat=True))
-    if not held.issuperset(ids):
+    reserved_ids = set(TweetMedia.objects.filter(tweet_id=tweet_id).values_list("pk", flat=True))
+    if not reserved_ids.issuperset(ids):
         raise used_upload()
-    if len(held) > MAX_PER_HISTORY:
+    if len(reserved_ids) > MAX_PER_HISTORY:
         problem = f"the versions of a tweet may have {MAX_PER_HISTORY} uploads in all"
         raise Invalid.of_field("media_ids", f"{problem}; post a new tweet instead")

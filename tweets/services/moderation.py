@@ -18,22 +18,22 @@ from tweets.services.link_previews import decline_previews
 
 
 def mark_sensitive(tweet_ids: Collection[int], *, action_id: int, is_lifted: bool) -> None:
-    """Imposes or lifts an action: see `grpc_services.clients.enforcement`. It is no edit."""
+    """Imposes or lifts an action: see `grpc_services.clients.enforcement`. It is not an edit."""
     with atomic("tweets"):
         tweets = Tweet.objects.lock(tweet_ids)
-        in_force = SensitiveMark.objects.filter(tweet_id__in=tweets, is_lifted=False)
-        chosen = {id: tweet.sensitive for id, tweet in tweets.items()}
-        chosen.update(in_force.values_list("tweet_id", "was_sensitive"))
+        active_marks = SensitiveMark.objects.filter(tweet_id__in=tweets, is_lifted=False)
+        author_choices = {id: tweet.sensitive for id, tweet in tweets.items()}
+        author_choices.update(active_marks.values_list("tweet_id", "was_sensitive"))
         marks = [
-            SensitiveMark(tweet_id=id, action_id=action_id, was_sensitive=chosen[id])
+            SensitiveMark(tweet_id=id, action_id=action_id, was_sensitive=author_choices[id])
             for id in tweets
         ]
         SensitiveMark.objects.bulk_create(marks, ignore_conflicts=True)
         if is_lifted:
-            in_force.filter(action_id=action_id).update(is_lifted=True)
-        marked = set(in_force.values_list("tweet_id", flat=True))
+            active_marks.filter(action_id=action_id).update(is_lifted=True)
+        marked_ids = set(active_marks.values_list("tweet_id", flat=True))
         for id, tweet in tweets.items():
-            tweet.sensitive = id in marked or chosen[id]
+            tweet.sensitive = id in marked_ids or author_choices[id]
         Tweet.objects.bulk_update(tweets.values(), ["sensitive"])
         if tweets:
             publish(TweetsAmended(ids=tuple(tweets), at=timezone.now()), service="tweets")
@@ -42,7 +42,7 @@ def mark_sensitive(tweet_ids: Collection[int], *, action_id: int, is_lifted: boo
 
 
 def remove_for_moderator(tweet_ids: Collection[int], *, user_id: int | None) -> None:
-    """The author, `user_id`, cannot import them again, even those that were deleted before."""
+    """Deletes the tweets, and keeps their author from importing them, even if already deleted."""
     remove_tweets(tweet_ids, by_moderator=True)
     if user_id:
         prevent_import(dict.fromkeys(tweet_ids, user_id))
@@ -54,7 +54,7 @@ def remove_as_staff(tweet_ids: Collection[int], *, moderator: str) -> None:
         with atomic("tweets"):
             tweets = Tweet.objects.tweets().filter(id__in=ids).order_by("-id")
             media_ids = list_media_ids(tweets)
-            removed = [
+            removals = [
                 Removed(
                     id=tweet.id,
                     user_id=tweet.user_id,
@@ -63,16 +63,18 @@ def remove_as_staff(tweet_ids: Collection[int], *, moderator: str) -> None:
                 )
                 for tweet in tweets
             ]
-            publish_removals("remove", removed, moderator=moderator, service="tweets")
+            publish_removals("remove", removals, moderator=moderator, service="tweets")
             remove_tweets(ids, by_moderator=True)
 
 
 def remove_previews_as_staff(tweet_ids: Collection[int], *, moderator: str) -> None:
-    """For the admin's list. Moderation logs it, notifies the authors, and bans the links."""
+    """Removes previews for the admin. Moderation logs it, notifies the authors and bans the
+    links.
+    """
     for ids in batched(tweet_ids, BATCH):
         with atomic("tweets"):
             tweets = [tweet for tweet in Tweet.objects.lock(ids).values() if tweet.link_preview]
-            removed = [
+            removals = [
                 Removed(
                     id=tweet.id,
                     user_id=tweet.user_id,
@@ -82,7 +84,7 @@ def remove_previews_as_staff(tweet_ids: Collection[int], *, moderator: str) -> N
                 for tweet in tweets
                 if (preview := link_previews.load(tweet.link_preview))
             ]
-            publish_removals("remove_preview", removed, moderator=moderator, service="tweets")
+            publish_removals("remove_preview", removals, moderator=moderator, service="tweets")
             decline_previews(tweets)
 
 

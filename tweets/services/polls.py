@@ -23,7 +23,7 @@ from tweets.models import OpenPoll, Tweet, Vote
 from tweets.polls import check_vote, count_vote, is_over
 from tweets.selectors.polls import recount
 
-# The polls that one transaction ends.
+# The number of polls that one transaction ends.
 BATCH = 200
 
 _UPDATE = """
@@ -35,16 +35,16 @@ UPDATE tweets_tweet SET poll = change.poll FROM change WHERE tweets_tweet.id = c
 def vote(
     *, tweet_id: int, user_id: int, choices: Collection[int], round: int | None = None
 ) -> TweetRecord:
-    """Returns the tweet as it is afterwards. The same vote again is no error; another one is.
+    """Votes and returns the tweet's new state. Repeating a vote succeeds; changing it fails.
 
-    `round` is the one whose options the voter has read. A repost's id means its original.
+    `round` is the round whose options the voter has read. A repost's id means its original.
     """
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     if tweet.poll is None:
         raise no_such("poll")
     permissions.vote.check(user_id=user_id, author_id=tweet.user_id)
-    chosen = tuple(sorted(set(choices)))
-    digits = "".join(map(str, chosen))
+    options = tuple(sorted(set(choices)))
+    digits = "".join(map(str, options))
 
     with atomic("tweets"):
         poll = _polls_of(Tweet.objects.lock([tweet.id])).get(tweet.id)
@@ -54,56 +54,56 @@ def vote(
             raise Conflict("the author has changed the poll; read it and vote again")
         row = Vote.objects.filter(tweet_id=tweet.id, user_id=user_id).first()
         if row is None or row.round != poll.round:
-            check_vote(poll, chosen)
+            check_vote(poll, options)
             row = row or Vote(tweet_id=tweet.id, user_id=user_id)
             row.choices, row.round = digits, poll.round
             row.save()
-            poll = count_vote(poll, chosen, +1)
+            poll = count_vote(poll, options, +1)
             _save_votes({tweet.id: poll}, user_id)
         elif row.choices != digits:
             raise Conflict("you have already voted in this poll")
-    return replace(tweet, poll=poll, choices=chosen)
+    return replace(tweet, poll=poll, choices=options)
 
 
 def remove_votes(user_id: int, tweet_ids: Collection[int]) -> None:
-    """Deletes the votes of a deleted account, and uncounts them in open polls.
+    """Deletes the votes of a deleted account, and subtracts them from open polls.
 
     A poll that is over keeps its result, since a change would also reveal the vote.
     """
     with atomic("tweets"):
-        found = _polls_of(Tweet.objects.lock(tweet_ids))
-        changed = {
-            id: count_vote(found[id], choices, -1)
-            for (id, _), choices in selectors.find_choices(found, [user_id]).items()
-            if not is_over(found[id])
+        polls_by_tweet = _polls_of(Tweet.objects.lock(tweet_ids))
+        changed_polls = {
+            id: count_vote(polls_by_tweet[id], choices, -1)
+            for (id, _), choices in selectors.find_choices(polls_by_tweet, [user_id]).items()
+            if not is_over(polls_by_tweet[id])
         }
         Vote.objects.filter(user_id=user_id, tweet_id__in=tweet_ids).delete()
-        _save_votes(changed, user_id)
+        _save_votes(changed_polls, user_id)
 
 
 @periodic.punctual
 @periodic.when(lambda now: OpenPoll.objects.filter(expires_at__lte=now).order_by("expires_at"))
 def end_polls() -> None:
-    """Ends the polls whose time has come. Any number of relays may call it: each ends once."""
-    due = OpenPoll.objects.filter(expires_at__lte=timezone.now()).order_by("expires_at")
-    while ids := list(due.values_list("tweet_id", flat=True)[:BATCH]):
+    """Ends the expired polls. Each poll ends once, however many relays call this."""
+    due_polls = OpenPoll.objects.filter(expires_at__lte=timezone.now()).order_by("expires_at")
+    while ids := list(due_polls.values_list("tweet_id", flat=True)[:BATCH]):
         _end(ids)
 
 
 def repair_polls(tweet_ids: Collection[int]) -> None:
     """Sets the polls' numbers to those of their votes, and schedules the ends of open ones."""
     with atomic("tweets"):
-        found = recount(_polls_of(Tweet.objects.lock(tweet_ids)))
-        _save(found)
-        schedule_ends(tweet_ids, found)
+        polls_by_tweet = recount(_polls_of(Tweet.objects.lock(tweet_ids)))
+        _save(polls_by_tweet)
+        schedule_ends(tweet_ids, polls_by_tweet)
 
 
-def schedule_ends(tweet_ids: Collection[int], found: Mapping[int, Poll]) -> None:
+def schedule_ends(tweet_ids: Collection[int], polls_by_tweet: Mapping[int, Poll]) -> None:
     """Makes `OpenPoll` agree with the polls of these tweets, which the caller has locked."""
     OpenPoll.objects.filter(tweet_id__in=tweet_ids).delete()
     OpenPoll.objects.bulk_create(
         OpenPoll(tweet_id=id, expires_at=poll.expires_at)
-        for id, poll in found.items()
+        for id, poll in polls_by_tweet.items()
         if not poll.ended
     )
 
@@ -111,19 +111,21 @@ def schedule_ends(tweet_ids: Collection[int], found: Mapping[int, Poll]) -> None
 def _end(tweet_ids: Collection[int]) -> None:
     with atomic("tweets"):
         tweets = Tweet.objects.lock(tweet_ids)
-        found = _polls_of(tweets)
+        polls_by_tweet = _polls_of(tweets)
         # Another relay may have ended a poll, or its author may have prolonged it.
-        ended = {
+        ended_polls = {
             id: replace(poll, ended=True)
-            for id, poll in found.items()
+            for id, poll in polls_by_tweet.items()
             if is_over(poll) and not poll.ended
         }
-        _save(ended)
-        schedule_ends(tweet_ids, found | ended)
+        _save(ended_polls)
+        schedule_ends(tweet_ids, polls_by_tweet | ended_polls)
         now = timezone.now()
-        events = (PollEnded(tweet_id=id, author_id=tweets[id].user_id, at=now) for id in ended)
+        events = (
+            PollEnded(tweet_id=id, author_id=tweets[id].user_id, at=now) for id in ended_polls
+        )
         publish(*events, service="tweets")
-    for poll in ended.values():
+    for poll in ended_polls.values():
         POLL_END_LAG.observe((now - poll.expires_at).total_seconds())
 
 
@@ -131,12 +133,16 @@ def _polls_of(tweets: Mapping[int, Tweet]) -> dict[int, Poll]:
     return {id: poll for id, tweet in tweets.items() if (poll := polls.load(tweet.poll))}
 
 
-def _save_votes(changed: Mapping[int, Poll], user_id: int) -> None:
-    _save(changed, voter_id=user_id)
+def _save_votes(changed_polls: Mapping[int, Poll], user_id: int) -> None:
+    _save(changed_polls, voter_id=user_id)
     now = timezone.now()
-    publish(*(PollVoted(tweet_id=id, user_id=user_id, at=now) for id in changed), service="tweets")
+    publish(
+        *(PollVoted(tweet_id=id, user_id=user_id, at=now) for id in changed_polls), service="tweets"
+    )
 
 
-def _save(changed: Mapping[int, Poll], *, voter_id: int | None = None) -> None:
-    execute_with_values("tweets", _UPDATE, [(id, polls.dump(one)) for id, one in changed.items()])
-    drop_after_commit("tweets", Change(entries=list(changed), viewer=voter_id))
+def _save(changed_polls: Mapping[int, Poll], *, voter_id: int | None = None) -> None:
+    execute_with_values(
+        "tweets", _UPDATE, [(id, polls.dump(poll)) for id, poll in changed_polls.items()]
+    )
+    drop_after_commit("tweets", Change(entries=list(changed_polls), viewer=voter_id))

@@ -26,79 +26,91 @@ from tweets.counting import Counted, increments_of
 from tweets.models import Recount
 from tweets.services.backfill import CLAIM, SECONDS, UPGRADE, VISIBLE
 
-USERS = 100  # of one step
-EVENTS = 1000  # of one step
+USERS = 100
+EVENTS = 1000
 
 _ROUTING_KEYS = [event.routing_key for event in (TweetCreated, TweetDeleted, TweetImported)]
 
 
 @periodic.when(lambda now: Recount.objects.filter(due_at__lte=now))
 def recount_tweets() -> None:
-    """Takes some steps, unless another process does. A crash repeats one step.
+    """Runs a few steps, unless another process has the lease. A crash repeats one step.
 
     The function's name is public: it labels this loop in the relay's metrics and alerts.
     """
     now = timezone.now()
-    due, claim = Recount.objects.filter(due_at__lte=now), now + CLAIM
-    if not (due.exists() and due.update(due_at=claim)):
+    due_rows, lease_until = Recount.objects.filter(due_at__lte=now), now + CLAIM
+    if not (due_rows.exists() and due_rows.update(due_at=lease_until)):
         return
-    ours = Recount.objects.filter(due_at=claim)
+    leased_rows = Recount.objects.filter(due_at=lease_until)
     ends_at = time.monotonic() + SECONDS
     try:
-        while progress := ours.first():
-            _step(progress, ours)
+        while progress := leased_rows.first():
+            _step(progress, leased_rows)
             if time.monotonic() > ends_at:
                 break
     finally:
-        ours.update(due_at=now)
+        leased_rows.update(due_at=now)
 
 
-def _step(progress: Recount, ours: QuerySet[Recount]) -> None:
+def _step(progress: Recount, leased_rows: QuerySet[Recount]) -> None:
     outbox = OutboxEvent.objects.using(alias("tweets")).filter(id__gt=progress.event_id)
     # A younger event may still commit with a lower id than one that is visible.
-    settled = outbox.filter(id__lt=first_id_at(timezone.now() - VISIBLE))
-    if events := list(settled.order_by("id")[:EVENTS]):
+    committed_events = outbox.filter(id__lt=first_id_at(timezone.now() - VISIBLE))
+    if events := list(committed_events.order_by("id")[:EVENTS]):
         accounts.increment_tweets(increments_of(_decode(events)))
-        ours.update(event_id=events[-1].id)
+        leased_rows.update(event_id=events[-1].id)
     if len(events) == EVENTS:
         return
 
-    recent = outbox.filter(id__gt=events[-1].id if events else 0, routing_key__in=_ROUTING_KEYS)
-    user_id = _recount_page(progress.user_id, recent)
+    recent_events = outbox.filter(
+        id__gt=events[-1].id if events else 0, routing_key__in=_ROUTING_KEYS
+    )
+    user_id = _recount_page(progress.user_id, recent_events)
     if user_id is not None:
-        ours.update(user_id=user_id)
+        leased_rows.update(user_id=user_id)
     elif progress.is_second_pass:
-        ours.delete()
+        leased_rows.delete()
     else:
-        ours.update(is_second_pass=True, user_id=0, due_at=timezone.now() + UPGRADE)
+        leased_rows.update(is_second_pass=True, user_id=0, due_at=timezone.now() + UPGRADE)
 
 
-def _recount_page(after_id: int, recent: QuerySet[OutboxEvent]) -> int | None:
+def _recount_page(after_id: int, recent_events: QuerySet[OutboxEvent]) -> int | None:
     """Returns the id up to which the users are recounted, or None if no user follows `after_id`.
 
-    `recent` selects the events that accounts may not have counted. An event commits with its row.
-    So a user without a new event between the two reads of `recent` has no event in flight.
+    `recent_events` selects the events that accounts may not have counted. An event commits with its
+    row. So a user without a new event between the two reads of `recent_events` has no event in
+    flight.
     """
     user_ids = tweet_counts.list_stored(after_id=after_id, limit=USERS).keys()
-    before = [event for event in _decode(recent.all()) if event.user_id in user_ids]
-    accounts.increment_tweets(increments_of(before))
-    stored = tweet_counts.list_stored(after_id=after_id, limit=USERS)
-    if not stored:
+    earlier_events = [event for event in _decode(recent_events.all()) if event.user_id in user_ids]
+    accounts.increment_tweets(increments_of(earlier_events))
+    stored_counts = tweet_counts.list_stored(after_id=after_id, limit=USERS)
+    if not stored_counts:
         return None
-    counted = selectors.count_tweets(stored.keys())
-    busy = {one.user_id for one in increments_of({*_decode(recent.all())} - {*before})}
+    actual_counts = selectors.count_tweets(stored_counts.keys())
+    busy_ids = {
+        increment.user_id
+        for increment in increments_of({*_decode(recent_events.all())} - {*earlier_events})
+    }
 
     drift = [
-        Drift(owner="user", id=id, counter="num_tweets", stored=number, counted=counted.get(id, 0))
-        for id, number in stored.items()
-        if id not in busy and number != counted.get(id, 0)
+        Drift(
+            owner="user",
+            id=id,
+            counter="num_tweets",
+            stored=number,
+            counted=actual_counts.get(id, 0),
+        )
+        for id, number in stored_counts.items()
+        if id not in busy_ids and number != actual_counts.get(id, 0)
     ]
     # The next step begins with the first user who posted or deleted meanwhile.
-    again = (busy & stored.keys()) | tweet_counts.correct(drift)
-    return min(again) - 1 if again else max(stored)
+    retry_ids = (busy_ids & stored_counts.keys()) | tweet_counts.correct(drift)
+    return min(retry_ids) - 1 if retry_ids else max(stored_counts)
 
 
 def _decode(rows: Iterable[OutboxEvent]) -> Sequence[Counted]:
-    counting = (row for row in rows if row.routing_key in _ROUTING_KEYS)
-    events = (decode(row.routing_key, row.body.encode()) for row in counting)
+    relevant_rows = (row for row in rows if row.routing_key in _ROUTING_KEYS)
+    events = (decode(row.routing_key, row.body.encode()) for row in relevant_rows)
     return [event for event in events if isinstance(event, Counted)]

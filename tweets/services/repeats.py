@@ -17,9 +17,10 @@ Record: TypeAlias = Callable[[Sequence[int]], None]
 def create_once(
     create: Callable[[Record], list[int]], *, user_id: int, key: str | None, request: object
 ) -> list[int]:
-    """The ids that `create` returns, or that it returned for an earlier request with the key.
+    """Calls `create` and returns its ids, or returns those of an earlier request with the key.
 
-    `create` passes them to its argument, too, in the transaction that writes their rows.
+    `create` receives a callback, to which it must pass the ids in the transaction that writes their
+    rows.
     """
     if key is None:
         return create(lambda ids: None)
@@ -27,25 +28,25 @@ def create_once(
     digest = hashlib.sha256(orjson.dumps(request, option=orjson.OPT_SORT_KEYS)).hexdigest()
 
     def record(ids: Sequence[int]) -> None:
-        decided = orjson.dumps({"ids": ids}).decode()
+        ids_json = orjson.dumps({"ids": ids}).decode()
         IdempotencyKey.objects.create(
-            user_id=user_id, key=key, request_hash=digest, tweet_id=ids[0], decided=decided
+            user_id=user_id, key=key, request_hash=digest, tweet_id=ids[0], decided=ids_json
         )
 
-    if earlier := _find_created(user_id, key, digest):
-        return earlier
+    if earlier_ids := _find_created(user_id, key, digest):
+        return earlier_ids
     try:
         return create(record)
     except (ServiceError, IntegrityError):
-        if parallel := _find_created(user_id, key, digest):
-            return parallel
+        if concurrent_ids := _find_created(user_id, key, digest):
+            return concurrent_ids
         raise
 
 
 def _find_created(user_id: int, key: str, digest: str) -> list[int]:
-    earlier = IdempotencyKey.objects.filter(user_id=user_id, key=key).first()
-    if earlier is None:
+    key_row = IdempotencyKey.objects.filter(user_id=user_id, key=key).first()
+    if key_row is None:
         return []
-    if earlier.request_hash != digest:
+    if key_row.request_hash != digest:
         raise reused_key()
-    return list(orjson.loads(earlier.decided)["ids"])
+    return list(orjson.loads(key_row.decided)["ids"])

@@ -21,7 +21,7 @@ from tweets.services.counters import uncount, write_and_count
 
 
 def repost(*, tweet_id: int, user_id: int) -> TweetRecord:
-    """Returns the tweet as it is afterwards, as `like` does."""
+    """Reposts the tweet and returns its new state, as `like` does."""
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     if tweet.reposted:
         return tweet
@@ -53,11 +53,11 @@ def repost(*, tweet_id: int, user_id: int) -> TweetRecord:
 
 
 def undo_repost(*, tweet_id: int, user_id: int) -> TweetRecord | None:
-    """Returns the same tweet as `repost`, or None if the user may not see it."""
-    marked = selectors.find_marked(tweet_id, viewer_id=user_id)
+    """Removes the repost. Returns the tweet's new state, or None if the user may not see it."""
+    target = selectors.find_marked(tweet_id, viewer_id=user_id)
     with atomic("tweets"):
-        undo_reposts_locked(Tweet.objects.lock([marked.id]), user_id)
-    return marked.shown and selectors.find_tweet(marked.id, viewer_id=user_id)
+        undo_reposts_locked(Tweet.objects.lock([target.id]), user_id)
+    return target.shown and selectors.find_tweet(target.id, viewer_id=user_id)
 
 
 def undo_reposts_locked(tweets: Mapping[int, Tweet], user_id: int) -> None:

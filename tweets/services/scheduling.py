@@ -37,7 +37,7 @@ log = logging.getLogger(__name__)
 
 
 def _overdue(now: datetime | Now) -> QuerySet[Draft]:
-    """Includes the drafts that wait for their next attempt."""
+    """Selects the drafts whose time has passed, including those that wait for a retry."""
     return Draft.objects.filter(due_at__lte=now + RETRY_AFTER, scheduled_at__lte=now)
 
 
@@ -50,59 +50,64 @@ def post_due_drafts() -> None:
     if oldest is None:
         return
     for _ in range(BATCHES):
-        due = list(Draft.objects.filter(due_at__lte=now).order_by("due_at", "position")[:BATCH])
-        if not due:
+        due_drafts = list(
+            Draft.objects.filter(due_at__lte=now).order_by("due_at", "position")[:BATCH]
+        )
+        if not due_drafts:
             return
-        _post_batch(due)
+        _post_batch(due_drafts)
 
 
-def _post_batch(due: Sequence[Draft]) -> None:
-    """Asks accounts itself about suspensions, because the cache may lag."""
-    user_ids = {draft.user_id for draft in due}
-    hidden = accounts.find_hidden(user_ids).user_ids
-    deleted = accounts.find_deleted(hidden)
-    authors = load_people(user_ids - hidden, viewer_id=None)
-    for draft in due:
-        if draft.user_id in deleted:
+def _post_batch(due_drafts: Sequence[Draft]) -> None:
+    """Posts the drafts. It asks accounts directly about suspensions, because the cache may lag."""
+    user_ids = {draft.user_id for draft in due_drafts}
+    hidden_ids = accounts.find_hidden(user_ids).user_ids
+    deleted_ids = accounts.find_deleted(hidden_ids)
+    authors = load_people(user_ids - hidden_ids, viewer_id=None)
+    for draft in due_drafts:
+        if draft.user_id in deleted_ids:
             drafts.remove_drafts_of(draft.user_id)
-        elif draft.user_id in hidden:
+        elif draft.user_id in hidden_ids:
             _fail(draft, "your account was suspended at that time")
-    allowed = (draft for draft in due if draft.user_id not in hidden)
-    for are_plain, group in groupby(allowed, _is_plain):
-        neighbours = list(group)
-        if not (are_plain and _post_together(neighbours, authors)):
-            for draft in neighbours:
+    allowed_drafts = (draft for draft in due_drafts if draft.user_id not in hidden_ids)
+    for is_batchable, group in groupby(allowed_drafts, _is_plain):
+        batch = list(group)
+        if not (is_batchable and _post_together(batch, authors)):
+            for draft in batch:
                 _post(draft, authors)
 
 
 def _is_plain(draft: Draft) -> bool:
-    """One tweet that locks no other tweet and no chat, and needs no upload."""
+    """Returns whether the draft is one tweet that locks no other tweet or chat, without uploads."""
     is_single = len(draft.parts) == 1 and draft.visibility != MENTIONED
     return is_single and not (draft.reply_to or draft.media_ids or "quote_of" in draft.parts[0])
 
 
-def _post_together(plain: Sequence[Draft], authors: People) -> bool:
-    """Uses one transaction, because many people choose the full hour. Returns False if it fails."""
+def _post_together(batch: Sequence[Draft], authors: People) -> bool:
+    """Posts the drafts in one transaction, and returns False if that fails.
+
+    Batching matters because many users schedule for the full hour.
+    """
     try:
-        unsaved = {draft.id: drafts.prepare(draft, authors) for draft in plain}
+        unsaved_tweets = {draft.id: drafts.prepare(draft, authors) for draft in batch}
         with atomic("tweets"):
-            rows = Draft.objects.filter(id__in=unsaved).order_by("id").select_for_update()
-            current = set(rows.values_list("id", "updated_at"))
-            ids = [draft.id for draft in plain if (draft.id, draft.updated_at) in current]
+            rows = Draft.objects.filter(id__in=unsaved_tweets).order_by("id").select_for_update()
+            current_versions = set(rows.values_list("id", "updated_at"))
+            ids = [draft.id for draft in batch if (draft.id, draft.updated_at) in current_versions]
             Draft.objects.filter(id__in=ids).delete()
             for id in ids:
-                threads.write(unsaved[id])
+                threads.write(unsaved_tweets[id])
     except Exception as error:  # `_post` finds the draft that caused it
-        log.info("posting %d drafts one by one: %r", len(plain), error)
+        log.info("posting %d drafts one by one: %r", len(batch), error)
         return False
     return True
 
 
 def _post(draft: Draft, authors: People) -> None:
     try:
-        unsaved = drafts.prepare(draft, authors)
+        unsaved_tweets = drafts.prepare(draft, authors)
         with atomic("tweets"):
-            drafts.replace_by_tweets(draft, unsaved, is_scheduled=True)
+            drafts.replace_by_tweets(draft, unsaved_tweets, is_scheduled=True)
     except Conflict:
         return  # its author or another relay was first
     except (Invalid, Forbidden, NotFound) as refusal:
@@ -117,7 +122,7 @@ def _post(draft: Draft, authors: People) -> None:
 
 
 def _fail(draft: Draft, reason: str) -> None:
-    """Keeps it as a draft without a time. The event notifies its author."""
+    """Unschedules the draft and records the reason. The event notifies its author."""
     now = timezone.now()
     with atomic("tweets"):
         if draft.if_unchanged().update(

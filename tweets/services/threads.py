@@ -1,4 +1,4 @@
-"""Posts the parts of a thread in one transaction. Each part answers the one before it."""
+"""Writes all posts of a thread in one transaction. Each post replies to the previous post."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -26,11 +26,11 @@ from tweets.services.unsaved import Options, complete, unsaved_of, with_id
 
 
 class Address(NamedTuple):
-    """The values that decide who reads all parts."""
+    """The values that decide who can read the thread."""
 
     reply_to: int | None = None
-    visibility: str = ""  # empty is the usual one
-    widest: Visibility = PUBLIC  # narrows the usual one
+    visibility: str = ""  # empty for the default
+    widest: Visibility = PUBLIC  # narrows the default
     recipient_ids: Sequence[int] = ()
 
 
@@ -43,15 +43,15 @@ def post_thread(
     recipient_ids: Sequence[int] = (),
     idempotency_key: str | None = None,
 ) -> list[int]:
-    """Returns the ids of the tweets. Each part is a validated `PartBody`."""
+    """Posts a thread and returns its ids. Each item of `parts` is a validated `PartBody`."""
 
     def create(record: Record) -> list[int]:
-        unsaved = prepare(
+        unsaved_tweets = prepare(
             user_id, parts, Address(reply_to, visibility, recipient_ids=recipient_ids)
         )
         count_parts(user_id, parts)
         with atomic("tweets"):
-            ids = write(unsaved)
+            ids = write(unsaved_tweets)
             record(ids)
         return ids
 
@@ -59,15 +59,15 @@ def post_thread(
     return create_once(create, user_id=user_id, key=idempotency_key, request=request)
 
 
-def count_parts(user_id: int, parts: Sequence[Json]) -> None:
-    """Each part counts for the rate of tweets."""
-    count_several("tweet", str(user_id), len(parts), field="parts")
+def count_parts(user_id: int, posts: Sequence[Json]) -> None:
+    """Counts each post against the rate limit for tweets."""
+    count_several("tweet", str(user_id), len(posts), field="parts")
 
 
 def prepare(
     user_id: int, parts: Sequence[Json], address: Address, author: People | None = None
 ) -> list[TweetRecord]:
-    """Checks the parts and asks the other services, so that `write` need not."""
+    """Checks the posts and asks the other services, so that `write` need not."""
     if recipient_ids := address.recipient_ids:
         addressing.check_list(recipient_ids, author_id=user_id, visibility=address.visibility)
     if address.reply_to is not None:
@@ -75,37 +75,41 @@ def prepare(
             selectors.get_visible_tweet(address.reply_to, viewer_id=user_id)
         except NotFound:
             raise _unavailable("reply_to", "the tweet to answer") from None
-    unsaved: list[TweetRecord] = []
-    for index, part in enumerate(parts):
+    unsaved_tweets: list[TweetRecord] = []
+    for index, post in enumerate(parts):
         with naming_part(index):
-            tweet = _prepare_part(user_id, part, address, author)
+            tweet = _prepare_part(user_id, post, address, author)
             if tweet.visibility == MENTIONED and not recipient_ids:
-                tweet = _address_part(tweet, above=unsaved[-1] if index else None)
-        unsaved.append(tweet)
+                tweet = _address_part(tweet, above=unsaved_tweets[-1] if index else None)
+        unsaved_tweets.append(tweet)
         address = address._replace(reply_to=None, visibility=tweet.visibility)
     if recipient_ids:
-        addressing.check_addressed(unsaved[0], recipient_ids)
-    return unsaved
+        addressing.check_addressed(unsaved_tweets[0], recipient_ids)
+    return unsaved_tweets
 
 
-def write(unsaved: Sequence[TweetRecord], *, is_scheduled: bool = False) -> list[int]:
+def write(unsaved_tweets: Sequence[TweetRecord], *, is_scheduled: bool = False) -> list[int]:
     """Writes the result of `prepare` in the caller's transaction. Returns the ids."""
-    if counting := {id for one in unsaved for id in (one.parent_id, one.quote_of) if id}:
-        Tweet.objects.lock(counting)  # all at once, to keep the order of locks
-    written: list[TweetRecord] = []
-    for index, tweet in enumerate(unsaved):
+    if referenced_ids := {
+        id for tweet in unsaved_tweets for id in (tweet.parent_id, tweet.quote_of) if id
+    }:
+        Tweet.objects.lock(referenced_ids)  # all at once, to keep the order of locks
+    saved_tweets: list[TweetRecord] = []
+    for index, tweet in enumerate(unsaved_tweets):
         with naming_part(index):
-            written.append(_write_part(_below(written[-1], tweet) if written else tweet))
-    if written[0].addressed_ids is None:
-        inheriting = [tweet.id for tweet in written if tweet.addressed_ids]
-        Tweet.objects.filter(id__in=inheriting).update(inherits_recipients=True)
-    file_in_chats([tweet.id for tweet in written if tweet.chat_id], is_scheduled=is_scheduled)
-    return [tweet.id for tweet in written]
+            saved_tweets.append(
+                _write_part(_below(saved_tweets[-1], tweet) if saved_tweets else tweet)
+            )
+    if saved_tweets[0].addressed_ids is None:
+        inheriting_ids = [tweet.id for tweet in saved_tweets if tweet.addressed_ids]
+        Tweet.objects.filter(id__in=inheriting_ids).update(inherits_recipients=True)
+    file_in_chats([tweet.id for tweet in saved_tweets if tweet.chat_id], is_scheduled=is_scheduled)
+    return [tweet.id for tweet in saved_tweets]
 
 
 @contextmanager
 def naming_part(index: int) -> Iterator[None]:
-    """Makes a refusal name the part's field, such as `parts[1].content`."""
+    """Makes errors in this block name the post's field, such as `parts[1].content`."""
     try:
         yield
     except NotFound as error:
@@ -122,30 +126,32 @@ def _unavailable(field: str, subject: str) -> NotFound:
     return NotFound(f"there is no such tweet for {field}", fields=fields)
 
 
-def _prepare_part(user_id: int, part: Json, address: Address, author: People | None) -> TweetRecord:
-    may_be_empty = bool(part.get("media_ids") or part.get("quote_of"))
-    is_addressed = bool(address.recipient_ids)
-    content = check_content(part["content"], may_be_empty=may_be_empty, is_addressed=is_addressed)
-    options = _options_of(part, address)
-    asked = unsaved_of(user_id, content, address.reply_to, options)
-    return complete(asked, options, author, widest=address.widest)
+def _prepare_part(
+    user_id: int, post: Json, audience: Address, author: People | None
+) -> TweetRecord:
+    may_be_empty = bool(post.get("media_ids") or post.get("quote_of"))
+    is_addressed = bool(audience.recipient_ids)
+    content = check_content(post["content"], may_be_empty=may_be_empty, is_addressed=is_addressed)
+    options = _options_of(post, audience)
+    tweet = unsaved_of(user_id, content, audience.reply_to, options)
+    return complete(tweet, options, author, widest=audience.widest)
 
 
 def _address_part(message: TweetRecord, *, above: TweetRecord | None) -> TweetRecord:
-    """A later part of a message without any `@` word gets the recipients of the part above."""
+    """Gives a direct message without any `@` word the recipients of the previous post."""
     if above and above.recipient_ids and not find_whole_names(message.content, with_attached=True):
         return replace(message, addressed_ids=above.recipient_ids)
     addressing.check_mentioned(message)
     return message
 
 
-def _options_of(part: Json, address: Address) -> Options:
-    options = {name: value for name, value in part.items() if name != "content"}
-    options["visibility"] = address.visibility or None
-    options["recipient_ids"] = address.recipient_ids
-    options["media_ids"] = list(map(int, part.get("media_ids", ())))
-    if "quote_of" in part:
-        options["quote_of"] = require_id(part["quote_of"], "tweet")
+def _options_of(post: Json, audience: Address) -> Options:
+    options = {name: value for name, value in post.items() if name != "content"}
+    options["visibility"] = audience.visibility or None
+    options["recipient_ids"] = audience.recipient_ids
+    options["media_ids"] = list(map(int, post.get("media_ids", ())))
+    if "quote_of" in post:
+        options["quote_of"] = require_id(post["quote_of"], "tweet")
     return cast(Options, options)
 
 
@@ -156,7 +162,7 @@ def _below(parent: TweetRecord, tweet: TweetRecord) -> TweetRecord:
 
 def _write_part(tweet: TweetRecord) -> TweetRecord:
     def attempt(id: int) -> TweetRecord:
-        after = tweet.parent_id or 0  # which may come from a clock that is ahead
+        after = tweet.parent_id or 0  # the parent's id may come from a clock that is ahead
         return write_tweet(with_id(tweet, id if id > after else new_id(after=after)))
 
     try:

@@ -21,7 +21,7 @@ class Options(AttributeArguments, total=False):
     """The options of a new tweet besides its content."""
 
     quote_of: int | None  # a repost's id means its original
-    visibility: Visibility | None  # None is the usual one, see `tweets.audience`
+    visibility: Visibility | None  # None for the default, see `tweets.audience`
     recipient_ids: Sequence[int]  # makes it a direct message
     media_ids: list[int]
     poll: AskedPoll | None
@@ -29,7 +29,7 @@ class Options(AttributeArguments, total=False):
 
 
 def unsaved_of(user_id: int, content: str, parent_id: int | None, options: Options) -> Tweet:
-    """The new tweet as its author sees it, without an id, and as far as the request tells."""
+    """Builds the new tweet from the request alone, as its author sees it, without an id."""
     attributes: dict[str, Any] = {
         name: value for name, value in options.items() if name in ATTRIBUTES
     }
@@ -54,48 +54,48 @@ def unsaved_of(user_id: int, content: str, parent_id: int | None, options: Optio
         visibility=MENTIONED if recipient_ids else options.get("visibility") or PUBLIC,
         addressed_ids=tuple(sorted(recipient_ids)) if recipient_ids else None,
         quote_of=options.get("quote_of"),
-        poll=start_poll(asked) if (asked := options.get("poll")) else None,
+        poll=start_poll(poll_request) if (poll_request := options.get("poll")) else None,
         is_preview_removed=bool(options.get("without_preview")),
         **attributes,
     )
 
 
-def with_id(unsaved: Tweet, id: int) -> Tweet:
-    return replace(unsaved, id=id, entry_id=id, created_at=created_at(id))
+def with_id(tweet: Tweet, id: int) -> Tweet:
+    return replace(tweet, id=id, entry_id=id, created_at=created_at(id))
 
 
 def complete(
-    unsaved: Tweet, options: Options, author: People | None, *, widest: Visibility = PUBLIC
+    tweet: Tweet, options: Options, author: People | None, *, widest: Visibility = PUBLIC
 ) -> Tweet:
-    """The tweet with what other tweets, accounts and media add. `widest` narrows the default."""
-    user_id, parent = unsaved.user_id, None
-    if unsaved.parent_id is not None:
-        parent = selectors.get_visible_tweet(unsaved.parent_id, viewer_id=user_id)
-        unsaved = replace(
-            unsaved,
+    """Adds the data from other tweets, accounts and media. `widest` narrows the visibility."""
+    user_id, parent = tweet.user_id, None
+    if tweet.parent_id is not None:
+        parent = selectors.get_visible_tweet(tweet.parent_id, viewer_id=user_id)
+        tweet = replace(
+            tweet,
             parent_id=parent.id,
             parent_user_id=parent.user_id,
             root_id=parent.root_id or parent.id,
             muted=bool(parent.muted),
         )
-    if unsaved.quote_of is not None:
-        quoted = selectors.get_visible_tweet(unsaved.quote_of, viewer_id=user_id)
+    if tweet.quote_of is not None:
+        quoted = selectors.get_visible_tweet(tweet.quote_of, viewer_id=user_id)
         permissions.share_tweet.check(
             user_id=user_id, author_id=quoted.user_id, visibility=quoted.visibility
         )
-        unsaved = replace(unsaved, quote_of=quoted.id, quote_user_id=quoted.user_id)
-    visibility = unsaved.visibility
-    if not (options.get("visibility") or unsaved.addressed_ids):
+        tweet = replace(tweet, quote_of=quoted.id, quote_user_id=quoted.user_id)
+    visibility = tweet.visibility
+    if not (options.get("visibility") or tweet.addressed_ids):
         visibility = usual_visibility(user_id, parent=parent, author=author)
     if widest != PUBLIC:
         visibility = narrowest(visibility, widest)
     if visibility != PUBLIC:
         privacy.check_known_everywhere()
-    naming = "" if unsaved.addressed_ids else unsaved.content
-    mentions = resolve_mentions(naming, author_id=user_id, visibility=visibility)
-    entities = entities_of(unsaved.content, mentions)
+    mention_text = "" if tweet.addressed_ids else tweet.content
+    mentions = resolve_mentions(mention_text, author_id=user_id, visibility=visibility)
+    entities = entities_of(tweet.content, mentions)
     if media_ids := options.get("media_ids"):
-        unsaved = replace(unsaved, media=media.claim(media_ids, owner_id=user_id, purpose="tweet"))
-    if visibility == unsaved.visibility and entities == unsaved.entities:
-        return unsaved  # as most tweets are
-    return replace(unsaved, visibility=visibility, entities=entities)
+        tweet = replace(tweet, media=media.claim(media_ids, owner_id=user_id, purpose="tweet"))
+    if visibility == tweet.visibility and entities == tweet.entities:
+        return tweet  # most tweets need no copy
+    return replace(tweet, visibility=visibility, entities=entities)
