@@ -86,7 +86,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Generated examples: few and the same ones each time, or with --full many new ones."""
+    """Makes Hypothesis generate a few fixed examples, or many random examples with --full."""
     is_full = config.getoption("--full")
     hypothesis.settings.register_profile(
         "tests",
@@ -110,7 +110,7 @@ def pytest_report_header() -> str:
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
-    if item.path.parent.name == "boundaries":  # their processes use embedded parts
+    if item.path.parent.name == "boundaries":  # their processes use embedded backends
         item.add_marker("embedded")
 
 
@@ -179,7 +179,7 @@ def carol(db: None) -> User:
 @pytest.fixture
 def sign_in() -> SignIn:
     def sign_in(user: User) -> APIClient:
-        """A client with the token that a log-in would issue."""
+        """Returns a client with the token that a log-in would issue."""
         client = APIClient()
         token = tokens.issue(User.objects.get(id=user.id)).token
         client.credentials(HTTP_AUTHORIZATION=f"Bearer {token}")
@@ -196,7 +196,7 @@ def drain(empty_queues: None) -> Drain:
 
 @pytest.fixture(scope="session")
 def _declared_queues() -> None:
-    """Takes as long as many a test."""
+    """Declares the queues only once, because this takes as long as a typical test."""
     broker().declare(list(workers().values()))
 
 

@@ -33,9 +33,9 @@ class OwnSite:
             id=id, user_id=self._owner.id, state=State.READY, **keys, **sizes
         )
 
-    def delete(self, picture: Media) -> None:
-        files.delete(picture.storage_keys)
-        picture.delete()
+    def delete(self, media: Media) -> None:
+        files.delete(media.storage_keys)
+        media.delete()
 
     def back_up(self, *options: str, at_step: Callable[[str], object] = lambda _: None) -> Path:
         """`at_step` receives each line that the command prints, before the command goes on."""
@@ -63,7 +63,7 @@ def site(transactional_db: None, settings: Settings, tmp_path: Path) -> OwnSite:
 
 @pytest.fixture
 def source(tmp_path: Path) -> Installation:
-    """On SQLite, with every kind of row of an earlier format, so a restore must migrate it."""
+    """A SQLite installation with every kind of row in an old format, so a restore must migrate."""
     installation = Installation(tmp_path / "source")
     installation.unpack()
     return installation

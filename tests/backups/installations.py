@@ -36,12 +36,12 @@ class Installation:
         self.program: tuple[str, ...] = (sys.executable, "manage.py")
 
     def unpack(self, format: int = 3) -> list[Read]:
-        """Gives it the data of `tests/formats`. Returns the responses of the code that wrote it."""
+        """Unpacks the data of `tests/formats`. Returns the responses of the code that wrote it."""
         url = self.variables.get("DATABASE_URL")
-        answers = unpack(format, "postgresql" if url else "sqlite", self.data)
+        responses = unpack(format, "postgresql" if url else "sqlite", self.data)
         if url:
             postgresql.load(url, self.data)
-        return answers
+        return responses
 
     def set_clock(self, format: int, vendor: Any, later: float = 0) -> None:
         at = find_time(format, vendor) + later
@@ -54,16 +54,16 @@ class Installation:
         )  # fmt: skip
 
     def succeed(self, *arguments: object, **variables: str) -> str:
-        ended = self.run(*arguments, **variables)
-        assert ended.returncode == 0, ended.stdout + ended.stderr
-        return ended.stdout
+        result = self.run(*arguments, **variables)
+        assert result.returncode == 0, result.stdout + result.stderr
+        return result.stdout
 
     def fail(self, *arguments: object, **variables: str) -> str:
-        """Returns the error, which is no traceback."""
-        ended = self.run(*arguments, **variables)
-        assert ended.returncode == 1, ended.stdout + ended.stderr
-        assert "Traceback" not in ended.stderr
-        return ended.stderr
+        """Runs a command that must fail without a traceback, and returns its error output."""
+        result = self.run(*arguments, **variables)
+        assert result.returncode == 1, result.stdout + result.stderr
+        assert "Traceback" not in result.stderr
+        return result.stderr
 
     def start(self, *arguments: object, **variables: str) -> Process:
         words = [str(word) for word in arguments]
@@ -92,15 +92,20 @@ class Installation:
 
     def _command(self, variables: dict[str, str]) -> list[str]:
         unset = [word for name in (*EMBEDDED, "ELASTICSEARCH_INDEX") for word in ("-u", name)]
-        given = {"RATE_LIMITS": "off", **self.variables, **variables}
-        if any(value.startswith("postgres") for value in given.values()):
-            given.setdefault("PATH", environment_with("pg_dump")["PATH"])
-        return ["env", *unset, *(f"{name}={value}" for name, value in given.items()), *self.program]
+        environment = {"RATE_LIMITS": "off", **self.variables, **variables}
+        if any(value.startswith("postgres") for value in environment.values()):
+            environment.setdefault("PATH", environment_with("pg_dump")["PATH"])
+        return [
+            "env",
+            *unset,
+            *(f"{name}={value}" for name, value in environment.items()),
+            *self.program,
+        ]
 
 
 @contextmanager
 def owned_database(purpose: str) -> Iterator[str]:
-    """The URL of an empty database, for a role that owns it and has no other right."""
+    """Yields the URL of an empty database, for a role that owns it and has no other right."""
     admin = settings.DATABASE_URL
     role = f"{urlsplit(admin).path[1:]}_owner_{purpose}"
     try:

@@ -16,7 +16,7 @@ from tests.support.programs import environment_with, need
 from tests.support.serving import QUICK, start
 from tests.support.system import processes, system  # noqa: F401 fixtures
 
-# For every wait, also that of an assertion: on a busy machine, a response can take many seconds.
+# This applies to all waits and assertions. On a busy machine, a response can take many seconds.
 WAIT_MILLISECONDS = 30_000
 expect.set_options(timeout=WAIT_MILLISECONDS)
 
@@ -27,7 +27,7 @@ _LEAN = [
     "--in-process-gpu",
     "--enable-features=NetworkServiceInProcess2,RenderDocument:level/crashed-frame",
 ]
-# Chromium's own calls to its maker's servers.
+# These flags stop Chromium's calls to Google's servers.
 _QUIET = ["--disable-background-networking", "--disable-quic", "--disable-sync", "--disable-gpu"]
 
 
@@ -38,7 +38,7 @@ def pytest_itemcollected(item: pytest.Item) -> None:
 
 @pytest.fixture(scope="session")
 def chromium() -> dict[str, Any]:
-    """The options that launch it. Tests that are skipped here start no site."""
+    """The options that launch Chromium. Tests that are skipped here start no site."""
     return {
         "executable_path": need("chromium"),
         "env": environment_with() | {"FONTCONFIG_FILE": str(need("fonts"))},
@@ -59,8 +59,8 @@ def browser(chromium: dict[str, Any], site: str) -> Iterator[Browser]:
             patch.setenv("LD_LIBRARY_PATH", str(folder), prepend=":")
         playwright = sync_playwright().start()
     try:
-        with playwright.chromium.launch(**chromium) as running:
-            yield running
+        with playwright.chromium.launch(**chromium) as instance:
+            yield instance
     finally:
         playwright.stop()
 
@@ -69,21 +69,21 @@ def browser(chromium: dict[str, Any], site: str) -> Iterator[Browser]:
 def whole_browser(browser: Browser, chromium: dict[str, Any]) -> Iterator[Browser]:
     """Unlike the headless shell, it shows notifications. It can reach only this machine."""
     rules = "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"
-    own = {"executable_path": need("whole-chromium"), "args": [*_QUIET, rules]}
-    with browser.browser_type.launch(**chromium | own) as running:
-        yield running
+    overrides = {"executable_path": need("whole-chromium"), "args": [*_QUIET, rules]}
+    with browser.browser_type.launch(**chromium | overrides) as instance:
+        yield instance
 
 
 @pytest.fixture(scope="package")
 def demo(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterator[str]:
-    """The address of `make run`, with its demo data."""
+    """The URL of `make run`, with its demo data."""
     with start("serve", tmp_path_factory.mktemp("site"), copy_of=demo_data, **QUICK) as server:
         yield server.address
 
 
 @pytest.fixture(scope="package")
 def site(request: pytest.FixtureRequest) -> Iterator[str]:
-    """The address of `make run`, or of a process between the real servers.
+    """The URL of `make run`, or of a process between the real servers.
 
     Its workers must end before other tests, whose messages they would take.
     """

@@ -23,7 +23,7 @@ from tests.support.programs import need
 from tests.support.proxy import Proxy
 from tests.support.redis_cluster import make_cluster
 
-# Of a Redis Cluster. A pause of the machine must not look like a dead master.
+# The Redis Cluster's timeout. A pause of the machine must not look like a dead master.
 NODE_TIMEOUT_SECONDS = 4.0
 
 
@@ -42,8 +42,8 @@ def chaos(request: pytest.FixtureRequest) -> Chaos:
 
 @pytest.fixture(scope="session")
 def outside(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Outside]:
-    with Outside(Authority(tmp_path_factory.mktemp("outside"))) as running:
-        yield running
+    with Outside(Authority(tmp_path_factory.mktemp("outside"))) as server:
+        yield server
 
 
 @pytest.fixture(scope="session")
@@ -55,27 +55,27 @@ def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Dep
         stack.callback(shutil.rmtree, folder, ignore_errors=True)
         folder.chmod(0o755)  # PostgreSQL's own user reads below it
         (folder / "log").mkdir()
-        at = Ports(*(ports.find_free() for _ in range(8)))
-        servers = list_servers(folder, clone=folder, at=at, is_brief=True)
+        server_ports = Ports(*(ports.find_free() for _ in range(8)))
+        servers = list_servers(folder, clone=folder, at=server_ports, is_brief=True)
         cluster = None
         if request.config.getoption("chaos_redis") == "cluster":
             servers = [server for server in servers if server.name != "redis"]
             cluster = stack.enter_context(
                 make_cluster(3, 1, node_timeout_seconds=NODE_TIMEOUT_SECONDS)
             )
-        server_parts = {server.name: server_part(server, folder / "log") for server in servers}
+        server_components = {server.name: server_part(server, folder / "log") for server in servers}
         for server in servers:
-            server_parts[server.name].start()
-            stack.callback(server_parts[server.name].end)
+            server_components[server.name].start()
+            stack.callback(server_components[server.name].end)
         wait_for_all({server.name: server.is_ready for server in servers})
 
         proxies = {
-            "postgres": Proxy(at.postgres),
-            "rabbitmq": Proxy(at.rabbitmq),
-            "elasticsearch": Proxy(at.elasticsearch),
+            "postgres": Proxy(server_ports.postgres),
+            "rabbitmq": Proxy(server_ports.rabbitmq),
+            "elasticsearch": Proxy(server_ports.elasticsearch),
         }
         if cluster is None:
-            proxies["redis"] = Proxy(at.redis)
+            proxies["redis"] = Proxy(server_ports.redis)
             redis_url = f"redis://127.0.0.1:{proxies['redis'].port}/0"
         else:
             redis_url = cluster.url
@@ -95,7 +95,7 @@ def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Dep
             "MEDIA_DIR": str(folder / "test_media"),
             **outside.environment,
         }
-        webs = [f"http://127.0.0.1:{port}" for port in (first, second)]
+        web_urls = [f"http://127.0.0.1:{port}" for port in (first, second)]
         processes = [
             as_part(folder, environment, name, *arguments)
             for name, *arguments in (
@@ -113,34 +113,36 @@ def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Dep
                 ("second web", "serve", "--port", str(second)),
             )
         ]
-        made = Deployment(
+        new_deployment = Deployment(
             targets=Targets(
                 processes=processes,
-                servers=[part for name, part in server_parts.items() if name != "epmd"],
+                servers=[
+                    component for name, component in server_components.items() if name != "epmd"
+                ],
                 proxies=proxies,
-                rabbitmq=server_parts["rabbitmq"],
+                rabbitmq=server_components["rabbitmq"],
                 rabbitmq_environment=next(
                     server.environment for server in servers if server.name == "rabbitmq"
                 ),
-                postgres_url=postgres_url(at.postgres),
-                elasticsearch_url=f"http://127.0.0.1:{at.elasticsearch}",
-                redis_port=at.redis,
+                postgres_url=postgres_url(server_ports.postgres),
+                elasticsearch_url=f"http://127.0.0.1:{server_ports.elasticsearch}",
+                redis_port=server_ports.redis,
                 cluster=cluster,
             ),
-            parts=[*server_parts.values(), *processes],
-            webs=webs,
+            parts=[*server_components.values(), *processes],
+            webs=web_urls,
             environment=environment,
-            management=f"http://127.0.0.1:{at.rabbitmq_management}/api",
+            management=f"http://127.0.0.1:{server_ports.rabbitmq_management}/api",
             folder=folder,
             standby_port=standby_port,
         )
-        migrated = made.manage("migrate", "--verbosity", "0")
+        migrated = new_deployment.manage("migrate", "--verbosity", "0")
         assert migrated.returncode == 0, migrated.stderr
         for process in processes:
             process.start()
             stack.callback(process.end)
-        wait_for_all({web: partial(is_ready, web) for web in webs})
-        yield made
+        wait_for_all({web: partial(is_ready, web) for web in web_urls})
+        yield new_deployment
 
 
 def say(capsys: pytest.CaptureFixture[str], line: str) -> None:

@@ -25,9 +25,9 @@ class Deployment(Site):
     targets: Targets
     parts: list[Part]
     environment: dict[str, str]
-    management: str  # RabbitMQ's
+    management: str  # the URL of RabbitMQ's management API
     folder: Path
-    standby_port: int  # of PostgreSQL; every process knows it
+    standby_port: int  # PostgreSQL's standby; every process knows it
 
     @property
     def postgres_url(self) -> str:
@@ -45,17 +45,17 @@ class Deployment(Site):
         )
 
     def list_queues(self) -> list[dict[str, Any]]:
-        answer = httpx.get(f"{self.management}/queues", auth=(USER, PASSWORD), timeout=10)
-        return list(answer.raise_for_status().json())
+        response = httpx.get(f"{self.management}/queues", auth=(USER, PASSWORD), timeout=10)
+        return list(response.raise_for_status().json())
 
 
 def is_ready(web: str) -> bool:
-    """Whether it and all parts that it asks answer."""
+    """Returns whether the web server and all of its backends respond."""
     try:
-        answer = httpx.get(f"{web}/ready", timeout=5)
+        response = httpx.get(f"{web}/ready", timeout=5)
     except httpx.TransportError:
         return False
-    return answer.status_code == 200 and answer.json().get("status") == "ok"
+    return response.status_code == 200 and response.json().get("status") == "ok"
 
 
 def as_part(folder: Path, environment: dict[str, str], name: str, *arguments: str) -> Part:

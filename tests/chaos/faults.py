@@ -33,7 +33,7 @@ class Targets:
     cluster: RedisClusterServers | None = None  # instead of the one Redis
 
     def redis_ports(self) -> list[int]:
-        """Of the one Redis, or of the cluster's running masters."""
+        """Returns the port of the single Redis, or the ports of the cluster's running masters."""
         if self.cluster is None:
             return [self.redis_port]
         return [node.port for node in self.cluster.masters()]
@@ -49,38 +49,38 @@ class Fault:
         return f"{self.kind} {self.target}"
 
 
-def plan(targets: Targets, draw: random.Random, *, longest_pause: float) -> Iterator[Fault]:
-    """Endless faults: first one of each kind, then rounds of all of them."""
-    every = list(_list(targets, draw, longest_pause))
-    kinds = sorted({fault.kind for fault in every})
-    first = [draw.choice([fault for fault in every if fault.kind == kind]) for kind in kinds]
-    draw.shuffle(first)
+def plan(targets: Targets, rng: random.Random, *, longest_pause: float) -> Iterator[Fault]:
+    """Yields endless faults: first one of each kind, then rounds of all of them."""
+    faults = list(_list(targets, rng, longest_pause))
+    kinds = sorted({fault.kind for fault in faults})
+    first = [rng.choice([fault for fault in faults if fault.kind == kind]) for kind in kinds]
+    rng.shuffle(first)
     yield from first
     while True:
-        draw.shuffle(every)
-        yield from every
+        rng.shuffle(faults)
+        yield from faults
 
 
-def _list(targets: Targets, draw: random.Random, longest_pause: float) -> Iterator[Fault]:
-    def kill(part: Part) -> None:
-        part.send(signal.SIGKILL)
+def _list(targets: Targets, rng: random.Random, max_pause: float) -> Iterator[Fault]:
+    def kill(component: Part) -> None:
+        component.send(signal.SIGKILL)
 
     def pause(part: Part) -> None:
         part.send(signal.SIGSTOP)
-        time.sleep(draw.uniform(1, longest_pause))
+        time.sleep(rng.uniform(1, max_pause))
         part.send(signal.SIGCONT)
 
     def while_refused(refuse: Callable[[bool], None]) -> None:
         refuse(True)
-        time.sleep(draw.uniform(1, longest_pause))
+        time.sleep(rng.uniform(1, max_pause))
         refuse(False)
 
-    for part in targets.processes:
-        yield Fault("kill process", part.name, partial(kill, part))
-        yield Fault("pause process", part.name, partial(pause, part))
-    for part in targets.servers:
-        yield Fault("kill server", part.name, partial(kill, part))
-        yield Fault("pause server", part.name, partial(pause, part))
+    for component in targets.processes:
+        yield Fault("kill process", component.name, partial(kill, component))
+        yield Fault("pause process", component.name, partial(pause, component))
+    for component in targets.servers:
+        yield Fault("kill server", component.name, partial(kill, component))
+        yield Fault("pause server", component.name, partial(pause, component))
     for name, proxy in targets.proxies.items():
         yield Fault("cut", name, proxy.cut)
     yield Fault("fill", "redis", lambda: while_refused(lambda on: _fill_redis(targets, on)))
@@ -91,26 +91,28 @@ def _list(targets: Targets, draw: random.Random, longest_pause: float) -> Iterat
     yield Fault("kill with messages unconfirmed", "rabbitmq", lambda: _kill_unconfirmed(targets))
     yield Fault("drop connections", "postgres", lambda: _drop_connections(targets))
     if targets.cluster is not None:
-        yield from _list_of_cluster(targets.cluster, draw)
+        yield from _list_of_cluster(targets.cluster, rng)
 
 
-def _list_of_cluster(cluster: RedisClusterServers, draw: random.Random) -> Iterator[Fault]:
-    """Each leaves a cluster that is whole: it survives the loss of one master at a time."""
+def _list_of_cluster(cluster: RedisClusterServers, rng: random.Random) -> Iterator[Fault]:
+    """Yields faults that leave the cluster healthy, as it survives only one lost master at a
+    time.
+    """
 
     def fail_over() -> None:
-        """The master returns as a replica."""
-        dead = cluster.kill_master(draw.randrange(len(cluster.masters())))
+        """Kills a master, which returns as a replica."""
+        dead = cluster.kill_master(rng.randrange(len(cluster.masters())))
         cluster.wait_healthy()
         cluster.restart(dead)
         cluster.wait_healthy()
 
     def restart() -> None:
-        """At once: the master returns with its slots and without their keys."""
-        cluster.restart(cluster.kill_master(draw.randrange(len(cluster.masters()))))
+        """Restarts a master at once, so it keeps its slots but loses their keys."""
+        cluster.restart(cluster.kill_master(rng.randrange(len(cluster.masters()))))
         cluster.wait_healthy()
 
     def move_slots() -> None:
-        source, target = draw.sample(cluster.masters(), 2)
+        source, target = rng.sample(cluster.masters(), 2)
         cluster.move_slots(source, target, 200)
 
     yield Fault("fail over", "redis", fail_over)
@@ -126,7 +128,7 @@ def _fill_redis(targets: Targets, on: bool) -> None:
 
 
 def _block(targets: Targets, on: bool) -> None:
-    """Elasticsearch does this by itself when its disk is full."""
+    """Blocks writes, as Elasticsearch does when its disk is full."""
     with Elasticsearch(targets.elasticsearch_url, request_timeout=10) as client:
         block = {"index.blocks.read_only_allow_delete": on or None}
         _retry(lambda: client.indices.put_settings(index="tweets*", settings=block))
@@ -141,7 +143,7 @@ def _alarm(targets: Targets, on: bool) -> None:
 
 
 def _kill_unconfirmed(targets: Targets) -> None:
-    """Hangs while the relay publishes, then dies."""
+    """Freezes RabbitMQ while the relay publishes, and then kills it."""
     targets.rabbitmq.send(signal.SIGSTOP)
     time.sleep(1)
     targets.rabbitmq.send(signal.SIGKILL)

@@ -17,7 +17,7 @@ from upkeep.seeding.rows import PASSWORD
 
 _PAUSE_SECONDS = (0.02, 0.2)
 _ATTEMPTS = 50
-_LINKS = 50  # of one person, which stays below the hourly limit of fetches
+_LINKS = 50  # stays below the hourly limit of fetches
 _RENEW_SECONDS = 600  # an access token lasts 15 minutes
 _EXPECTED = (200, 204, 400, 404)  # 400: following oneself
 _OTHER_PASSWORD = f"{PASSWORD}-2"
@@ -30,14 +30,15 @@ class Ledger:
     answers: Counter[str] = field(default_factory=Counter)  # by status, or by the error
     tried: set[str] = field(default_factory=set)
     posted: dict[str, int] = field(default_factory=dict)  # id of each acknowledged tweet, by text
-    mentioned: dict[int, str] = field(default_factory=dict)  # another's username, by tweet
-    pictures: dict[int, str] = field(default_factory=dict)  # the address of each, by tweet
+    mentioned: dict[int, str] = field(default_factory=dict)  # the mentioned username, by tweet
+    pictures: dict[int, str] = field(default_factory=dict)  # by tweet id
     deletions_tried: set[int] = field(default_factory=set)
     deleted: set[int] = field(default_factory=set)  # acknowledged
-    # Whether each like, repost and follow exists, by the last answer. After a request without an
-    # answer it stays unknown (None), because that request may still take effect at any time.
+    # Whether each like, repost and follow exists, according to the last response. After a request
+    # without a response it stays unknown (None), because that request may still take effect at any
+    # time.
     switches: dict[tuple[str, int], bool | None] = field(default_factory=dict)
-    unexpected: list[str] = field(default_factory=list)  # answers that no fault explains
+    unexpected: list[str] = field(default_factory=list)  # responses that no fault explains
 
     @property
     def requests(self) -> int:
@@ -64,49 +65,49 @@ class Person(threading.Thread):
         self._site, self._webs = site, site.webs
         self._stop_event = stop
         self._links = [f"{linked_site}/{number}/{page}" for page in range(_LINKS) if linked_site]
-        self._draw = random.Random(seed * 1000 + number)
+        self._rng = random.Random(seed * 1000 + number)
         self._client = httpx.Client(timeout=25)
         self._seen: list[str] = []  # ids of tweets
         self._others: list[tuple[str, str]] = []  # ids and usernames
         self._acquaintances: list[tuple[str, str]] = []  # they always stay among the others
-        self._own: list[int] = []
+        self._own_ids: list[int] = []
         self._renew_at = 0.0
 
     def sign_in(self, password: str = PASSWORD) -> None:
-        answer = self._client.post(
+        response = self._client.post(
             f"{self._webs[0]}/users/login",
             json={"email": f"{self.name}@example.com", "password": password},
         )
-        answer.raise_for_status()
-        self._client.headers["Authorization"] = f"Bearer {answer.json()['token']}"
+        response.raise_for_status()
+        self._client.headers["Authorization"] = f"Bearer {response.json()['token']}"
         self._renew_at = time.monotonic() + _RENEW_SECONDS
 
     def meet(self, name: str) -> None:
         """Gives this person someone to follow and mention, even if the feed shows nobody else."""
-        answer = self._client.get(f"{self._webs[0]}/users/{name}")
-        self._acquaintances.append((answer.raise_for_status().json()["user"]["id"], name))
+        response = self._client.get(f"{self._webs[0]}/users/{name}")
+        self._acquaintances.append((response.raise_for_status().json()["user"]["id"], name))
 
     def end_sessions(self) -> list[str]:
         """Changes the password and back. Returns the Authorization headers that must be refused."""
-        ended = []
+        revoked_headers = []
         for old, new in [(PASSWORD, _OTHER_PASSWORD), (_OTHER_PASSWORD, PASSWORD)]:
             self.sign_in(old)
-            answer = self._client.post(
+            response = self._client.post(
                 f"{self._webs[0]}/users/me/password",
                 json={"password": old, "new_password": new},
             )
-            answer.raise_for_status()
-            ended.append(self._client.headers.pop("Authorization"))
-        return ended
+            response.raise_for_status()
+            revoked_headers.append(self._client.headers.pop("Authorization"))
+        return revoked_headers
 
     def run(self) -> None:
         actions: list[Callable[[], None]] = [self._post, self._read, self._search, self._like]
         actions += [self._repost, self._follow, self._remove, self._reply]
-        while not self._stop_event.wait(self._draw.uniform(*_PAUSE_SECONDS) * self._site.slowness):
+        while not self._stop_event.wait(self._rng.uniform(*_PAUSE_SECONDS) * self._site.slowness):
             if time.monotonic() > self._renew_at:
                 with suppress(httpx.HTTPError):  # it tries again before the next request
                     self.sign_in()
-            self._draw.choices(actions, weights=[35, 20, 10, 10, 5, 8, 5, 7])[0]()
+            self._rng.choices(actions, weights=[35, 20, 10, 10, 5, 8, 5, 7])[0]()
         self._client.close()
 
     def _post(self) -> None:
@@ -114,48 +115,50 @@ class Person(threading.Thread):
 
     def _reply(self) -> None:
         if self._seen:
-            self._write(f"/tweet/{self._draw.choice(self._seen)}/reply")
+            self._write(f"/tweet/{self._rng.choice(self._seen)}/reply")
 
     def _write(self, path: str) -> None:
         """Half of the posts have an idempotency key and are retried; each must be written once."""
         text, name = f"{self._text} {len(self.ledger.tried)}.", ""
-        if self._others and self._draw.random() < 0.3:
-            name = self._draw.choice(self._others)[1]
+        if self._others and self._rng.random() < 0.3:
+            name = self._rng.choice(self._others)[1]
             text += f" @{name}"
         body: dict[str, Any] = {}
-        if self._draw.random() < 0.15 and (picture := self._upload()):
-            body["media_ids"] = [picture]
-        elif self._links and self._draw.random() < 0.1:
-            text += f" {self._draw.choice(self._links)}"
+        if self._rng.random() < 0.15 and (media_id := self._upload()):
+            body["media_ids"] = [media_id]
+        elif self._links and self._rng.random() < 0.1:
+            text += f" {self._rng.choice(self._links)}"
         body["content"] = text
         self.ledger.tried.add(text)
         headers, attempts = {}, 1
-        if self._draw.random() < 0.5:
+        if self._rng.random() < 0.5:
             headers, attempts = {"Idempotency-Key": text}, _ATTEMPTS
         for _ in range(attempts):
-            answer = self._ask("POST", path, json=body, headers=headers)
-            if answer is not None and answer.status_code == 200:
-                tweet = answer.json()["tweet"]
+            response = self._ask("POST", path, json=body, headers=headers)
+            if response is not None and response.status_code == 200:
+                tweet = response.json()["tweet"]
                 self.ledger.posted[text] = int(tweet["id"])
-                self._own.append(int(tweet["id"]))
+                self._own_ids.append(int(tweet["id"]))
                 if "media_ids" in body:
                     self.ledger.pictures[int(tweet["id"])] = tweet["media"][0]["url"]
                 if name not in ("", self.name):
                     self.ledger.mentioned[int(tweet["id"])] = name
                 self._see(tweet["id"])
-            if answer is not None and answer.status_code not in self._site.unavailable:
+            if response is not None and response.status_code not in self._site.unavailable:
                 return
             if self._stop_event.wait(0.2):
                 return
 
     def _upload(self) -> str | None:
-        answer = self._ask("POST", "/media", files={"file": noise(32)})
-        return answer.json()["media"]["id"] if answer is not None and answer.is_success else None
+        response = self._ask("POST", "/media", files={"file": noise(32)})
+        return (
+            response.json()["media"]["id"] if response is not None and response.is_success else None
+        )
 
     def _read(self) -> None:
-        answer = self._ask("GET", "/feed?limit=20")
-        if answer is not None and answer.status_code == 200:
-            for tweet in answer.json()["tweets"]:
+        response = self._ask("GET", "/feed?limit=20")
+        if response is not None and response.status_code == 200:
+            for tweet in response.json()["tweets"]:
                 self._see(tweet["id"])
                 if tweet["author"]:  # null while accounts is down
                     other = (tweet["user_id"], tweet["author"]["username"])
@@ -175,47 +178,49 @@ class Person(threading.Thread):
 
     def _react(self, kind: str) -> None:
         if self._seen:
-            method, id = self._draw.choice(["POST", "DELETE"]), self._draw.choice(self._seen)
+            method, id = self._rng.choice(["POST", "DELETE"]), self._rng.choice(self._seen)
             self._switch((kind, int(id)), method, f"/tweet/{id}/{kind}")
 
     def _follow(self) -> None:
         if not self._others:
             return
-        other = self._draw.choice(self._others)[0]
-        if self._draw.random() < 0.5:
+        other = self._rng.choice(self._others)[0]
+        if self._rng.random() < 0.5:
             self._switch(("follow", int(other)), "POST", "/follow", json={"following_id": other})
         else:
             self._switch(("follow", int(other)), "DELETE", f"/follow/{other}")
 
     def _switch(self, key: tuple[str, int], method: str, path: str, **request: Any) -> None:
-        answer = self._ask(method, path, **request)
-        if answer is None or answer.is_server_error:
+        response = self._ask(method, path, **request)
+        if response is None or response.is_server_error:
             self.ledger.switches[key] = None
-        elif answer.is_success and self.ledger.switches.get(key, True) is not None:
+        elif response.is_success and self.ledger.switches.get(key, True) is not None:
             self.ledger.switches[key] = method == "POST"
 
     def _remove(self) -> None:
-        if not self._own:
+        if not self._own_ids:
             return
-        tweet_id = self._own.pop(self._draw.randrange(len(self._own)))
+        tweet_id = self._own_ids.pop(self._rng.randrange(len(self._own_ids)))
         self.ledger.deletions_tried.add(tweet_id)
-        answer = self._ask("DELETE", f"/tweet/{tweet_id}")
-        if answer is not None and answer.status_code == 200:
+        response = self._ask("DELETE", f"/tweet/{tweet_id}")
+        if response is not None and response.status_code == 200:
             self.ledger.deleted.add(tweet_id)
 
     def _ask(self, method: str, path: str, **request: Any) -> httpx.Response | None:
-        """None if the connection failed."""
-        web = self._draw.choice(self._webs)
+        """Returns the response, or None if the connection failed."""
+        web = self._rng.choice(self._webs)
         try:
-            answer = self._client.request(method, web + path, **request)
+            response = self._client.request(method, web + path, **request)
         except httpx.TransportError as error:
             self.ledger.answers[type(error).__name__] += 1
             return None
-        self.ledger.answers[str(answer.status_code)] += 1
-        if (path, answer.status_code) == ("/media", 429):  # others occupy the threads for uploads
-            return answer
-        if answer.status_code not in (*_EXPECTED, *self._site.unavailable):
-            self.ledger.unexpected.append(f"{method} {path}: {answer.status_code} {answer.text}")
-        if answer.status_code == 503 and "Retry-After" not in answer.headers:
+        self.ledger.answers[str(response.status_code)] += 1
+        if (path, response.status_code) == ("/media", 429):  # others occupy the threads for uploads
+            return response
+        if response.status_code not in (*_EXPECTED, *self._site.unavailable):
+            self.ledger.unexpected.append(
+                f"{method} {path}: {response.status_code} {response.text}"
+            )
+        if response.status_code == 503 and "Retry-After" not in response.headers:
             self.ledger.unexpected.append(f"{method} {path}: 503 without Retry-After")
-        return answer
+        return response

@@ -1,7 +1,7 @@
 """The load of polls, threads, drafts, lists, muted words, messages, reports, exports and imports.
 
 Each round has a new account, so a long run reaches no daily limit. Each write has a unique name,
-and is repeated with the same idempotency key until it gets an answer.
+and is repeated with the same idempotency key until it gets a response.
 """
 
 import random
@@ -21,7 +21,7 @@ from tests.support.drafts import DRAFTS, SCHEDULED, body_of, later
 from tests.support.factories import PASSWORD
 from tests.support.people import Member, unique_word
 
-PARTS = 3  # of a thread, a draft and an import
+PARTS = 3  # drafts and imports have as many
 _PAUSE_SECONDS = (0.05, 0.2)
 _DUE_SECONDS = (2, 8)
 
@@ -29,7 +29,7 @@ Write = tuple[str, str]  # its kind and its name
 
 
 class _Ended(Exception):
-    """The load was stopped, or an answer was unexpected."""
+    """The load was stopped, or a response was unexpected."""
 
 
 class Newcomers(threading.Thread):
@@ -42,10 +42,10 @@ class Newcomers(threading.Thread):
         self.acknowledged: set[Write] = set()
         self.answers: Counter[str] = Counter()
         self.unexpected: list[str] = []
-        self.rounds = 0  # that are complete
+        self.rounds = 0  # completed rounds
         self._site, self._webs = site, site.webs
         self._stop_event = stop
-        self._draw = random.Random(seed)
+        self._rng = random.Random(seed)
         self._client = httpx.Client(timeout=25)
         self._staff = sign_in_moderator(self._webs[0], site.execute)
         self._actions = cycle(["limit", "sensitive", "remove"])
@@ -57,7 +57,7 @@ class Newcomers(threading.Thread):
         with closing(self._client), suppress(_Ended):
             while True:
                 me = self._register()
-                for step in self._draw.sample(steps, len(steps)):
+                for step in self._rng.sample(steps, len(steps)):
                     step(me, me.username)
                 self._earlier.append(me)
                 self.rounds += 1
@@ -71,11 +71,11 @@ class Newcomers(threading.Thread):
         return Member(session["user"]["id"], name, session["token"])
 
     def _poll(self, me: Member, name: str) -> None:
-        poll = {"options": ["Tea", "Coffee"], "expires_in": self._draw.randint(*_DUE_SECONDS)}
+        poll = {"options": ["Tea", "Coffee"], "expires_in": self._rng.randint(*_DUE_SECONDS)}
         body = {"content": f"poll {name}", "poll": poll}
         id = self._write(("poll", name), me.headers, "/tweet", json=body).json()["tweet"]["id"]
         for voter in self._earlier:
-            choice = self._draw.randrange(2)
+            choice = self._rng.randrange(2)
             vote = ("vote", f"{voter.username} {id} {choice}")
             path = f"/tweet/{id}/vote"
             self._write(vote, voter.headers, path, json={"choices": [choice]}, refusals=[409])
@@ -91,13 +91,13 @@ class Newcomers(threading.Thread):
 
     def _schedule(self, me: Member, name: str) -> None:
         """After an outage it may be posted already (404), or its time may be past (422)."""
-        at = later(seconds=self._draw.uniform(*_DUE_SECONDS))
+        at = later(seconds=self._rng.uniform(*_DUE_SECONDS))
         body = body_of(*_parts("scheduled", name), scheduled_at=at)
         self._write(("scheduled", name), me.headers, SCHEDULED, json=body, refusals=[404, 422])
 
     def _list(self, me: Member, name: str) -> None:
-        made = self._write(("list", name), me.headers, "/users/me/lists", json={"name": name})
-        path = f"/lists/{made.json()['list']['id']}"
+        response = self._write(("list", name), me.headers, "/users/me/lists", json={"name": name})
+        path = f"/lists/{response.json()['list']['id']}"
         self._write(("member", name), me.headers, f"{path}/members/{self._earlier[-1].id}")
         self._ask("GET", f"{path}/feed", headers=me.headers)
 
@@ -144,26 +144,26 @@ class Newcomers(threading.Thread):
     ) -> httpx.Response:
         self.tried.add(write)
         headers = headers | {"Idempotency-Key": " ".join(write)}
-        answer = self._ask("POST", path, refusals, headers=headers, **request)
-        if answer.status_code not in refusals:
+        response = self._ask("POST", path, refusals, headers=headers, **request)
+        if response.status_code not in refusals:
             self.acknowledged.add(write)
-        return answer
+        return response
 
     def _ask(
         self, method: str, path: str, refusals: Collection[int] = (), **request: Any
     ) -> httpx.Response:
-        while not self._stop_event.wait(self._draw.uniform(*_PAUSE_SECONDS) * self._site.slowness):
-            web = self._draw.choice(self._webs)
+        while not self._stop_event.wait(self._rng.uniform(*_PAUSE_SECONDS) * self._site.slowness):
+            web = self._rng.choice(self._webs)
             try:
-                answer = self._client.request(method, web + path, **request)
+                response = self._client.request(method, web + path, **request)
             except httpx.TransportError as error:
                 self.answers[type(error).__name__] += 1
                 continue
-            self.answers[str(answer.status_code)] += 1
-            if not answer.is_error or answer.status_code in refusals:
-                return answer
-            if answer.status_code not in self._site.unavailable:
-                self.unexpected.append(f"{method} {path}: {answer.status_code} {answer.text}")
+            self.answers[str(response.status_code)] += 1
+            if not response.is_error or response.status_code in refusals:
+                return response
+            if response.status_code not in self._site.unavailable:
+                self.unexpected.append(f"{method} {path}: {response.status_code} {response.text}")
                 break
         raise _Ended
 

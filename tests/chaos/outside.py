@@ -1,4 +1,4 @@
-"""A loopback server that stands for the push services and the linked sites."""
+"""A loopback server that simulates the push services and the linked sites."""
 
 import httpx
 
@@ -26,7 +26,7 @@ class Outside(loopback_sites.Site):
         self._devices: dict[str, Device] = {}
 
     def subscribe(self, web: str, name: str) -> None:
-        """As the user's browser, to mentions and replies."""
+        """Subscribes the user's browser to mentions and replies."""
         device = self._devices[name] = Device(f"{self.url}/push/{name}")
         form = {"endpoint": device.endpoint, "choice": "mentions", **device.keys}
         with httpx.Client(base_url=web, timeout=25) as browser:
@@ -34,7 +34,7 @@ class Outside(loopback_sites.Site):
             assert browser.post("/settings/notifications/renew", data=form).status_code == 204
 
     def compare_pushes(self, ledgers: list[Ledger]) -> tuple[list[str], int]:
-        """Mentions without a push or with two different ones, and the number of those checked."""
+        """Returns the mentions that did not get exactly one push, and the number checked."""
         tags: dict[tuple[str, str], set[str]] = {}  # a device shows one push for each tag
         for request in self.received:
             if device := self._devices.get(name := request.path.removeprefix("/push/")):
@@ -46,11 +46,11 @@ class Outside(loopback_sites.Site):
             for id, name in ledger.mentioned.items()
             if name in self._devices and id not in ledger.deletions_tried
         ]
-        wrong = [f"{key}: {tags.get(key)}" for key in expected if len(tags.get(key, ())) != 1]
-        return wrong, len(expected)
+        problems = [f"{key}: {tags.get(key)}" for key in expected if len(tags.get(key, ())) != 1]
+        return problems, len(expected)
 
     def compare_previews(self, site: Site) -> tuple[list[str], int]:
-        """Tweets without their preview, and the number of those checked.
+        """Returns tweets without their preview, and the number of those checked.
 
         A fetch may fail if its worker is paused beyond the deadline, or is killed again and again.
         """

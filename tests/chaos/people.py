@@ -14,32 +14,34 @@ GRAPH = find_public_data("socfb-Reed98/socfb-Reed98.edges")
 SHORT_NODES = 60
 
 
-def seed_people(site: Site, draw: random.Random, nodes: int | None) -> list[str]:
-    """The graph's `nodes` best connected people (all if None) and the follows among them."""
+def seed_people(site: Site, rng: random.Random, nodes: int | None) -> list[str]:
+    """Creates the graph's `nodes` best connected people (all if None) and the follows among
+    them.
+    """
     if GRAPH:
         edges = [tuple(line.split()[:2]) for line in GRAPH.read_text().splitlines() if line]
         edges = [edge for edge in edges if edge[0].isalnum()]
     else:
-        edges = [(str(a), str(b)) for a in range(200) for b in draw.sample(range(200), 10)]
+        edges = [(str(a), str(b)) for a in range(200) for b in rng.sample(range(200), 10)]
     names = sorted({name for edge in edges for name in edge})
     if nodes is not None:
-        # the best connected, so that the part is as dense as the whole
+        # Choosing the best connected keeps the subgraph as dense as the whole
         degrees = Counter(name for edge in edges for name in edge)
         names = sorted(names, key=lambda name: (-degrees[name], name))[:nodes]
-    known = set(names)
-    kept = [(a, b) for a, b in edges if a != b and a in known and b in known]
+    name_set = set(names)
+    selected_edges = [(a, b) for a, b in edges if a != b and a in name_set and b in name_set]
     file = site.folder / "graph"
-    file.write_text("\n".join(map(" ".join, kept)))
-    seeded = site.manage("seed_demo", "--graph", str(file))
-    assert seeded.returncode == 0, seeded.stderr
+    file.write_text("\n".join(map(" ".join, selected_edges)))
+    result = site.manage("seed_demo", "--graph", str(file))
+    assert result.returncode == 0, result.stderr
     # the whole graph is some 40,000 events
     wait_until(lambda: not in_flight(site), START_SECONDS if nodes else 4 * START_SECONDS)
-    with_account = {name for edge in kept for name in edge}
+    with_account = {name for edge in selected_edges for name in edge}
     return [f"node-{name}" for name in names if name in with_account]
 
 
 def in_flight(site: Site) -> dict[str, int]:
-    """Unhandled messages and events, by queue."""
+    """Counts unhandled messages and events, by queue."""
     try:
         waiting = {name: depth for name, depth in site.depths().items() if depth}
         [(pending,)] = site.query(

@@ -56,12 +56,12 @@ class Probes:
     @contextmanager
     def run(self, webs: Sequence[str]) -> Iterator[list[Future[Times]]]:
         """Starts probes at a fixed rate during the block, and waits for them at its end."""
-        begun, stop = time.monotonic(), threading.Event()
+        started_at, stop = time.monotonic(), threading.Event()
         probes: list[Future[Times]] = []
 
         def start_probes() -> None:
             for follower, web in zip(cycle(self._followers), cycle(webs)):
-                probes.append(pool.submit(self._probe, web, follower, begun))
+                probes.append(pool.submit(self._probe, web, follower, started_at))
                 if stop.wait(_PROBE_EVERY_SECONDS):
                     return
 
@@ -74,7 +74,10 @@ class Probes:
                 starting.result()
 
     def find_failing_writes(self, webs: Sequence[str]) -> list[str]:
-        """Those that no probe makes. Each has three tries, as a kept connection may be dead."""
+        """Returns the failing writes among those that no probe makes.
+
+        Each gets three attempts, because a pooled connection may be dead.
+        """
         tweet_id, author = (
             max(list(self.ledger.posted.values()), default=1),
             {"following_id": self._author.id},
@@ -87,8 +90,8 @@ class Probes:
 
         def succeeds(url: str, request: dict[str, Any]) -> bool:
             with suppress(httpx.TransportError):
-                answer = self._client.post(url, headers=self._followers[0].headers, **request)
-                return answer.is_success
+                response = self._client.post(url, headers=self._followers[0].headers, **request)
+                return response.is_success
             return False
 
         return [
@@ -98,13 +101,13 @@ class Probes:
             if not any(succeeds(web + path, request) for _ in range(3))
         ]
 
-    def _probe(self, web: str, follower: Member, begun: float) -> Times:
+    def _probe(self, web: str, follower: Member, started_at: float) -> Times:
         word = unique_word()
         text = f"{self._word} probe {word}"
 
         def is_shown(path: str) -> bool:
-            answer = self._client.get(web + path, headers=follower.headers)
-            return text in answer.raise_for_status().text
+            response = self._client.get(web + path, headers=follower.headers)
+            return text in response.raise_for_status().text
 
         def wait(condition: Callable[[], bool]) -> float | None:
             deadline = time.monotonic() + _STEP_SECONDS
@@ -112,15 +115,15 @@ class Probes:
                 while time.monotonic() < deadline:
                     time.sleep(_POLL_SECONDS)
                     if condition():
-                        return time.monotonic() - begun
+                        return time.monotonic() - started_at
             return None
 
         self.ledger.tried.add(text)
         try:
-            answer = self._client.post(
+            response = self._client.post(
                 f"{web}/tweet", json={"content": text}, headers=self._author.headers
             )
-            self.ledger.posted[text] = int(answer.raise_for_status().json()["tweet"]["id"])
+            self.ledger.posted[text] = int(response.raise_for_status().json()["tweet"]["id"])
         except httpx.HTTPError:
             return Times(None, None)
         feeds = wait(lambda: is_shown("/feed?limit=30"))
@@ -128,12 +131,12 @@ class Probes:
 
 
 def count_lost_seconds(probes: Sequence[Future[Times]]) -> float:
-    """The time during which new tweets did not reach their followers."""
+    """Returns the time during which new tweets did not reach their followers."""
     return sum(probe.result().feeds is None for probe in probes) * _PROBE_EVERY_SECONDS
 
 
 def _work(probes: Sequence[Future[Times]]) -> bool:
-    """Waits for the running probes only if the finished ones say yes."""
+    """Waits for the running probes only if the finished probes show a recovery."""
     started = list(probes)
     if None in _summarize([probe.result() for probe in started if probe.done()]):
         return False

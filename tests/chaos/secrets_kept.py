@@ -20,11 +20,13 @@ _TIMEOUT_SECONDS = 5.0
 
 
 class Secrets:
-    """For one outage. `begin` starts the author and the reader, and `end` stops them."""
+    """Looks for leaks during one outage. `begin` starts the author and the reader, and `end` stops
+    them.
+    """
 
     def __init__(self, webs: Sequence[str], set_up: SetUp) -> None:
         self.leaks: list[str] = []
-        self.reads = 0  # that were answered while a secret existed
+        self.reads = 0  # reads that got a response while a secret existed
         self._author = set_up.register(webs[0])
         self._reader, self._app_token = set_up.register_by_app(webs[0])
         self._word = unique_word()
@@ -53,37 +55,37 @@ class Secrets:
 
     def _write(self, webs: Sequence[str]) -> None:
         """Repeats each step until it is acknowledged. The tweets are private by the lock alone."""
-        addresses = cycle(webs)
+        base_urls = cycle(webs)
 
         def send(method: str, path: str, body: object = None) -> Any:
             while not self._stop.wait(_PAUSE_SECONDS):
                 with suppress(httpx.HTTPError):
-                    url, headers = next(addresses) + path, self._author.headers
-                    answer = self._client.request(method, url, json=body, headers=headers)
-                    return answer.raise_for_status()
+                    url, headers = next(base_urls) + path, self._author.headers
+                    response = self._client.request(method, url, json=body, headers=headers)
+                    return response.raise_for_status()
             return None
 
         send("PATCH", "/users/me", {"locked": True})
         send("DELETE", f"/users/me/followers/{self._reader.username}")
-        while answer := send("POST", "/tweet", {"content": f"Secret {self._word}"}):
-            self._ids.append(answer.json()["tweet"]["id"])
+        while response := send("POST", "/tweet", {"content": f"Secret {self._word}"}):
+            self._ids.append(response.json()["tweet"]["id"])
             self._stop.wait(10 * _PAUSE_SECONDS)
 
     def _read(self, web: str) -> None:
         while not self._stop.wait(_PAUSE_SECONDS):
             for path in self._list_paths(self._ids[-1]) if self._ids else ():
                 with suppress(httpx.TransportError):
-                    answer = self._client.get(web + path, headers=self._headers_for(path))
-                    self.reads += not answer.is_server_error
-                    if f"Secret {self._word}" in answer.text:
-                        self.leaks.append(f"{web}{path}: {answer.text}")
+                    response = self._client.get(web + path, headers=self._headers_for(path))
+                    self.reads += not response.is_server_error
+                    if f"Secret {self._word}" in response.text:
+                        self.leaks.append(f"{web}{path}: {response.text}")
                 if self._stop.wait(_PAUSE_SECONDS):
                     return
 
     def _list_paths(self, tweet_id: str) -> list[str]:
         profile = f"/users/{self._author.username}/tweets"
-        of_app = [f"/api/v1/statuses/{tweet_id}", "/api/v1/timelines/home"]
-        return [f"/tweet/{tweet_id}", "/feed", profile, f"/search?q={self._word}", *of_app]
+        app_paths = [f"/api/v1/statuses/{tweet_id}", "/api/v1/timelines/home"]
+        return [f"/tweet/{tweet_id}", "/feed", profile, f"/search?q={self._word}", *app_paths]
 
     def _headers_for(self, path: str) -> dict[str, str]:
         if path.startswith("/api/"):

@@ -1,4 +1,4 @@
-"""Makes the accounts that an outage needs, on a site that may still be busy with the last one."""
+"""Makes the accounts that an outage needs, on a site that may still be busy recovering."""
 
 import time
 from collections.abc import Callable
@@ -26,7 +26,7 @@ class SetUp:
         self._site, self._say = site, say
 
     def send(self, method: str, url: str, **request: Any) -> Any:
-        """For a request that may be done twice. Returns the response's JSON."""
+        """Sends a request that is safe to repeat, and returns the response's JSON."""
         return self._repeat(lambda: self._send(method, url, **request))
 
     def follow(self, web: str, follower: Member, author: Member) -> None:
@@ -34,24 +34,24 @@ class SetUp:
         self.send("POST", f"{web}/follow", json=body, headers=follower.headers)
 
     def register(self, web: str) -> Member:
-        """Each attempt takes a new name, because a failed one may have made its account."""
+        """Each attempt takes a new name, because a failed attempt may have made its account."""
         session = self._repeat(
             lambda: self._send("POST", f"{web}/users/register", json=_invent_identity())
         )
         return _as_member(session)
 
     def register_by_app(self, web: str) -> tuple[Member, str]:
-        """A new user, and the token of their app."""
+        """Returns a new user, and the token of their app."""
         scopes = "read write"
         form = {"client_name": "Chirper", "redirect_uris": REDIRECT_URI, "scopes": scopes}
         app = self.send("POST", f"{web}/api/v1/apps", data=form)
         form = {key: app[key] for key in ("client_id", "client_secret")}
         form |= {"grant_type": "client_credentials", "scope": scopes}
-        own = self.send("POST", f"{web}/oauth/token", data=form)["access_token"]
+        app_token = self.send("POST", f"{web}/oauth/token", data=form)["access_token"]
 
         def register() -> tuple[dict[str, str], str]:
             identity = _invent_identity()
-            body = identity | {"agreement": True, "access_token": own}
+            body = identity | {"agreement": True, "access_token": app_token}
             return identity, self._send("POST", f"{web}/api/v1/accounts", json=body)["access_token"]
 
         identity, token = self._repeat(register)

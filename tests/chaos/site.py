@@ -22,7 +22,7 @@ class WebServers:
     # The load's pauses are this many times as long.
     slowness: ClassVar[float] = 1.0
 
-    webs: list[str]  # the addresses to which clients send requests
+    webs: list[str]  # the URLs to which clients send requests
 
 
 class Site(WebServers, ABC):
@@ -38,7 +38,7 @@ class Site(WebServers, ABC):
 
     @abstractmethod
     def list_queues(self) -> list[dict[str, Any]]:
-        """As RabbitMQ's management API does."""
+        """Lists the queues as RabbitMQ's management API does."""
 
     def query(self, sql: str) -> list[tuple[Any, ...]]:
         with self._cursor() as cursor:
@@ -47,12 +47,12 @@ class Site(WebServers, ABC):
             return rows
 
     def execute(self, sql: str) -> None:
-        """Without a transaction."""
+        """Runs the statement without a transaction."""
         with self._cursor() as cursor:
             cursor.execute(sql)
 
     def depths(self) -> dict[str, int]:
-        """Messages in each queue, unacknowledged ones included, as counted some seconds ago.
+        """Returns each queue's recent number of messages, including unacknowledged messages.
 
         A RabbitMQ that just started has not counted some queues: these count as one message.
         """

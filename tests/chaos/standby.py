@@ -26,17 +26,17 @@ class Standby:
     primary: Deployment
 
     def start(self) -> None:
-        """Returns when it replicates."""
+        """Starts the standby, and waits until it replicates."""
         self.part.start()
         wait_until(lambda: self.state() == "async", START_SECONDS)
 
     def state(self) -> str | None:
-        """Its replication state in the primary, None if it does not replicate."""
-        found = self.primary.query(
+        """Returns its replication state on the primary, or None if it does not replicate."""
+        rows = self.primary.query(
             f"SELECT sync_state FROM pg_stat_replication WHERE application_name = '{NAME}'"
             " AND state = 'streaming'"
         )
-        return str(found[0][0]) if found else None
+        return str(rows[0][0]) if rows else None
 
     def wait_for(self, acknowledged_by: str) -> None:
         """Makes commits wait for this standby; `""` makes replication asynchronous."""
@@ -46,25 +46,31 @@ class Standby:
             wait_until(lambda: self.state() == "sync", START_SECONDS)
 
     def promote(self) -> None:
-        """Returns when it accepts writes."""
-        here = replace(self.primary, targets=replace(self.primary.targets, postgres_url=self.url))
-        assert here.query("SELECT pg_promote()") == [(True,)]
+        """Promotes the standby, and waits until it accepts writes."""
+        promoted_site = replace(
+            self.primary, targets=replace(self.primary.targets, postgres_url=self.url)
+        )
+        assert promoted_site.query("SELECT pg_promote()") == [(True,)]
 
 
 @contextmanager
 def standby_of(deployment: Deployment) -> Iterator[Standby]:
-    """A standby as docs/operations/outages.md makes one, on the port that the processes know."""
+    """Runs a standby as in docs/operations/outages.md, on the port that the processes know."""
     folder = deployment.folder / NAME
     folder.mkdir()
-    at = Ports(postgres=deployment.standby_port)
-    [server] = [s for s in list_servers(folder, clone=folder, at=at) if s.name == "postgres"]
+    server_ports = Ports(postgres=deployment.standby_port)
+    [server] = [
+        s for s in list_servers(folder, clone=folder, at=server_ports) if s.name == "postgres"
+    ]
     _copy(deployment, server)
-    made = Standby(server_part(server, folder), postgres_url(deployment.standby_port), deployment)
+    standby = Standby(
+        server_part(server, folder), postgres_url(deployment.standby_port), deployment
+    )
     try:
-        made.start()
-        yield made
+        standby.start()
+        yield standby
     finally:
-        made.part.end()
+        standby.part.end()
         shutil.rmtree(folder)
 
 

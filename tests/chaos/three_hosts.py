@@ -29,7 +29,7 @@ FAULTS = {
 
 
 class ThreeHosts(Site):
-    unavailable = (502, 503, 504)  # a proxy answers for a server that it has lost
+    unavailable = (502, 503, 504)  # a proxy responds for a server that it has lost
     slowness = 10.0
 
     def __init__(self, folder: Path) -> None:
@@ -56,12 +56,14 @@ def web_of(host: Host) -> str:
 
 
 def describe_roles(host: Host) -> str:
-    """The parts for which the other hosts must find a successor."""
-    [role] = [each["role"] for each in health.read_members(host) if each["host"] == host.address]
+    """Describes the host's roles that another host must take over."""
+    [role] = [
+        member["role"] for member in health.read_members(host) if member["host"] == host.address
+    ]
     roles = {"leader": ["primary"], "sync_standby": ["synchronous standby"]}.get(role, [])
     queues = health.ask_rabbitmq(host, "queues?columns=leader")
-    if led := sum(queue.get("leader") == f"rabbit@{host.address}" for queue in queues):
-        roles.append(f"leader of {led} {'queue' if led == 1 else 'queues'}")
+    if count := sum(queue.get("leader") == f"rabbit@{host.address}" for queue in queues):
+        roles.append(f"leader of {count} {'queue' if count == 1 else 'queues'}")
     if httpx.get(f"{web_of(host)}:9200/_cat/master?h=ip").text.strip() == host.address:
         roles.append("master of Elasticsearch")
     return ", ".join(roles) or "no leader"

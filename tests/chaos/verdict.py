@@ -73,7 +73,7 @@ def counting_losses_after_failure(
         except TimeoutError:
             say("chaos: ended early; nothing was counted, because the database does not respond")
         else:
-            with suppress(Exception):  # a part may stay down; then its waiting work is listed
+            with suppress(Exception):  # a server may stay down; then its waiting work is listed
                 wait_for_rest(site)
             lost, twice, tweets = compare_tweets(site, list_ledgers(), word=word)
             others = [
@@ -97,8 +97,8 @@ def _has_database(site: Site) -> bool:
     return False
 
 
-def find_wrong_writes(site: Site, load: Newcomers, kept: set[Write]) -> list[str]:
-    """Each write of `kept` must exist, and none twice or in part. Needs a system at rest."""
+def find_wrong_writes(site: Site, load: Newcomers, expected_writes: set[Write]) -> list[str]:
+    """Returns the writes that are lost, duplicated or incomplete. The system must be idle."""
     stored = Counter(
         (kind, name)
         for kind, sql in STORED.items()
@@ -107,7 +107,7 @@ def find_wrong_writes(site: Site, load: Newcomers, kept: set[Write]) -> list[str
     )
     return [
         *load.unexpected,
-        *(f"{write} is lost" for write in kept - stored.keys()),
+        *(f"{write} is lost" for write in expected_writes - stored.keys()),
         *(f"{write} is there too often" for write in stored - Counter(load.tried)),
         *_compare_parts(site, load.word),
         *_compare_polls(site, load.word),
@@ -116,12 +116,12 @@ def find_wrong_writes(site: Site, load: Newcomers, kept: set[Write]) -> list[str
 
 
 def _compare_parts(site: Site, word: str) -> Iterator[str]:
-    for whole, parts in site.query(
+    for thread, parts in site.query(
         "SELECT left(content, -2), array_agg(right(content, 1)::int) FROM tweets_tweet "
         f"WHERE content LIKE '% {word}% _' GROUP BY 1"
     ):
         if sorted(parts) != list(range(PARTS)):
-            yield f"{whole} has the parts {parts}"
+            yield f"{thread} has the parts {parts}"
 
 
 def _compare_polls(site: Site, word: str) -> Iterator[str]:

@@ -29,9 +29,9 @@ def serving(folder: Path, port: int) -> Iterator[str]:
 
 
 def run(command: list[str | Path], folder: Path, **variables: str) -> tuple[int, str]:
-    """With a home of its own, so that the client finds none of the user's accounts."""
+    """Runs a client with its own home folder, so that it finds none of the user's accounts."""
     environment = {"PATH": environment_with()["PATH"], "HOME": str(folder), "LANG": "C.UTF-8"}
-    ended = subprocess.run(
+    result = subprocess.run(
         command,
         cwd=folder,
         env=environment | variables,
@@ -41,4 +41,4 @@ def run(command: list[str | Path], folder: Path, **variables: str) -> tuple[int,
         timeout=1800,
         check=False,
     )
-    return ended.returncode, ended.stdout
+    return result.returncode, result.stdout

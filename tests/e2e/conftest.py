@@ -23,12 +23,13 @@ class Webs:
 
 @pytest.fixture(scope="package")
 def webs(system: System, processes: Processes) -> Iterator[Webs]:
-    asks = system.environment
+    environment = system.environment
     workers = {
-        name: processes.start(command, SERVICES=name, **asks) for name, command in _WORKERS.items()
+        name: processes.start(command, SERVICES=name, **environment)
+        for name, command in _WORKERS.items()
     }
     servers = [
-        processes.start(*RUNSERVER, SERVICES=services, **asks)
+        processes.start(*RUNSERVER, SERVICES=services, **environment)
         for services in ("accounts", "tweets", "feed,search")
     ]
     for name, worker in workers.items():

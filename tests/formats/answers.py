@@ -1,4 +1,4 @@
-"""Compares what a server answers with what the code of an earlier format answered."""
+"""Compares a server's responses with those that the code of an earlier format gave."""
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
@@ -45,17 +45,15 @@ def _read_again(site: Site, old: Read, format: int) -> Read:
     return new._replace(body=new.body | counts | {"results": others})
 
 
-def _without_messages(site: Site, old: Read, sent: Mapping[str, int]) -> Read:
+def _without_messages(site: Site, old: Read, message_counts: Mapping[str, int]) -> Read:
     """Corrects `num_tweets` in the old response, and waits until the server has recounted it."""
 
-    def correct(found: Any) -> Any:
-        if "num_tweets" in found and (name := found["username"]) in sent:
-            found["num_tweets"] -= sent[name]
+    def correct(user: Any) -> Any:
+        if "num_tweets" in user and (name := user["username"]) in message_counts:
+            user["num_tweets"] -= message_counts[name]
             path = f"/users/{name}"
-            wait_until(
-                lambda: site.do("", "GET", path)["user"]["num_tweets"] == found["num_tweets"]
-            )
-        return found
+            wait_until(lambda: site.do("", "GET", path)["user"]["num_tweets"] == user["num_tweets"])
+        return user
 
     return old._replace(body=json.loads(json.dumps(old.body), object_hook=correct))
 
@@ -66,7 +64,7 @@ def _compare(old: Any, new: Any, place: str = "") -> Iterator[str]:
         for key in old.keys() - {"score"} - ({"message"} if "code" in old else set()):
             yield from _compare(old[key], new.get(key, "is missing"), f"{place}.{key}")
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
-        for number, (one, other) in enumerate(zip(old, new, strict=True)):
-            yield from _compare(one, other, f"{place}[{number}]")
+        for number, (old_item, new_item) in enumerate(zip(old, new, strict=True)):
+            yield from _compare(old_item, new_item, f"{place}[{number}]")
     elif old != new and (place, old, new) != _FIRST_DESCRIPTION:
         yield f"{place}: {old!r} became {new!r}"

@@ -1,4 +1,4 @@
-"""Corrects what format 4 answered to apps, where Mastodon's clients need other values."""
+"""Corrects format 4's responses to apps, where Mastodon's clients need other values."""
 
 import json
 import re
@@ -32,17 +32,19 @@ def correct_notifications(site: Site, old: Read) -> Read:
         assert int(new) >> 12 == int(str(id)) >> 22  # the millisecond
         return new
 
-    def correct(found: Any) -> Any:
-        if found.get("group_key", "").startswith("ungrouped-"):
-            found["group_key"] = f"ungrouped-{convert(found['group_key'].partition('-')[2])}"
-        if "most_recent_notification_id" in found:
-            id = convert(found["most_recent_notification_id"])
-            found |= {"most_recent_notification_id": int(id), "page_min_id": id, "page_max_id": id}
-        elif "group_key" in found:
-            found["id"] = convert(found["id"])
-        elif "last_read_id" in found.get("notifications", ()):
-            found["notifications"]["last_read_id"] = convert(found["notifications"]["last_read_id"])
-        return found
+    def correct(entity: Any) -> Any:
+        if entity.get("group_key", "").startswith("ungrouped-"):
+            entity["group_key"] = f"ungrouped-{convert(entity['group_key'].partition('-')[2])}"
+        if "most_recent_notification_id" in entity:
+            id = convert(entity["most_recent_notification_id"])
+            entity |= {"most_recent_notification_id": int(id), "page_min_id": id, "page_max_id": id}
+        elif "group_key" in entity:
+            entity["id"] = convert(entity["id"])
+        elif "last_read_id" in entity.get("notifications", ()):
+            entity["notifications"]["last_read_id"] = convert(
+                entity["notifications"]["last_read_id"]
+            )
+        return entity
 
     if not old.path.startswith(
         ("/api/v1/notifications", "/api/v2/notifications", "/api/v1/markers")
@@ -51,23 +53,23 @@ def correct_notifications(site: Site, old: Read) -> Read:
     return old._replace(body=json.loads(json.dumps(old.body), object_hook=correct))
 
 
-def _correct(found: dict[str, Any]) -> Any:
-    """Gets each object, the inner ones first. A field that it removes is not compared."""
-    for name in filter(found.get, _STATUS_IDS):
-        found[name] = _add_offset(found[name])
-    if "quote_approval" in found or "voters_count" in found:  # a status or a poll
-        found["id"] = _add_offset(found["id"])
-    if "quote_approval" in found:
-        found["uri"] = found["url"] = re.sub(r"/0+(\d+)$", r"/\1", found["url"])
-    if "quote_approval" in found and found["reblog"]:
-        found = {name: value for name, value in found.items() if name not in _OF_THE_BOOSTED}
-    if quoted := found.get("quoted_status"):  # its marks were always false
-        found["quoted_status"] = {name: quoted[name] for name in quoted.keys() - _MARKS}
-    if "last_read_id" in found.get("home", ()):
-        found["home"]["last_read_id"] = _add_offset(found["home"]["last_read_id"])
-    if key := re.fullmatch(r"(favourite|reblog|follow)-(\d+)", found.get("group_key", "")):
-        found["group_key"] = f"{key[1]}-{_add_offset(key[2])}"
-    return found
+def _correct(entity: dict[str, Any]) -> Any:
+    """Corrects each object, innermost first. A field that it removes is not compared."""
+    for name in filter(entity.get, _STATUS_IDS):
+        entity[name] = _add_offset(entity[name])
+    if "quote_approval" in entity or "voters_count" in entity:  # a status or a poll
+        entity["id"] = _add_offset(entity["id"])
+    if "quote_approval" in entity:
+        entity["uri"] = entity["url"] = re.sub(r"/0+(\d+)$", r"/\1", entity["url"])
+    if "quote_approval" in entity and entity["reblog"]:
+        entity = {name: value for name, value in entity.items() if name not in _OF_THE_BOOSTED}
+    if quoted := entity.get("quoted_status"):  # its marks were always false
+        entity["quoted_status"] = {name: quoted[name] for name in quoted.keys() - _MARKS}
+    if "last_read_id" in entity.get("home", ()):
+        entity["home"]["last_read_id"] = _add_offset(entity["home"]["last_read_id"])
+    if key := re.fullmatch(r"(favourite|reblog|follow)-(\d+)", entity.get("group_key", "")):
+        entity["group_key"] = f"{key[1]}-{_add_offset(key[2])}"
+    return entity
 
 
 def _add_offset(id: str) -> str:

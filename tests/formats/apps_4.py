@@ -95,19 +95,19 @@ def post_repeatably(site: Site) -> Answer:
 
 
 def _post(site: Site, servers: Servers) -> list[str]:
-    once = post_repeatably(site)["id"]
+    status_id = post_repeatably(site)["id"]
     for action in ("favourite", "reblog", "bookmark"):
-        site.do(IVANS, "POST", f"/api/v1/statuses/{once}/{action}")
+        site.do(IVANS, "POST", f"/api/v1/statuses/{status_id}/{action}")
     statuses = [
         site.do(app, "POST", "/api/v1/statuses", **fields)["id"]
         for app, fields in (
             (IVANS, {"status": "A thunderstorm"}),
-            (IVANS, {"status": "@heidi @judy look", "in_reply_to_id": once}),
+            (IVANS, {"status": "@heidi @judy look", "in_reply_to_id": status_id}),
             (HEIDIS, {"status": WAITING_PUSH}),
         )
     ]
     wait_until(lambda: all(map(servers.list_pushes, (PHONE, LAPTOP, BUSY, "refusing"))), 60)
-    return [id.lstrip("0") for id in (once, *statuses)]
+    return [id.lstrip("0") for id in (status_id, *statuses)]
 
 
 def _mark_as_read(site: Site) -> None:
@@ -126,5 +126,7 @@ def begin_sessions(site: Site, credentials: Credentials) -> None:
     """Comes last, because an authorization code expires after ten minutes."""
     credentials.authorization_code = Browser(site, credentials.cookies).allow(credentials.app)
     login = {"email": email_of("ivan"), "password": password_of("ivan")}
-    spent = site.do("", "POST", "/users/login", **login)["refresh"]
-    credentials.refresh_token = site.do("", "POST", "/users/refresh", refresh=spent)["refresh"]
+    spent_token = site.do("", "POST", "/users/login", **login)["refresh"]
+    credentials.refresh_token = site.do("", "POST", "/users/refresh", refresh=spent_token)[
+        "refresh"
+    ]

@@ -42,7 +42,7 @@ class Browser:
         return response.headers["Location"]
 
     def allow(self, app: Answer, scope: str = EVERY_SCOPE) -> str:
-        """Presses Allow on the page of consent. Returns the authorization code."""
+        """Presses Allow on the consent page. Returns the authorization code."""
         query = {
             "response_type": "code",
             "client_id": app["client_id"],
@@ -69,7 +69,7 @@ def request_token(site: Site, app: Answer, **grant: str) -> str:
 
 
 def create_device() -> Answer:
-    """The keys of a push device: its private one, and the two that it gives to the site."""
+    """Returns a push device's private key, and the two keys that it gives to the site."""
     key = ec.generate_private_key(ec.SECP256R1())
     keys = {"p256dh": to_text(to_point(key.public_key())), "auth": to_text(secrets.token_bytes(16))}
     return {"private": key.private_numbers().private_value, "keys": keys}

@@ -12,9 +12,9 @@ from tests.formats.people import Answer
 class Credentials:
     app: Answer = field(default_factory=dict)  # the response to its registration
     unused_app: Answer = field(default_factory=dict)  # has never had a token
-    tokens: dict[str, str] = field(default_factory=dict)  # of OAuth, by `app_of`
+    tokens: dict[str, str] = field(default_factory=dict)  # OAuth tokens, by `app_of`
     authorization_code: str = ""  # not yet exchanged for a token
-    cookies: dict[str, str] = field(default_factory=dict)  # of a browser that is logged in
+    cookies: dict[str, str] = field(default_factory=dict)  # from a browser that is logged in
     refresh_token: str = ""
     devices: dict[str, Answer] = field(default_factory=dict)  # their private keys, by name
     invitations: dict[str, str] = field(default_factory=dict)  # their codes, by note

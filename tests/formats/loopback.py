@@ -18,8 +18,8 @@ class Servers:
     environment: dict[str, str]  # lets a site reach them
 
     def read_mails(self, name: str) -> list[str]:
-        own = [mail for mail in self.mail.mails if mail["To"] == email_of(name)]
-        return [mail.get_content() for mail in own]
+        mails = [mail for mail in self.mail.mails if mail["To"] == email_of(name)]
+        return [mail.get_content() for mail in mails]
 
     def list_pushes(self, device: str) -> list[loopback_sites.Received]:
         """The path of a device's endpoint is its name."""
@@ -28,7 +28,7 @@ class Servers:
 
 @contextmanager
 def run_servers(folder: Path) -> Iterator[Servers]:
-    """The folder gets the certificates."""
+    """Runs the servers, and writes their certificates to the folder."""
     authority = Authority(folder)
     with MailServer().running() as mail, loopback_sites.Site(authority) as push:
         environment = {

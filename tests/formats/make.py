@@ -72,12 +72,20 @@ class Checkout:
 
 
 def _dump(url: str) -> str:
-    """A dump that any role can load by one statement, on any version of PostgreSQL."""
+    """Returns a dump that any role can load by one statement, on any version of PostgreSQL."""
     command = ["pg_dump", "--no-owner", "--no-privileges", "--inserts", "--rows-per-insert=999"]
     dump = subprocess.run([*command, url], stdout=subprocess.PIPE, check=True).stdout.decode()
-    left_out = ("SET ", "SELECT pg_catalog.set_config(", "-- ", "\\restrict", "\\unrestrict")
-    # The last line of a stored key begins with dashes, too, and is no comment.
-    lines = [line for line in dump.split("\n") if line != "--" and not line.startswith(left_out)]
+    skipped_prefixes = (
+        "SET ",
+        "SELECT pg_catalog.set_config(",
+        "-- ",
+        "\\restrict",
+        "\\unrestrict",
+    )
+    # The last line of a stored key begins with dashes, too, and is not a comment.
+    lines = [
+        line for line in dump.split("\n") if line != "--" and not line.startswith(skipped_prefixes)
+    ]
     return "\n".join(lines)
 
 
@@ -104,8 +112,8 @@ def _write_and_read(format: int, checkout: Checkout, servers: Servers, data: Pat
     with checkout.serve() as address:
         site = Site(address)
         tweets = writing.write(site, format)
-        of_format_3 = writing_3.write(site) if format >= 3 else []
-        of_format_4 = writing_4.write(site, servers, credentials) if format >= 4 else []
+        format_3_ids = writing_3.write(site) if format >= 3 else []
+        format_4_ids = writing_4.write(site, servers, credentials) if format >= 4 else []
     suspend = f"from accounts import services; services.suspend(user_id={site.ids['dave']})"
     checkout.succeed("shell", "-c", suspend)
     if format >= 3:
@@ -120,15 +128,15 @@ def _write_and_read(format: int, checkout: Checkout, servers: Servers, data: Pat
     if format >= 4:
         # Earlier tweets link to example.com, so their events must be done before previews are on.
         with checkout.serve(LINK_PREVIEWS="on", REGISTRATION="approval") as site.address:
-            of_format_4 += writing_4.post_links(site)
+            format_4_ids += writing_4.post_links(site)
             moderating_4.write(site, credentials)
-            of_format_4 += apps_4.write(site, servers, credentials)
+            format_4_ids += apps_4.write(site, servers, credentials)
             writing_4.leave_mails_waiting(site, servers)
 
     with checkout.serve() as site.address:
-        reads = reading.read_all(site, format, tweets, of_format_3)
+        reads = reading.read_all(site, format, tweets, format_3_ids)
         if format >= 4:
-            reads += reading_4.read_all(site, of_format_4)
+            reads += reading_4.read_all(site, format_4_ids)
             apps_4.begin_sessions(site, credentials)
             (data / CREDENTIALS).write_text(json.dumps(asdict(credentials)))
         reads += reading.read_files(site, reads)

@@ -55,7 +55,7 @@ def write(site: Site, credentials: Credentials) -> None:
 
 def _invite(site: Site, credentials: Credentials) -> None:
     """The open invitation admits one more person."""
-    for note, uses, guest in (
+    for note, uses, invitee in (
         (OPEN_INVITATION, 2, APPELLANT),
         (USED_INVITATION, 1, SUSPENDED_FOR_A_WEEK),
     ):
@@ -64,7 +64,7 @@ def _invite(site: Site, credentials: Credentials) -> None:
         page = site.ask(MODERATOR, "GET", "/admin/accounts/invitation/").text
         [code] = set(re.findall(r"invitation=([\w-]+)", page)) - {*credentials.invitations.values()}
         credentials.invitations[note] = code
-        site.register(guest, invitation=code)
+        site.register(invitee, invitation=code)
 
 
 def case_of(site: Site, name: str) -> str:
@@ -121,7 +121,7 @@ def _suspend(site: Site) -> None:
 
 
 def read_suspension(site: Site) -> tuple[str, list[Answer]]:
-    """Peggy's token for appeals, and the decisions that concern her."""
+    """Returns Peggy's token for appeals, and the decisions that concern her."""
     name = SUSPENDED_FOR_A_WEEK
     login = {"email": email_of(name), "password": password_of(name)}
     token = site.do("", "POST", "/users/login/suspended", **login)["token"]

@@ -6,7 +6,7 @@ from typing import Any
 
 import httpx
 
-# A failure would else list hundreds of requests.
+# A failure would otherwise list hundreds of requests.
 logging.getLogger("httpx").setLevel(logging.WARNING)
 
 Answer = dict[str, Any]
@@ -22,7 +22,7 @@ def password_of(name: str) -> str:
 
 
 def app_of(name: str) -> str:
-    """The name under which a `Site` keeps the OAuth token of this person's app."""
+    """Returns the name under which a `Site` keeps the OAuth token of this person's app."""
     return name + _APP
 
 
@@ -38,10 +38,10 @@ class Site:
         # An open connection would delay the end of the server.
         self._client = httpx.Client(timeout=60, limits=httpx.Limits(max_keepalive_connections=0))
         self._tokens: dict[str, str] = {}
-        self.ids: dict[str, str] = {}  # of people, by username
+        self.ids: dict[str, str] = {}  # user ids by username
 
     def ask(self, name: str, method: str, path: str, /, **body: Any) -> httpx.Response:
-        """Sends a person's request, or an anonymous one if the name is empty."""
+        """Sends a person's request, or an anonymous request if the name is empty."""
         return self._send(name, method, path, json=body or None)
 
     def _send(self, name: str, method: str, path: str, **content: Any) -> httpx.Response:

@@ -12,7 +12,7 @@ from django.conf import settings
 
 from tests.formats.stored import DUMP
 
-# Without the order of columns: a new column is the last one of an old table.
+# Ignores the order of columns, because a new column comes last in an old table.
 _SCHEMA = """
     SELECT table_name, column_name, data_type, character_maximum_length, is_nullable, column_default
         FROM information_schema.columns WHERE table_schema = 'public'
@@ -26,16 +26,16 @@ _SCHEMA = """
 
 @contextmanager
 def create(purpose: str) -> Iterator[str]:
-    """The URL of a new database. It is named after this run's own, so that no two runs share it."""
-    own = urlsplit(settings.DATABASE_URL)
-    name = f"{own.path[1:]}_formats_{purpose}"
+    """Yields the URL of a new database. Its name includes this run's, so runs never share it."""
+    base_url = urlsplit(settings.DATABASE_URL)
+    name = f"{base_url.path[1:]}_formats_{purpose}"
     with closing(psycopg2.connect(settings.DATABASE_URL)) as connection:
         connection.autocommit = True
         with connection.cursor() as cursor:
             cursor.execute(f'DROP DATABASE IF EXISTS "{name}" WITH (FORCE)')
             cursor.execute(f'CREATE DATABASE "{name}"')
             try:
-                yield own._replace(path=f"/{name}").geturl()
+                yield base_url._replace(path=f"/{name}").geturl()
             finally:
                 cursor.execute(f'DROP DATABASE "{name}" WITH (FORCE)')
 
@@ -64,7 +64,7 @@ def _unify_casts(value: Any) -> Any:
 
 
 def find_files(url: str) -> set[tuple[Any, ...]]:
-    """The table's files. A statement that rewrites a table creates another one."""
+    """Returns each table's file. A statement that rewrites a table creates a new file."""
     return query(
         url, "SELECT relname, relfilenode FROM pg_class WHERE relkind = 'r' AND oid > 16383"
     )

@@ -1,4 +1,4 @@
-"""What the people of the test data read: every answer, with the request that it answers."""
+"""Records the requests that the people of the test data send, with their responses."""
 
 import hashlib
 import json
@@ -34,7 +34,7 @@ _OWN_LISTS_OF_FORMAT_3 = {
 
 
 class Read(NamedTuple):
-    name: str  # who reads; empty for an anonymous reader
+    name: str  # the reader; empty for an anonymous reader
     path: str
     status: int
     body: Any

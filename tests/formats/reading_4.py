@@ -26,7 +26,7 @@ _OF_EVERY_APP = (
     "v1/notifications/unread_count",
     "v1/timelines/home?limit=40",
 )
-# Below /api/.
+# These paths are relative to /api/.
 _PATHS_OF_APPS = {
     HEIDIS: (
         *_OF_EVERY_APP,

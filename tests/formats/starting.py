@@ -16,11 +16,11 @@ NO_OUTGOING_REQUESTS = {"OUTGOING_DENY": "0.0.0.0/0,::/0"}
 
 @contextmanager
 def serve(folder: Path, *options: str, at: float, **environment: str) -> Iterator[Site]:
-    """`manage.py serve` on the data in `folder/var`, with a clock that starts at this time."""
+    """Runs `manage.py serve` on the data in `folder/var`, with a clock that starts at this time."""
     program = (sys.executable, "-m", "tests.formats.clock", str(at))
     port, data = ports.find_free(), folder / "var"
-    own = {"DATA_DIR": str(data), "RATE_LIMITS": "off", "SITE_URL": SITE_URL}
-    environment = EMBEDDED | NO_OUTGOING_REQUESTS | own | environment
+    overrides = {"DATA_DIR": str(data), "RATE_LIMITS": "off", "SITE_URL": SITE_URL}
+    environment = EMBEDDED | NO_OUTGOING_REQUESTS | overrides | environment
     words = ("serve", "--port", str(port), *options)
     process = Process(folder / "serve.log", *words, program=program, **environment)
     server = Server(process, f"http://127.0.0.1:{port}", data)

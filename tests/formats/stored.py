@@ -23,7 +23,7 @@ BACKED_UP_ENV = {"SITE_NAME": "Tea, Inc"}  # the `.env` in these backups
 
 ANSWERS = "answers.jsonl"
 CREDENTIALS = "credentials.json"  # from format 4 on
-DUMP = "dump.sql"  # of the PostgreSQL database; the other files are those of the data folder
+DUMP = "dump.sql"  # the PostgreSQL dump; the other files are those of the data folder
 
 
 def archive_of(format: int, vendor: Vendor) -> Path:
@@ -35,13 +35,13 @@ def backup_of(format: int, vendor: Vendor) -> Path:
 
 
 def find_time(format: int, vendor: Vendor) -> float:
-    """When the old code gave its responses, in seconds since 1970."""
+    """Returns when the old code gave its responses, in seconds since 1970."""
     with tarfile.open(archive_of(format, vendor)) as archive:
         return archive.getmember(ANSWERS).mtime
 
 
 def unpack(format: int, vendor: Vendor, folder: Path) -> list[Read]:
-    """Returns what the old code answered."""
+    """Unpacks the data, and returns the old code's responses."""
     _extract(archive_of(format, vendor), folder)
     return read_answers(format, vendor)
 
@@ -56,7 +56,7 @@ def read_answers(format: int, vendor: Vendor) -> list[Read]:
 
 
 def read_credentials(format: int, vendor: Vendor) -> Credentials:
-    """Empty for a format that has none."""
+    """Returns the format's credentials, which are empty before format 4."""
     if format < 4:
         return Credentials()
     return Credentials(**json.loads(_read(format, vendor, CREDENTIALS)))

@@ -26,7 +26,7 @@ UNTIL_RETRIES = timedelta(seconds=apps_4.PUSH_RETRY_SECONDS)
 
 
 def use_format_3(site: Site) -> None:
-    """A draft keeps its uploads, and a second import doubles no tweet."""
+    """A draft keeps its uploads, and a second import duplicates no tweet."""
     [draft] = site.do("bob", "GET", "/users/me/drafts")["drafts"]
     first, second = site.do("bob", "POST", f"/users/me/drafts/{draft['id']}/publish")["tweets"]
     assert [image["id"] for image in first["media"]] == draft["parts"][0]["media_ids"]
@@ -137,7 +137,7 @@ def _use_link_previews(site: Site) -> None:
 
 
 def _use_imports(site: Site) -> None:
-    """A second import doubles no tweet, and the deleted one does not return."""
+    """A second import duplicates no tweet, and the deleted tweet does not return."""
     tweets = site.do(IMPORTER, "GET", "/tweet")["tweets"]
     writing_4.import_from_x(site)
     assert site.do(IMPORTER, "GET", "/tweet")["tweets"] == tweets

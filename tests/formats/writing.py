@@ -1,4 +1,4 @@
-"""What the people of the test data do."""
+"""Writes the test data of formats 1 and 2."""
 
 from tests.formats.people import Site, password_of
 
@@ -24,7 +24,7 @@ SUSPENDED, DELETED = "dave", "erin"
 
 
 def write(site: Site, format: int) -> list[str]:
-    """Returns the ids of all tweets. Somebody must still suspend dave."""
+    """Returns the ids of all tweets. The caller must still suspend dave."""
     old_names = RESERVED_LATER if format == 1 else ()
     for name in ("alice", "bob", SUSPENDED, DELETED, *old_names):
         site.register(name)

@@ -109,8 +109,8 @@ def _chat(site: Site) -> list[str]:
 
 def _report(site: Site) -> str:
     spam = site.post(SPAMMER, SPAM, media_ids=[upload(site, SPAMMER, photo(48))])
-    of_spam = {"username": SPAMMER, "tweet_ids": [spam], "text": CLOSED_REPORT}
-    site.do("carol", "POST", "/reports", reason="spam", **of_spam)
+    spam_report = {"username": SPAMMER, "tweet_ids": [spam], "text": CLOSED_REPORT}
+    site.do("carol", "POST", "/reports", reason="spam", **spam_report)
     site.do("carol", "POST", "/reports", reason="impersonation", username="bob", text=OPEN_REPORT)
     return spam
 
@@ -163,8 +163,8 @@ def import_from_x(site: Site) -> None:
     with zipfile.ZipFile(file, "w") as archive:
         archive.writestr("data/tweets.js", f"window.YTD.tweets.part0 = {json.dumps(tweets)}")
         archive.writestr("data/tweets_media/3-heron.jpg", photo(60))
-    started = site.upload("carol", "/users/me/import", file.getvalue(), visibility="public")
-    wait_for_job(site, "carol", started)
+    response = site.upload("carol", "/users/me/import", file.getvalue(), visibility="public")
+    wait_for_job(site, "carol", response)
 
 
 def x_tweet(id: int, text: str, **more: object) -> Answer:
@@ -172,6 +172,6 @@ def x_tweet(id: int, text: str, **more: object) -> Answer:
     return {"tweet": {"id_str": str(id), "created_at": created_at, "full_text": text, **more}}
 
 
-def wait_for_job(site: Site, name: str, started: Answer) -> None:
-    path = f"/users/me/jobs/{started['job']['id']}"
+def wait_for_job(site: Site, name: str, response: Answer) -> None:
+    path = f"/users/me/jobs/{response['job']['id']}"
     wait_until(lambda: site.do(name, "GET", path)["job"]["state"] == "done", 60, poll_seconds=0.1)

@@ -66,16 +66,19 @@ def _send_messages(site: Site) -> list[str]:
     reply = site.do("ivan", "POST", f"/tweet/{to_ivan}/reply", **long_reply)["tweet"]["id"]
     to_both = site.post("heidi", TO_BOTH, recipient_ids=_ids(site, "ivan", "judy"))
 
-    # Their texts address these. The second post of the thread inherits its recipient.
+    # These messages get their recipients from their texts. The second post of the thread inherits
+    # its recipient.
     parts = [{"content": "@judy a thread, 1/2"}, {"content": "a thread, 2/2"}]
     thread = site.do("heidi", "POST", "/threads", parts=parts, visibility="mentioned")["tweets"]
     widened = site.post("ivan", "@heidi before judy came", visibility="mentioned")
     site.do("ivan", "PATCH", f"/tweet/{widened}", content="@heidi @judy after judy came")
-    kept = site.post("ivan", "@judy only you", visibility="mentioned")
-    site.do("ivan", "PATCH", f"/tweet/{kept}", content="Not for @heidi", keep_recipients=True)
+    same_recipients = site.post("ivan", "@judy only you", visibility="mentioned")
+    site.do(
+        "ivan", "PATCH", f"/tweet/{same_recipients}", content="Not for @heidi", keep_recipients=True
+    )
 
     site.do("judy", "PATCH", "/users/me", messages_from="following")
-    return [to_ivan, reply, to_both, *(tweet["id"] for tweet in thread), widened, kept]
+    return [to_ivan, reply, to_both, *(tweet["id"] for tweet in thread), widened, same_recipients]
 
 
 def find_chat(site: Site, name: str, *others: str) -> Answer:
@@ -133,8 +136,8 @@ def in_days(days: int) -> str:
 def _import(site: Site) -> None:
     """Karl imports carol's export, an archive of X, and a list with an unknown name."""
     site.log_in("carol")
-    started = site.do("carol", "POST", "/users/me/export", password=password_of("carol"))
-    wait_for_job(site, "carol", started)
+    response = site.do("carol", "POST", "/users/me/export", password=password_of("carol"))
+    wait_for_job(site, "carol", response)
     export = site.ask("carol", "GET", "/users/me/export").content
     _import_file(site, export, deleted_tweets="skip")
 
@@ -190,7 +193,7 @@ def post_links(site: Site) -> list[str]:
 
 
 def _page(**tags: str) -> loopback_sites.Route:
-    """A page with these tags of Open Graph."""
+    """Returns a page with these tags of Open Graph."""
     html = "".join(f'<meta property="og:{name}" content="{escape(tags[name])}">' for name in tags)
     return loopback_sites.respond(200, html.encode(), {"Content-Type": "text/html; charset=utf-8"})
 

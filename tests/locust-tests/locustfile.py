@@ -3,7 +3,7 @@
     RATE_LIMITS=off make run
     make load HOST=http://127.0.0.1:8000 USERS=50 DURATION=30s
 
-Registering costs a quarter of a second of the server's time by intention, so a few accounts are
+Registering costs a quarter of a second of the server's time by design, so a few accounts are
 registered once, before the clock starts, and shared by all the simulated users.
 """
 
@@ -43,15 +43,15 @@ def prepare(environment: Environment, **_: object) -> None:
             for other in random.sample([a for a in accounts if a is not account], ACCOUNTS // 2):
                 _post(environment, "/follow", {"following_id": other.id}, account.headers)
                 account.following.add(other.id)
-            answer = _post(environment, "/tweet", {"content": _sentence()}, account.headers)
-            tweet_ids.append(answer["tweet"]["id"])
+            response = _post(environment, "/tweet", {"content": _sentence()}, account.headers)
+            tweet_ids.append(response["tweet"]["id"])
     except requests.RequestException as error:
         reason = type(error).__name__
         sys.exit(f"{environment.host} does not serve the API ({reason}): `make run` starts one")
 
 
 def clean_up(environment: Environment, **_: object) -> None:
-    """The accounts go, and with them all that they wrote."""
+    """Deletes the accounts, and with them all that they wrote."""
     for account in accounts:
         requests.delete(
             f"{environment.host}/users/me",
@@ -69,9 +69,9 @@ class Reader(FastHttpUser):
 
     @task(60)
     def read_feed(self) -> None:
-        with self.client.get("/feed?limit=20", headers=self.account.headers) as answer:
-            if answer.status_code == 200:
-                tweet_ids.extend(tweet["id"] for tweet in answer.json()["tweets"][:2])
+        with self.client.get("/feed?limit=20", headers=self.account.headers) as response:
+            if response.status_code == 200:
+                tweet_ids.extend(tweet["id"] for tweet in response.json()["tweets"][:2])
                 del tweet_ids[:-1000]
 
     @task(20)
@@ -92,7 +92,7 @@ class Reader(FastHttpUser):
 
     @task(5)
     def follow_or_unfollow(self) -> None:
-        """Those who share an account may cross: to unfollow twice is a 404 and no failure."""
+        """Accepts a 404, because simulated users who share an account may both unfollow."""
         other = random.choice([a.id for a in accounts if a is not self.account])
         if other not in self.account.following:
             self.account.following.add(other)
@@ -104,9 +104,9 @@ class Reader(FastHttpUser):
             headers=self.account.headers,
             name="/follow/{id}",
             catch_response=True,
-        ) as answer:
-            if answer.status_code == 404:
-                answer.success()
+        ) as response:
+            if response.status_code == 404:
+                response.success()
 
 
 _turns = cycle(accounts)
@@ -119,19 +119,19 @@ def _sentence() -> str:
 def _register(environment: Environment) -> Account:
     name = f"load-{secrets.token_hex(5)}"
     body = {"email": f"{name}@example.com", "username": name, "password": PASSWORD}
-    answer: dict[str, Any] = _post(environment, "/users/register", body, {})
-    return Account(answer["user"]["id"], {"Authorization": f"Bearer {answer['token']}"})
+    response: dict[str, Any] = _post(environment, "/users/register", body, {})
+    return Account(response["user"]["id"], {"Authorization": f"Bearer {response['token']}"})
 
 
 def _post(
     environment: Environment, path: str, body: dict[str, str], headers: dict[str, str]
 ) -> dict[str, Any]:
-    answer = requests.post(f"{environment.host}{path}", json=body, headers=headers, timeout=10)
-    if "RateLimit-Limit" in answer.headers:
+    response = requests.post(f"{environment.host}{path}", json=body, headers=headers, timeout=10)
+    if "RateLimit-Limit" in response.headers:
         sys.exit(f"{environment.host} limits how often one may ask: start it with RATE_LIMITS=off")
-    answer.raise_for_status()
-    shown: dict[str, Any] = answer.json()
-    return shown
+    response.raise_for_status()
+    payload: dict[str, Any] = response.json()
+    return payload
 
 
 events.init.add_listener(prepare)  # type: ignore[no-untyped-call]

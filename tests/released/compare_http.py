@@ -39,9 +39,9 @@ def _route(name: str) -> str:
 
 
 def _compare_requests(name: str, old: Json, new: Json, schemas: Requests) -> Iterator[str]:
-    for way in old["authentication"]:
-        if way not in new["authentication"] and "none" not in new["authentication"]:
-            yield f"{name}: authentication was {way}, is {' or '.join(new['authentication'])}"
+    for scheme in old["authentication"]:
+        if scheme not in new["authentication"] and "none" not in new["authentication"]:
+            yield f"{name}: authentication was {scheme}, is {' or '.join(new['authentication'])}"
 
     yield from schemas.compare(name, old.get("parameters", {}), new.get("parameters", {}))
 

@@ -45,8 +45,11 @@ def _compare_requirements(old: Entries, new: Entries) -> Iterator[str]:
 
 def _compare_values(old: Entries, new: Entries) -> Iterator[str]:
     if "values" in old:
-        (least, most), (new_least, new_most) = _range(old["values"]), _range(new["values"])
-        if new_least > least or new_most < most:
+        (minimum, maximum), (new_minimum, new_maximum) = (
+            _range(old["values"]),
+            _range(new["values"]),
+        )
+        if new_minimum > minimum or new_maximum < maximum:
             yield f"took {old['values']} values, takes {new['values']}"
     if old.get("repeatable") and not new.get("repeatable"):
         yield "is no longer repeatable"
@@ -60,5 +63,5 @@ def _compare_values(old: Entries, new: Entries) -> Iterator[str]:
 
 
 def _range(values: str) -> tuple[int, float]:
-    least, most = values.split(" to ")
-    return int(least), math.inf if most == "many" else int(most)
+    minimum, maximum = values.split(" to ")
+    return int(minimum), math.inf if maximum == "many" else int(maximum)

@@ -36,7 +36,7 @@ class _Comparison:
     def _compare_same_type(self, place: str, old: Json, new: Json) -> Iterator[str]:
         names = old.pop("$ref", None), new.pop("$ref", None)
         if all(names) and "properties" in old:
-            if names in self._compared:  # also ends the recursion of a schema that has itself
+            if names in self._compared:  # this also stops at recursive schemas
                 return
             self._compared.add(names)
             if names[0] == names[1]:
@@ -84,7 +84,7 @@ class Requests(_Comparison):
                 yield f"{place}: form {form} is gone"
 
         narrowed = [
-            *(k for k, no in _LOWER_LIMITS.items() if new.get(k, no) > old.get(k, no)),
+            *(k for k, unset in _LOWER_LIMITS.items() if new.get(k, unset) > old.get(k, unset)),
             *(k for k in _UPPER_LIMITS if new.get(k, math.inf) < old.get(k, math.inf)),
             # Nothing can tell whether another pattern or format accepts as much.
             *(k for k in sorted(new.keys() - _KNOWN) if new[k] != old.get(k)),
@@ -127,19 +127,21 @@ def _describe_change(place: str, keyword: str, old: Json, new: Json) -> str:
 
 
 def _find(type: str, by_type: Json) -> Json | None:
-    """The schema that takes values of this type."""
+    """Returns the schema that takes values of this type."""
     names = (type, "number", "any") if type == "integer" else (type, "any")
     return next((dict(by_type[name]) for name in names if name in by_type), None)
 
 
-def _expand(schema: Json, named: Json) -> Json:
-    """One schema for each type that the schema allows, without `allOf`, `anyOf` and `oneOf`."""
+def _expand(schema: Json, named_schemas: Json) -> Json:
+    """Returns one schema for each type that the schema allows, without `allOf`, `anyOf` and
+    `oneOf`.
+    """
     schema = dict(schema)
     if "allOf" in schema:
         [inner] = schema.pop("allOf")  # drf-spectacular wraps a reference that has siblings
         schema |= inner
     if "$ref" in schema:
-        schema = named[schema["$ref"]] | schema
+        schema = named_schemas[schema["$ref"]] | schema
     alternatives = schema.pop("oneOf", None) or schema.pop("anyOf", [])
     if alternatives and all(other.keys() == {"required"} for other in alternatives):
         schema["needs"] = [other["required"] for other in alternatives]
@@ -147,7 +149,7 @@ def _expand(schema: Json, named: Json) -> Json:
         schema.pop("$ref", None)
         by_type: Json = {}
         for alternative in alternatives:
-            for type, inner in _expand(schema | alternative, named).items():
+            for type, inner in _expand(schema | alternative, named_schemas).items():
                 by_type[type] = _unite(by_type[type], inner) if type in by_type else inner
         return by_type
 
@@ -168,7 +170,7 @@ def _restrict(schema: Json, type: str) -> Json:
 
 
 def _unite(first: Json, second: Json) -> Json:
-    """Two alternatives of one type, such as an enum and the empty string."""
+    """Merges two alternatives of one type, such as an enum and the empty string."""
     if "enum" in first and "enum" in second:
         return first | {"enum": first["enum"] + second["enum"]}
     return {"forms": [*first.get("forms", [first]), *second.get("forms", [second])]}

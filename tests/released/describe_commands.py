@@ -28,16 +28,16 @@ _NUMBERS_OF_VALUES |= {argparse.REMAINDER: (0, "many"), argparse.PARSER: (1, "ma
 
 
 def describe() -> dict[str, Any]:
-    described = dict(describe_makefile((settings.BASE_DIR / "Makefile").read_text()))
+    description = dict(describe_makefile((settings.BASE_DIR / "Makefile").read_text()))
     for module in _MODULES:
-        described.update(describe_parser(f"python -m {module}", _find_parser(module)))
+        description.update(describe_parser(f"python -m {module}", _find_parser(module)))
 
-    of_every_command = BaseCommand().create_parser("manage.py", "")._option_string_actions
+    common_flags = BaseCommand().create_parser("manage.py", "")._option_string_actions
     for name, app in get_commands().items():
         if name in _OF_DJANGO or (settings.BASE_DIR / app).is_dir():
             parser = load_command_class(app, name).create_parser("manage.py", name)
-            described.update(describe_parser(f"manage.py {name}", parser, of_every_command))
-    return described
+            description.update(describe_parser(f"manage.py {name}", parser, common_flags))
+    return description
 
 
 def _find_parser(module: str) -> argparse.ArgumentParser:
@@ -45,7 +45,7 @@ def _find_parser(module: str) -> argparse.ArgumentParser:
     with (
         mock.patch("sys.argv", [module, "--help"]),
         mock.patch.object(argparse.ArgumentParser, "print_help", autospec=True) as print_help,
-        warnings.catch_warnings(action="ignore"),  # runpy's, if another test has imported it
+        warnings.catch_warnings(action="ignore"),  # runpy warns if another test has imported it
         suppress(SystemExit),
     ):
         runpy.run_module(module, run_name="__main__")
@@ -53,38 +53,38 @@ def _find_parser(module: str) -> argparse.ArgumentParser:
 
 
 def describe_parser(
-    name: str, parser: argparse.ArgumentParser, left_out: Collection[str] = ("-h", "--help")
+    name: str, parser: argparse.ArgumentParser, ignored_flags: Collection[str] = ("-h", "--help")
 ) -> Commands:
-    """The command and its subcommands. Arguments have their position as their name."""
+    """Yields the command and its subcommands. Arguments have their position as their name."""
     inputs = {}
     positionals = [action for action in parser._actions if not action.option_strings]
     for action in parser._actions:
         for key in action.option_strings or [f"argument {positionals.index(action) + 1}"]:
-            if key not in left_out:
+            if key not in ignored_flags:
                 inputs[key] = _describe_action(parser, action)
         if isinstance(action, argparse._SubParsersAction):
             for word, subparser in action.choices.items():
-                yield from describe_parser(f"{name} {word}", subparser, left_out)
+                yield from describe_parser(f"{name} {word}", subparser, ignored_flags)
     yield name, inputs
 
 
 def _describe_action(parser: argparse.ArgumentParser, action: argparse.Action) -> dict[str, Any]:
-    least, most = _NUMBERS_OF_VALUES.get(action.nargs, (action.nargs, action.nargs))
-    described: dict[str, Any] = {"values": f"{least} to {most}"}
+    minimum, maximum = _NUMBERS_OF_VALUES.get(action.nargs, (action.nargs, action.nargs))
+    description: dict[str, Any] = {"values": f"{minimum} to {maximum}"}
     # Before Python 3.12, argparse calls an argument with `nargs="*"` required.
-    if action.required and (least or action.option_strings):
-        described["required"] = True
+    if action.required and (minimum or action.option_strings):
+        description["required"] = True
     if isinstance(action, argparse._AppendAction):
-        described["repeatable"] = True
-    if most:
-        described |= find_accepted(partial(_accepts, action), action.choices or ())
+        description["repeatable"] = True
+    if maximum:
+        description |= find_accepted(partial(_accepts, action), action.choices or ())
     for group in parser._mutually_exclusive_groups:
         if action in group._group_actions:
             others = [other for other in group._group_actions if other is not action]
-            described["excludes"] = [flag for other in others for flag in other.option_strings]
+            description["excludes"] = [flag for other in others for flag in other.option_strings]
             if group.required:
-                described["required"] = True
-    return described
+                description["required"] = True
+    return description
 
 
 def _accepts(action: argparse.Action, text: str) -> bool:

@@ -20,12 +20,12 @@ Lines = Iterator[tuple[str, str]]
 
 
 def describe() -> dict[str, str]:
-    described: dict[str, str] = {}
+    description: dict[str, str] = {}
     for module in pkgutil.iter_modules(generated.__path__, f"{generated.__name__}."):
         if module.name.endswith("_pb2"):
             serialized = import_module(module.name).DESCRIPTOR.serialized_pb
-            described.update(describe_file(FileDescriptorProto.FromString(serialized)))
-    return described
+            description.update(describe_file(FileDescriptorProto.FromString(serialized)))
+    return description
 
 
 def describe_file(file: FileDescriptorProto) -> Lines:

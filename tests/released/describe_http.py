@@ -32,26 +32,26 @@ def condense(openapi: Json) -> Json:
 def _operation(path: str, operation: Json) -> Json:
     # Each entry is one way to authenticate.
     ways = [" and ".join(sorted(way)) or "none" for way in operation.get("security") or [{}]]
-    described = {"id": operation["operationId"], "authentication": sorted(ways)}
+    description = {"id": operation["operationId"], "authentication": sorted(ways)}
     if parameters := _parameters(path, operation.get("parameters", [])):
-        described["parameters"] = parameters
+        description["parameters"] = parameters
     if body := operation.get("requestBody"):
-        described["body"] = {"required": body.get("required", False), "content": _content(body)}
+        description["body"] = {"required": body.get("required", False), "content": _content(body)}
 
     # An error may cease to occur, so the statuses that have the usual body share one entry.
     responses = {status: _content(response) for status, response in operation["responses"].items()}
     errors = [content for status, content in responses.items() if status >= "400" and content]
     usual = max(errors, key=errors.count, default=None)
-    described["responses"] = {
+    description["responses"] = {
         status if status < "400" or content != usual else "errors": content
         for status, content in responses.items()
         if status < "400" or content
     }
-    return described
+    return description
 
 
 def _parameters(path: str, parameters: list[Json]) -> Json:
-    """The schema of an object, with a property for each parameter.
+    """Returns the schema of an object, with a property for each parameter.
 
     Clients send neither the name of a path parameter nor the case of a header's name.
     """
@@ -78,14 +78,14 @@ def _content(message: Json) -> Json:
 def _schema(schema: Any) -> Any:
     if not isinstance(schema, dict):
         return schema
-    kept = {keyword: value for keyword, value in schema.items() if keyword not in _PROSE}
-    for keyword, value in kept.items():
+    result = {keyword: value for keyword, value in schema.items() if keyword not in _PROSE}
+    for keyword, value in result.items():
         if keyword == "properties":
-            kept[keyword] = {name: _schema(field) for name, field in value.items()}
+            result[keyword] = {name: _schema(field) for name, field in value.items()}
         elif keyword in ("allOf", "anyOf", "oneOf"):
-            kept[keyword] = [_schema(alternative) for alternative in value]
+            result[keyword] = [_schema(alternative) for alternative in value]
         elif keyword in ("items", "additionalProperties"):
-            kept[keyword] = _schema(value)
+            result[keyword] = _schema(value)
         elif keyword == "$ref":
-            kept[keyword] = value.rpartition("/")[2]
-    return kept
+            result[keyword] = value.rpartition("/")[2]
+    return result

@@ -54,12 +54,12 @@ def describe_endpoint(endpoint: Endpoint, entities: "Entities") -> Json:
         f"form {number}": {} if kind is NoneType else entities.describe(kind)
         for number, kind in enumerate(kinds, 1)
     }
-    described = {
+    description = {
         "authentication": [{None: "none", ANY_SCOPE: "any scope"}.get(scope, scope)],
         "responses": {"200": forms},
     }
     parameters = find_parameters(function)
-    return described | ({"parameters": parameters} if parameters else {})
+    return description | ({"parameters": parameters} if parameters else {})
 
 
 class Entities:
@@ -113,9 +113,9 @@ def describe_value(value: Any) -> Json:
 def _describe_streaming() -> Json:
     """The parameters are those of the URL and of a WebSocket's messages. Events carry entities."""
     routes = {str(route.pattern): route.callback for route in streaming.routes(connect=None)}
-    found = find_parameters(*routes.values(), find_token, streaming.AppClient.obey)
+    schema = find_parameters(*routes.values(), find_token, streaming.AppClient.obey)
     streams = {"enum": list(filter(_is_stream, _STREAMS))}
-    parameters = {"properties": found["properties"] | {"stream": streams}}
+    parameters = {"properties": schema["properties"] | {"stream": streams}}
     operation = {"authentication": ["any scope"], "parameters": parameters, "responses": {}}
     return {
         f"GET /api/{path.replace('<path:name>', '{name}')}": operation

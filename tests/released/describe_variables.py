@@ -71,24 +71,24 @@ Load = Callable[[str, Mapping[str, str]], dict[str, Any]]
 
 
 def _describe_settings(load: Load) -> dict[str, Any]:
-    described: dict[str, Any] = {}
-    for deployment, (module, given) in _DEPLOYMENTS.items():
-        required, fields = _find_required(load, module, given)
+    description: dict[str, Any] = {}
+    for deployment, (module, variables) in _DEPLOYMENTS.items():
+        required, fields = _find_required(load, module, variables)
         for name, field in fields.items():
-            if name not in described:
-                described[name] = describe_field(field)
+            if name not in description:
+                description[name] = describe_field(field)
         for name in required:
-            described[name].setdefault("required in", []).append(deployment)
+            description[name].setdefault("required in", []).append(deployment)
 
     needed, _ = _find_required(load, "dev", {})
-    for name in _FORMS.keys() & described.keys():
+    for name in _FORMS.keys() & description.keys():
         forms = [form for form in _FORMS[name] if _loads(load, needed | {name: form})]
-        described[name]["accepts"] = forms
-    return described
+        description[name]["accepts"] = forms
+    return description
 
 
 def _find_required(
-    load: Load, module: str, given: Mapping[str, str]
+    load: Load, module: str, variables: Mapping[str, str]
 ) -> tuple[dict[str, str], dict[str, Any]]:
     """Sets each variable that an error names, until the settings load.
 
@@ -97,12 +97,12 @@ def _find_required(
     required: dict[str, str] = {}
     while True:
         try:
-            return required, load(module, {**given, **required})
+            return required, load(module, {**variables, **required})
         except _REFUSALS as error:
-            named = re.search(r"\b[A-Z][A-Z0-9_]{2,}\b", str(error))
-            if named is None or named[0] in required:
+            match = re.search(r"\b[A-Z][A-Z0-9_]{2,}\b", str(error))
+            if match is None or match[0] in required:
                 raise
-            required[named[0]] = _FORMS.get(named[0], ["1"])[0]
+            required[match[0]] = _FORMS.get(match[0], ["1"])[0]
 
 
 def _loads(load: Load, environment: Mapping[str, str]) -> bool:

@@ -49,7 +49,7 @@ def write(folder: Path, *, commit: str) -> None:
 
 
 def read_commit(name: str) -> str:
-    """The commit that the description's first line names."""
+    """Returns the commit that the description's first line names."""
     return (_FOLDER / f"{name}.yaml").read_text().partition("`. Do not edit")[0].split()[-1]
 
 

@@ -14,7 +14,7 @@ from mastodon_api.params import Params
 from tests.released.describe_http import Json
 
 _INTEGER = {"type": "integer"}
-# The schema of each reader's values. An empty one takes text, numbers and flags alike.
+# The schema of each reader's values. An empty schema takes text, numbers and flags alike.
 _READERS: dict[str, Json] = {
     **{name: {} for name in ("text", "clearable", "required", "option", "language")},
     **dict.fromkeys(("number", "id", "status_id"), _INTEGER),
@@ -40,20 +40,20 @@ class _Part(NamedTuple):
 
 
 def find_parameters(*functions: Callable[..., object]) -> Json:
-    """The schema of an object, with properties such as `limit` and `poll[options]`."""
+    """Returns the schema of an object, with properties such as `limit` and `poll[options]`."""
     reads: dict[str, list[tuple[str, Json]]] = {}
     for function in functions:
         _follow(function, [], {}, reads, callers=())
-    properties = {name: _choose(schema for _, schema in found) for name, found in reads.items()}
+    properties = {name: _choose(schema for _, schema in uses) for name, uses in reads.items()}
     required = [
-        name for name, found in reads.items() if all(reader == "required" for reader, _ in found)
+        name for name, uses in reads.items() if all(reader == "required" for reader, _ in uses)
     ]
-    described = {"properties": properties, "required": sorted(required)}
-    return {keyword: value for keyword, value in described.items() if value}
+    description = {"properties": properties, "required": sorted(required)}
+    return {keyword: value for keyword, value in description.items() if value}
 
 
 def _choose(schemas: Iterable[Json]) -> Json:
-    """A value must pass each of its readers, so the strictest one counts."""
+    """A value must pass each of its readers, so the strictest schema counts."""
     return max(schemas, key=len)
 
 
@@ -167,11 +167,11 @@ class _Walk(ast.NodeVisitor):
                 if isinstance(owner, dict) and method in ("keys", "values", "items"):
                     return [tuple(getattr(owner, method)())]
 
-        for called in self.visit(node.func):
-            if called is Params or getattr(called, "__annotations__", {}).get("return") is Params:
+        for callee in self.visit(node.func):
+            if callee is Params or getattr(callee, "__annotations__", {}).get("return") is Params:
                 return [_Part()]
-            if getattr(called, "__module__", "").partition(".")[0] == self._package:
-                _follow(called, arguments, keywords, self._reads, self._callers)
+            if getattr(callee, "__module__", "").partition(".")[0] == self._package:
+                _follow(callee, arguments, keywords, self._reads, self._callers)
         return []
 
     def _read(self, parts: list[_Part], method: str, arguments: list[Values]) -> Values:

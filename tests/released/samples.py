@@ -14,7 +14,7 @@ _SAMPLES = (
 
 
 def find_accepted(accepts: Callable[[str], bool], choices: Iterable[object] = ()) -> dict:
-    """The entry `accepts` of a description. An input that takes any text has none."""
+    """Returns the entry `accepts` of a description. An input that takes any text has none."""
     values = [*map(str, choices), *_SAMPLES]
     accepted = [value for value in dict.fromkeys(values) if accepts(value)]
     return {} if set(accepted) >= set(_SAMPLES) else {"accepts": accepted}

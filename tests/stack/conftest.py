@@ -80,8 +80,8 @@ async def http(stack: Stack) -> AsyncIterator[httpx.AsyncClient]:
 
 
 async def read_feed(http: httpx.AsyncClient, reader: Member, **query: int) -> list[str]:
-    answer = expect(200, await http.get("/feed", params=query, headers=reader.headers))
-    return [tweet["id"] for tweet in answer["tweets"]]
+    response = expect(200, await http.get("/feed", params=query, headers=reader.headers))
+    return [tweet["id"] for tweet in response["tweets"]]
 
 
 @contextmanager

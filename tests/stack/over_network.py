@@ -43,11 +43,11 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    chosen = [item for item in items if runs_over_network(item)]
-    for item in chosen:
+    selected_items = [item for item in items if runs_over_network(item)]
+    for item in selected_items:
         item.add_marker(pytest.mark.django_db(transaction=True, databases="__all__"), False)
-    config.hook.pytest_deselected(items=[item for item in items if item not in chosen])
-    items[:] = chosen
+    config.hook.pytest_deselected(items=[item for item in items if item not in selected_items])
+    items[:] = selected_items
 
 
 @pytest.hookimpl(wrapper=True)
@@ -62,9 +62,9 @@ def runs_over_network(item: pytest.Item) -> bool:
     if item.get_closest_marker("in_process") or not isinstance(item, pytest.Function):
         return False
     fixtures = set(item.fixturenames)
-    own = set(inspect.signature(item.function).parameters)
+    parameters = set(inspect.signature(item.function).parameters)
     return bool(fixtures & {"api", "sign_in", "writer"}) and not (
-        own & _IN_PROCESS_FIXTURES or fixtures & (_IN_PROCESS_FIXTURES - {"monkeypatch"})
+        parameters & _IN_PROCESS_FIXTURES or fixtures & (_IN_PROCESS_FIXTURES - {"monkeypatch"})
     )
 
 
@@ -84,9 +84,9 @@ def ask(connection: http.client.HTTPConnection, request: HttpRequest) -> HttpRes
     target = f"{path}?{query}" if query else path
     headers = read_headers(request.META)
     connection.request(str(request.method), target, request.read() or None, headers)
-    answer = connection.getresponse()
-    response = HttpResponse(answer.read(), status=answer.status)
-    for name, value in answer.getheaders():
+    raw_response = connection.getresponse()
+    response = HttpResponse(raw_response.read(), status=raw_response.status)
+    for name, value in raw_response.getheaders():
         response.headers[name] = value
     response.url = response.get("Location")  # the test client follows redirects by it
     return response

@@ -21,18 +21,20 @@ INSERT INTO otp_totp_totpdevice (
 """
 
 
-def sign_in_moderator(address: str, execute: Callable[[str], object]) -> dict[str, str]:
-    """The headers of a new moderator's session. `execute` runs SQL in the database of accounts."""
+def sign_in_moderator(base_url: str, execute: Callable[[str], object]) -> dict[str, str]:
+    """Returns the headers of a new moderator's session. `execute` runs SQL in the database of
+    accounts.
+    """
     name, key = unique_word(), secrets.token_bytes(20)
     identity = RegistrationFactory(username=name, email=f"{name}@example.com")
-    with httpx.Client(base_url=address, timeout=30) as client:
+    with httpx.Client(base_url=base_url, timeout=30) as client:
         user = expect(200, client.post("/users/register", json=identity))["user"]
         execute(_APPOINT.format(id=user["id"], key=key.hex()))
         client.get("/admin/login/")
         form = {"username": name, "password": identity["password"]}
         form["otp_token"] = f"{totp(key):06}"
-        answer = client.post("/admin/login/", data=form, headers=_as_headers(client.cookies))
-        assert answer.status_code == 302, answer.text
+        response = client.post("/admin/login/", data=form, headers=_as_headers(client.cookies))
+        assert response.status_code == 302, response.text
         return _as_headers(client.cookies)
 
 
@@ -41,7 +43,7 @@ def case_path(user_id: str) -> str:
 
 
 def fill_decision(page: httpx.Response, kind: str, **fields: str) -> dict[str, str]:
-    """The form of a case's page."""
+    """Returns the decision form of a case's page, filled in."""
     [seen] = re.findall(r'name="seen" value="(\d+)"', page.text)
     return {"decide": "1", "kind": kind, "reason": "spam", "seen": seen, **fields}
 

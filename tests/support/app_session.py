@@ -22,10 +22,10 @@ def register_app(address: str, redirect_uri: str = REDIRECT_URI) -> dict[str, An
     return expect(200, httpx.post(f"{address}/api/v1/apps", data=form, timeout=30))
 
 
-def fetch_token(address: str, app: dict[str, Any], code: str) -> str:
+def fetch_token(base_url: str, app: dict[str, Any], code: str) -> str:
     form = {name: app[name] for name in ("client_id", "client_secret", "redirect_uri")}
     form |= {"grant_type": "authorization_code", "code": code}
-    return expect(200, httpx.post(f"{address}/oauth/token", data=form, timeout=30))["access_token"]
+    return expect(200, httpx.post(f"{base_url}/oauth/token", data=form, timeout=30))["access_token"]
 
 
 def log_in(address: str) -> str:
@@ -65,7 +65,7 @@ def run_app_session(address: str) -> None:
             assert json.loads(json.loads(websocket.recv())["payload"])["id"] == status["id"]
             assert next(line for line in lines if line not in ("", ":")) == "event: update"
 
-        assert [one["id"] for one in expect(200, app.get("timelines/home"))] == [status["id"]]
+        assert [item["id"] for item in expect(200, app.get("timelines/home"))] == [status["id"]]
         assert app.get("timelines/home", params={"min_id": status["id"]}).json() == []
         assert app.get(f"{address}/api/v2/notifications").status_code == 200
 

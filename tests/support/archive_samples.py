@@ -60,8 +60,10 @@ def x_protection(*actions):
 
 
 def own_tweet(id, content="hello", **more):
-    usual = {"created_at": "2024-05-06T07:08:09.123Z", "visibility": "public"}
-    return json.dumps({"id": str(id), "content": content} | usual | more, ensure_ascii=False) + "\n"
+    defaults = {"created_at": "2024-05-06T07:08:09.123Z", "visibility": "public"}
+    return (
+        json.dumps({"id": str(id), "content": content} | defaults | more, ensure_ascii=False) + "\n"
+    )
 
 
 def own_zip(files):
@@ -87,7 +89,7 @@ def records_of(content, name="", kind=None):
 
 
 def import_file(user, content, *, kind=None, visibility="public", **options):
-    """The number of used records, and the causes of the problems."""
+    """Returns the number of used records, and the causes of the problems."""
     outcomes = [
         importing.apply(batch, user_id=user.id, visibility=visibility, **options)
         for batch in importing.batches(records_of(content, kind=kind))

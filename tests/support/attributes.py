@@ -11,5 +11,5 @@ SAMPLES: dict[str, Any] = {
 
 
 def attributes_in(tweet: Mapping[str, Any]) -> dict[str, Any]:
-    """The attributes that the JSON of a tweet, a version or a draft's part has."""
+    """Returns the attributes that the JSON of a tweet, a version or a draft's post has."""
     return {name: tweet[name] for name in SAMPLES if name in tweet}

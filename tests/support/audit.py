@@ -40,6 +40,6 @@ Audit = Callable[..., list[str]]
 
 
 def differences(capsys: pytest.CaptureFixture[str]) -> list[str]:
-    """The lines that the last audits printed for differences."""
+    """Returns the lines that the last audits printed for differences."""
     lines: list[str] = capsys.readouterr().out.splitlines()
     return [line for line in lines[:-1] if not line.endswith(" checked")]

@@ -30,7 +30,7 @@ class Visitor:
         return self
 
     def sign_up(self) -> "Visitor":
-        """Through the page, as a newcomer does."""
+        """Signs up through the page, as a newcomer does."""
         self.username = f"u{secrets.token_hex(5)}"
         self.page.goto("/signup")
         self.page.get_by_label("Username").fill(self.username)
@@ -62,15 +62,15 @@ class Visitor:
         return self
 
     def post(self, text: str) -> Locator:
-        """From the home page. Returns the new tweet."""
+        """Posts from the home page, and returns the new tweet."""
         if not self.page.url.endswith("/home"):
             self.page.goto("/home")
         self.page.get_by_label("What is happening?").fill(text)
         self.page.get_by_role("button", name="Post", exact=True).click()
         # An empty home page shows the tweets of other tests, which may have the same words.
         name = self.page.locator("body").get_attribute("data-visitor")
-        own = self.page.locator(f':scope > header .name[href="/@{name}"]')
-        tweet = self.page.locator("article.tweet", has_text=text, has=own).first
+        own_name = self.page.locator(f':scope > header .name[href="/@{name}"]')
+        tweet = self.page.locator("article.tweet", has_text=text, has=own_name).first
         expect(tweet).to_be_visible()
         return tweet
 

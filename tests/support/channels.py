@@ -17,7 +17,7 @@ IN_PROCESS = {"BACKEND": "grpc_services.channels.InProcessChannel"}
 
 
 def network(port: int) -> dict[str, str]:
-    """An entry of `settings.GRPC_CHANNELS` for a server on this machine."""
+    """Returns an entry of `settings.GRPC_CHANNELS` for a server on this machine."""
     return {
         "BACKEND": "grpc_services.channels.network_channel",
         "TARGET": f"127.0.0.1:{port}",

@@ -1,7 +1,8 @@
-"""A pytest plugin that chooses the real servers or embedded parts before Django reads its settings.
+"""A pytest plugin that chooses the real servers or embedded backends before Django reads its
+settings.
 
 A run that asks for tests of the real servers, by a path or by `-m`, gets them. Any other run gets
-embedded parts. `--ds` and DJANGO_SETTINGS_MODULE take precedence.
+embedded backends. `--ds` and DJANGO_SETTINGS_MODULE take precedence.
 """
 
 import os
@@ -29,7 +30,9 @@ def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) 
 
 
 def needs_real(folder: Path, arguments: Sequence[str], expression: str = "") -> bool:
-    """Whether `pytest <arguments> -m <expression>` in this folder asks for the real servers."""
+    """Returns whether `pytest <arguments> -m <expression>` in this folder asks for the real
+    servers.
+    """
     paths = [folder / argument.partition("::")[0] for argument in arguments] or [folder]
     return _selects_only_real(expression) or any(
         path.resolve().is_relative_to(real) for path in paths for real in _REAL_FOLDERS
@@ -37,7 +40,7 @@ def needs_real(folder: Path, arguments: Sequence[str], expression: str = "") -> 
 
 
 def _selects_only_real(expression: str) -> bool:
-    """Whether no test without one of REAL_MARKS can match."""
+    """Returns whether no test without one of REAL_MARKS can match."""
     try:
         compiled = Expression.compile(expression or "not none")
     except SyntaxError:  # pytest reports it later

@@ -9,7 +9,7 @@ from types import MappingProxyType
 
 ROOT = Path(__file__).resolve().parents[2]
 
-# Without these a process uses embedded parts, whatever the tests use.
+# Without these a process uses embedded backends, whatever the tests use.
 _UNSET = [
     "DJANGO_SETTINGS_MODULE", "DATABASE_URL", "REDIS_URL", "RABBITMQ_URL",
     "ELASTICSEARCH_URL", "USERS_GRPC", "TWEETS_GRPC", "FEED_GRPC", "SEARCH_GRPC",
@@ -59,5 +59,5 @@ for command in json.load(sys.stdin):
 def run_each(
     commands: Sequence[str], *, environment: Mapping[str, str]
 ) -> "subprocess.CompletedProcess[str]":
-    """Runs management commands one after the other. Prints the end of each as JSON, one a line."""
+    """Runs management commands one after the other. Prints each outcome as a line of JSON."""
     return run("-c", _RUN_EACH, environment=environment, stdin=json.dumps(commands))

@@ -8,11 +8,11 @@ from deploy.local.conditions import choose_pause
 T = TypeVar("T")
 
 
-async def eventually(ask: Callable[[], Awaitable[T]], seconds: float = 30.0) -> T:
-    """Awaits `ask()` until its result is true, and returns it; fails the test after `seconds`."""
-    begun = time.monotonic()
-    while not (answer := await ask()):
-        waited = time.monotonic() - begun
-        assert waited < seconds, f"the condition did not hold within {seconds:g} s"
-        await asyncio.sleep(choose_pause(waited))
-    return answer
+async def eventually(poll: Callable[[], Awaitable[T]], seconds: float = 30.0) -> T:
+    """Awaits `poll()` until its result is true, and returns it; fails the test after `seconds`."""
+    started_at = time.monotonic()
+    while not (result := await poll()):
+        elapsed = time.monotonic() - started_at
+        assert elapsed < seconds, f"the condition did not hold within {seconds:g} s"
+        await asyncio.sleep(choose_pause(elapsed))
+    return result

@@ -16,13 +16,13 @@ from django.test import TransactionTestCase
 @contextmanager
 def reset_between_tests() -> Iterator[None]:
     """Keeps a connection only if its DSN is in use now, because tests also connect to proxies."""
-    usual = set(map(_get_dsn, connections.all())) - {None}
+    current_dsns = set(map(_get_dsn, connections.all())) - {None}
 
     def reset_all(_: TransactionTestCase) -> bool:
         for connection in connections.all(initialized_only=True):
-            if _get_dsn(connection) not in usual or not _reset(connection):
+            if _get_dsn(connection) not in current_dsns or not _reset(connection):
                 connection.close()
-        return False  # or Django would close the others, too
+        return False  # otherwise Django would close the others, too
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(TransactionTestCase, "_should_reload_connections", reset_all)
@@ -30,7 +30,7 @@ def reset_between_tests() -> Iterator[None]:
 
 
 def _get_dsn(connection: BaseDatabaseWrapper) -> str | None:
-    """None for SQLite and for a closed connection."""
+    """Returns the DSN, or None for SQLite and for a closed connection."""
     return getattr(connection.connection, "dsn", None)
 
 

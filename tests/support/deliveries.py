@@ -25,7 +25,7 @@ shufflers = st.randoms(use_true_random=True)
 
 
 def pending(*workers: Worker) -> list[Message]:
-    """The unsent events of the outbox, oldest first. Marks them as sent."""
+    """Returns the unsent events of the outbox, oldest first. Marks them as sent."""
     rows = list(OutboxEvent.objects.pending())
     OutboxEvent.objects.pending().update(published_at=timezone.now())
     return [
@@ -37,15 +37,15 @@ def pending(*workers: Worker) -> list[Message]:
     ]
 
 
-def cut(messages: Sequence[Message], chance: random.Random) -> list[Batch]:
-    """Batches of any size, each for one worker."""
+def cut(messages: Sequence[Message], rng: random.Random) -> list[Batch]:
+    """Splits the messages into batches of any size, each for one worker."""
     batches: list[Batch] = []
-    left = list(messages)
-    while left:
-        size = chance.randint(1, len(left))
-        for worker, group in groupby(left[:size], key=lambda pair: pair[0]):
+    remaining_messages = list(messages)
+    while remaining_messages:
+        size = rng.randint(1, len(remaining_messages))
+        for worker, group in groupby(remaining_messages[:size], key=lambda pair: pair[0]):
             batches.append((worker, [delivery for _, delivery in group]))
-        left = left[size:]
+        remaining_messages = remaining_messages[size:]
     return batches
 
 
@@ -63,7 +63,7 @@ def handle(batches: Sequence[Batch]) -> None:
 
 
 def handle_at_once(orders: Sequence[list[Batch]]) -> None:
-    """Each order by a worker of its own, which all start at the same moment."""
+    """Handles each sequence of batches in its own thread. All threads start together."""
     barrier = Barrier(len(orders))
 
     def run(batches: list[Batch]) -> None:
@@ -74,8 +74,8 @@ def handle_at_once(orders: Sequence[list[Batch]]) -> None:
             connections.close_all()
 
     with ThreadPoolExecutor(len(orders)) as pool:
-        for ended in [pool.submit(partial(run, batches)) for batches in orders]:
-            ended.result()
+        for future in [pool.submit(partial(run, batches)) for batches in orders]:
+            future.result()
 
 
 class Backlog:
@@ -104,9 +104,9 @@ class Backlog:
         """Two workers handle all messages, each in an order of its own."""
         while remaining := self._take_twice():
             orders = []
-            for chance in chances:
-                chance.shuffle(remaining)
-                orders.append(cut(remaining, chance))
+            for rng in chances:
+                rng.shuffle(remaining)
+                orders.append(cut(remaining, rng))
             handle_at_once(orders)
 
     def _take_twice(self) -> list[Message]:

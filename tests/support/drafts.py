@@ -16,7 +16,10 @@ Part = str | dict[str, Any]
 
 
 def body_of(*parts: Part, **fields: Any) -> dict[str, Any]:
-    return {"parts": [{"content": one} if isinstance(one, str) else one for one in parts], **fields}
+    return {
+        "parts": [{"content": post} if isinstance(post, str) else post for post in parts],
+        **fields,
+    }
 
 
 def later(**delta: float) -> str:
@@ -24,11 +27,11 @@ def later(**delta: float) -> str:
 
 
 def save(client: APIClient, *parts: Part, **fields: Any) -> dict[str, Any]:
-    answer = client.post(
+    response = client.post(
         SCHEDULED if "scheduled_at" in fields else DRAFTS, body_of(*parts, **fields)
     )
-    assert answer.status_code == 200, answer.content
-    draft: dict[str, Any] = answer.json()["draft"]
+    assert response.status_code == 200, response.content
+    draft: dict[str, Any] = response.json()["draft"]
     return draft
 
 
@@ -37,7 +40,7 @@ def schedule(client: APIClient, *parts: Part, **fields: Any) -> dict[str, Any]:
 
 
 def make_due(draft_id: str | None = None) -> None:
-    """The time of this scheduled draft has come, or that of all."""
+    """Makes this scheduled draft due, or all scheduled drafts by default."""
     now = timezone.now()
     drafts = Draft.objects.filter(id=draft_id) if draft_id else Draft.objects.all()
     drafts.exclude(scheduled_at=None).update(scheduled_at=now, due_at=now)
@@ -48,7 +51,7 @@ def posted() -> list[str]:
 
 
 def refer_to(tweet: Tweet, row: str, client: APIClient) -> Any:
-    """Sends the request of a row of the visibility table, which answers or quotes the tweet."""
+    """Sends the request of a row of the visibility table, which replies to or quotes the tweet."""
     path, _, field = row.removeprefix("POST ").partition(": ")
     body = body_of("hi", {"content": "hi", "quote_of": str(tweet.id)})
     if field == "a thread's parent":

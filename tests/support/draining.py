@@ -30,6 +30,6 @@ def _list_pending() -> set[str]:
 
 
 def _run_once(worker: Worker) -> int:
-    """RabbitMQ writes each read to the queue's log, even that of an empty queue."""
+    """Skips an empty queue, because RabbitMQ writes even an empty read to the queue's log."""
     depth = broker().depth(worker.queue)
     return depth and broker().run_once(replace(worker, batch=min(depth, worker.batch)))

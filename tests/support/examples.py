@@ -6,6 +6,6 @@ import hypothesis
 
 
 def scaled_examples(factor: float, **others: Any) -> hypothesis.settings:
-    """Settings with a multiple of the profile's number of examples."""
+    """Returns settings with a multiple of the profile's number of examples."""
     count = round(hypothesis.settings().max_examples * factor)
     return hypothesis.settings(max_examples=count, **others)

@@ -30,7 +30,7 @@ class PostFactory(factory.DictFactory):
 
 @cache
 def _password_hash() -> str:
-    """One hash for all users: hashing dominates the time to create one."""
+    """Returns one hash for all users: hashing dominates the time to create a user."""
     return make_password(PASSWORD)
 
 
@@ -47,7 +47,7 @@ class UserFactory(factory.django.DjangoModelFactory[User]):
 
 
 class FollowFactory(factory.django.DjangoModelFactory[Follow]):
-    """The row; both counters are incremented."""
+    """Creates a follow, and increments both users' counters."""
 
     class Meta:
         model = Follow

@@ -9,6 +9,6 @@ def assert_counters_equal_rows() -> None:
 
 
 def remove_all_follows(user: User) -> None:
-    """Every batch of the follows that a deleted account left."""
+    """Removes every batch of the follows that a deleted account left."""
     while services.remove_relations(user_id=user.id):
         pass

@@ -1,4 +1,4 @@
-"""Small pictures for the file fields of forms. Their colours show which part was kept."""
+"""Small images for the file fields of forms. Their colours show which part was kept."""
 
 from io import BytesIO
 
@@ -8,7 +8,7 @@ _SIDE = 120
 
 
 def stripes(*colours: str) -> bytes:
-    """A PNG of squares side by side."""
+    """Returns a PNG of squares side by side."""
     image, file = Image.new("RGB", (_SIDE * len(colours), _SIDE)), BytesIO()
     for place, colour in enumerate(colours):
         image.paste(colour, (place * _SIDE, 0, (place + 1) * _SIDE, _SIDE))
@@ -16,8 +16,8 @@ def stripes(*colours: str) -> bytes:
     return file.getvalue()
 
 
-def is_all(colour: str, picture: bytes) -> bool:
-    """On average, since the server encodes with losses."""
-    mean = Image.open(BytesIO(picture)).convert("RGB").resize((1, 1), Image.Resampling.BOX)
+def is_all(colour: str, content: bytes) -> bool:
+    """Returns whether the image's average colour matches. The server's encoding is lossy."""
+    mean = Image.open(BytesIO(content)).convert("RGB").resize((1, 1), Image.Resampling.BOX)
     pairs = zip(mean.tobytes(), ImageColor.getrgb(colour), strict=True)
-    return all(abs(found - wanted) < 16 for found, wanted in pairs)
+    return all(abs(actual - expected) < 16 for actual, expected in pairs)

@@ -17,21 +17,21 @@ class _Form(HTMLParser):
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         if self._is_complete:
             return
-        given = {name: value or "" for name, value in attrs}
-        name, kind = given.get("name", ""), given.get("type")
+        attributes = {name: value or "" for name, value in attrs}
+        name, kind = attributes.get("name", ""), attributes.get("type")
         if tag == "form":
-            self.action, self.values = given.get("action", ""), {}
+            self.action, self.values = attributes.get("action", ""), {}
         elif tag in ("textarea", "select"):
             self._open = (tag, name)
             if tag == "textarea":
                 self.values[name] = ""
-        elif tag == "option" and ("selected" in given or self._open[1] not in self.values):
-            self.values[self._open[1]] = given["value"]
+        elif tag == "option" and ("selected" in attributes or self._open[1] not in self.values):
+            self.values[self._open[1]] = attributes["value"]
         elif tag == "input" and kind == "checkbox":
-            if "checked" in given:
-                self.values.setdefault(name, []).append(given.get("value", "on"))
+            if "checked" in attributes:
+                self.values.setdefault(name, []).append(attributes.get("value", "on"))
         elif tag == "input" and name and kind != "file":
-            self.values[name] = given.get("value", "")
+            self.values[name] = attributes.get("value", "")
 
     def handle_data(self, data: str) -> None:
         if self._open[0] == "textarea":

@@ -17,7 +17,7 @@ from tests.support.factories import PASSWORD
 
 
 def run_jobs() -> None:
-    """Until each has ended or has to wait."""
+    """Runs the jobs until each has ended or has to wait."""
     runner = Runner()
     while runner.take_turn():
         pass
@@ -34,9 +34,9 @@ def export(client: APIClient) -> ZipFile:
 
 
 def download(client: APIClient) -> ZipFile:
-    answer = client.get("/users/me/export")
-    assert answer.status_code == 200, client.get("/users/me/jobs").json()
-    return ZipFile(BytesIO(answer.getvalue()))
+    response = client.get("/users/me/export")
+    assert response.status_code == 200, client.get("/users/me/jobs").json()
+    return ZipFile(BytesIO(response.getvalue()))
 
 
 def start_import(
@@ -52,7 +52,7 @@ def start_import(
 
 
 def make_export(user_id: int, content: bytes = b"PK") -> Job:
-    """One that is done."""
+    """Creates a finished export."""
     job = Job.objects.create(
         id=new_id(),
         user_id=user_id,

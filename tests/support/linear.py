@@ -1,4 +1,4 @@
-"""Time that is linear in the length of a text."""
+"""Asserts that a function's time is linear in the length of a text."""
 
 import time
 from collections.abc import Callable

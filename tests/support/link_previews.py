@@ -26,7 +26,7 @@ def html(body: str | bytes, content_type: str = "text/html") -> Route:
 
 
 def page(title: str = TITLE, **tags: str) -> Route:
-    """A page with these tags of Open Graph."""
+    """Returns a route for a page with these Open Graph tags."""
     tags = {"title": title, **tags}
     return html(
         "".join(f'<meta property="og:{name}" content="{escape(tags[name])}">' for name in tags)

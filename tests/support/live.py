@@ -81,7 +81,7 @@ class Connection:
         self._loop.call_soon_threadsafe(self._inbox.put_nowait, message)
 
     def receive(self, seconds: float = SECONDS) -> Message:
-        """The application's next message. Raises `EOFError` when it has ended."""
+        """Returns the application's next message. Raises `EOFError` when it has ended."""
         message = self._sent.get(timeout=seconds)
         if message is None:
             with suppress(asyncio.CancelledError):
@@ -107,16 +107,18 @@ class Client:
     ) -> None:
         self._is_websocket = transport == "websocket"
         self.last_id = resume
-        given = {"host": "localhost", **headers}
+        request_headers = {"host": "localhost", **headers}
         if user is not None:
-            given["authorization"] = f"Bearer {tokens.issue(User.objects.get(id=user.id)).token}"
+            request_headers["authorization"] = (
+                f"Bearer {tokens.issue(User.objects.get(id=user.id)).token}"
+            )
         if self._is_websocket:
-            given |= {"upgrade": "websocket"}
+            request_headers |= {"upgrade": "websocket"}
         elif resume is not None:
-            given["last-event-id"] = resume
-        protocols = given.get("sec-websocket-protocol", "")
-        shown = [str(id) for id in watch]
-        query = urlencode({"subscribe": ",".join(subscribe), "watch": ",".join(shown)})
+            request_headers["last-event-id"] = resume
+        protocols = request_headers.get("sec-websocket-protocol", "")
+        watched_ids = [str(id) for id in watch]
+        query = urlencode({"subscribe": ",".join(subscribe), "watch": ",".join(watched_ids)})
         self._connection = Connection(
             process,
             {
@@ -125,7 +127,9 @@ class Client:
                 "scheme": "ws" if self._is_websocket else "http",
                 "path": "/live" if self._is_websocket else "/live/events",
                 "query_string": b"" if self._is_websocket else query.encode(),
-                "headers": [(name.encode(), value.encode()) for name, value in given.items()],
+                "headers": [
+                    (name.encode(), value.encode()) for name, value in request_headers.items()
+                ],
                 "subprotocols": [name.strip() for name in protocols.split(",") if name],
                 "client": ("127.0.0.1", 1),
                 "server": ("127.0.0.1", 2),
@@ -137,7 +141,7 @@ class Client:
         self.status = self.opening.get("status", 101)
         if self.status == 101 and not says_nothing:
             others = sorted({"home", "notifications"} - set(subscribe))
-            self.say(subscribe=subscribe, unsubscribe=others, watch=shown, resume=resume)
+            self.say(subscribe=subscribe, unsubscribe=others, watch=watched_ids, resume=resume)
 
     def say(self, **command: Any) -> None:
         self.say_text(json.dumps({name: value for name, value in command.items() if value}))
@@ -146,14 +150,14 @@ class Client:
         self._connection.give({"type": "websocket.receive", "text": text})
 
     def next_if_any(self) -> dict[str, Any] | None:
-        """None if no event arrives soon."""
+        """Returns the next event, or None if none arrives soon."""
         try:
             return self.next(0.02)
         except (queue.Empty, EOFError):
             return None
 
     def next(self, seconds: float = SECONDS) -> dict[str, Any]:
-        """The next event but pings."""
+        """Returns the next event that is not a ping."""
         while True:
             event = self._read(self._connection.receive(seconds))
             self.last_id = event["id"]

@@ -1,4 +1,4 @@
-"""Web servers on the loopback interface, which stand for the sites that users name."""
+"""Web servers on the loopback interface, which simulate the sites that users name."""
 
 import ssl
 import threading
@@ -53,7 +53,7 @@ def hang(exchange: Exchange) -> None:
 
 
 def repeat(beginning: bytes, chunk: bytes, *, pause: float = 0.0) -> Route:
-    """Sends the bytes as they are, and the chunk without an end."""
+    """Returns a route that sends the raw beginning, and then repeats the chunk forever."""
 
     def route(exchange: Exchange) -> None:
         exchange.wfile.write(beginning)
@@ -81,16 +81,18 @@ class Site(ThreadingHTTPServer):
             self._tls.load_cert_chain(*authority.issue("site"))
 
     def is_at(self, ip: str, port: int) -> bool:
-        """The guard that allows only this site."""
+        """Serves as a connection guard that allows only this site."""
         return (ip, port) == self.server_address
 
     def finish_request(self, request: Any, client_address: Any) -> None:
         self.num_connections += 1
         with (
             suppress(OSError),  # the client has left
-            self._tls.wrap_socket(request, server_side=True) if self._tls else request as own,
+            self._tls.wrap_socket(request, server_side=True)
+            if self._tls
+            else request as connection,
         ):
-            super().finish_request(own, client_address)
+            super().finish_request(connection, client_address)
 
     def __enter__(self) -> "Site":
         threading.Thread(target=self.serve_forever, args=[0.01], daemon=True).start()

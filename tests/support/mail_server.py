@@ -1,4 +1,6 @@
-"""An SMTP server that keeps what it receives, and can misbehave in the ways that real ones do."""
+"""An SMTP server that keeps what it receives, and can misbehave in the ways that real servers
+do.
+"""
 
 import base64
 import email
@@ -54,11 +56,11 @@ class _Session(BaseRequestHandler):
 
     def respond(self, command: str, rest: str) -> None:
         is_encrypted = isinstance(self.request, ssl.SSLSocket)
-        usual = "250 ok"
+        default_reply = "250 ok"
         if command == "EHLO":
             self.script.greetings.append(rest)
             offer = "250-STARTTLS\r\n" if self.script.certificate and not is_encrypted else ""
-            usual = f"250-hello\r\n{offer}250 AUTH PLAIN"
+            default_reply = f"250-hello\r\n{offer}250 AUTH PLAIN"
         elif command == "STARTTLS":
             self.say("220 go on")
             self.encrypt()
@@ -66,12 +68,12 @@ class _Session(BaseRequestHandler):
         elif command == "AUTH":
             password = base64.b64decode(rest.split()[1]).split(b"\0")[2].decode()
             self.script.logins.append((password, is_encrypted))
-            usual = "235 welcome"
+            default_reply = "235 welcome"
         elif command == "DATA":
             self.say("354 go on")
             self.read_mail()
             command = "."
-        self.say(self.script.responses.get(command, usual))
+        self.say(self.script.responses.get(command, default_reply))
 
     def read_mail(self) -> None:
         lines = []

@@ -1,4 +1,6 @@
-"""Files as people have them, made by code. Shown correctly, each good one looks like `card()`."""
+"""Generates realistic media files. When displayed correctly, each valid file looks like
+`card()`.
+"""
 
 import io
 import itertools
@@ -16,7 +18,7 @@ COLOURS = [(220, 40, 40), (40, 170, 70), (40, 80, 210), (240, 200, 40)]
 PLACE = "Secret Street 12"
 SVG = b'<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><circle r="4"/></svg>'
 
-# How a camera stores the picture, by EXIF orientation: mirrored, then turned anticlockwise.
+# How a camera stores the image, by EXIF orientation: mirrored, then turned anticlockwise.
 _STORED = {1: 0, 2: 0, 3: 180, 4: 180, 5: 90, 6: 90, 7: 270, 8: 270}
 _MIRRORED = (2, 4, 5, 7)
 
@@ -37,7 +39,7 @@ def encoded(image, format, **options):
 
 
 def photo(size=(240, 160), *, orientation=1, format="JPEG"):
-    """With a place in each kind of metadata."""
+    """Returns a photo with a location in each kind of metadata."""
     pillow_heif.register_heif_opener()
     image = _as_stored(size, orientation)
     exif = Image.Exif()
@@ -48,7 +50,7 @@ def photo(size=(240, 160), *, orientation=1, format="JPEG"):
 
 
 def wide_gamut(format="JPEG"):
-    """In Display P3: sRGB's profile with other primaries."""
+    """Returns an image in Display P3, whose profile is sRGB's with other primaries."""
     pillow_heif.register_heif_opener()
     srgb = ImageCms.ImageCmsProfile(ImageCms.createProfile("sRGB"))
     profile = bytearray(srgb.tobytes())
@@ -81,7 +83,7 @@ def colour_16_bit():
 
 
 def transparent():
-    """An oval; the corners are erased."""
+    """Returns an oval image with transparent corners."""
     image = card()
     mask = Image.new("L", image.size)
     ImageDraw.Draw(mask).ellipse((0, 0, *image.size), fill=255)

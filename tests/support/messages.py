@@ -6,7 +6,7 @@ from tests.support.timelines import Person
 
 
 def ids_of(*people: Person) -> list[str]:
-    return [str(one.id) for one in people]
+    return [str(person.id) for person in people]
 
 
 def send(author: Person, content: str, *recipients: Person, **options: Any) -> int:
@@ -14,9 +14,9 @@ def send(author: Person, content: str, *recipients: Person, **options: Any) -> i
 
 
 def readers(tweet_id: int | str, people: list[Person]) -> list[str]:
-    """The names of those among the people who get the tweet by its id."""
+    """Returns the names of the people who can fetch the tweet by its id."""
     path = f"/tweet/{tweet_id}"
-    return [one.username for one in people if one.client.get(path).status_code == 200]
+    return [person.username for person in people if person.client.get(path).status_code == 200]
 
 
 def history(tweet_id: int, viewer: Person) -> list[str]:

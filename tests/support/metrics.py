@@ -10,12 +10,12 @@ class Metrics:
     """The result of one `GET /metrics`."""
 
     def __init__(self, address: str) -> None:
-        answer = httpx.get(f"{address}/metrics", timeout=30)
-        assert answer.status_code == 200, answer.text
-        self._lines = [line for line in answer.text.splitlines() if not line.startswith("#")]
+        response = httpx.get(f"{address}/metrics", timeout=30)
+        assert response.status_code == 200, response.text
+        self._lines = [line for line in response.text.splitlines() if not line.startswith("#")]
 
     def __call__(self, name: str, **labels: str) -> float:
-        """The sum of the samples with this name and at least these labels."""
+        """Returns the sum of the samples with this name and at least these labels."""
         # Late in a run, to parse all lines would take a second.
         text = "\n".join(line for line in self._lines if line.startswith(name))
         return sum(

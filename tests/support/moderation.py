@@ -61,15 +61,15 @@ class Desk:
         return self.press(decide="1", **form | fields)
 
     def act(self, kind: str, *tweet_ids: int, **fields: Any) -> int:
-        answer = self.send(kind, *tweet_ids, **fields)
-        assert answer.status_code == 302, answer.text
+        response = self.send(kind, *tweet_ids, **fields)
+        assert response.status_code == 302, response.text
         return Action.objects.latest("id").id
 
     def undo(self, action_id: int) -> None:
         assert self.press(undo=action_id).status_code == 302
 
     def queue(self, **query: str) -> list[tuple[str, int, int]]:
-        """Each row's name, reports and answers."""
+        """Returns each row's name, and its numbers of reports and appeals."""
         rows = self.client.get(QUEUE, query).context["cl"].result_list
         return [(case.username, case.num_reports, case.num_answers) for case in rows]
 

@@ -30,7 +30,7 @@ _SECONDS = 300
 
 
 def read_commands(section: str, page: str = "one-server.md") -> list[list[str]]:
-    """The lines of each block of commands under this heading."""
+    """Returns the lines of each block of commands under this heading."""
     guide = (ROOT / "docs/operations" / page).read_text()
     text = re.split(r"\n#+ ", guide.split(f"# {section}\n")[1])[0]
     return [block.splitlines() for block in re.findall(r"```sh\n(.*?)```", text, re.DOTALL)]
@@ -41,7 +41,7 @@ class OneServer:
         self.folder, self.home, self.backups = folder, folder / "microblog", folder / "backups"
         self.port, self.https_port = ports.find_free(), ports.find_free()
         self.at = at
-        self.answers: list[str] = []  # to the questions of the next command
+        self.answers: list[str] = []  # typed at the prompts of the next command
         self._running = {"microblog": ExitStack(), "caddy": ExitStack()}
         programs = [str(need(name).parent) for name in ("psql", "git", "make")]
         self._environment = {"PATH": os.pathsep.join([*programs, os.defpath]), "HOME": str(folder)}
@@ -104,9 +104,9 @@ class OneServer:
             os.close(other_end)
             with suppress(OSError):  # Linux raises it at the end of the output
                 while select.select([terminal], [], [], _SECONDS)[0]:
-                    if not (part := os.read(terminal, 65536)):
+                    if not (chunk := os.read(terminal, 65536)):
                         break
-                    output += part.decode(errors="replace")
+                    output += chunk.decode(errors="replace")
                     if output.endswith(": ") and self.answers:
                         os.write(terminal, f"{self.answers.pop(0)}\n".encode())
                 else:
@@ -159,21 +159,25 @@ def one_server() -> Iterator[OneServer]:
         folder = Path(tempfile.mkdtemp(prefix="microblog-one-server-", dir="/var/tmp"))
         stack.callback(shutil.rmtree, folder, ignore_errors=True)
         folder.chmod(0o755)  # for PostgreSQL's user
-        at = Ports(postgres=ports.find_free(), redis=ports.find_free())
-        [postgres] = [s for s in list_servers(folder, clone=folder, at=at) if s.name == "postgres"]
-        part = server_part(postgres, folder)
-        stack.callback(part.end)
-        part.start()
+        server_ports = Ports(postgres=ports.find_free(), redis=ports.find_free())
+        [postgres] = [
+            s for s in list_servers(folder, clone=folder, at=server_ports) if s.name == "postgres"
+        ]
+        component = server_part(postgres, folder)
+        stack.callback(component.end)
+        component.start()
 
-        # With snapshots, like Debian's.
-        (folder / "redis.conf").write_text(f"bind 127.0.0.1\nport {at.redis}\ndir {folder}\n")
+        # This Redis writes snapshots, like Debian's.
+        (folder / "redis.conf").write_text(
+            f"bind 127.0.0.1\nport {server_ports.redis}\ndir {folder}\n"
+        )
         command = [need("redis-server"), folder / "redis.conf"]
         redis = stack.enter_context(subprocess.Popen(command, stdout=subprocess.DEVNULL))
         stack.callback(redis.kill)
 
         _publish_working_tree(folder / "repository")
-        wait_until(lambda: postgres.is_ready() and ports.accepts(at.redis), _SECONDS)
-        server = OneServer(folder, at)
+        wait_until(lambda: postgres.is_ready() and ports.accepts(server_ports.redis), _SECONDS)
+        server = OneServer(folder, server_ports)
         stack.callback(server.stop)
         yield server
 

@@ -18,7 +18,7 @@ from deploy.local import claims
 from deploy.local.errors import DeployError
 from deploy.local.readiness import find_server_problem
 
-# Of Redis's 16 databases. `make stack`, its tests, the benchmarks and the manual use others.
+# Redis has 16 databases. `make stack`, its tests, the benchmarks and the manual use others.
 REDIS_DATABASES = (2, 3, 4, 5, 6, 7, 15, 14)
 MAX_WORKERS = 8
 
@@ -30,7 +30,7 @@ _DATABASE_VARIABLES = {
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_xdist_auto_num_workers() -> int | None:
-    """One more than there are cores, because tests wait. A further one would slow the others."""
+    """Uses one more worker than cores, because tests wait. More workers would slow each other."""
     if "PYTEST_XDIST_AUTO_NUM_WORKERS" in os.environ:  # noqa: TID251 pytest-xdist reads it
         return None
     cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
@@ -84,7 +84,9 @@ def pytest_xdist_setupnodes(specs: Sequence[Any]) -> None:
 
 
 def name_data(worker: int) -> dict[str, str]:
-    """The variables that name the worker's data. The processes that it starts inherit them."""
+    """Returns the variables that name the worker's data. The processes that it starts inherit
+    them.
+    """
     variables = {
         name: url
         for name, url in os.environ.items()  # noqa: TID251 settings.test has set its defaults

@@ -16,20 +16,24 @@ from tests.support.programs import need
 
 @contextmanager
 def run_postgres(*settings: str) -> Iterator[int]:
-    """Its port. A setting has the form `name=value`."""
+    """Runs the server, and yields its port. A setting has the form `name=value`."""
     need("postgres")
     folder = Path(tempfile.mkdtemp(prefix="microblog-postgres-", dir="/var/tmp"))
     folder.chmod(0o755)  # for PostgreSQL's user
-    at = Ports(postgres=ports.find_free())
-    [server] = [one for one in list_servers(folder, clone=folder, at=at) if one.name == "postgres"]
+    server_ports = Ports(postgres=ports.find_free())
+    [server] = [
+        candidate
+        for candidate in list_servers(folder, clone=folder, at=server_ports)
+        if candidate.name == "postgres"
+    ]
     options = [word for setting in settings for word in ("-c", setting)]
-    part = server_part(replace(server, command=lambda: [*server.command(), *options]), folder)
+    component = server_part(replace(server, command=lambda: [*server.command(), *options]), folder)
     try:
-        part.start()
+        component.start()
         wait_until(server.is_ready, seconds=60)
-        yield at.postgres
+        yield server_ports.postgres
     finally:
-        part.end()
+        component.end()
         shutil.rmtree(folder, ignore_errors=True)
 
 

@@ -10,14 +10,14 @@ _IN_FILE = re.compile(r'"(\./[\w-]+\.js)"|@import url\("(.+?)"\)')
 
 
 def load_files(client: httpx.Client, path: str) -> dict[str, httpx.Response]:
-    """The responses for the files that the page names, and for those that they import."""
+    """Returns the responses for the files that the page names, and for those that they import."""
     page = client.get(path, headers={"Accept": "text/html"})
     assert page.status_code == 200, page.text
-    waiting, loaded = set(_IN_PAGE.findall(page.text)), {}
-    while waiting:
-        url = waiting.pop()
-        loaded[url] = client.get(url)
+    pending_urls, responses = set(_IN_PAGE.findall(page.text)), {}
+    while pending_urls:
+        url = pending_urls.pop()
+        responses[url] = client.get(url)
         if re.match(r"/static/(web|admin)\b.*\.(js|css)$", url):
-            names = map("".join, _IN_FILE.findall(loaded[url].text))
-            waiting |= {urljoin(url, name) for name in names} - set(loaded)
-    return loaded
+            names = map("".join, _IN_FILE.findall(responses[url].text))
+            pending_urls |= {urljoin(url, name) for name in names} - set(responses)
+    return responses

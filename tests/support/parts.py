@@ -25,7 +25,7 @@ class Part:
     def __init__(self, name: str, launch: Callable[[], Process | subprocess.Popen[bytes]]) -> None:
         self.name = name
         self._launch = launch
-        self._lock = threading.RLock()  # a part is not restarted while it is being killed
+        self._lock = threading.RLock()  # a component is not restarted while it is being killed
         self._running: Process | subprocess.Popen[bytes] | None = None
         self._ended_at: float | None = None
         self.starts = 0
@@ -48,7 +48,7 @@ class Part:
         return running is not None and running.poll() is None
 
     def restart_after(self, seconds: float) -> None:
-        """Starts the part if it ended at least `seconds` ago. Must be called repeatedly."""
+        """Starts the component if it ended at least `seconds` ago. Must be called repeatedly."""
         with self._lock:
             if self.is_running:
                 return
@@ -98,11 +98,11 @@ def server_part(server: Server, logs: Path) -> Part:
 
 
 class Supervisor:
-    """Restarts ended parts after 0.2 to 1 seconds."""
+    """Restarts ended components after 0.2 to 1 seconds."""
 
-    def __init__(self, parts: list[Part], draw: random.Random) -> None:
-        self._parts = parts
-        self._draw = draw
+    def __init__(self, components: list[Part], rng: random.Random) -> None:
+        self._components = components
+        self._rng = rng
         self._stop = threading.Event()
         self._thread = threading.Thread(target=self._run, daemon=True)
         self._thread.start()
@@ -113,8 +113,8 @@ class Supervisor:
 
     def _run(self) -> None:
         while not self._stop.wait(_POLL_SECONDS):
-            for part in self._parts:
-                part.restart_after(self._draw.uniform(0.2, 1.0))
+            for component in self._components:
+                component.restart_after(self._rng.uniform(0.2, 1.0))
 
 
 def _descendants(pid: int) -> list[int]:

@@ -23,16 +23,16 @@ class Member:
 
 
 async def register(client: httpx.AsyncClient, **fields: str) -> Member:
-    answer = expect(200, await client.post("/users/register", json=RegistrationFactory(**fields)))
-    return Member(answer["user"]["id"], answer["user"]["username"], answer["token"])
+    response = expect(200, await client.post("/users/register", json=RegistrationFactory(**fields)))
+    return Member(response["user"]["id"], response["user"]["username"], response["token"])
 
 
 async def post_tweet(
     client: httpx.AsyncClient, author: Member, content: str = ""
 ) -> dict[str, Any]:
     body = PostFactory(content=content) if content else PostFactory()
-    answer = await client.post("/tweet", json=body, headers=author.headers)
-    tweet: dict[str, Any] = expect(200, answer)["tweet"]
+    response = await client.post("/tweet", json=body, headers=author.headers)
+    tweet: dict[str, Any] = expect(200, response)["tweet"]
     return tweet
 
 
@@ -42,17 +42,19 @@ async def follow(client: httpx.AsyncClient, follower: Member, following: Member)
 
 
 async def search(client: httpx.AsyncClient, reader: Member, words: str) -> list[dict[str, Any]]:
-    answer = await client.get("/search", params={"q": words}, headers=reader.headers)
-    results: list[dict[str, Any]] = expect(200, answer)["results"]
+    response = await client.get("/search", params={"q": words}, headers=reader.headers)
+    results: list[dict[str, Any]] = expect(200, response)["results"]
     return results
 
 
-def expect(status: int, answer: httpx.Response) -> Any:
-    """The response's JSON. Fails with the whole response if its status differs."""
-    assert answer.status_code == status, f"{answer.request.method} {answer.url}: {answer.text}"
-    return answer.json() if answer.content else None
+def expect(status: int, response: httpx.Response) -> Any:
+    """Returns the response's JSON. Fails with the whole response if its status differs."""
+    assert response.status_code == status, (
+        f"{response.request.method} {response.url}: {response.text}"
+    )
+    return response.json() if response.content else None
 
 
 def unique_word() -> str:
-    """A word that no other test's tweets contain."""
+    """Returns a word that no other test's tweets contain."""
     return f"w{secrets.token_hex(6)}"

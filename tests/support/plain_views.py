@@ -14,7 +14,7 @@ from twitter_project.wsgi_handler import Handler
 
 
 def by_drf(view: type[PlainView]) -> type[PlainView]:
-    """The view with DRF's own steps in place of those that `PlainView` replaces."""
+    """Returns the view with DRF's own steps in place of those that `PlainView` replaces."""
     steps = {
         name: getattr(APIView, name)
         for name in vars(PlainView)
@@ -75,12 +75,12 @@ class Served:
         return Answer(started[0], started[1], body)
 
     def check_equal(self, *calls: Call, prefix: str = "plain") -> list[Answer]:
-        """Makes the calls to both views in turn, each time in a process that counted none."""
+        """Makes the calls to both views in turn, resetting the rate limits each time."""
         for _ in range(10):
             started = time.monotonic()
             plain = self._ask_all(prefix, calls)
             drf = self._ask_all("drf", calls)
-            if time.monotonic() - started < 1:  # else seconds in headers may differ
+            if time.monotonic() - started < 1:  # otherwise the seconds in headers may differ
                 break
         assert plain == drf
         return plain

@@ -25,13 +25,13 @@ def read_poll(viewer: Person, tweet_id: int) -> Any:
 
 
 def totals(poll: dict[str, Any]) -> list[int] | None:
-    """None if all are hidden."""
+    """Returns the options' vote counts, or None if all are hidden."""
     numbers = [option["num_votes"] for option in poll["options"]]
     return None if set(numbers) == {None} else numbers
 
 
 def let_expire(tweet_id: int) -> None:
-    """The poll's time comes. No relay has ended it yet."""
+    """Moves the poll's expiry to now, without letting the relay end it."""
     now, poll = timezone.now(), polls.load(Tweet.objects.get(id=tweet_id).poll)
     assert poll
     Tweet.objects.filter(id=tweet_id).update(poll=polls.dump(replace(poll, expires_at=now)))

@@ -26,7 +26,7 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
 
 
 def need(name: str) -> Path:
-    """The program, as `deploy/services/programs.py:find` names it."""
+    """Returns the program, as `deploy/services/programs.py:find` names it."""
     if _is_quick_test.get():
         pytest.fail(f"`make test` does not get {name}: mark this test `system`", pytrace=False)
     return programs.find(name) or _give_up(programs.describe_missing(name))
@@ -43,14 +43,14 @@ def need_commit(commit: str) -> None:
 
 
 def need_default_servers() -> None:
-    """For commands that always use the addresses of `make services`."""
+    """Skips the test unless it runs on the servers of `make services`."""
     for service in SERVICES:
         if service.is_replaced:
             _give_up(f"this test needs the servers of `make services`: unset {service.variable}")
 
 
 def environment_with(*names: str) -> dict[str, str]:
-    """This process's environment, with these programs on PATH, for a shell script."""
+    """Returns this process's environment, with these programs on PATH, for a shell script."""
     environment = dict(os.environ)  # noqa: TID251 the child inherits it
     folders = [str(need(name).parent) for name in names]
     return environment | {"PATH": os.pathsep.join([*folders, environment["PATH"]])}

@@ -32,8 +32,8 @@ class Proxy:
         self._stall_after = self._reply = b""
         self._close_after = b""
         self._counted = b""
-        self.connections = 0  # that it has accepted
-        self.count = 0  # of what `start_counting` named
+        self.connections = 0  # accepted so far
+        self.count = 0  # occurrences of the data given to `start_counting`
         self._loop = asyncio.new_event_loop()
         self._thread = threading.Thread(target=self._loop.run_forever, daemon=True)
         self._thread.start()
@@ -137,7 +137,7 @@ class Proxy:
 
 @contextmanager
 def rabbitmq_proxy() -> Iterator[tuple[str, Proxy]]:
-    """The URL of a proxy to the tests' RabbitMQ."""
+    """Yields the URL of a proxy to the tests' RabbitMQ."""
     url = urlsplit(str(settings.RABBITMQ_URL))
     with closing(Proxy(url.port or 5672, target_host=str(url.hostname))) as proxy:
         address = f"{url.username}:{url.password}@127.0.0.1:{proxy.port}"

@@ -16,7 +16,7 @@ def read_public_data(name: str) -> str:
 
 
 def read_conformance(section: str) -> list[dict[str, Any]]:
-    """A section of twitter-text's conformance tests for extraction: texts and expected entities."""
+    """Returns a section of twitter-text's extraction tests: texts and expected entities."""
     text = read_public_data("twitter-text/extract.yml")
     tests: list[dict[str, Any]] = yaml.safe_load(text)["tests"][section]
     return tests

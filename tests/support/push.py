@@ -37,12 +37,14 @@ class Device:
         self.subscription = {"endpoint": endpoint, "keys": self.keys}
 
     def decrypt(self, request: Received) -> dict[str, Any]:
-        encoding, sent = request.headers["Content-Encoding"], {}
+        encoding, options = request.headers["Content-Encoding"], {}
         if encoding == "aesgcm":
-            sent["salt"] = from_text(request.headers["Encryption"].removeprefix("salt="))
-            sent["dh"] = from_text(request.headers["Crypto-Key"].split(";")[0].removeprefix("dh="))
+            options["salt"] = from_text(request.headers["Encryption"].removeprefix("salt="))
+            options["dh"] = from_text(
+                request.headers["Crypto-Key"].split(";")[0].removeprefix("dh=")
+            )
         payload = http_ece.decrypt(
-            request.body, private_key=self.key, auth_secret=self.secret, version=encoding, **sent
+            request.body, private_key=self.key, auth_secret=self.secret, version=encoding, **options
         )
         return check_numbers(orjson.loads(payload))
 
@@ -68,9 +70,11 @@ class PushService:
         wait_until(lambda: self.sender.run() or self.sender.is_idle)
 
     def read(self, device: Device) -> list[dict[str, Any]]:
-        """The payloads that the device has been sent so far."""
-        own = (one for one in self.site.received if one.path == self.path_of(device))
-        return [device.decrypt(request) for request in own]
+        """Returns the payloads that the device has been sent so far."""
+        requests = (
+            request for request in self.site.received if request.path == self.path_of(device)
+        )
+        return [device.decrypt(request) for request in requests]
 
     def titles(self, device: Device) -> list[str]:
         self.send()

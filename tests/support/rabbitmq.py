@@ -1,4 +1,4 @@
-"""What RabbitMQ's operator does, and frames with which a proxy imitates an alarm."""
+"""Administers RabbitMQ, and defines the frames with which a proxy imitates an alarm."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager

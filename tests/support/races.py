@@ -32,7 +32,7 @@ class _Racers:
         futures = [
             thread.submit(run, job) for thread, job in zip(self._threads, jobs, strict=False)
         ]
-        wait(futures)  # also after a job has failed
+        wait(futures)  # even after a job has failed
         return [future.result() for future in futures]
 
     def close(self) -> None:
@@ -61,5 +61,5 @@ def at_once(jobs: Sequence[Callable[[], Any]]) -> list[Any]:
 
 
 def kinds(outcomes: list[Any]) -> list[str]:
-    """The sorted class names of the outcomes."""
+    """Returns the sorted class names of the outcomes."""
     return sorted(type(outcome).__name__ for outcome in outcomes)

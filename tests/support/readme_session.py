@@ -29,7 +29,7 @@ def run_session(address: str) -> None:
     assert answer(f"{token}\n{follow}")["user"]["username"] == "alice"
 
     def read_feed() -> list[str]:
-        """The username behind each entry: its reposter's, or else its author's."""
+        """Returns the username behind each entry: its reposter's, or else its author's."""
         tweets = answer(f"{token}\n{feed}")["tweets"]
         return [tweet.get("reposted_by", tweet["author"])["username"] for tweet in tweets]
 
@@ -38,15 +38,15 @@ def run_session(address: str) -> None:
 
 
 def answer(script: str) -> Any:
-    """The JSON that the script prints."""
+    """Returns the JSON that the script prints."""
     return json.loads(run(script).stdout)
 
 
 def run(script: str) -> "subprocess.CompletedProcess[str]":
-    done = subprocess.run(
+    result = subprocess.run(
         ["bash", "-eu", "-o", "pipefail", "-c", script],
         env=environment_with("bash", "curl"),
         capture_output=True, text=True, timeout=60, check=False,
     )  # fmt: skip
-    assert done.returncode == 0, done.stderr
-    return done
+    assert result.returncode == 0, result.stderr
+    return result

@@ -37,24 +37,24 @@ def redis_cluster() -> Iterator[RedisClusterServers]:
 
 
 def on_cluster(servers: RedisClusterServers, **environment: str) -> Any:
-    """Settings in which `REDIS_URL` names this cluster."""
+    """Returns settings in which `REDIS_URL` names this cluster."""
     return with_redis(servers.url, **environment)
 
 
 def with_redis(url: str, **environment: str) -> Any:
-    """Settings with this `REDIS_URL`."""
-    found = read_settings({"REDIS_URL": url, **environment})
-    return override_settings(**{name: found[name] for name in _SETTINGS})
+    """Returns settings with this `REDIS_URL`."""
+    values = read_settings({"REDIS_URL": url, **environment})
+    return override_settings(**{name: values[name] for name in _SETTINGS})
 
 
 def node_of(servers: RedisClusterServers, key: str) -> Node:
-    """The node that has the key, as our clients know it."""
+    """Returns the node that has the key, as our clients know it."""
     address = nodes().find(key).address
     return next(node for node in servers.nodes if node.address == address)
 
 
 def owner(cluster: RedisClusterServers, key: str) -> Node:
-    """The master that has the key, as the nodes know it."""
+    """Returns the master that has the key, as the nodes know it."""
     slot = key_slot(key.encode())
     for first, last, (_, port, *_), *_ in cluster.masters()[0].run("CLUSTER SLOTS"):
         if first <= slot <= last:
@@ -85,9 +85,9 @@ class Move:
         self._source.run("CLUSTER SETSLOT", self._slot, "MIGRATING", target.id)
 
     def keys(self) -> list[str]:
-        """Those that have not moved."""
-        found: list[str] = self._source.run("CLUSTER GETKEYSINSLOT", self._slot, "1000")
-        return found
+        """Returns the keys that have not moved yet."""
+        names: list[str] = self._source.run("CLUSTER GETKEYSINSLOT", self._slot, "1000")
+        return names
 
     def take(self, *names: str) -> None:
         """Moves these keys."""
@@ -104,6 +104,6 @@ class Move:
 
 
 def count_errors(servers: RedisClusterServers, code: str) -> int:
-    """How often the nodes have replied this, for example ASK, since they started."""
-    found = (node.run("INFO", "errorstats").get(f"errorstat_{code}") for node in servers.nodes)
-    return sum(int(one["count"]) for one in found if one)
+    """Returns how often the nodes have replied this, for example ASK, since they started."""
+    statistics = (node.run("INFO", "errorstats").get(f"errorstat_{code}") for node in servers.nodes)
+    return sum(int(entry["count"]) for entry in statistics if entry)

@@ -8,7 +8,7 @@ import pytest
 from deploy.results import Results
 from tests.support.selection import LEFT_OUT, NEED_SERVERS
 
-# Of each output and log of a failed test. With -v, a report has all lines.
+# Reports keep this many lines of each output and log of a failed test. With -v, they keep all.
 LAST_LINES = 30
 _MESSAGE_CHARACTERS = 160
 

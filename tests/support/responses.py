@@ -15,7 +15,9 @@ from messaging.models import OutboxEvent
 
 
 def assert_refused(response: Any, status: int, *fields: str) -> None:
-    """The response is an error envelope with this status that names exactly these fields."""
+    """Asserts that the response is an error envelope with this status that names exactly these
+    fields.
+    """
     assert response.status_code == status, response.content
     body = response.json()
     assert set(body) == {"error"}
@@ -24,7 +26,7 @@ def assert_refused(response: Any, status: int, *fields: str) -> None:
 
 
 def assert_shaped(value: Any, shape: Any) -> None:
-    """The value has every required field of the serializer and no unknown one, at every depth."""
+    """Asserts recursively that the value has all required fields and no unknown fields."""
     if isinstance(shape, serializers.ListSerializer):
         may_be_empty = isinstance(shape.child, ProfileFieldSerializer | AttachmentSerializer)
         assert value or may_be_empty, "an empty list proves nothing"
@@ -42,6 +44,6 @@ def assert_shaped(value: Any, shape: Any) -> None:
 
 
 def published() -> list[str]:
-    """The routing keys of all events in the outbox, oldest first."""
+    """Returns the routing keys of all events in the outbox, oldest first."""
     events = [row for using in aliases() for row in OutboxEvent.objects.using(using).all()]
     return [event.routing_key for event in sorted(events, key=lambda event: event.id)]

@@ -13,7 +13,7 @@ from search.index import Document, Found, Position, index, this_hour
 from search.query import parse
 
 INDEX: str = settings.ELASTICSEARCH_INDEX
-INDICES = f"{INDEX},{INDEX}-*"  # also those of rebuilds
+INDICES = f"{INDEX},{INDEX}-*"  # includes the indexes of rebuilds
 _NODE = "index.routing.allocation.require._name"  # the node on which a shard must start
 
 # Writes entries so that searches find them.
@@ -28,7 +28,7 @@ def document(
     age: timedelta = timedelta(),
     **fields: Any,
 ) -> Document:
-    """A tweet. Of two with the same age, the one with the higher number has the higher id."""
+    """Returns a tweet's document. At the same age, a higher number gives a higher id."""
     at = timezone.now() - age
     return Document(
         id=tweet_id(number, at), user_id=user_id, content=content, created_at=at, **fields
@@ -40,7 +40,7 @@ def tweet_id(number: int, at: datetime | None = None) -> int:
 
 
 def find(text: str, *, limit: int = 10, **position: Any) -> Found:
-    """The page that starts at the position: by default the first page, fresh at this hour."""
+    """Returns the page at the position: by default the first page, as of this hour."""
     start = Position(**{"hour": this_hour(), **position})
     return index().search(parse(text), position=start, limit=limit)
 

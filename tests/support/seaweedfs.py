@@ -63,7 +63,7 @@ def variables(port: int, bucket: str, key: str = ADMIN) -> dict[str, str]:
 
 
 def connect(port: int) -> Any:
-    """A client with every permission."""
+    """Returns a client with every permission."""
     import boto3
 
     return boto3.client(

@@ -43,21 +43,21 @@ def pytest_itemcollected(item: pytest.Item) -> None:
 @pytest.hookimpl(trylast=True)  # after -k and -m, so that the report counts only what they select
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     reasons = _list_reasons(config)
-    kept, left_out, counts = [], [], Counter[str]()
+    selected_items, deselected_items, counts = [], [], Counter[str]()
     for item in items:
         reason = next((reasons[mark] for mark in reasons if item.get_closest_marker(mark)), None)
         if reason is None:
-            kept.append(item)
+            selected_items.append(item)
         else:
-            left_out.append(item)
+            deselected_items.append(item)
             counts[reason] += 1
-    items[:] = kept
-    config.hook.pytest_deselected(items=left_out)
+    items[:] = selected_items
+    config.hook.pytest_deselected(items=deselected_items)
     config.stash[LEFT_OUT] = getattr(config, "workeroutput", {})["left_out"] = dict(counts)
 
 
 def _list_reasons(config: pytest.Config) -> dict[str, str]:
-    """The markers of the tests to leave out, each with what its tests need."""
+    """Returns the markers of the tests to leave out, each with what its tests need."""
     reasons = {}
     if not config.getoption("--api"):
         reasons["api"] = "minutes (--ds settings.test --api)"
@@ -73,7 +73,7 @@ def _list_reasons(config: pytest.Config) -> dict[str, str]:
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_testnodedown(node: Any) -> None:
-    """Every worker of pytest-xdist leaves out the same tests. One that crashed reports nothing."""
+    """Every worker of pytest-xdist leaves out the same tests. A crashed worker reports nothing."""
     if counts := getattr(node, "workeroutput", {}).get("left_out"):
         node.config.stash[LEFT_OUT] = counts
 

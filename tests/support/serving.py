@@ -1,4 +1,4 @@
-"""A server in one process on embedded parts, like that of `make run`."""
+"""A server in one process on embedded backends, like that of `make run`."""
 
 import shutil
 from dataclasses import dataclass
@@ -10,7 +10,7 @@ from deploy.local.probes import answers
 from deploy.local.processes import Process
 from deploy.local.readiness import monitor_address
 
-# Embedded parts, whatever the tests use.
+# Embedded backends, whatever the tests use.
 EMBEDDED = {
     "DJANGO_SETTINGS_MODULE": "twitter_project.settings.dev",
     **dict.fromkeys(["DATABASE_URL", "REDIS_URL", "RABBITMQ_URL", "ELASTICSEARCH_URL"], ""),
@@ -45,7 +45,7 @@ class Server:
         self.process.wait_until(lambda: answers(f"{self.address}/health"))
 
     def __enter__(self) -> Self:
-        """Waits until it answers. It is stopped at the end of the block."""
+        """Waits until the server responds. It is stopped at the end of the block."""
         try:
             self.wait_until_it_answers()
         except BaseException:
@@ -67,7 +67,7 @@ def start(
     copy_of: Path | None = None,
     **environment: str,
 ) -> Server:
-    """`manage.py <command>`, by default on a free port, with data and log in `folder`.
+    """Starts `manage.py <command>`, by default on a free port, with data and log in `folder`.
 
     `copy_of` is a data folder to begin with, such as the fixture `demo_data`.
     """
@@ -82,7 +82,7 @@ def start(
 
 
 def use_wsgi(folder: Path) -> dict[str, str]:
-    """Variables that put an app with another `serve` before the project's."""
+    """Returns variables that put an app with another `serve` before the project's."""
     commands = folder / "on_wsgi/management/commands"
     commands.mkdir(parents=True)
     (commands / "serve.py").write_text(_ON_WSGI)

@@ -25,12 +25,12 @@ def log_out(api: APIClient, token: str) -> Any:
 
 
 def hello(token: str) -> Any:
-    """The answer to a call that requires an access token."""
+    """Returns the response to a call that requires an access token."""
     return APIClient().get("/hello", HTTP_AUTHORIZATION=f"Bearer {token}")
 
 
-def claims(user: User, **changed: Any) -> dict[str, Any]:
-    """The claims of an access token from before tokens carried a family."""
+def claims(user: User, **overrides: Any) -> dict[str, Any]:
+    """Returns the claims of an access token from before tokens carried a family."""
     now = timezone.now()
     return {
         "token_type": "access",
@@ -40,9 +40,9 @@ def claims(user: User, **changed: Any) -> dict[str, Any]:
         "jti": "a",
         "iat": now,
         "exp": now + timedelta(minutes=1),
-    } | changed
+    } | overrides
 
 
 def sign(payload: dict[str, Any]) -> str:
-    """A token with these claims, signed with the key of accounts."""
+    """Returns a token with these claims, signed with the key of accounts."""
     return jwt.encode(payload, settings.SIMPLE_JWT["SIGNING_KEY"], algorithm="EdDSA")

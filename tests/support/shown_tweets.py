@@ -10,7 +10,7 @@ WHEN = datetime(2026, 11, 20, 9, 30, tzinfo=UTC)
 
 
 def shown_tweet(*, mentioned: Collection[int] = (), **changes: Any) -> Tweet:
-    """A tweet by user 1, as a viewer who likes it sees it."""
+    """Returns a tweet by user 1, as a viewer who likes it sees it."""
     mentions = tuple(Mention(user_id=id, username=f"u{id}", start=0, end=2) for id in mentioned)
     values: dict[str, Any] = {
         "id": 10, "user_id": 1, "content": "hello", "parent_id": None, "parent_deleted": False,

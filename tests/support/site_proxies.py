@@ -35,7 +35,7 @@ http {{
 
 
 def describe_installation(domain: str = "example.com", port: int = 8000) -> Installation:
-    """As docs/operations/one-server.md makes it."""
+    """Returns the installation that docs/operations/one-server.md creates."""
     home = Path("/srv/microblog")
     return Installation(
         user="microblog",

@@ -33,7 +33,7 @@ class AppClient:
         self.client = Client(headers={"Authorization": f"Bearer {token}"} if token else {})
 
     def ask(self, method: str, path: str, **params: Any) -> Any:
-        """The response, whatever its status."""
+        """Returns the response, whatever its status."""
         url = path if path.startswith(("/", "http")) else f"/api/v1/{path}"
         if method == "GET":
             query = {name + "[]" * isinstance(value, list): value for name, value in params.items()}
@@ -67,22 +67,22 @@ class AppClient:
 
 
 def register_app(**params: Any) -> dict[str, Any]:
-    usual = {"client_name": "Chirper", "redirect_uris": REDIRECT_URI, "scopes": EVERYTHING}
-    return AppClient().post("apps", **usual | params)
+    defaults = {"client_name": "Chirper", "redirect_uris": REDIRECT_URI, "scopes": EVERYTHING}
+    return AppClient().post("apps", **defaults | params)
 
 
 def authorize_url(app: dict[str, Any], **params: str) -> str:
-    usual = {
+    defaults = {
         "response_type": "code",
         "client_id": app["client_id"],
         "redirect_uri": app["redirect_uris"][0],
         "scope": " ".join(app["scopes"]),
     }
-    return f"/oauth/authorize?{urlencode(usual | params)}"
+    return f"/oauth/authorize?{urlencode(defaults | params)}"
 
 
 def app_of(user: User | None, scope: str = EVERYTHING) -> AppClient:
-    """An app that the user has allowed. Without a user, it has a token of its own."""
+    """Returns an app that the user has allowed. Without a user, it has a token of its own."""
     app: App = services.register_app(
         name="Chirper", website="", redirect_uris=[REDIRECT_URI], scope=scope
     )[0]
@@ -117,29 +117,29 @@ def check_numbers(value: Any) -> Any:
 
 def find_problem(value: Any, kind: Any, where: str) -> str | None:
     origin, arguments = get_origin(kind), get_args(kind)
-    wrong = f"{where}: {value!r} is no {kind}"
+    mismatch = f"{where}: {value!r} is no {kind}"
     if origin in (Union, UnionType):
         problems = [find_problem(value, option, where) for option in arguments]
         return None if None in problems else problems[0]
     if origin is Literal:
-        return None if value in arguments else wrong
+        return None if value in arguments else mismatch
     if is_typeddict(kind):
-        return _find_in_object(value, kind, where) if isinstance(value, dict) else wrong
+        return _find_in_object(value, kind, where) if isinstance(value, dict) else mismatch
     if origin in (list, dict):
         if not isinstance(value, origin):
-            return wrong
+            return mismatch
         items = value.values() if origin is dict else value
         return next(
             filter(None, (find_problem(item, arguments[-1], f"{where}[]") for item in items)), None
         )
     allowed = {float: (int, float), None: (NoneType,)}.get(kind, (kind,))
-    return None if type(value) in allowed else wrong
+    return None if type(value) in allowed else mismatch
 
 
 def _find_in_object(value: dict[str, Any], kind: Any, where: str) -> str | None:
     hints = _get_hints(kind)
-    if odd := (kind.__required_keys__ - value.keys()) | (value.keys() - hints.keys()):
-        return f"{where}: {kind.__name__} lacks or has too many of {sorted(odd)}"
+    if wrong_keys := (kind.__required_keys__ - value.keys()) | (value.keys() - hints.keys()):
+        return f"{where}: {kind.__name__} lacks or has too many of {sorted(wrong_keys)}"
     for name, item in value.items():
         if problem := find_problem(item, hints[name], f"{where}.{name}"):
             return problem

@@ -32,12 +32,12 @@ class Person:
         self.client.credentials(HTTP_AUTHORIZATION=f"Bearer {tokens.issue(user).token}")
 
     def post(self, content: str = "hello", **options: Any) -> int:
-        answer = self.client.post("/tweet", {"content": content, **options})
-        return int(self._ok(answer)["tweet"]["id"])
+        response = self.client.post("/tweet", {"content": content, **options})
+        return int(self._ok(response)["tweet"]["id"])
 
     def reply(self, tweet_id: int, content: str = "so it is", **options: Any) -> int:
-        answer = self.client.post(f"/tweet/{tweet_id}/reply", {"content": content, **options})
-        return int(self._ok(answer)["tweet"]["id"])
+        response = self.client.post(f"/tweet/{tweet_id}/reply", {"content": content, **options})
+        return int(self._ok(response)["tweet"]["id"])
 
     def edit(self, tweet_id: int, content: str, **options: Any) -> None:
         self._ok(self.client.patch(f"/tweet/{tweet_id}", {"content": content, **options}))
@@ -65,8 +65,8 @@ class Person:
 
     def mute_word(self, phrase: str, **fields: Any) -> str:
         """Returns the filter's path."""
-        answer = self.client.post("/users/me/filters", {"phrase": phrase, **fields})
-        return f"/users/me/filters/{self._ok(answer)['filter']['id']}"
+        response = self.client.post("/users/me/filters", {"phrase": phrase, **fields})
+        return f"/users/me/filters/{self._ok(response)['filter']['id']}"
 
     def make_list(self, *members: User, name: str = "Friends") -> int:
         list_id = self._ok(self.client.post("/users/me/lists", {"name": name}))["list"]["id"]
@@ -88,15 +88,15 @@ class Person:
         return page
 
     def feed_ids(self, **query: Any) -> list[int]:
-        """The tweets of one page."""
+        """Returns the tweets of one page."""
         return [int(tweet["id"]) for tweet in self.feed(**query)["tweets"]]
 
     def feed_entries(self, limit: int = 3) -> list[int]:
-        """The entries of the whole feed."""
+        """Returns the entries of the whole feed."""
         return [int(tweet.get("entry_id", tweet["id"])) for tweet in self.feed_tweets(limit)]
 
     def feed_tweets(self, limit: int) -> list[dict[str, Any]]:
-        """The tweets of the whole feed, by cursor to the end."""
+        """Returns the tweets of the whole feed, by cursor to the end."""
         tweets: list[dict[str, Any]] = []
         page = self.feed(limit=limit, cursor=str(MAX_ID))
         while True:
@@ -111,7 +111,7 @@ class Person:
 
 
 def pending() -> list[Delivery]:
-    """The unpublished events, oldest first. Marks them as published."""
+    """Returns the unpublished events, oldest first. Marks them as published."""
     rows: list[OutboxEvent] = []
     for using in aliases():
         waiting = OutboxEvent.objects.using(using).pending()
@@ -147,7 +147,7 @@ def deliver_all() -> None:
 
 
 def expected_entries(user_id: int) -> list[int]:
-    """The entries that a user's feed shows according to the tables, newest first."""
+    """Returns the entries that a user's feed shows according to the tables, newest first."""
     active = set(User.objects.filter(suspended_at=None).values_list("id", flat=True))
     follows = Follow.objects.filter(follower_id=user_id).values_list("following_id", flat=True)
     followed = {user_id, *active.intersection(follows)}
@@ -155,8 +155,8 @@ def expected_entries(user_id: int) -> list[int]:
     hidden = _blocked_or_muted(user_id)
     rows = Tweet.objects.in_bulk()
 
-    def is_brought(entry: Tweet) -> bool:
-        """Whether the user follows the author, the reposter or a hashtag of the entry."""
+    def is_followed(entry: Tweet) -> bool:
+        """Returns whether the user follows the author, the reposter or a hashtag of the entry."""
         words = entry.content.split() if entry.visibility == PUBLIC else []
         return entry.user_id in followed or any(f"#{tag}" in words for tag in tags)
 
@@ -175,12 +175,12 @@ def expected_entries(user_id: int) -> list[int]:
         )
 
     return sorted(
-        (id for id, row in rows.items() if is_brought(row) and is_shown(row)), reverse=True
+        (id for id, row in rows.items() if is_followed(row) and is_shown(row)), reverse=True
     )
 
 
 def _blocked_or_muted(user_id: int) -> set[int]:
-    """The users whom the user blocks or mutes, and those who block the user."""
+    """Returns the users whom the user blocks or mutes, and those who block the user."""
     return {
         *Block.objects.filter(user_id=user_id).values_list("target_id", flat=True),
         *Block.objects.filter(target_id=user_id).values_list("user_id", flat=True),

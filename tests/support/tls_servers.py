@@ -32,14 +32,14 @@ class Servers:
     other_authority: str
 
     def urls(self, *, host: str = "127.0.0.1", authority: str = "") -> dict[str, str]:
-        """The environment's URLs; with `authority`, as a parameter where the client has one."""
-        at = {name: f"{host}:{port}" for name, port in self.ports.items()}
+        """Returns the environment's URLs. They name `authority` where the client supports that."""
+        addresses = {name: f"{host}:{port}" for name, port in self.ports.items()}
         user, redis = f"{USER}:{PASSWORD}", f"rediss://:{quote(REDIS_PASSWORD, safe='')}"
         urls = {
-            "DATABASE_URL": f"postgres://{user}@{at['postgres']}/{DATABASE}",
-            "REDIS_URL": f"{redis}@{at['redis']}/0",
-            "RABBITMQ_URL": f"amqps://{user}@{at['rabbitmq']}/%2F",
-            "ELASTICSEARCH_URL": f"https://{user}@{at['elasticsearch']}",
+            "DATABASE_URL": f"postgres://{user}@{addresses['postgres']}/{DATABASE}",
+            "REDIS_URL": f"{redis}@{addresses['redis']}/0",
+            "RABBITMQ_URL": f"amqps://{user}@{addresses['rabbitmq']}/%2F",
+            "ELASTICSEARCH_URL": f"https://{user}@{addresses['elasticsearch']}",
         }
         if authority:
             for name, parameters in {
@@ -63,18 +63,20 @@ def serving() -> Iterator[Servers]:
         authority = Authority(folder)
         certificate, key = authority.issue("server", is_for_localhost=False)
 
-        at = Ports(postgres=ports.find_free(), redis=ports.find_free())
-        own = {server.name: server for server in list_servers(folder, clone=folder, at=at)}
+        server_ports = Ports(postgres=ports.find_free(), redis=ports.find_free())
+        servers = {
+            server.name: server for server in list_servers(folder, clone=folder, at=server_ports)
+        }
         for server in (
-            _postgres(own["postgres"], certificate, key),
-            _redis(own["redis"], certificate, key),
+            _postgres(servers["postgres"], certificate, key),
+            _redis(servers["redis"], certificate, key),
         ):
-            part = server_part(server, folder / "log")
-            stack.callback(part.end)
-            part.start()
+            component = server_part(server, folder / "log")
+            stack.callback(component.end)
+            component.start()
         context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
         context.load_cert_chain(certificate, key)
-        tls_ports = {"postgres": at.postgres, "redis": at.redis}
+        tls_ports = {"postgres": server_ports.postgres, "redis": server_ports.redis}
         for name, url in {
             "rabbitmq": settings.RABBITMQ_URL,
             "elasticsearch": settings.ELASTICSEARCH_URL,
@@ -82,21 +84,21 @@ def serving() -> Iterator[Servers]:
             proxy = Proxy(urlsplit(str(url)).port or 0, context=context)
             stack.callback(proxy.close)
             tls_ports[name] = proxy.port
-        wait_until(own["postgres"].is_ready)
-        wait_until(lambda: ports.accepts(at.redis))
+        wait_until(servers["postgres"].is_ready)
+        wait_until(lambda: ports.accepts(server_ports.redis))
         yield Servers(tls_ports, authority.file, Authority(folder, "other").file)
 
 
 def _postgres(server: Server, certificate: str, key: str) -> Server:
-    kept = server.folder / "server.key"
+    key_copy = server.folder / "server.key"
 
     def prepare() -> None:
         server.prepare()
-        shutil.copy(key, kept)
-        shutil.chown(kept, server.user or -1)
-        kept.chmod(0o600)
+        shutil.copy(key, key_copy)
+        shutil.chown(key_copy, server.user or -1)
+        key_copy.chmod(0o600)
 
-    options = {"ssl": "on", "ssl_cert_file": certificate, "ssl_key_file": str(kept)}
+    options = {"ssl": "on", "ssl_cert_file": certificate, "ssl_key_file": str(key_copy)}
     words = [word for name, value in options.items() for word in ("-c", f"{name}={value}")]
     return replace(server, prepare=prepare, command=lambda: [*server.command(), *words])
 

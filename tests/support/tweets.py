@@ -18,7 +18,7 @@ def tick() -> None:
 
 
 def write(author: User, content: str = "hello", **fields: Any) -> Tweet:
-    """A tweet newer than all written before, and older than all written after."""
+    """Creates a tweet newer than all written before, and older than all written after."""
     tick()
     tweet: Tweet = TweetFactory.create(user_id=author.id, content=content, **fields)
     tick()
@@ -26,7 +26,7 @@ def write(author: User, content: str = "hello", **fields: Any) -> Tweet:
 
 
 def edit_under_block(tweet_id: int, content: str) -> None:
-    """Writes the rows as the versions did that allowed it."""
+    """Edits a message despite a block, as earlier releases allowed."""
     row = Tweet.objects.get(id=tweet_id)
     TweetVersion.objects.create(
         tweet_id=row.id,

@@ -13,17 +13,17 @@ AFTER_FILE = b"\r\n--part--\r\n"
 
 @cache
 def noise(side: int = 512) -> bytes:
-    """A PNG. By default it is larger than other bodies may be, and than the proxy's buffer."""
+    """Returns a PNG. By default it exceeds the usual body limit and the proxy's buffer."""
     file = BytesIO()
     Image.effect_noise((side, side), 80).save(file, "PNG")
     return file.getvalue()
 
 
-def begin_upload(address: str, path: str, headers: dict[str, str], length: int) -> socket.socket:
-    """A client that has sent its headers, and asked whether it may send the body."""
-    client = socket.create_connection(("127.0.0.1", int(address.rpartition(":")[2])), timeout=30)
-    own = {"Host": "localhost", "Content-Type": CONTENT_TYPE, "Expect": "100-continue"}
-    lines = "".join(f"{name}: {value}\r\n" for name, value in (own | headers).items())
+def begin_upload(base_url: str, path: str, headers: dict[str, str], length: int) -> socket.socket:
+    """Returns a client that has sent its headers, and asked whether it may send the body."""
+    client = socket.create_connection(("127.0.0.1", int(base_url.rpartition(":")[2])), timeout=30)
+    defaults = {"Host": "localhost", "Content-Type": CONTENT_TYPE, "Expect": "100-continue"}
+    lines = "".join(f"{name}: {value}\r\n" for name, value in (defaults | headers).items())
     client.sendall(f"POST {path} HTTP/1.1\r\n{lines}Content-Length: {length}\r\n\r\n".encode())
     return client
 

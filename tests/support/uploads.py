@@ -18,7 +18,7 @@ from media.services import claims, pruning
 
 
 def tiny_image(*colours: str) -> bytes:
-    """A JPEG, or with several colours an animated GIF."""
+    """Returns a JPEG, or with several colours an animated GIF."""
     first, *rest = (Image.new("RGB", (48, 32), colour) for colour in colours or ["teal"])
     content = BytesIO()
     if rest:
@@ -36,7 +36,7 @@ def send_file(client: APIClient, content: bytes | None = None, key: str = "", **
 
 
 def make_picture(user_id: int, **values: Any) -> Media:
-    """An unused image that is ready."""
+    """Creates an unused image that is ready."""
     id, content = new_id(), tiny_image()
     return Media.objects.create(
         id=id,
@@ -52,14 +52,14 @@ def make_picture(user_id: int, **values: Any) -> Media:
     )
 
 
-def post_picture(client: APIClient, picture: Media, **fields: str) -> dict[str, Any]:
-    answer = client.post("/tweet", {"content": "look", "media_ids": [str(picture.id)], **fields})
-    assert answer.status_code == 200, answer.content
-    return answer.json()["tweet"]
+def post_picture(client: APIClient, image: Media, **fields: str) -> dict[str, Any]:
+    response = client.post("/tweet", {"content": "look", "media_ids": [str(image.id)], **fields})
+    assert response.status_code == 200, response.content
+    return response.json()["tweet"]
 
 
 def loads(url: str) -> bool:
-    """Whether the address gives anybody a file."""
+    """Returns whether an anonymous client can load the file at this URL."""
     status = APIClient().head(url).status_code
     assert status in (200, 404)
     return status == 200

@@ -11,7 +11,7 @@ class Message:
     mentions: frozenset[int]  # empty if the recipients are stored
     stored: frozenset[int] | None = None
     parent_author: int | None = None
-    inherits: bool = False  # the stored recipients are those of the part above
+    inherits: bool = False  # the stored recipients are those of the post above
     earlier: list[tuple[str, frozenset[int]]] = field(default_factory=list)  # with their members
 
     @property
@@ -31,8 +31,8 @@ class World:
     selective: set[int] = field(default_factory=set)
     gone: set[int] = field(default_factory=set)  # suspended or deleted
 
-    def is_blocked(self, one: int, other: int) -> bool:
-        return bool({(one, other), (other, one)} & self.blocks)
+    def is_blocked(self, user: int, other: int) -> bool:
+        return bool({(user, other), (other, user)} & self.blocks)
 
     def may_read(self, viewer: int, message: Message) -> bool:
         return viewer in message.members and message.author not in self.gone
@@ -47,7 +47,11 @@ class World:
         """`known` are the members before an edit."""
         if message.parent_author not in {None, *message.members}:
             return False
-        writers = {one.author for one in self.messages.values() if one.members == message.members}
+        writers = {
+            sent_message.author
+            for sent_message in self.messages.values()
+            if sent_message.members == message.members
+        }
         others = set() if message.members == known else message.members - {message.author}
         strangers = {x for x in others - writers if (x, message.author) not in self.follows}
         added = others - known

@@ -1,4 +1,4 @@
-"""The expected answer to each role, for every route and method, and every RPC.
+"""The expected response to each role, for every route and method, and every RPC.
 
 The objects in the routes are the owner's: a tweet by the owner, a follow of a user that the owner
 follows. `nobody` has no token, `other` is a signed-in user without a relation to the objects,
@@ -9,7 +9,7 @@ fail for a route, method or RPC without a row, and for a row without its subject
 ROLES = ("nobody", "owner", "other", "suspended", "staff")
 
 # With a bearer token, which gives staff no extra rights. This server can't keep connections of live
-# updates open, so it answers 503 to those who may connect.
+# updates open, so users who may connect get a 503.
 API = """
                                                             nobody  owner  other  suspended  staff
 GET     /docs                                               200     200    200    200        200

@@ -1,6 +1,6 @@
-"""The expected answers of each permission rule. The tests fail for a rule without its rows."""
+"""The expected results of each permission rule. The tests fail for a rule without its rows."""
 
-# Each rule's answer to facts: `allowed`, or the code of its error.
+# Each rule's result for the given facts: `allowed`, or the code of its error.
 RULES = """
 accounts.register            registration=open                        allowed
 accounts.register            registration=approval                    allowed

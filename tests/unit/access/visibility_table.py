@@ -3,8 +3,9 @@
 The first line names the ways in which the viewer and the tweet's author may stand to each other.
 Each line of cells applies to the routes below it. A cell has a sign for each visibility: (p)ublic,
 (u)nlisted, (f)ollowers, (m)entioned. The letter is a tweet that is shown, or an action that is
-done; `!` an action that is forbidden; `-` a tweet that the answer does not tell from one that does
-not exist; `.` a tweet of which the answer tells at most the id, because the viewer marked it.
+done; `!` an action that is forbidden; `-` a tweet that the response does not tell from one that
+does not exist; `.` a tweet of which the response tells at most the id, because the viewer marked
+it.
 
 - follower: the viewer follows the author. requested: the viewer has only asked to.
 - mentioned: the tweet mentions the viewer, who does not follow the author.
@@ -12,7 +13,7 @@ not exist; `.` a tweet of which the answer tells at most the id, because the vie
   `suspended`, the viewer also follows the author, and the tweet mentions the viewer.
 - anonymous: the viewer has no token.
 
-The text after a route's colon names the part of the answer that shows the tweet, or its role.
+The text after a route's colon names the part of the response that shows the tweet, or its role.
 The tests fail for a route or RPC without a row.
 """
 
@@ -120,7 +121,7 @@ pufm !!!-     !!--      !!--     !!!!      !!!!  !!!!   ----    ----     ----   
     DELETE /tweet/<tweet_id>/link-preview
     POST   /tweet/<tweet_id>/pin
 
-# RPCs answer services with facts, to which these apply the rule.
+# RPCs return facts, and the calling service applies the rule.
 pufm pufm     pufm      pufm     pufm      pufm  pufm   pufm    pufm     pufm      pufm
     tweet_service.Tweet/GetTweets
     tweet_service.Tweet/GetTweetsByMedia
@@ -137,7 +138,7 @@ yes  yes      yes       yes      yes       yes   yes    no      no       no     
 
 
 def read_table() -> dict[str, dict[str, str]]:
-    """By route, the cell of each relation."""
+    """Returns each route's cells, by relation."""
     relations, *lines = (line for line in TABLE.splitlines() if line[:1] not in ("", "#"))
     table, cells = {}, ""
     for line in lines:

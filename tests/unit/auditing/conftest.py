@@ -44,9 +44,9 @@ def audit(db: None, capsys: pytest.CaptureFixture[str]) -> Audit:
         with pytest.raises(CommandError, match="differences: run again with --repair") as raised:
             call_command("audit", wait=0, **options)
         assert raised.value.returncode == 1
-        found = differences(capsys)
+        lines = differences(capsys)
         call_command("audit", wait=0, repair=True, allow_mass_deletion=True, **options)
-        assert differences(capsys) == found
-        return found
+        assert differences(capsys) == lines
+        return lines
 
     return audit

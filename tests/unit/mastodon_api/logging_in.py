@@ -22,9 +22,9 @@ def allow(browser: Client, app: dict[str, Any], **params: str) -> str:
 
 
 def ask_for_token(app: dict[str, Any], **params: str) -> Any:
-    usual = {name: app[name] for name in ("client_id", "client_secret")}
-    usual |= {"grant_type": "authorization_code", "redirect_uri": app["redirect_uris"][0]}
-    return AppClient().ask("POST", "/oauth/token", **usual | params)
+    defaults = {name: app[name] for name in ("client_id", "client_secret")}
+    defaults |= {"grant_type": "authorization_code", "redirect_uri": app["redirect_uris"][0]}
+    return AppClient().ask("POST", "/oauth/token", **defaults | params)
 
 
 def works(app: AppClient) -> bool:

@@ -21,9 +21,9 @@ from tests.unit.mastodon_api.conftest import picture, upload
 
 # By a row's text, such as `GET /api/v1/lists/<id>`.
 ENDPOINTS: dict[str, Endpoint] = {
-    f"{method} {re.sub(r'<[a-z]+:', '<', path)}": found
+    f"{method} {re.sub(r'<[a-z]+:', '<', path)}": endpoint
     for path, methods in DECLARED.items()
-    for method, found in methods.items()
+    for method, endpoint in methods.items()
 }
 POLL = {"options": ["a", "b"], "expires_in": 3600}
 
@@ -33,8 +33,8 @@ class Scenario:
         self.owner: User = UserFactory.create(username="owner")
         self.other: User = UserFactory.create(username="other")
         friend = FollowFactory.create(follower=self.owner, following__username="friend").following
-        asker = UserFactory.create(username="asker")
-        FollowRequest.objects.create(id=new_id(), user=asker, target=self.owner)
+        requester = UserFactory.create(username="asker")
+        FollowRequest.objects.create(id=new_id(), user=requester, target=self.owner)
 
         self.app = app = app_of(self.owner)
         status_id = app.post("statuses", status="Tea? #snow", poll=POLL)["id"]
@@ -45,7 +45,7 @@ class Scenario:
         # By the word before `<id>` or `<key>`.
         self.ids: dict[str, str] = {
             **dict.fromkeys(("accounts", "suggestions"), str(friend.id)),
-            "follow_requests": str(asker.id),
+            "follow_requests": str(requester.id),
             "statuses": status_id,
             "polls": status_id,
             "scheduled_statuses": app.post("statuses", status="Hi", scheduled_at=later(days=1))[
@@ -83,7 +83,7 @@ class Scenario:
 
     @cached_property
     def _params(self) -> dict[str, dict[str, Any]]:
-        """By a row's text without its beginning and its placeholders."""
+        """The parameters, by a row's text without its beginning and its placeholders."""
         friend_id, client = self.ids["accounts"], ("client_id", "client_secret")
         return {
             "POST apps": {"client_name": "Chirper", "redirect_uris": REDIRECT_URI},

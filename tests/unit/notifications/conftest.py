@@ -21,8 +21,8 @@ def as_alice(sign_in: SignIn, alice: User) -> APIClient:
 
 @pytest.fixture
 def tweet(alice: User) -> Tweet:
-    made: Tweet = TweetFactory.create(user_id=alice.id)
-    return made
+    row: Tweet = TweetFactory.create(user_id=alice.id)
+    return row
 
 
 @pytest.fixture
@@ -32,10 +32,10 @@ def notified(drain: Drain, sign_in: SignIn) -> Notified:
     def read(user: User, **query: Any) -> list[str]:
         drain()
         client = sign_in(user)
-        shown = client.get("/users/me/notifications", query).json()["notifications"]
+        notifications = client.get("/users/me/notifications", query).json()["notifications"]
         unread = client.get("/users/me/notifications/unread").json()["unread"]
         if not query:
-            assert unread == sum(not one["read"] for one in shown)
-        return [f"{one['kind']} by {one['actors'][0]['username']}" for one in shown]
+            assert unread == sum(not item["read"] for item in notifications)
+        return [f"{item['kind']} by {item['actors'][0]['username']}" for item in notifications]
 
     return read

@@ -28,19 +28,19 @@ def stored() -> set[Shown]:
 
 
 def implied() -> set[Shown]:
-    """Without those that their recipient may not see, or muted."""
+    """Returns the expected notifications, except those that are hidden or muted."""
     active = set(User.objects.filter(suspended_at=None).values_list("id", flat=True))
-    known = set(User.objects.values_list("id", flat=True))
+    user_ids = set(User.objects.values_list("id", flat=True))
     blocks = set(Block.objects.values_list("user_id", "target_id"))
     mutes = set(Mute.objects.filter(hides_notifications=True).values_list("user_id", "target_id"))
-    hidden = blocks | {(other, one) for one, other in blocks} | mutes
+    hidden = blocks | {(other, blocker) for blocker, other in blocks} | mutes
     return {
-        one
-        for one in (*_posts(), *_reactions(), *_edits(), *_follows())
-        if one.recipient != one.actor
-        and one.recipient in known
-        and one.actor in active
-        and (one.recipient, one.actor) not in hidden
+        key
+        for key in (*_posts(), *_reactions(), *_edits(), *_follows())
+        if key.recipient != key.actor
+        and key.recipient in user_ids
+        and key.actor in active
+        and (key.recipient, key.actor) not in hidden
     }
 
 
@@ -74,7 +74,9 @@ def _reactions() -> Iterator[Shown]:
 
 
 def _edits() -> Iterator[Shown]:
-    """For users who had reacted to the tweet before an edit that does not newly mention them."""
+    """Yields notifications for users who had reacted to the tweet before an edit that does not
+    newly mention them.
+    """
     for row in OutboxEvent.objects.filter(routing_key="tweet.edited"):
         edit = decode(row.routing_key, row.body.encode())
         assert isinstance(edit, TweetEdited)
@@ -83,8 +85,8 @@ def _edits() -> Iterator[Shown]:
             continue
         for entry in Tweet.objects.filter(id__lt=first_id_at(edit.edited_at)):
             reacted_to = (entry.repost_of_id, entry.quote_of, entry.parent_id)
-            is_told = entry.user_id not in edit.mentioned_ids and _may_see(entry.user_id, tweet)
-            if edit.id in reacted_to and is_told:
+            is_notified = entry.user_id not in edit.mentioned_ids and _may_see(entry.user_id, tweet)
+            if edit.id in reacted_to and is_notified:
                 yield Shown(entry.user_id, "edited", edit.id, edit.user_id)
 
 
@@ -96,5 +98,5 @@ def _follows() -> Iterator[Shown]:
             yield Shown(follower, "follow_accepted", followed, followed)
         else:
             yield Shown(followed, "follow", 0, follower)
-    for asking, asked in FollowRequest.objects.values_list("user_id", "target_id"):
-        yield Shown(asked, "follow_request", asking, asking)
+    for requester_id, target_id in FollowRequest.objects.values_list("user_id", "target_id"):
+        yield Shown(target_id, "follow_request", requester_id, requester_id)

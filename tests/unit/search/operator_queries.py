@@ -1,4 +1,4 @@
-"""Tweets, and queries with operators whose answers every back end must give. Bob asks.
+"""Tweets, and queries with operators whose results every backend must return. Bob searches.
 
 He follows alice and #alps. Mallory blocks him.
 """

@@ -19,5 +19,5 @@ def as_bob(sign_in: SignIn, bob: User) -> APIClient:
 
 @pytest.fixture
 def tweet(alice: User) -> Tweet:
-    made: Tweet = TweetFactory.create(user_id=alice.id)
-    return made
+    row: Tweet = TweetFactory.create(user_id=alice.id)
+    return row

@@ -12,10 +12,10 @@ Visit = Callable[[User], Client]
 @pytest.fixture
 def visit() -> Visit:
     def visit(user: User) -> Client:
-        """A browser that is signed in by the page's form."""
+        """Returns a browser that is signed in by the page's form."""
         client = Client()
-        answer = client.post("/login", {"email": user.email, "password": PASSWORD})
-        assert answer.status_code == 302, answer.content.decode()
+        response = client.post("/login", {"email": user.email, "password": PASSWORD})
+        assert response.status_code == 302, response.content.decode()
         return client
 
     return visit
