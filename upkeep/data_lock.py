@@ -16,12 +16,12 @@ from upkeep.program import PROGRAM
 
 
 def find_marker() -> Path:
-    """The file that exists while the data is half restored."""
+    """Returns the path of the file that exists while the data is half restored."""
     return Path(settings.DATA_DIR, "restoring.json")
 
 
 def share() -> None:
-    """Holds the lock until this process and its forks end. Raises unless the data is whole."""
+    """Holds the lock until this process and its forks end. Raises during an unfinished restore."""
     with suppress(FileNotFoundError, PermissionError):
         _lock(fcntl.LOCK_SH, f"a restore is running in {settings.DATA_DIR}: wait for it")
     require_whole()

@@ -14,8 +14,8 @@ _claim: IO[str] | None = None
 def claim(address: str) -> None:
     """Locks the data for this process and its forks until they end.
 
-    Timelines and wake-ups are in one process's memory, so a second process would serve stale ones.
-    The lock file holds the address, for `doctor`.
+    Timelines and wake-ups are in one process's memory, so a second process would serve stale data.
+    The lock file holds the server's URL, for `doctor`.
     """
     global _claim
     settings.DATA_DIR.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -43,7 +43,7 @@ def release() -> None:
 
 
 def last_address() -> str | None:
-    """The address of the process that claimed the data, whether or not it still runs."""
+    """Returns the URL of the process that claimed the data, whether or not it still runs."""
     try:
         return _lock().read_text() or None
     except FileNotFoundError:

@@ -1,4 +1,4 @@
-"""The site id in all parts of a site. `messaging.pairing` explains it."""
+"""The site id in all backends of a site. `messaging.pairing` explains it."""
 
 from collections.abc import Callable, Collection
 
@@ -10,7 +10,7 @@ from messaging.pairing import databases, storage
 from search import pairing as index
 from tweets.models import Tweet
 
-# Each raises `Mismatch` unless the part belongs to this site.
+# Each raises `Mismatch` unless the backend belongs to this site.
 _REQUIREMENTS: dict[str, Callable[[], None]] = {"storage": storage.require, "index": index.require}
 
 
@@ -20,12 +20,12 @@ def give_site_id() -> None:
     databases.give_id(list(connections), began_empty=not has_content)
 
 
-def require(parts: Collection[str]) -> None:
-    """Raises `Mismatch` unless the databases and these parts belong to one site."""
+def require(backends: Collection[str]) -> None:
+    """Raises `Mismatch` unless the databases and these backends belong to one site."""
     databases.require_one_site(list(connections))
-    for part, require_part in _REQUIREMENTS.items():
-        if part in parts:
-            require_part()
+    for backend, require_backend in _REQUIREMENTS.items():
+        if backend in backends:
+            require_backend()
 
 
 def adopt_all() -> None:
@@ -36,7 +36,7 @@ def adopt_all() -> None:
 
 
 def lacks_accounts() -> bool:
-    """Whether tweets or pictures exist although no account does."""
+    """Returns whether tweets or media exist although no account does."""
     return _has_tweets_or_pictures() and not User.objects.exists()
 
 

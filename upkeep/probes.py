@@ -1,10 +1,10 @@
-"""The probes behind /ready: which parts of the system answer.
+"""The probes behind /ready, which find out which backends respond.
 
-A busy process must not look like one whose database is down: its traffic would move to the others
+A busy process must not look as if its database were down: its traffic would move to the others
 and overload them. So a result is shared by all requests of a second, and stays valid for some
 seconds more while the next probe runs.
 
-Parts are probed in parallel, each by one thread, so a server that hangs costs one thread.
+Backends are probed in parallel, each by one thread, so a server that hangs costs one thread.
 """
 
 import os
@@ -38,44 +38,46 @@ if TYPE_CHECKING:
 
 Probe = Callable[[], None]
 
-# A result is reused for so long, and is valid for so long while the next probe runs.
+# A result is reused while it is fresh, and stays valid for longer while the next probe runs.
 FRESH_SECONDS = 1.0
 VALID_SECONDS = 5.0
-# A caller waits so long for a first result, and so long for a newer one.
+# These limit a caller's wait for a first result, and for a refreshed result.
 DEADLINE_SECONDS = 1.0
 _REFRESH_SECONDS = 0.2
 _TIMEOUT_SECONDS = 2.0
-_NODE_TIMEOUT_SECONDS = 1.0  # of a cluster, whose nodes are asked one after the other
+_NODE_TIMEOUT_SECONDS = 1.0  # for a cluster, whose nodes are asked one after the other
 
 _lock = threading.Lock()
-_parts: dict[str, "_Part"] = {}
+_parts: dict[str, "_ProbeRunner"] = {}
 
 
 def ask(parts: Mapping[str, Probe]) -> dict[str, bool]:
-    """True for each part whose probe succeeded, False for one without a result by the deadline."""
+    """Returns whether each backend is up. A probe without a result by the deadline counts as
+    down.
+    """
     with _lock:
-        asked = {name: _parts.get(name) or _Part(name) for name in parts}
-        _parts.update(asked)
-        is_known = all(part.is_known() for part in asked.values())
-        results = [asked[name].ask(probe) for name, probe in parts.items()]
-    wait(results, timeout=_REFRESH_SECONDS if is_known else DEADLINE_SECONDS)
-    return {name: part.is_up() for name, part in asked.items()}
+        runners = {name: _parts.get(name) or _ProbeRunner(name) for name in parts}
+        _parts.update(runners)
+        have_results = all(runner.is_known() for runner in runners.values())
+        results = [runners[name].ask(probe) for name, probe in parts.items()]
+    wait(results, timeout=_REFRESH_SECONDS if have_results else DEADLINE_SECONDS)
+    return {name: runner.is_up() for name, runner in runners.items()}
 
 
 def forget() -> None:
     """Drops all results and threads. A forked process has results without the threads."""
     global _lock
     _lock = threading.Lock()
-    for part in _parts.values():
-        part.stop()
+    for runner in _parts.values():
+        runner.stop()
     _parts.clear()
 
 
 os.register_at_fork(after_in_child=forget)
 
 
-class _Part:
-    """A part's last result, and the thread that probes it."""
+class _ProbeRunner:
+    """A backend's last result, and the thread that probes it."""
 
     def __init__(self, name: str) -> None:
         self._queue: SimpleQueue[tuple[Probe, Future[bool]] | None] = SimpleQueue()
@@ -107,8 +109,8 @@ class _Part:
         self._queue.put(None)
 
     def _run_probes(self) -> None:
-        while asked := self._queue.get():
-            probe, result = asked
+        while request := self._queue.get():
+            probe, result = request
             try:
                 probe()
             except Exception:
@@ -121,10 +123,10 @@ class _Part:
 
 
 def databases() -> dict[str, Probe]:
-    """The databases of this process's services. It can do nothing without them."""
+    """Returns the probes of this process's databases, without which it can do nothing."""
     services: dict[str, list[str]] = {}
     for service in settings.SERVICES:
-        if service == "live":  # it has none
+        if service == "live":  # it has no database
             continue
         services.setdefault(alias(service), []).append(service)
     if len(services) == 1:
@@ -139,7 +141,7 @@ def others() -> dict[str, Probe]:
 
 
 def database(using: str) -> None:
-    """Keeps its connection: PostgreSQL forks a process for each new one."""
+    """Runs a query on a persistent connection, as PostgreSQL forks a process per connection."""
     close_old_connections()
     with connections[using].cursor() as cursor:
         cursor.execute("SELECT 1")
@@ -151,7 +153,7 @@ def redis(url: str) -> None:
 
 
 def redis_cluster(urls: Sequence[str]) -> None:
-    """A slot that is not served is an outage for some users, whom no other process could serve."""
+    """Fails only if the whole cluster is down. No other process could serve a missing slot."""
     if not read_state(urls, timeout=_NODE_TIMEOUT_SECONDS).is_ok:
         raise RuntimeError("the cluster is down")
 
@@ -184,15 +186,16 @@ def elasticsearch(url: str) -> None:
 
 
 def is_index_red(client: "Elasticsearch") -> bool:
-    """Whether the search index lacks a shard. Other indices of a shared cluster don't count."""
+    """Returns whether the search index lacks a shard. The cluster's other indices don't count."""
     name = settings.ELASTICSEARCH_INDEX
     health = client.cluster.health(index=f"{name}*", level="indices")
-    if not health["indices"]:  # also while a restarted cluster has not found its indices
+    # this also happens while a restarted cluster has not found its indices
+    if not health["indices"]:
         return bool(health["status"] == "red")
     return any(
         index["status"] == "red"
-        for found, index in health["indices"].items()
-        if found == name or found.startswith(f"{name}-")
+        for index_name, index in health["indices"].items()
+        if index_name == name or index_name.startswith(f"{name}-")
     )
 
 
@@ -205,7 +208,7 @@ def grpc(url: str, service: str) -> None:
 
 
 def embedded() -> None:
-    """A part in this process answers as long as the process does."""
+    """Always succeeds, because an embedded backend is up as long as the process is."""
 
 
 def embedded_redis() -> None:
@@ -226,10 +229,10 @@ def embedded_broker() -> None:
             raise RuntimeError(f"{worker.queue} has dead letters")
 
 
-def _require_one(part: str) -> None:
-    """With two instances, each would hold a part of the data."""
-    if embedded_parts.count(part) > 1:
-        raise RuntimeError(f"this process has more than one {part}")
+def _require_one(backend: str) -> None:
+    """Raises if the backend has two instances, each of which would hold some of the data."""
+    if embedded_parts.count(backend) > 1:
+        raise RuntimeError(f"this process has more than one {backend}")
 
 
 def _build(BACKEND: str, **options: Any) -> Probe:

@@ -6,12 +6,12 @@ from pathlib import Path
 INSTALLED = "microblog"
 
 
-def find_program(called: Path) -> str:
-    """`called` is the file that Python runs."""
-    if called.name == "__main__.py":  # python -m microblog
-        called = called.parent
+def find_program(script: Path) -> str:
+    """Returns the command's name for the script that Python runs."""
+    if script.name == "__main__.py":  # python -m microblog
+        script = script.parent
     # pipx can install it with a suffix
-    return called.name if called.name.startswith(INSTALLED) else "manage.py"
+    return script.name if script.name.startswith(INSTALLED) else "manage.py"
 
 
 PROGRAM = find_program(Path(sys.argv[0]))

@@ -1,4 +1,4 @@
-"""Whether a command failed because the databases lack migrations."""
+"""Finds out whether a command failed because the databases lack migrations."""
 
 from django.db import connections
 from django.db.migrations.executor import MigrationExecutor
@@ -10,7 +10,7 @@ REMEDY = f"the database lacks migrations: run {PROGRAM} migrate_databases"
 
 
 def is_unmigrated() -> bool:
-    """False if a database doesn't answer."""
+    """Returns whether a database lacks migrations, or False if a database does not respond."""
     try:
         return any(map(find_unapplied, connections))
     except Error:

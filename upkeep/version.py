@@ -11,5 +11,5 @@ DATA_FORMAT = 5
 
 
 def describe_version() -> str:
-    """The version is the first word, so that a script can cut it out."""
+    """Returns a line whose first word is the version, so that a script can cut it out."""
     return f"{VERSION} (data format {DATA_FORMAT})"

@@ -21,16 +21,16 @@ def find() -> Iterator[Checked]:
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
-    folders = set(files.list_job_ids())
-    again = []
-    for ids in batched({one.id for one in findings}, BATCH):
-        again += _compare_jobs(list(Job.objects.filter(id__in=ids)))
-        again += _compare_folders(folders.intersection(ids))
-    return again
+    folder_ids = set(files.list_job_ids())
+    current_findings = []
+    for ids in batched({finding.id for finding in findings}, BATCH):
+        current_findings += _compare_jobs(list(Job.objects.filter(id__in=ids)))
+        current_findings += _compare_folders(folder_ids.intersection(ids))
+    return current_findings
 
 
 def repair(findings: Sequence[Finding]) -> None:
-    """The owner of a lost export can start another."""
+    """Deletes the broken jobs and folders. The owner of a lost export can start another."""
     for finding in findings:
         if finding.subject.startswith(files.FOLDER):
             files.delete_folder(finding.id)
@@ -39,11 +39,11 @@ def repair(findings: Sequence[Finding]) -> None:
 
 
 def _compare_jobs(jobs: Collection[Job]) -> list[Finding]:
-    deleted = accounts.find_deleted({job.user_id for job in jobs})
+    deleted_ids = accounts.find_deleted({job.user_id for job in jobs})
     findings = []
     for job in jobs:
         is_ready = job.kind == Kind.EXPORT and job.state == State.DONE
-        if job.user_id in deleted:
+        if job.user_id in deleted_ids:
             findings.append(Finding(str(job), _LEFT, job.id))
         elif is_ready and not files.is_complete(job.id, job.run, job.size):
             findings.append(Finding(str(job), "has no file", job.id))
@@ -61,8 +61,8 @@ CHECK = Check(
     find=find,
     recheck=recheck,
     repair=repair,
-    waits_for=lambda found: ["archives"] if found.problem == _LEFT else [],
+    waits_for=lambda finding: ["archives"] if finding.problem == _LEFT else [],
     # An export can be made again, and the worker deletes folders without a job anyway.
-    deletes=lambda found: "jobs" if found.problem == _LEFT else "",
+    deletes=lambda finding: "jobs" if finding.problem == _LEFT else "",
     paired_with="storage",
 )

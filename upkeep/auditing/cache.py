@@ -1,4 +1,4 @@
-"""Cached fragments, compared with what the databases would give."""
+"""Cached fragments, compared with the databases."""
 
 from collections.abc import Iterable, Iterator, Sequence
 
@@ -19,8 +19,8 @@ def repair(findings: Sequence[Finding]) -> None:
     audit.drop_stale((finding.subject, finding.item) for finding in findings)
 
 
-def _findings(stale: Iterable[tuple[str, int]]) -> list[Finding]:
-    return [Finding(name, "is stale", item=field) for name, field in stale]
+def _findings(stale_fields: Iterable[tuple[str, int]]) -> list[Finding]:
+    return [Finding(name, "is stale", item=field) for name, field in stale_fields]
 
 
 CHECK = Check(name="cache", unit="fragments", find=find, recheck=recheck, repair=repair)

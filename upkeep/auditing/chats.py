@@ -1,4 +1,4 @@
-"""The rows of chats, compared with the tweets that they follow from."""
+"""The rows of chats, compared with the tweets from which they are derived."""
 
 from collections.abc import Iterator, Sequence
 
@@ -15,9 +15,9 @@ PAGE = 200
 
 
 def find() -> Iterator[Checked]:
-    private = Tweet.objects.filter(visibility=MENTIONED).only("id")
-    surplus = ChatTweet.objects.exclude(Exists(private.filter(id=OuterRef("id"))))
-    for rows in (private, surplus):
+    direct_messages = Tweet.objects.filter(visibility=MENTIONED).only("id")
+    surplus_rows = ChatTweet.objects.exclude(Exists(direct_messages.filter(id=OuterRef("id"))))
+    for rows in (direct_messages, surplus_rows):
         for page in pages(rows, PAGE):
             yield Checked(len(page), _compare([row.id for row in page]))
 
@@ -28,9 +28,10 @@ def repair(findings: Sequence[Finding]) -> None:
 
 
 def _compare(ids: Sequence[int]) -> list[Finding]:
-    wrong = find_misfiled(ids, Tweet.objects.filter(id__in=ids))
+    misfiled_ids = find_misfiled(ids, Tweet.objects.filter(id__in=ids))
     return [
-        Finding(f"tweet {id}", "is filed in the wrong chat or in none", id) for id in sorted(wrong)
+        Finding(f"tweet {id}", "is filed in the wrong chat or in none", id)
+        for id in sorted(misfiled_ids)
     ]
 
 

@@ -1,4 +1,4 @@
-"""The parts of a check: `Check`, `Finding`, `Checked`."""
+"""The types that all checks share."""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field
@@ -15,7 +15,7 @@ class Finding:
 
     subject: str  # "feed:123", "tweet 123"
     problem: str  # "lacks", "num_likes"
-    id: int = 0  # the subject's: of the timeline's owner, the tweet, the event
+    id: int = 0  # the subject's id: the timeline's owner, the tweet or the event
     item: int = 0  # the entry or field, where a subject can have several findings
     detail: str = field(default="", compare=False)
 
@@ -26,7 +26,7 @@ class Finding:
 
 @dataclass(frozen=True, slots=True)
 class Checked:
-    """One page of a check: the number of units it covers, and what it found."""
+    """One page of a check: the number of units it covers, and its findings."""
 
     count: int
     findings: Sequence[Finding]
@@ -48,7 +48,7 @@ class Check:
 
     name: str
     unit: str
-    count: Callable[[], int | None] = lambda: None  # of all units; None if unknown
+    count: Callable[[], int | None] = lambda: None  # counts all units; None if unknown
     find: Callable[[], Iterator[Checked]]
     recheck: Callable[[Sequence[Finding]], Sequence[Finding]]  # which of the findings remain
     repair: Callable[[Sequence[Finding]], None]
@@ -57,12 +57,12 @@ class Check:
     # The stored content that the finding's repair deletes, such as "files"; "" for derived data.
     deletes: Callable[[Finding], str] = lambda _: ""
     count_stored: Callable[[], int] | None = None  # limits those deletions, in place of `count`
-    # The part that must carry the databases' site id: "storage" or "index".
+    # The backend that must carry the databases' site id: "storage" or "index".
     paired_with: str = ""
 
 
 def pages(rows: QuerySet[Any], size: int, after_id: int = 0) -> Iterator[list[Any]]:
-    """The rows in order of id, one query a page."""
+    """Yields the rows in order of id, with one query per page."""
     while page := list(rows.filter(id__gt=after_id).order_by("id")[:size]):
         yield page
         after_id = page[-1].id

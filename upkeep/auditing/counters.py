@@ -18,7 +18,7 @@ from upkeep.auditing.checks import Check, Checked, Finding, pages
 
 PAGE = 1000
 
-# By the rows that they count.
+# The counters are grouped by the rows that they count.
 _OF_FOLLOWS = ("num_followers", "num_following")
 _OF_TWEETS = ("num_tweets",)
 _OF_REACTIONS: tuple[str, ...] = get_args(tweets.selectors.Counter)
@@ -27,7 +27,7 @@ _LOCKED = 100  # users or tweets that one transaction locks
 
 
 def count() -> int:
-    """Pages of users, once for follows and once for tweets, and pages of tweets."""
+    """Returns the number of pages. Users are read twice: for their follows and for their tweets."""
     num_users: int = User.objects.count()
     num_tweets: int = Tweet.objects.tweets().count()
     return 2 * ceil(num_users / PAGE) + ceil(num_tweets / PAGE)
@@ -59,16 +59,18 @@ def repair(findings: Sequence[Finding]) -> None:
     """Counts again before it writes, because the numbers may have changed."""
     for ids in _ids(findings, _OF_FOLLOWS):
         accounts.services.repair_follow_counters(user_ids=ids)
-    for wrong in _recount_num_tweets(findings):
+    for mismatch in _recount_num_tweets(findings):
         accounts.services.repair_num_tweets(
-            user_id=wrong.id, stored=wrong.stored, counted=wrong.counted
+            user_id=mismatch.id, stored=mismatch.stored, counted=mismatch.counted
         )
     for ids in _ids(findings, _OF_REACTIONS):
         tweets.services.repair_counters(tweet_ids=ids)
 
 
 def waits_for(finding: Finding) -> Collection[str]:
-    """The other counters change in the transaction that writes the row."""
+    """Names the worker that updates `num_tweets`. Other counters change together with their
+    rows.
+    """
     return ["tweets"] if finding.problem in _OF_TWEETS else []
 
 
@@ -88,24 +90,26 @@ def _recount_num_tweets(findings: Iterable[Finding]) -> Iterator[Drift]:
 
 
 def _num_tweets_drift(users: Sequence[User]) -> list[Drift]:
-    counted = tweets.selectors.count_tweets([user.id for user in users])
-    return find_drift("user", users, {"num_tweets": counted})
+    actual_counts = tweets.selectors.count_tweets([user.id for user in users])
+    return find_drift("user", users, {"num_tweets": actual_counts})
 
 
 def _ids(findings: Iterable[Finding], counters: Collection[str]) -> Iterator[list[int]]:
-    """Batches of the users or tweets whose counters are among these."""
-    return batched(sorted({f.id for f in findings if f.problem in counters}), _LOCKED)
+    """Returns batches of the ids of users or tweets that have a finding about these counters."""
+    return batched(
+        sorted({finding.id for finding in findings if finding.problem in counters}), _LOCKED
+    )
 
 
 def _findings(drift: Iterable[Drift]) -> list[Finding]:
     return [
         Finding(
-            f"{wrong.owner} {wrong.id}",
-            wrong.counter,
-            wrong.id,
-            detail=f"is {wrong.stored}, counted {wrong.counted}",
+            f"{mismatch.owner} {mismatch.id}",
+            mismatch.counter,
+            mismatch.id,
+            detail=f"is {mismatch.stored}, counted {mismatch.counted}",
         )
-        for wrong in drift
+        for mismatch in drift
     ]
 
 

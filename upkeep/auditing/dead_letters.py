@@ -13,7 +13,7 @@ def find() -> Iterator[Checked]:
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
-    return [again for worker in _workers_of(findings) for again in _findings(worker)]
+    return [finding for worker in _workers_of(findings) for finding in _findings(worker)]
 
 
 def repair(findings: Sequence[Finding]) -> None:

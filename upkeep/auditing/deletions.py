@@ -22,11 +22,11 @@ from tweets.services.deletion import MARKS
 from upkeep.auditing.checks import Check, Checked, Finding
 
 PAGE = 1000
-# Longer than one slice of a removal takes. Each slice publishes the message for the next.
+# One slice of a removal takes less time than this. Each slice publishes the message for the next.
 _SLICE_TIME = timedelta(minutes=5)
 
-# By kind: the rows and their column of the user. Likes and reposts of deleted tweets are left out,
-# because the deletion of the tweet removes them.
+# Maps each kind to its rows and their user column. Likes and reposts of deleted tweets are left
+# out, because the deletion of the tweet removes them.
 _KINDS: dict[str, tuple[Callable[[], QuerySet[Any]], str]] = {
     "tweets": (Tweet.objects.tweets, "user_id"),
     "drafts": (Draft.objects.all, "user_id"),
@@ -67,39 +67,41 @@ def repair(findings: Sequence[Finding]) -> None:
 
 
 def _users(after_id: int) -> list[int]:
-    """The next users, by id, who have a tweet, repost, like, mark or relation."""
-    tables = {(rows().model, user) for rows, user in _KINDS.values()}
-    found: set[int] = set()
-    for model, user in tables:
-        rows = model._base_manager.filter(**{f"{user}__gt": after_id}).order_by(user)
-        found.update(rows.values_list(user, flat=True).distinct()[:PAGE])
-    return sorted(found)[:PAGE]
+    """Returns the next users, by id, who have a tweet, repost, like, mark or relation."""
+    tables = {(rows().model, user_column) for rows, user_column in _KINDS.values()}
+    user_ids: set[int] = set()
+    for model, user_column in tables:
+        rows = model._base_manager.filter(**{f"{user_column}__gt": after_id}).order_by(user_column)
+        user_ids.update(rows.values_list(user_column, flat=True).distinct()[:PAGE])
+    return sorted(user_ids)[:PAGE]
 
 
 def _being_removed() -> set[int]:
-    """The users whose rows a worker may still be removing."""
+    """Returns the users whose rows a worker may still be removing."""
     key = RemovalSliced.routing_key
-    recent = OutboxEvent.objects.using(alias("tweets")).filter(
+    recent_events = OutboxEvent.objects.using(alias("tweets")).filter(
         routing_key=key, id__gt=first_id_at(timezone.now() - _SLICE_TIME)
     )
-    return {cast(RemovalSliced, decode(key, row.body.encode())).user_id for row in recent}
+    return {cast(RemovalSliced, decode(key, row.body.encode())).user_id for row in recent_events}
 
 
 def _findings(user_ids: Collection[int]) -> list[Finding]:
-    deleted = accounts.selectors.find_deleted(user_ids)
-    if not deleted:
+    deleted_ids = accounts.selectors.find_deleted(user_ids)
+    if not deleted_ids:
         return []
-    left = {id: _left(id) for id in sorted(deleted - _being_removed())}
+    remaining_kinds = {id: _left(id) for id in sorted(deleted_ids - _being_removed())}
     return [
         Finding(f"user {id}", "is deleted but has", id, detail=", ".join(kinds))
-        for id, kinds in left.items()
+        for id, kinds in remaining_kinds.items()
         if kinds
     ]
 
 
 def _left(user_id: int) -> list[str]:
     return [
-        kind for kind, (rows, user) in _KINDS.items() if rows().filter(**{user: user_id}).exists()
+        kind
+        for kind, (rows, user_column) in _KINDS.items()
+        if rows().filter(**{user_column: user_id}).exists()
     ]
 
 

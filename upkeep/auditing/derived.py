@@ -1,4 +1,4 @@
-"""The facts that tweets store about their contents and threads, compared with these."""
+"""The stored hashtags and thread roots of tweets, compared with their contents and threads."""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 
@@ -15,11 +15,11 @@ def _check(
     problem: str,
     find_wrong: Callable[[Sequence[Tweet]], Collection[int]],
 ) -> Check:
-    """A check of all tweets, reposts aside. `find_wrong` returns the ids of the wrong ones."""
+    """Builds a check of all tweets except reposts. `find_wrong` returns the wrong tweets' ids."""
 
     def compare(page: Sequence[Tweet]) -> list[Finding]:
-        wrong = {tweet.id for tweet in page}.intersection(find_wrong(page))
-        return [Finding(f"tweet {id}", problem, id) for id in sorted(wrong)]
+        wrong_ids = {tweet.id for tweet in page}.intersection(find_wrong(page))
+        return [Finding(f"tweet {id}", problem, id) for id in sorted(wrong_ids)]
 
     def find() -> Iterator[Checked]:
         for page in pages(Tweet.objects.tweets(), PAGE):

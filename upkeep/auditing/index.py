@@ -9,7 +9,7 @@ from upkeep.auditing.checks import Check, Checked, Finding
 
 
 def count() -> int:
-    """Each tweet once and each document once, of which there should be as many."""
+    """Returns twice the number of tweets, because each tweet and each document is checked."""
     return 2 * Tweet.objects.tweets().count()
 
 
@@ -24,7 +24,7 @@ def recheck(findings: Sequence[Finding]) -> list[Finding]:
 
 def repair(findings: Sequence[Finding]) -> None:
     """Rebuilds the whole index if it has wrong tombstones: no version is above a tombstone's."""
-    audit.rewrite([f.id for f in findings if f.problem != audit.TOMBSTONED])
+    audit.rewrite([finding.id for finding in findings if finding.problem != audit.TOMBSTONED])
     if any(finding.problem == audit.TOMBSTONED for finding in findings):
         rebuild()
 

@@ -27,7 +27,7 @@ def find() -> Iterator[Checked]:
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
-    return [found for ids in batched(_ids_of(findings), PAGE) for found in _compare(ids)]
+    return [finding for ids in batched(_ids_of(findings), PAGE) for finding in _compare(ids)]
 
 
 def repair(findings: Sequence[Finding]) -> None:
@@ -47,17 +47,19 @@ def _find_expected(ids: Collection[int]) -> dict[int, LinkPreview]:
 
 
 def _compare(ids: Collection[int]) -> list[Finding]:
-    links, expected = get_links(ids), _find_expected(ids)
-    used = LinkUse.objects.in_bulk(ids)
-    hidden = accounts.find_hidden({use.user_id for use in used.values() if use.user_id}).user_ids
+    links, expected_previews = get_links(ids), _find_expected(ids)
+    uses = LinkUse.objects.in_bulk(ids)
+    hidden_user_ids = accounts.find_hidden(
+        {use.user_id for use in uses.values() if use.user_id}
+    ).user_ids
     copies = dict(Tweet.objects.filter(id__in=ids).values_list("id", "link_preview"))
     findings = []
     for id in ids:
-        if id in used and (id not in links or used[id].url not in links[id].urls):
+        if id in uses and (id not in links or uses[id].url not in links[id].urls):
             findings.append(Finding(f"tweet {id}", "no longer has the link of its preview", id))
-        elif id in used and used[id].is_hidden != (used[id].user_id in hidden):
+        elif id in uses and uses[id].is_hidden != (uses[id].user_id in hidden_user_ids):
             findings.append(Finding(f"tweet {id}", "differs from its author's suspension", id))
-        elif link_previews.load(copies.get(id)) != expected.get(id):
+        elif link_previews.load(copies.get(id)) != expected_previews.get(id):
             findings.append(Finding(f"tweet {id}", "has a wrong copy of its link preview", id))
     return findings
 

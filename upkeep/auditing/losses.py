@@ -1,6 +1,6 @@
-"""Keeps a repair from deleting more than a small share of what people have stored.
+"""Keeps a repair from deleting more than a small share of the users' content.
 
-So much damage is more likely a slip, such as a storage that is only half copied.
+So much damage is more likely a mistake, such as a storage that is only half copied.
 """
 
 from collections import Counter
@@ -16,7 +16,7 @@ class MassDeletion(Exception):
 
 
 class Losses:
-    """Holds back the findings whose repair deletes something, until the check has found all."""
+    """Holds back the findings whose repair deletes something, until the check has finished."""
 
     def __init__(self, check: Check) -> None:
         self._check = check
@@ -25,19 +25,19 @@ class Losses:
         self._held: list[Finding] = []
 
     def hold_back(self, findings: Sequence[Finding]) -> list[Finding]:
-        """Returns the other findings."""
-        losses = [finding for finding in findings if self._check.deletes(finding)]
-        self._counts.update(map(self._check.deletes, losses))
-        if losses and not self._are_many():
-            self._held += losses
+        """Holds back the findings whose repair deletes content, and returns the rest."""
+        deletions = [finding for finding in findings if self._check.deletes(finding)]
+        self._counts.update(map(self._check.deletes, deletions))
+        if deletions and not self._are_many():
+            self._held += deletions
         return [finding for finding in findings if not self._check.deletes(finding)]
 
     def release(self) -> list[Finding]:
-        """The findings that were held back. Raises `MassDeletion` if they are too many."""
+        """Returns the findings that were held back. Raises `MassDeletion` if there are too many."""
         if self._counts and self._are_many():
-            listed = " and ".join(f"{what} ({count:,})" for what, count in self._counts.items())
+            summary = " and ".join(f"{kind} ({count:,})" for kind, count in self._counts.items())
             raise MassDeletion(
-                f"the repair would delete {listed}, as listed above. That is over {MAX_PERCENT}% "
+                f"the repair would delete {summary}, as listed above. That is over {MAX_PERCENT}% "
                 f"of the site's {self._check.unit} ({self._total:,})"
             )
         return self._held

@@ -1,4 +1,4 @@
-"""Pictures: each row has its files, each file its row, and each copy equals its row."""
+"""Media: each row has its files, each file its row, and each copy equals its row."""
 
 from collections.abc import Collection, Iterator, Sequence
 from typing import Any
@@ -31,7 +31,7 @@ _UNUSED = "has a wrong record of its use: nothing shows it"
 _STALE = "has an outdated copy in"
 _GONE = "is gone, and still shown by"
 
-# A picture that nothing shows is deleted a day after its repair.
+# An upload that nothing shows is deleted a day after its repair.
 _LOSSES = {_NO_ROW: "files", _NO_FILE: "pictures", _LEFT: "pictures", _UNUSED: "pictures"}
 _OF_FILES = (_NO_FILE, _NO_PREVIEW, _ONLY_PREVIEW, _DAMAGED, _NO_ROW)
 
@@ -48,14 +48,20 @@ def find() -> Iterator[Checked]:
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
-    again: list[Finding] = []
+    current_findings: list[Finding] = []
     for batch in batched(findings, BATCH):
-        rows = Media.objects.filter(id__in=[one.id for one in batch]).exclude(state=State.REMOVED)
-        again += _compare_rows(list(rows))
-        again += _compare_files([one.subject for one in batch if one.problem == _NO_ROW])
+        rows = Media.objects.filter(id__in=[finding.id for finding in batch]).exclude(
+            state=State.REMOVED
+        )
+        current_findings += _compare_rows(list(rows))
+        current_findings += _compare_files(
+            [finding.subject for finding in batch if finding.problem == _NO_ROW]
+        )
         for holders in _holders():
-            again += _compare_holders(list(holders.filter(id__in=[one.item for one in batch])))
-    return again
+            current_findings += _compare_holders(
+                list(holders.filter(id__in=[finding.item for finding in batch]))
+            )
+    return current_findings
 
 
 def repair(findings: Sequence[Finding]) -> None:
@@ -73,16 +79,22 @@ def repair(findings: Sequence[Finding]) -> None:
             _remake(row.filter(state=State.READY).first(), finding.problem)
     # Copies are refreshed here, so that the repair needs no worker.
     for batch in batched(findings, BATCH):
-        ids = [one.id for one in batch]
-        of_profiles = Media.objects.filter(id__in=ids).exclude(purpose="tweet")
+        ids = [finding.id for finding in batch]
+        profile_images = Media.objects.filter(id__in=ids).exclude(purpose="tweet")
         refresh_media(ids)
         refresh_pictures(
-            [*(one.item for one in batch), *of_profiles.values_list("user_id", flat=True)]
+            [
+                *(finding.item for finding in batch),
+                *profile_images.values_list("user_id", flat=True),
+            ]
         )
 
 
 def _remake(media: Media | None, problem: str) -> None:
-    """A preview that is smaller than its lost file stays as it is: a backup may have the file."""
+    """Recreates a lost preview from its file, or a lost file from a full-size preview.
+
+    A smaller preview does not replace its lost file, because a backup may have the file.
+    """
     if media and problem == _NO_PREVIEW:
         remaking.remake_preview(media)
     elif media and remaking.has_whole_preview(media):
@@ -90,7 +102,7 @@ def _remake(media: Media | None, problem: str) -> None:
 
 
 def _deletes(finding: Finding) -> str:
-    """The worker deletes abandoned uploads anyway."""
+    """Names the content that the repair deletes. Abandoned uploads are deleted anyway."""
     return "" if finding.subject.startswith(uploads.FOLDER) else _LOSSES.get(finding.problem, "")
 
 
@@ -104,29 +116,36 @@ def _holders() -> list[QuerySet[Any]]:
 def _compare_rows(rows: Collection[Media]) -> list[Finding]:
     if not rows:
         return []
-    owners = {one.user_id for one in rows} - {NOBODY}
-    deleted, hidden = accounts.find_deleted(owners), accounts.find_hidden(owners).user_ids
-    existing, uses = owners - deleted, selectors.find_uses(rows)
+    owner_ids = {row.user_id for row in rows} - {NOBODY}
+    deleted_ids, hidden_ids = (
+        accounts.find_deleted(owner_ids),
+        accounts.find_hidden(owner_ids).user_ids,
+    )
+    existing_ids, uses = owner_ids - deleted_ids, selectors.find_uses(rows)
     findings = []
-    for one in rows:
-        use = uses.get(one.id)
+    for row in rows:
+        use = uses.get(row.id)
         problems = {
-            _LEFT: one.user_id in deleted,
-            _SUSPENSION: one.user_id in existing and one.is_hidden != (one.user_id in hidden),
+            _LEFT: row.user_id in deleted_ids,
+            _SUSPENSION: row.user_id in existing_ids
+            and row.is_hidden != (row.user_id in hidden_ids),
             _HOLDER if use and (use.holder_id or use.former_holder_id) else _UNUSED: (
-                use and not one.claimed_at and not _is_recorded(use, one)
+                use and not row.claimed_at and not _is_recorded(use, row)
             ),
         }
         findings += [
-            Finding(f"picture {one.id}", text, one.id) for text in problems if problems[text]
+            Finding(f"picture {row.id}", text, row.id) for text in problems if problems[text]
         ]
-        if one.state == State.READY:
-            findings += _find_lost_files(one)
+        if row.state == State.READY:
+            findings += _find_lost_files(row)
     return findings
 
 
 def _is_recorded(use: selectors.Use, media: Media) -> bool:
-    """Processes of format 4 leave `former_holder_id` when they record a holder."""
+    """Returns whether the row records this use.
+
+    Processes of format 4 do not clear `former_holder_id` when they record a holder.
+    """
     if use.holder_id or media.holder_id:
         return use.holder_id == media.holder_id
     return use.former_holder_id == media.former_holder_id
@@ -148,24 +167,31 @@ def _find_lost_files(media: Media) -> list[Finding]:
 
 
 def _compare_files(keys: Collection[str]) -> list[Finding]:
-    """A row names a file before it is saved, and until it is deleted."""
-    uploaded = {key for key in keys if key.startswith(uploads.FOLDER)}
-    orphans = filter(files.exists, set(keys) - uploaded - pruning.find_named(keys))
-    return [Finding(key, _NO_ROW) for key in (*orphans, *pruning.find_abandoned(uploaded))]
+    """Finds files without a row. A row names a file before it is saved and until it is deleted."""
+    upload_keys = {key for key in keys if key.startswith(uploads.FOLDER)}
+    orphans = filter(files.exists, set(keys) - upload_keys - pruning.find_named(keys))
+    return [Finding(key, _NO_ROW) for key in (*orphans, *pruning.find_abandoned(upload_keys))]
 
 
 def _compare_holders(holders: Collection[Tweet | User]) -> list[Finding]:
     copies = [
-        (one.id, copy)
-        for one in holders
-        for column in ([one.media] if isinstance(one, Tweet) else [one.avatar, one.header])
+        (holder.id, copy)
+        for holder in holders
+        for column in (
+            [holder.media] if isinstance(holder, Tweet) else [holder.avatar, holder.header]
+        )
         for copy in client.load(column)
     ]
-    current = {one.id: one for one in selectors.get_attachments([copy.id for _, copy in copies])}
+    attachments = {
+        attachment.id: attachment
+        for attachment in selectors.get_attachments([copy.id for _, copy in copies])
+    }
     return [
-        Finding(f"picture {copy.id}", _STALE if copy.id in current else _GONE, copy.id, holder_id)
+        Finding(
+            f"picture {copy.id}", _STALE if copy.id in attachments else _GONE, copy.id, holder_id
+        )
         for holder_id, copy in copies
-        if copy != current.get(copy.id)
+        if copy != attachments.get(copy.id)
     ]
 
 
@@ -176,7 +202,7 @@ CHECK = Check(
     find=find,
     recheck=recheck,
     repair=repair,
-    waits_for=lambda found: [] if found.problem in _OF_FILES else ["media", "tweets"],
+    waits_for=lambda finding: [] if finding.problem in _OF_FILES else ["media", "tweets"],
     deletes=_deletes,
     paired_with="storage",
 )

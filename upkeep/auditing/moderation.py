@@ -12,7 +12,7 @@ from tweets.models import SensitiveMark, Tweet
 from upkeep.auditing.checks import Check, Checked, Finding, pages
 
 PAGE = 1000
-# Each may name a thousand tweets.
+# Each action may name a thousand tweets.
 _ACTIONS = 25
 _NO_EFFECT = "differs from its effect"
 _LEFT = "is deleted but has a case or is a reporter"
@@ -24,14 +24,18 @@ def find() -> Iterator[Checked]:
     for cases in pages(Case.objects.all(), PAGE):
         yield Checked(0, _find_left({case.id for case in cases}))
     for reports in pages(Report.objects.only("reporter_id"), PAGE):
-        yield Checked(0, _find_left({one.reporter_id for one in reports if one.reporter_id}))
+        yield Checked(
+            0, _find_left({report.reporter_id for report in reports if report.reporter_id})
+        )
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
-    again = _find_left({one.id for one in findings if one.problem == _LEFT})
-    for actions in pages(Action.objects.filter(id__in=[one.id for one in findings]), _ACTIONS):
-        again += _compare(actions)
-    return again
+    current_findings = _find_left({finding.id for finding in findings if finding.problem == _LEFT})
+    for actions in pages(
+        Action.objects.filter(id__in=[finding.id for finding in findings]), _ACTIONS
+    ):
+        current_findings += _compare(actions)
+    return current_findings
 
 
 def repair(findings: Sequence[Finding]) -> None:
@@ -45,33 +49,38 @@ def repair(findings: Sequence[Finding]) -> None:
 def _compare(actions: Collection[Action]) -> list[Finding]:
     users = User.objects.in_bulk({action.case_id for action in actions})
     tweet_ids = {id for action in actions if action.kind in ON_TWEETS for id in action.tweet_ids}
-    sensitive = dict(Tweet.objects.filter(id__in=tweet_ids).values_list("id", "sensitive"))
-    previewing = Tweet.objects.filter(id__in=tweet_ids).exclude(link_preview="")
-    with_preview = set(previewing.values_list("id", flat=True))
-    marks = SensitiveMark.objects.filter(tweet_id__in=sensitive, is_lifted=False)
+    sensitive_by_id = dict(Tweet.objects.filter(id__in=tweet_ids).values_list("id", "sensitive"))
+    tweets_with_preview = Tweet.objects.filter(id__in=tweet_ids).exclude(link_preview="")
+    ids_with_preview = set(tweets_with_preview.values_list("id", flat=True))
+    marks = SensitiveMark.objects.filter(tweet_id__in=sensitive_by_id, is_lifted=False)
     restrictions = Restriction.objects.filter(user_id__in=users, is_lifted=False)
-    uploads = Media.objects.filter(id__in={id for one in actions for id in one.media_ids or ()})
-    kept = set(uploads.exclude(state=State.REMOVED).values_list("id", flat=True))
+    uploads = Media.objects.filter(
+        id__in={id for action in actions for id in action.media_ids or ()}
+    )
+    remaining_media_ids = set(uploads.exclude(state=State.REMOVED).values_list("id", flat=True))
     keys = {key for action in actions for key in action.link_keys or ()}
     bans = LinkBan.objects.filter(key__in=keys, is_lifted=False)
-    banning = set(bans.values_list("action_id", flat=True))
-    imposed = {
-        *banning,
+    ban_action_ids = set(bans.values_list("action_id", flat=True))
+    active_action_ids = {
+        *ban_action_ids,
         *marks.values_list("action_id", flat=True),
         *restrictions.values_list("id", flat=True),
     }
 
     def is_right(action: Action, user: User) -> bool:
         if action.is_lifted:
-            return action.id not in imposed
+            return action.id not in active_action_ids
         has_effect: dict[str, bool] = {
             Kind.SUSPEND: not user.is_active,
             Kind.LIMIT: user.limited,
-            Kind.SENSITIVE: all(sensitive.get(id, True) for id in action.tweet_ids),
-            Kind.REMOVE_PREVIEW: action.id in banning and with_preview.isdisjoint(action.tweet_ids),
-            Kind.REMOVE: sensitive.keys().isdisjoint(action.tweet_ids),
+            Kind.SENSITIVE: all(sensitive_by_id.get(id, True) for id in action.tweet_ids),
+            Kind.REMOVE_PREVIEW: action.id in ban_action_ids
+            and ids_with_preview.isdisjoint(action.tweet_ids),
+            Kind.REMOVE: sensitive_by_id.keys().isdisjoint(action.tweet_ids),
         }
-        return has_effect.get(action.kind, True) and kept.isdisjoint(action.media_ids or ())
+        return has_effect.get(action.kind, True) and remaining_media_ids.isdisjoint(
+            action.media_ids or ()
+        )
 
     return [
         Finding(f"action {action.id}", _NO_EFFECT, action.id)
@@ -81,10 +90,14 @@ def _compare(actions: Collection[Action]) -> list[Finding]:
 
 
 def _find_left(user_ids: Collection[int]) -> list[Finding]:
-    deleted = find_deleted(user_ids)
-    cases = Case.objects.filter(id__in=deleted, is_deleted=False).values_list("id", flat=True)
-    sent = Report.objects.filter(reporter_id__in=deleted).values_list("reporter_id", flat=True)
-    return [Finding(f"user {id}", _LEFT, id) for id in deleted & {*cases, *sent}]
+    deleted_ids = find_deleted(user_ids)
+    case_ids = Case.objects.filter(id__in=deleted_ids, is_deleted=False).values_list(
+        "id", flat=True
+    )
+    reporter_ids = Report.objects.filter(reporter_id__in=deleted_ids).values_list(
+        "reporter_id", flat=True
+    )
+    return [Finding(f"user {id}", _LEFT, id) for id in deleted_ids & {*case_ids, *reporter_ids}]
 
 
 CHECK = Check(

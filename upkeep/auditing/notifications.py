@@ -28,10 +28,12 @@ def find() -> Iterator[Checked]:
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
-    again = [found for keys in batched(_keys(findings), BATCH) for found in _compare(keys)]
+    current_findings = [
+        finding for keys in batched(_keys(findings), BATCH) for finding in _compare(keys)
+    ]
     for user_ids in batched(_recipients(findings), BATCH):
-        again += _compare_inboxes(user_ids)
-    return again
+        current_findings += _compare_inboxes(user_ids)
+    return current_findings
 
 
 def repair(findings: Sequence[Finding]) -> None:
@@ -44,9 +46,9 @@ def repair(findings: Sequence[Finding]) -> None:
 
 
 def waits_for(finding: Finding) -> Collection[str]:
-    """Counters change in the transaction that writes the rows.
+    """Names the workers to wait for. Counters need none: they change together with their rows.
 
-    The worker of tweets deletes what deleted accounts and tweets leave.
+    The worker of tweets deletes the remaining rows of deleted accounts and tweets.
     """
     return [] if finding.problem == _MISCOUNTED else ["tweets", "notifications"]
 
@@ -65,11 +67,11 @@ def _compare(keys: Collection[Key]) -> list[Finding]:
 
 
 def _compare_inboxes(user_ids: Collection[int]) -> list[Finding]:
-    miscounted = audit.find_miscounted(user_ids)
+    problems_by_user = audit.find_miscounted(user_ids)
     return [
         *(
             Finding(f"inbox {id}", _MISCOUNTED, id, detail="; ".join(problems))
-            for id, problems in miscounted.items()
+            for id, problems in problems_by_user.items()
         ),
         *(Finding(f"inbox {id}", _LEFT, id) for id in audit.find_remaining(user_ids)),
     ]

@@ -98,22 +98,24 @@ def find() -> Iterator[Checked]:
             yield Checked(0, [_unsent(event) for event in events])
     for source in _SOURCES:
         for rows in pages(source.rows(), PAGE, after_id=_oldest_id()):
-            until = first_id_at(created_at(rows[-1].id) + _NEAR)
-            published = set(_iter_published(source, rows[0].id, until))
-            missing = [row for row in rows if source.row_key(row) not in published]
-            yield Checked(len(rows), [_unpublished(source, row) for row in missing])
+            until_id = first_id_at(created_at(rows[-1].id) + _NEAR)
+            published_keys = set(_iter_published(source, rows[0].id, until_id))
+            unpublished_rows = [row for row in rows if source.row_key(row) not in published_keys]
+            yield Checked(len(rows), [_unpublished(source, row) for row in unpublished_rows])
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
-    unsent = [finding.id for finding in findings if finding.problem == _UNSENT]
-    again = [
+    unsent_ids = [finding.id for finding in findings if finding.problem == _UNSENT]
+    current_findings = [
         _unsent(event)
         for using in aliases()
-        for event in OutboxEvent.objects.using(using).pending().filter(id__in=unsent)
+        for event in OutboxEvent.objects.using(using).pending().filter(id__in=unsent_ids)
     ]
     for source in _SOURCES:
-        again += [_unpublished(source, row) for row in _find_unpublished(source, findings)]
-    return again
+        current_findings += [
+            _unpublished(source, row) for row in _find_unpublished(source, findings)
+        ]
+    return current_findings
 
 
 def repair(findings: Sequence[Finding]) -> None:
@@ -127,7 +129,7 @@ def repair(findings: Sequence[Finding]) -> None:
 
 
 def _find_unpublished(source: _Source, findings: Sequence[Finding]) -> list[Any]:
-    """The rows of the findings that still exist and have no event, however late."""
+    """Returns the findings' rows that still exist and have no event, not even a late event."""
     ids = [
         finding.id
         for finding in findings
@@ -136,18 +138,20 @@ def _find_unpublished(source: _Source, findings: Sequence[Finding]) -> list[Any]
     if not ids:
         return []
     rows = {source.row_key(row): row for row in source.rows().filter(id__in=ids).order_by("id")}
-    newest = OutboxEvent.objects.using(alias(source.service)).aggregate(Max("id"))["id__max"] or 0
-    for key in _iter_published(source, min(ids), newest):
+    newest_id = (
+        OutboxEvent.objects.using(alias(source.service)).aggregate(Max("id"))["id__max"] or 0
+    )
+    for key in _iter_published(source, min(ids), newest_id):
         rows.pop(key, None)
     return list(rows.values())
 
 
-def _iter_published(source: _Source, row_id: int, until: int) -> Iterator[Hashable]:
-    """The keys of the events from shortly before the row to the event `until`."""
+def _iter_published(source: _Source, row_id: int, until_id: int) -> Iterator[Hashable]:
+    """Yields the keys of the events from shortly before the row to the event `until_id`."""
     # The clocks of several machines may differ a little.
-    since = first_id_at(created_at(row_id) - _NEAR)
+    since_id = first_id_at(created_at(row_id) - _NEAR)
     events = OutboxEvent.objects.using(alias(source.service)).filter(
-        routing_key=source.event.routing_key, id__range=(since, until)
+        routing_key=source.event.routing_key, id__range=(since_id, until_id)
     )
     for page in pages(events.only("id", "body"), PAGE):
         for event in page:

@@ -1,4 +1,4 @@
-"""The numbers of polls, compared with their votes; their ends; votes that outlive their tweet."""
+"""Checks polls' counts against their votes, their end times, and votes that outlive a tweet."""
 
 from collections.abc import Collection, Iterator, Sequence
 
@@ -20,9 +20,9 @@ _LEFT_BEHIND = Vote.objects.exclude(Exists(Tweet.objects.filter(id=OuterRef("twe
 def find() -> Iterator[Checked]:
     for page in pages(Tweet.objects.exclude(poll="").only("id"), PAGE):
         yield Checked(len(page), list(_compare([tweet.id for tweet in page])))
-    deleted = _LEFT_BEHIND.order_by("tweet_id").values_list("tweet_id", flat=True).distinct()
+    deleted_ids = _LEFT_BEHIND.order_by("tweet_id").values_list("tweet_id", flat=True).distinct()
     after_id = 0
-    while ids := list(deleted.filter(tweet_id__gt=after_id)[:PAGE]):
+    while ids := list(deleted_ids.filter(tweet_id__gt=after_id)[:PAGE]):
         yield Checked(len(ids), list(_compare(ids)))
         after_id = ids[-1]
 
@@ -36,15 +36,17 @@ def repair(findings: Sequence[Finding]) -> None:
 
 def _compare(ids: Collection[int]) -> Iterator[Finding]:
     rows = Tweet.objects.filter(id__in=ids).values_list("id", "poll")
-    stored = {id: poll for id, json in rows if (poll := polls.load(json))}
-    ends = dict(OpenPoll.objects.filter(tweet_id__in=ids).values_list("tweet_id", "expires_at"))
-    for id, counted in recount(stored).items():
-        if counted != stored[id]:
+    stored_polls = {id: poll for id, json in rows if (poll := polls.load(json))}
+    end_times = dict(
+        OpenPoll.objects.filter(tweet_id__in=ids).values_list("tweet_id", "expires_at")
+    )
+    for id, recounted_poll in recount(stored_polls).items():
+        if recounted_poll != stored_polls[id]:
             yield Finding(f"poll {id}", "has other numbers than its votes", id)
-        if not counted.ended and ends.get(id) != counted.expires_at:
+        if not recounted_poll.ended and end_times.get(id) != recounted_poll.expires_at:
             yield Finding(f"poll {id}", "will not end at its time", id)
-    left = _LEFT_BEHIND.filter(tweet_id__in=set(ids) - stored.keys())
-    for id in left.values_list("tweet_id", flat=True).distinct():
+    orphaned_votes = _LEFT_BEHIND.filter(tweet_id__in=set(ids) - stored_polls.keys())
+    for id in orphaned_votes.values_list("tweet_id", flat=True).distinct():
         yield Finding(f"poll {id}", "is deleted but has votes", id)
 
 

@@ -1,7 +1,7 @@
-"""Revocations of access tokens: Redis must hold each that accounts stores.
+"""Revocations of access tokens: Redis must hold every revocation that accounts stores.
 
-The relay writes them again every few seconds, so a missing one shows that it doesn't run or uses
-another Redis. On embedded parts the set is in the serving process and not compared.
+The relay writes them again every few seconds, so a missing revocation shows that it doesn't run or
+uses another Redis. On embedded backends the set is in the serving process and not compared.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -22,7 +22,7 @@ def find() -> Iterator[Checked]:
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
-    return _findings(accounts.selectors.find_revocations([one.subject for one in findings]))
+    return _findings(accounts.selectors.find_revocations([finding.subject for finding in findings]))
 
 
 def repair(findings: Sequence[Finding]) -> None:

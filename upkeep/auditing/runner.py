@@ -41,7 +41,7 @@ CHECKS: tuple[Check, ...] = (
     chats.CHECK,
     notifications.CHECK,
     media.CHECK,
-    link_previews.CHECK,  # after media, whose repair may remove a picture
+    link_previews.CHECK,  # after media, whose repair may remove an image
     archives.CHECK,
     timelines.CHECK,
     index.CHECK,
@@ -49,7 +49,7 @@ CHECKS: tuple[Check, ...] = (
     revocations.CHECK,
 )
 
-# Findings held in memory before they are rechecked.
+# At most this many findings are held in memory before they are rechecked.
 _MAX_SUSPECTS = 5000
 _FIRST_PAUSE_SECONDS = 0.5
 
@@ -76,16 +76,17 @@ def run(
     `seconds` limits the wait for pending events, and then the rechecks, of each result.
     Raises `MassDeletion` after the last result, and has deleted no stored content then.
     """
-    losses = Losses(check)
+    guard = Losses(check)
     for suspects in _find_suspects(check, advance):
         damage, uncertain = _judge(check, suspects, seconds)
         remaining = damage
         if repair:
-            remaining = _repair(check, damage if allow_mass_deletion else losses.hold_back(damage))
+            remaining = _repair(check, damage if allow_mass_deletion else guard.hold_back(damage))
         yield Result(damage=damage, remaining=remaining, uncertain=uncertain)
-    for held in batched(losses.release(), _MAX_SUSPECTS):
-        still = _recheck_until_certain(check, held, 0)  # the check may have taken hours
-        yield Result(damage=[], remaining=_repair(check, still), uncertain=[])
+    for held_findings in batched(guard.release(), _MAX_SUSPECTS):
+        # the check may have taken hours
+        confirmed_findings = _recheck_until_certain(check, held_findings, 0)
+        yield Result(damage=[], remaining=_repair(check, confirmed_findings), uncertain=[])
 
 
 def _find_suspects(check: Check, advance: Callable[[int], object]) -> Iterator[list[Finding]]:
@@ -103,13 +104,13 @@ def _find_suspects(check: Check, advance: Callable[[int], object]) -> Iterator[l
 def _judge(
     check: Check, suspects: Sequence[Finding], seconds: float
 ) -> tuple[list[Finding], list[Finding]]:
-    """The damage, and the differences that pending events may explain."""
+    """Splits the suspects into real damage and differences that pending events may explain."""
     names = {name for suspect in suspects for name in check.waits_for(suspect)}
     queues = [worker.queue for name, worker in workers().items() if name in names]
     are_handled = not queues or wait_until_drained(queues, seconds)
-    found = _recheck_until_certain(check, suspects, seconds)
-    damage = [finding for finding in found if are_handled or not check.waits_for(finding)]
-    return damage, sorted(set(found) - set(damage))
+    findings = _recheck_until_certain(check, suspects, seconds)
+    damage = [finding for finding in findings if are_handled or not check.waits_for(finding)]
+    return damage, sorted(set(findings) - set(damage))
 
 
 def _repair(check: Check, damage: Sequence[Finding]) -> list[Finding]:
@@ -123,14 +124,14 @@ def _repair(check: Check, damage: Sequence[Finding]) -> list[Finding]:
 def _recheck_until_certain(
     check: Check, suspects: Sequence[Finding], seconds: float
 ) -> list[Finding]:
-    """Those that every recheck finds again. The pauses double."""
+    """Returns the suspects that every recheck finds again. The pauses between rechecks double."""
     deadline = time.monotonic() + seconds
     pause = _FIRST_PAUSE_SECONDS
-    found = set(suspects)
+    findings = set(suspects)
     while True:
-        found = {again for again in check.recheck(list(found)) if again in found}
-        left = deadline - time.monotonic()
-        if not found or left <= 0:
-            return sorted(found)
-        time.sleep(min(pause, left))
+        findings = {finding for finding in check.recheck(list(findings)) if finding in findings}
+        remaining_seconds = deadline - time.monotonic()
+        if not findings or remaining_seconds <= 0:
+            return sorted(findings)
+        time.sleep(min(pause, remaining_seconds))
         pause *= 2

@@ -12,7 +12,7 @@ def find() -> Iterator[Checked]:
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
-    return [again for user_id in _owners(findings) for again in _compare(user_id)]
+    return [finding for user_id in _owners(findings) for finding in _compare(user_id)]
 
 
 def repair(findings: Sequence[Finding]) -> None:

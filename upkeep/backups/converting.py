@@ -23,7 +23,7 @@ from upkeep.backups.databases import Commit
 from upkeep.backups.postgresql import OBJECTS, STAGING_SCHEMA, Postgresql
 from upkeep.backups.reporting import Advance
 
-_ROWS = 500  # in one statement
+_ROWS = 500
 _DROP_STAGING = f"DROP SCHEMA IF EXISTS {STAGING_SCHEMA} CASCADE"
 _SEQUENCES = """
     SELECT attname, pg_get_serial_sequence(%(table)s, attname) FROM pg_attribute
@@ -35,9 +35,9 @@ _SEQUENCES = """
 def load(
     alias: str, file: Path, migrations: Sequence[str], advance: Advance, *, with_outbox: bool
 ) -> Iterator[Commit]:
-    """As `Database.load`. If several databases share one backup, only one gets its outbox."""
-    with Postgresql(alias).snapshot() as old:
-        drops, schema = old.list_drops(), old.schema
+    """Works like `Database.load`. If several databases share a backup, only one gets its outbox."""
+    with Postgresql(alias).snapshot() as snapshot:
+        drops, schema = snapshot.list_drops(), snapshot.schema
     connection = connections[alias]
 
     def commit(_: object) -> None:
@@ -48,12 +48,13 @@ def load(
 
     with _in_staging_schema(alias):
         executor = MigrationExecutor(connection)
-        applied = {tuple(name.split(".", 1)) for name in migrations}
+        applied_migrations = {tuple(name.split(".", 1)) for name in migrations}
         graph = executor.loader.graph
         targets = [
             node
             for node in graph.nodes
-            if node in applied and not any(c.key in applied for c in graph.node_map[node].children)
+            if node in applied_migrations
+            and not any(c.key in applied_migrations for c in graph.node_map[node].children)
         ]
         executor.migrate(targets)
         with closing(sqlite.connect(file, "immutable=1")) as source:
@@ -63,12 +64,14 @@ def load(
 
 @contextmanager
 def _in_staging_schema(alias: str) -> Iterator[None]:
-    """Django's connection sees only this schema, even if it reconnects."""
+    """Makes Django's connection see only the staging schema, even if it reconnects."""
     connection = connections[alias]
     options = connection.settings_dict["OPTIONS"]
-    own = f"{options.get('options', '')} -c search_path={STAGING_SCHEMA} -c statement_timeout=0"
+    staging_options = (
+        f"{options.get('options', '')} -c search_path={STAGING_SCHEMA} -c statement_timeout=0"
+    )
     connection.close()
-    connection.settings_dict["OPTIONS"] = options | {"options": own}
+    connection.settings_dict["OPTIONS"] = options | {"options": staging_options}
     try:
         with connection.cursor() as cursor:
             cursor.execute(f"{_DROP_STAGING}; CREATE SCHEMA {STAGING_SCHEMA}")
@@ -84,7 +87,7 @@ def _in_staging_schema(alias: str) -> Iterator[None]:
 def _copy_tables(
     source: sqlite3.Connection, alias: str, advance: Advance, *, with_outbox: bool
 ) -> None:
-    """In one transaction, because foreign keys are checked at its end."""
+    """Copies all tables in one transaction, because foreign keys are checked at its end."""
     connection = connections[alias]
     tables = connection.introspection.table_names()
     with connection.connection.cursor() as cursor:
@@ -118,18 +121,20 @@ def _copy_rows(source: sqlite3.Connection, cursor: Any, table: str, advance: Adv
 
 
 def _as_literal(value: object) -> object:
-    """PostgreSQL reads a quoted literal as the column's type: a boolean, a time in UTC, JSON."""
+    """Turns a number into text, which PostgreSQL casts to the column's type, such as a boolean."""
     return repr(value) if isinstance(value, int | float) else value
 
 
 def _set_sequence(source: sqlite3.Connection, cursor: Any, table: str) -> None:
-    """SQLite remembers the ids of deleted rows, too, and they must not be used again."""
-    last = source.execute("SELECT seq FROM sqlite_sequence WHERE name = ?", [table]).fetchone()
+    """Advances the table's sequences past all ids that SQLite has used, also for deleted rows."""
+    last_id_row = source.execute(
+        "SELECT seq FROM sqlite_sequence WHERE name = ?", [table]
+    ).fetchone()
     cursor.execute(_SEQUENCES, {"table": f'"{table}"'})
     for column, sequence in cursor.fetchall():
         if sequence:
-            highest = f'SELECT max("{column}") FROM "{table}"'  # noqa: S608 our names
+            max_id_sql = f'SELECT max("{column}") FROM "{table}"'  # noqa: S608 our names
             cursor.execute(
-                f"SELECT setval(%s, nullif(greatest(({highest}), %s, 0), 0))",
-                [sequence, last[0] if last else 0],
+                f"SELECT setval(%s, nullif(greatest(({max_id_sql}), %s, 0), 0))",
+                [sequence, last_id_row[0] if last_id_row else 0],
             )

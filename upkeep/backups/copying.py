@@ -29,16 +29,20 @@ def write(source: IO[bytes], target: Path, mode: int = 0o600) -> str:
     return digest.hexdigest()
 
 
-def link_if_equal(earlier: Path, target: Path, digest: str) -> bool:
-    """Makes `target` a hard link to `earlier` if that has this SHA-256.
+def link_if_equal(earlier_file: Path, target: Path, digest: str) -> bool:
+    """Makes `target` a hard link to `earlier_file` if that has this SHA-256.
 
     It reads the whole file, so that no damage passes from one backup to the next. Returns False
     also if the file system has no links, or the file has too many.
     """
     with suppress(OSError):
-        if not earlier.is_symlink() and earlier.is_file() and hash_file(earlier) == digest:
+        if (
+            not earlier_file.is_symlink()
+            and earlier_file.is_file()
+            and hash_file(earlier_file) == digest
+        ):
             target.parent.mkdir(parents=True, exist_ok=True)
-            target.hardlink_to(earlier)
+            target.hardlink_to(earlier_file)
             return True
     return False
 
@@ -54,7 +58,7 @@ def sync_folder(folder: Path) -> None:
     try:
         os.fsync(descriptor)
     except OSError as error:
-        if error.errno not in (errno.EINVAL, errno.ENOTSUP):  # the file system can't
+        if error.errno not in (errno.EINVAL, errno.ENOTSUP):  # the file system can't sync a folder
             raise
     finally:
         os.close(descriptor)
@@ -67,12 +71,12 @@ def sync_folders(top: Path) -> None:
 
 def replace_text(file: Path, text: str) -> None:
     """Writes a file that only its owner can read, whole or not at all."""
-    aside = file.with_name(f"{file.name}.new")
-    aside.unlink(missing_ok=True)
-    aside.touch(mode=0o600)
-    with aside.open("w", encoding="utf-8") as stream:
+    temporary_file = file.with_name(f"{file.name}.new")
+    temporary_file.unlink(missing_ok=True)
+    temporary_file.touch(mode=0o600)
+    with temporary_file.open("w", encoding="utf-8") as stream:
         stream.write(text)
         stream.flush()
         os.fsync(stream.fileno())
-    aside.replace(file)
+    temporary_file.replace(file)
     sync_folder(file.parent)

@@ -42,14 +42,14 @@ _WRONG_SETTINGS = "run this command in the site's folder, with the site's .env o
 class Created:
     path: Path
     manifest: Manifest
-    new_bytes: int  # that share no space with another backup
+    new_bytes: int  # the bytes that share no space with another backup
 
 
 @dataclass(frozen=True, kw_only=True)
 class History:
     """The backups that a folder has already."""
 
-    newest: Path | None  # of this site
+    newest: Path | None  # this site's newest backup
     of_replaced_sites: list[Path]
 
 
@@ -75,7 +75,10 @@ def check_site(folder: Path, *, allow_proxy: bool) -> None:
 
 
 def _check_pairing(databases: Mapping[str, Database]) -> None:
-    """A bucket is not asked, because the backup must work while it is down."""
+    """Raises unless the databases and the media folder belong to one site.
+
+    A bucket is not checked, because the backup must work while it is down.
+    """
     ids = set()
     for database in databases.values():
         with database.snapshot() as snapshot:
@@ -85,9 +88,9 @@ def _check_pairing(databases: Mapping[str, Database]) -> None:
     if settings.S3_BUCKET:
         return
     try:
-        found = storage.read_id()
+        storage_id = storage.read_id()
         # Without an id in the database, `check` would need today's tables.
-        is_own = found in ids or (found is None and (None in ids or not storage.check()))
+        is_own = storage_id in ids or (storage_id is None and (None in ids or not storage.check()))
     except Mismatch:
         is_own = False
     database = databases[settings.SERVICE_DATABASES["media"]]
@@ -102,32 +105,43 @@ def _check_pairing(databases: Mapping[str, Database]) -> None:
 
 def read_history(folder: Path) -> History:
     """Raises `ForeignFolder` if the folder has only backups of sites that never ran here."""
-    found = folders.read_manifests(folder)
-    if not found:
+    all_manifests = folders.read_manifests(folder)
+    if not all_manifests:
         return History(newest=None, of_replaced_sites=[])
     accounts = list_databases()[settings.SERVICE_DATABASES["accounts"]]
     with accounts.snapshot() as snapshot:
         identity, count = read_identity(snapshot), count_accounts(snapshot)
-    replaced = replaced_sites.select_backups(found, identity)
-    earlier = {backup: one for backup, one in found.items() if backup not in replaced}
-    if not earlier:
-        return History(newest=None, of_replaced_sites=replaced)
-    own = [backup for backup, one in earlier.items() if one.identity.is_same(identity)]
-    previous = max(own or earlier)
-    newest = earlier[previous]
+    replaced_backups = replaced_sites.select_backups(all_manifests, identity)
+    other_manifests = {
+        backup: manifest
+        for backup, manifest in all_manifests.items()
+        if backup not in replaced_backups
+    }
+    if not other_manifests:
+        return History(newest=None, of_replaced_sites=replaced_backups)
+    site_backups = [
+        backup
+        for backup, manifest in other_manifests.items()
+        if manifest.identity.is_same(identity)
+    ]
+    previous_backup = max(site_backups or other_manifests)
+    newest_manifest = other_manifests[previous_backup]
     # A move to PostgreSQL may leave a copy of the SQLite database, which has the same id.
-    is_left_over = accounts.vendor not in newest.vendors and accounts.vendor == "sqlite"
-    if not own or is_left_over or (newest.accounts and not count):
+    is_left_over = accounts.vendor not in newest_manifest.vendors and accounts.vendor == "sqlite"
+    if not site_backups or is_left_over or (newest_manifest.accounts and not count):
         raise ForeignFolder(
-            f"{folder} holds backups of another site ({newest.site_name}, "
-            f"{describe_count(newest.accounts, 'account')}) than that in {accounts.place} "
+            f"{folder} holds backups of another site ({newest_manifest.site_name}, "
+            f"{describe_count(newest_manifest.accounts, 'account')}) than that in {accounts.place} "
             f"({describe_count(count, 'account')})"
         )
-    return History(newest=previous, of_replaced_sites=replaced)
+    return History(newest=previous_backup, of_replaced_sites=replaced_backups)
 
 
 def create(folder: Path, env: Path | None, earlier: Path | None, report: Report) -> Created:
-    """The caller holds the folder's lock. `earlier` is a media folder whose files it may link."""
+    """Creates a backup. The caller holds the folder's lock.
+
+    `earlier` is a media folder whose files the backup may hard-link.
+    """
     folders.delete_unfinished(folder)
     try:
         with only_for_owner():
@@ -144,15 +158,17 @@ def create(folder: Path, env: Path | None, earlier: Path | None, report: Report)
 
 @contextmanager
 def only_for_owner() -> Iterator[None]:
-    before = os.umask(0o077)
+    previous_umask = os.umask(0o077)
     try:
         yield
     finally:
-        os.umask(before)
+        os.umask(previous_umask)
 
 
 def read_keys() -> dict[str, str]:
-    """The keys in use, from wherever they came, in the form of the generated `keys.json`."""
+    """Returns the keys in use, whatever their source, in the format of the generated
+    `keys.json`.
+    """
     return {
         "secret_key": settings.SECRET_KEY,
         "signing_key": settings.SIMPLE_JWT["SIGNING_KEY"],
@@ -171,19 +187,24 @@ def _write_secrets(writer: Writer, env: Path | None) -> None:
             writer.write(manifests.ENV, source)
 
 
-def _write_data(writer: Writer, earlier: Path | None, report: Report) -> Manifest:
-    databases, known = list_databases(), list_known_migrations()
-    media = None if settings.S3_BUCKET else MediaCopy(writer, earlier, report)
+def _write_data(writer: Writer, earlier_media: Path | None, report: Report) -> Manifest:
+    databases, known_migrations = list_databases(), list_known_migrations()
+    media = None if settings.S3_BUCKET else MediaCopy(writer, earlier_media, report)
     if media:
         with report.step(f"Copying the media files in {settings.MEDIA_ROOT}") as advance:
             media.copy_all(advance)
-    of_media = settings.SERVICE_DATABASES["media"]
+    media_alias = settings.SERVICE_DATABASES["media"]
     for _ in range(_TRIES):
         with ExitStack() as stack:
             now = timezone.now()
-            snapshots = {a: stack.enter_context(one.snapshot()) for a, one in databases.items()}
+            snapshots = {
+                alias: stack.enter_context(database.snapshot())
+                for alias, database in databases.items()
+            }
             try:
-                lost = media.complete(snapshots[of_media], databases[of_media]) if media else 0
+                lost_count = (
+                    media.complete(snapshots[media_alias], databases[media_alias]) if media else 0
+                )
             except Outdated:
                 continue
             for alias, database in databases.items():
@@ -199,19 +220,23 @@ def _write_data(writer: Writer, earlier: Path | None, report: Report) -> Manifes
                 is_production=settings.IS_PRODUCTION,
                 has_rabbitmq=bool(settings.RABBITMQ_URL),
                 bucket=settings.S3_BUCKET,
-                databases=_describe(databases, snapshots, known),
+                databases=_describe(databases, snapshots, known_migrations),
                 services=settings.SERVICE_DATABASES,
                 files=writer.files,
                 bytes=writer.bytes,
-                lost_files=lost,
+                lost_files=lost_count,
             )
     raise CommandError("the site deletes new files faster than they can be copied: try again")
 
 
 def _describe(
-    databases: Mapping[str, Database], snapshots: Mapping[str, Snapshot], known: set[str]
+    databases: Mapping[str, Database], snapshots: Mapping[str, Snapshot], known_migrations: set[str]
 ) -> dict[str, manifests.Database]:
-    """Old code may run on a newer PostgreSQL database. It must accept its own backup of that."""
+    """Describes the databases for the manifest.
+
+    Old code may run on a newer PostgreSQL database, and must accept its own backup. So unknown
+    migrations are left out there, unless they are breaking.
+    """
     return {
         alias: manifests.Database(
             vendor=database.vendor,
@@ -219,7 +244,7 @@ def _describe(
             migrations=[
                 name
                 for name in list_migrations(snapshots[alias])
-                if name in known or database.vendor == "sqlite" or BREAKING in name
+                if name in known_migrations or database.vendor == "sqlite" or BREAKING in name
             ],
         )
         for alias, database in databases.items()

@@ -32,7 +32,7 @@ class Snapshot(Protocol):
     tables: set[str]
 
     def query(self, statement: str, values: Sequence[Any] = ()) -> list[Row]:
-        """The placeholder is %s."""
+        """Runs a statement with `%s` placeholders and returns its rows."""
 
     def dump(self, writer: Writer, name: str, advance: Advance) -> None: ...
 
@@ -48,22 +48,27 @@ class Database(Protocol):
     place: str  # for messages; without a password
 
     def snapshot(self) -> AbstractContextManager[Snapshot]:
-        """A database that does not exist yet has no tables. Raises `Unreadable`."""
+        """Opens a snapshot, without tables if the database does not exist. Raises `Unreadable`."""
 
     def check_backup(self, *, allow_proxy: bool) -> None:
         """Raises `CommandError` if `Snapshot.dump` can't work."""
 
     def check_restore(self, vendor: str, *, allow_proxy: bool) -> None:
-        """Raises `CommandError` if it is in use, or can't take a backup of this vendor."""
+        """Raises `CommandError` if the database is in use or can't take a backup of this vendor."""
 
     def load(self, file: Path, advance: Advance) -> AbstractContextManager[Commit]:
         """Loads a backup beside the old data, which stays unless the block commits."""
 
 
 def list_databases() -> dict[str, Database]:
-    """By alias. Databases whose rows others refer to come last, so their snapshots are newer."""
-    last = [settings.SERVICE_DATABASES[service] for service in ("tweets", "media", "accounts")]
-    order = {alias: position for position, alias in enumerate(last)}
+    """Returns the databases by alias.
+
+    A database whose rows other databases refer to comes last, so that its snapshot is newer.
+    """
+    last_aliases = [
+        settings.SERVICE_DATABASES[service] for service in ("tweets", "media", "accounts")
+    ]
+    order = {alias: position for position, alias in enumerate(last_aliases)}
     return {alias: _make(alias) for alias in sorted(connections, key=lambda a: order.get(a, -1))}
 
 
@@ -91,15 +96,17 @@ def list_migrations(snapshot: Snapshot) -> list[str]:
 
 
 def read_identity(snapshot: Snapshot) -> Identity:
-    """Takes the snapshot of accounts' database."""
-    first, ids = [], []
+    """Reads the site's identity from a snapshot of accounts' database."""
+    first_migration, ids = [], []
     if "django_migrations" in snapshot.tables:
-        first = snapshot.query("SELECT applied FROM django_migrations ORDER BY id LIMIT 1")
+        first_migration = snapshot.query(
+            "SELECT applied FROM django_migrations ORDER BY id LIMIT 1"
+        )
     if _SITE_TABLE in snapshot.tables:
         ids = snapshot.query(
             f"SELECT value FROM {_SITE_TABLE}"  # noqa: S608 our name
         )
     return Identity(
         site_id=str(ids[0][0]) if ids else None,
-        migrated_at=str(first[0][0]).removesuffix("+00:00") if first else "",
+        migrated_at=str(first_migration[0][0]).removesuffix("+00:00") if first_migration else "",
     )

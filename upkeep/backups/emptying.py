@@ -12,7 +12,7 @@ from common.redis.commands import run_all
 from messaging.broker import broker, list_queues
 from messaging.worker import workers
 
-# Every key that any version writes. Other programs may use the same Redis database.
+# This matches every key that any version writes. Other programs may use the same Redis database.
 OUR_KEY = re.compile(
     rb"""
       (feed|unfollows|authored|pulls|tweet|user) (\.\d+)? : \d+
@@ -28,7 +28,7 @@ _BATCH = 1000
 
 
 def check_servers() -> None:
-    """Raises if one is down, or if workers consume the queues."""
+    """Raises if Redis or RabbitMQ is down, or if workers consume the queues."""
     if settings.REDIS_URL:
         redis_client().ping()
     if settings.RABBITMQ_URL and (queue := _find_consumed_queue(settings.RABBITMQ_URL)):
@@ -57,8 +57,8 @@ def _find_consumed_queue(url: str) -> str | None:
 
 def empty_redis() -> None:
     if settings.REDIS_URL:
-        ours = filter(OUR_KEY.fullmatch, redis_client().scan_iter(count=_BATCH))
-        for keys in batched(ours, _BATCH):
+        site_keys = filter(OUR_KEY.fullmatch, redis_client().scan_iter(count=_BATCH))
+        for keys in batched(site_keys, _BATCH):
             run_all([("UNLINK", key) for key in keys])
 
 

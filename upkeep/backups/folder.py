@@ -21,12 +21,12 @@ _NAME = re.compile(r"\d{4}-\d\d-\d\dT\d{6}Z", re.ASCII)
 
 
 def list_backups(folder: Path) -> list[Path]:
-    """Oldest first, whole or not."""
+    """Returns all backups, oldest first, including damaged backups."""
     return sorted(path for path in folder.iterdir() if _find_time(path) and path.is_dir())
 
 
 def read_manifests(folder: Path) -> dict[Path, Manifest]:
-    """Oldest first, without the backups whose manifest is damaged."""
+    """Returns the manifests by backup, oldest first. Skips damaged manifests."""
     manifests = {}
     for backup in list_backups(folder):
         with suppress(Damaged):
@@ -41,7 +41,7 @@ def is_backup(folder: Path) -> bool:
 
 
 def choose(folder: Path, name: str | None) -> Path:
-    """The named backup or the newest one. `folder` may be a backup itself."""
+    """Returns the named backup, or else the newest. `folder` may be a backup itself."""
     if not folder.is_dir():
         raise CommandError(f"{folder} is not a folder: name the one that `backup` was given")
     if name is None and is_backup(folder):
@@ -57,7 +57,7 @@ def choose(folder: Path, name: str | None) -> Path:
         return backups[Path(name).name]
     newest = backups[max(backups)]
     identity = Manifest.read(newest).identity
-    if not all(identity.is_same(one.identity) for one in read_manifests(folder).values()):
+    if not all(identity.is_same(manifest.identity) for manifest in read_manifests(folder).values()):
         raise CommandError(
             f"{folder} holds backups of several sites: see --list, and choose one with --backup"
         )
@@ -65,7 +65,7 @@ def choose(folder: Path, name: str | None) -> Path:
 
 
 def name_next(folder: Path) -> Path:
-    """Sorts after all other backups, even if the clock was set back."""
+    """Returns a path that sorts after all other backups, even if the clock was set back."""
     times = [time + timedelta(seconds=1) for path in folder.iterdir() if (time := _find_time(path))]
     return folder / max([datetime.now(UTC), *times]).strftime(_NAME_FORMAT)
 
@@ -97,20 +97,20 @@ def lock_for_reading(folder: Path) -> Iterator[None]:
 
 
 def prune(folder: Path, identity: Identity, keep: int) -> list[Path]:
-    """Deletes the site's backups but the newest `keep`. Returns them.
+    """Deletes the site's backups except the newest `keep`. Returns the deleted paths.
 
     A folder without a readable manifest is neither counted nor deleted.
     """
-    own = [
+    site_backups = [
         backup
         for backup, manifest in read_manifests(folder).items()
         if manifest.identity.is_same(identity) and not backup.is_symlink()
     ]
-    for backup in own[:-keep]:
+    for backup in site_backups[:-keep]:
         backup.rename(folder / UNFINISHED)  # a kill must not leave half a backup under its name
         sync_folder(folder)
         delete_unfinished(folder)
-    return own[:-keep]
+    return site_backups[:-keep]
 
 
 def delete_unfinished(folder: Path) -> None:

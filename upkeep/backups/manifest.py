@@ -39,7 +39,7 @@ class Damaged(CommandError):
 @dataclass(frozen=True, kw_only=True)
 class Database:
     vendor: str  # sqlite or postgresql
-    schema: str  # of PostgreSQL's tables
+    schema: str  # the schema of PostgreSQL's tables
     migrations: list[str]  # as "app.name"
 
 
@@ -52,24 +52,24 @@ class Identity:
 
     def is_same(self, other: "Identity") -> bool:
         pairs = (self.site_id, other.site_id), (self.migrated_at, other.migrated_at)
-        return any(own and own == others for own, others in pairs)
+        return any(value and value == other_value for value, other_value in pairs)
 
 
 @dataclass(frozen=True, kw_only=True)
 class Manifest:
     format: int = FORMAT
-    created_at: str  # of the databases' snapshots, in ISO 8601
+    created_at: str  # the time of the databases' snapshots, in ISO 8601
     identity: Identity
     site_name: str
     accounts: int
     is_production: bool
     has_rabbitmq: bool
-    bucket: str  # has the media files, which the backup then lacks
+    bucket: str  # the bucket with the media files, which the backup then lacks
     databases: dict[str, Database]  # by alias
     services: dict[str, str]  # the alias of each service
     files: int  # without the manifest and the list
     bytes: int
-    lost_files: int  # that rows name, and that the site had lost before
+    lost_files: int  # files that rows name but the site had lost before
 
     @classmethod
     def read(cls, backup: Path) -> Self:
@@ -77,16 +77,16 @@ class Manifest:
         file = backup / MANIFEST
         try:
             with file.open("rb") as stream:
-                stored = json.loads(stream.read(_MAX_MANIFEST_BYTES))
-            if stored["format"] > FORMAT:
+                data = json.loads(stream.read(_MAX_MANIFEST_BYTES))
+            if data["format"] > FORMAT:
                 raise CommandError(
-                    f"{file} has format {stored['format']}, which a newer version wrote: "
+                    f"{file} has format {data['format']}, which a newer version wrote: "
                     "upgrade this installation"
                 )
-            values = {field.name: stored[field.name] for field in fields(cls)}
-            values["identity"] = Identity(**stored["identity"])
+            values = {field.name: data[field.name] for field in fields(cls)}
+            values["identity"] = Identity(**data["identity"])
             values["databases"] = {
-                alias: Database(**database) for alias, database in stored["databases"].items()
+                alias: Database(**database) for alias, database in data["databases"].items()
             }
         except FileNotFoundError:
             raise Damaged(file, "is missing") from None
@@ -115,7 +115,7 @@ def name_database(alias: str, vendor: str) -> str:
 
 
 def is_safe(name: str) -> bool:
-    """Whether the name stays inside the backup, and fits on a line of the list."""
+    """Returns whether the name stays inside the backup, and fits on a line of the list."""
     return name.isprintable() and "\\" not in name and not {"", ".", ".."} & set(name.split("/"))
 
 
@@ -125,19 +125,21 @@ def iter_entries(backup: Path) -> Iterator[Entry]:
         raise Damaged(file, "is missing")
     with file.open(encoding="utf-8", errors="replace", newline="\n") as stream:
         for number, line in enumerate(iter(lambda: stream.readline(_MAX_LINE), ""), 1):
-            found = _LINE.fullmatch(line)
-            if found is None or not is_safe(found[2]):
+            match = _LINE.fullmatch(line)
+            if match is None or not is_safe(match[2]):
                 raise Damaged(file, f"names no file of the backup in line {number}")
-            yield Entry(found[1], found[2])
+            yield Entry(match[1], match[2])
 
 
 def verify(backup: Path, manifest: Manifest, advance: Callable[[int], object]) -> None:
     """Reads every file. Raises `Damaged`. `advance` receives the bytes of each file."""
     backup = backup.resolve()
-    needed = {MANIFEST, KEYS}
-    needed |= {name_database(alias, one.vendor) for alias, one in manifest.databases.items()}
+    required_names = {MANIFEST, KEYS}
+    required_names |= {
+        name_database(alias, database.vendor) for alias, database in manifest.databases.items()
+    }
     if (backup / ENV).exists():
-        needed.add(ENV)
+        required_names.add(ENV)
     count = 0
     for entry in iter_entries(backup):
         file = backup / entry.name
@@ -148,9 +150,9 @@ def verify(backup: Path, manifest: Manifest, advance: Callable[[int], object]) -
         if hash_file(file) != entry.digest:
             raise Damaged(file, "does not match its checksum")
         advance(file.stat().st_size)
-        needed.discard(entry.name)
+        required_names.discard(entry.name)
         count += 1
-    if needed or count != manifest.files + 1:
+    if required_names or count != manifest.files + 1:
         raise Damaged(backup / SUMS, "does not list all files")
 
 

@@ -1,8 +1,8 @@
 """Copies the media folder while the site adds and deletes files.
 
 A stored file never changes, and a new URL moves no file. So most files are copied before the
-databases' snapshots are taken. Directly afterwards, `complete` adds those that the snapshot's rows
-name. If the site has deleted one of them in that moment, the caller takes new snapshots.
+databases' snapshots are taken. Directly afterwards, `complete` adds the files that the snapshot's
+rows name. If the site has deleted one of them in that moment, the caller takes new snapshots.
 """
 
 import os
@@ -40,7 +40,7 @@ class _Needed(NamedTuple):
 
 
 def iter_keys(root: Path, folder: str) -> Iterator[str]:
-    """The files in the folder and below it. An unreadable folder raises `OSError`."""
+    """Yields the files in the folder and below it. An unreadable folder raises `OSError`."""
     with suppress(FileNotFoundError), os.scandir(root / folder) as entries:
         for entry in entries:
             key = f"{folder}/{entry.name}"
@@ -51,7 +51,7 @@ def iter_keys(root: Path, folder: str) -> Iterator[str]:
 
 
 def require_files(snapshot: Snapshot) -> None:
-    """A folder with neither files nor the site's id is the wrong one, if rows name files."""
+    """Raises if rows name files, but the media folder has neither files nor the site's id."""
     root = Path(settings.MEDIA_ROOT)
     if not ((root / SITE_ID).exists() or any(iter_keys(root, FILES))) and any(
         _iter_needed(snapshot)
@@ -63,34 +63,40 @@ def require_files(snapshot: Snapshot) -> None:
 
 
 class MediaCopy:
-    """`earlier` is a folder with the same layout. Its equal files are linked, not copied."""
+    """Copies media into a backup. Equal files in `earlier_folder` are hard-linked instead."""
 
-    def __init__(self, writer: Writer, earlier: Path | None, report: Report) -> None:
+    def __init__(self, writer: Writer, earlier_folder: Path | None, report: Report) -> None:
         self._root = Path(settings.MEDIA_ROOT)
-        self._writer, self._earlier, self._report = writer, earlier, report
+        self._writer, self._earlier, self._report = writer, earlier_folder, report
         self._warnings = 0
 
     def copy_all(self, advance: Advance) -> None:
-        """Without `uploads/`: an original may hold the place where a photo was taken."""
+        """Copies all files except `uploads/`, where a photo may still hold its GPS position."""
         for folder in (FILES, ARCHIVES):
             for key in iter_keys(self._root, folder):
                 advance(self._copy(key) or 0)
 
-    def complete(self, snapshot: Snapshot, live: Database) -> int:
-        """Returns the number of lost or truncated files without a good copy. Raises `Outdated`."""
-        lost = 0
-        for needed in _iter_needed(snapshot):
-            if self._writer.find_size(MEDIA + needed.key) == needed.size:
+    def complete(self, snapshot: Snapshot, database: Database) -> int:
+        """Copies the missing files that the snapshot names. Raises `Outdated`.
+
+        Returns the number of lost or truncated files without a good copy.
+        """
+        lost_count = 0
+        for required_file in _iter_needed(snapshot):
+            if self._writer.find_size(MEDIA + required_file.key) == required_file.size:
                 continue
-            if self._copy(needed.key) == needed.size:
+            if self._copy(required_file.key) == required_file.size:
                 continue
-            with live.snapshot() as now:
-                if needed not in _read_needed(now, "id = %s", needed.media_id)[0]:
+            with database.snapshot() as current_snapshot:
+                if (
+                    required_file
+                    not in _read_needed(current_snapshot, "id = %s", required_file.media_id)[0]
+                ):
                     raise Outdated
-            lost += not self._carry_over(needed)
+            lost_count += not self._carry_over(required_file)
         for key in iter_keys(self._root, ARCHIVES):
             self._copy(key)
-        return lost
+        return lost_count
 
     def _copy(self, key: str) -> int | None:
         """Returns the file's size, or None if it is gone. Replaces a copy of half a file."""
@@ -104,64 +110,74 @@ class MediaCopy:
             return None
         with source:
             size = os.fstat(source.fileno()).st_size
-            copied = self._writer.find_size(name)
-            if copied == size:
+            copied_size = self._writer.find_size(name)
+            if copied_size == size:
                 return size
-            if copied is not None:
+            if copied_size is not None:
                 self._writer.remove(name)
             if not self._link(key, size):
                 self._writer.write(name, source)
         return size
 
     def _link(self, key: str, size: int) -> bool:
-        earlier = self._find_earlier(key, size)
-        if earlier is None:
+        earlier_file = self._find_earlier(key, size)
+        if earlier_file is None:
             return False
         try:
             digest = hash_file(self._root / key)
         except FileNotFoundError:
             return False
-        if self._writer.link(MEDIA + key, earlier, digest):
+        if self._writer.link(MEDIA + key, earlier_file, digest):
             return True
         try:
-            earlier_digest = hash_file(earlier)
+            earlier_digest = hash_file(earlier_file)
         except OSError:
             return False
         if earlier_digest == digest:  # the file system has no links
             return False
         if key.startswith(f"{FILES}/") and earlier_digest == self._earlier_sums.get(MEDIA + key):
-            self._warn(f"{self._root / key} is damaged, so the backup takes it from {earlier}")
-            self._take(earlier, MEDIA + key)
+            self._warn(f"{self._root / key} is damaged, so the backup takes it from {earlier_file}")
+            self._take(earlier_file, MEDIA + key)
             return True
-        self._warn(f"{self._root / key} differs from {earlier}: one of them is damaged")
+        self._warn(f"{self._root / key} differs from {earlier_file}: one of them is damaged")
         return False
 
     @cached_property
     def _earlier_sums(self) -> dict[str, str]:
-        """They tell which of two differing copies is whole. They are read only in that case."""
+        """The earlier backup's checksums. They are read only to tell which of two copies is
+        intact.
+        """
         assert self._earlier
         try:
             return {entry.name: entry.digest for entry in iter_entries(self._earlier.parent)}
         except Damaged:
             return {}
 
-    def _carry_over(self, needed: _Needed) -> bool:
-        """Else pruning would delete the last good copy of a file that is lost or truncated."""
-        file, name = self._root / needed.key, MEDIA + needed.key
-        earlier, size = self._find_earlier(needed.key, needed.size), self._writer.find_size(name)
-        problem = "is missing" if size is None else f"has {size} bytes in place of {needed.size}"
-        if earlier is None:
+    def _carry_over(self, required_file: _Needed) -> bool:
+        """Takes a lost or truncated file from the earlier backup. Returns whether it could.
+
+        Otherwise pruning would delete the last good copy.
+        """
+        file, name = self._root / required_file.key, MEDIA + required_file.key
+        earlier_file, size = (
+            self._find_earlier(required_file.key, required_file.size),
+            self._writer.find_size(name),
+        )
+        problem = (
+            "is missing" if size is None else f"has {size} bytes in place of {required_file.size}"
+        )
+        if earlier_file is None:
             self._warn(f"{file} {problem}")
             return False
-        self._warn(f"{file} {problem}, so the backup takes it from {earlier}")
+        self._warn(f"{file} {problem}, so the backup takes it from {earlier_file}")
         if size is not None:
             self._writer.remove(name)
-        self._take(earlier, name)
+        self._take(earlier_file, name)
         return True
 
-    def _take(self, earlier: Path, name: str) -> None:
-        if not self._writer.link(name, earlier, hash_file(earlier)):
-            with earlier.open("rb") as source:
+    def _take(self, earlier_file: Path, name: str) -> None:
+        if not self._writer.link(name, earlier_file, hash_file(earlier_file)):
+            with earlier_file.open("rb") as source:
                 self._writer.write(name, source)
 
     def _find_earlier(self, key: str, size: int) -> Path | None:
@@ -177,24 +193,24 @@ class MediaCopy:
 
 
 def _iter_needed(snapshot: Snapshot) -> Iterator[_Needed]:
-    """Newest first, because these files are not copied yet."""
-    before: int | None = 2**63 - 1
-    while before is not None and "media_media" in snapshot.tables:
-        needed, before = _read_needed(snapshot, "id < %s", before)
-        yield from needed
+    """Yields the files that rows name. The newest come first, because they are not copied yet."""
+    before_id: int | None = 2**63 - 1
+    while before_id is not None and "media_media" in snapshot.tables:
+        required_files, before_id = _read_needed(snapshot, "id < %s", before_id)
+        yield from required_files
 
 
 def _read_needed(snapshot: Snapshot, condition: str, id: int) -> tuple[list[_Needed], int | None]:
-    """The files of a page of rows, and its last id. A waiting video needs its original."""
+    """Returns the files of a page of rows, and its last id. A waiting video needs its original."""
     rows = snapshot.query(
         f"SELECT {_COLUMNS} FROM media_media WHERE {condition} ORDER BY id DESC LIMIT {_PAGE}",  # noqa: S608 our names
         [id],
     )
-    needed = []
+    required_files = []
     for media_id, state, due_at, upload, file, preview, file_bytes, preview_bytes in rows:
         if state == State.READY:
-            needed += [_Needed(media_id, file, file_bytes)]
-            needed += [_Needed(media_id, preview, preview_bytes)]
+            required_files += [_Needed(media_id, file, file_bytes)]
+            required_files += [_Needed(media_id, preview, preview_bytes)]
         elif state == State.PROCESSING and due_at:
-            needed += [_Needed(media_id, upload, file_bytes)]
-    return [one for one in needed if one.key], rows[-1][0] if rows else None
+            required_files += [_Needed(media_id, upload, file_bytes)]
+    return [file for file in required_files if file.key], rows[-1][0] if rows else None

@@ -19,7 +19,7 @@ from upkeep.backups.reporting import Advance
 
 # Anything else in the media folder stays.
 _FOLDERS = (files.FOLDER, ARCHIVES, UPLOADS)
-# Inside the media folder, which may be a disk of its own.
+# The staging folder is inside the media folder, which may be a disk of its own.
 _STAGING = ".restoring"
 
 
@@ -29,7 +29,7 @@ def has_files() -> bool:
 
 @contextmanager
 def load(backup: Path, advance: Advance, *, lacks_files: bool) -> Iterator[Commit]:
-    """As `Database.load`. A bucket gets the files that it lacks, and loses none."""
+    """Works like `Database.load`. A bucket gets the files that it lacks, and loses none."""
     if settings.S3_BUCKET:
         _upload(backup, advance)
         yield lambda _: None
@@ -64,17 +64,17 @@ def load(backup: Path, advance: Advance, *, lacks_files: bool) -> Iterator[Commi
 def _keep_own_files(root: Path, staging: Path) -> None:
     """Adds the site's files that the backup lacks or has truncated.
 
-    A stored file never changes, so the longer copy is the better one. The repair at the end of the
+    A stored file never changes, so the longer copy is better. The repair at the end of the
     restore deletes the files that no row names.
     """
     for folder in (files.FOLDER, UPLOADS):
         for key in iter_keys(root, folder):
-            own, target = root / key, staging / key
-            if not target.exists() or target.stat().st_size < own.stat().st_size:
+            site_file, target = root / key, staging / key
+            if not target.exists() or target.stat().st_size < site_file.stat().st_size:
                 target.unlink(missing_ok=True)
-                digest = hash_file(own)
-                if not copying.link_if_equal(own, target, digest):
-                    _copy(own, target, digest)
+                digest = hash_file(site_file)
+                if not copying.link_if_equal(site_file, target, digest):
+                    _copy(site_file, target, digest)
 
 
 def _copy(file: Path, target: Path, digest: str) -> None:

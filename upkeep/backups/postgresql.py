@@ -89,7 +89,7 @@ class PostgresqlSnapshot:
         return int(self.connection.server_version) // 10_000
 
     def list_drops(self) -> str:
-        """The statements that empty the schema."""
+        """Returns the statements that empty the schema."""
         objects = self.query(OBJECTS.format(schema="current_schema()"))
         return "".join(f"DROP {kind} IF EXISTS {name} CASCADE;\n" for kind, name in objects)
 
@@ -106,9 +106,11 @@ class Postgresql:
 
     def __init__(self, alias: str) -> None:
         self.alias = alias
-        configured = connections[alias].settings_dict
-        server = ":".join(filter(None, (configured["HOST"], str(configured["PORT"]))))
-        self.place = f"the PostgreSQL database {configured['NAME']}" + (server and f" on {server}")
+        database_settings = connections[alias].settings_dict
+        server = ":".join(filter(None, (database_settings["HOST"], str(database_settings["PORT"]))))
+        self.place = f"the PostgreSQL database {database_settings['NAME']}" + (
+            server and f" on {server}"
+        )
 
     @contextmanager
     def snapshot(self) -> Iterator[PostgresqlSnapshot]:
@@ -137,7 +139,7 @@ class Postgresql:
                 snapshot.query("SELECT pg_stat_clear_snapshot()")
 
     def _require_direct(self, snapshot: PostgresqlSnapshot, allow_proxy: bool) -> None:
-        """pg_dump clears its session's search_path, and a pooler would give it to the site next.
+        """Refuses a pooler, which would give the site a session whose search_path pg_dump cleared.
 
         A pooler makes up the process id that a client receives at its log-in.
         """
@@ -151,7 +153,7 @@ class Postgresql:
 
     @contextmanager
     def load(self, file: Path, advance: Advance) -> Iterator[Commit]:
-        """One transaction drops the old tables and creates the new ones.
+        """Drops the old tables and creates the new tables in one transaction.
 
         psql gets no COMMIT before the block asks for it, so a kill or a failure changes nothing.
         """
@@ -179,14 +181,16 @@ class Postgresql:
             yield commit
 
 
-def _send_dump(file: Path, schema: str, to: IO[bytes]) -> None:
-    """Leaves out owners, grants and extensions, which only a superuser could restore."""
+def _send_dump(file: Path, schema: str, output: IO[bytes]) -> None:
+    """Writes the dump as SQL, without owners, grants and extensions, which need a superuser."""
     options = "--no-owner", "--no-privileges", "--no-tablespaces", f"--schema={schema}"
     with programs.start("pg_restore", *options, "--file=-", str(file), variables={}) as restore:
         # Servers before version 17 lack this setting, which newer programs write.
-        to.write(restore.output.read(2000).replace(b"\nSET transaction_timeout = 0;\n", b"\n", 1))
+        output.write(
+            restore.output.read(2000).replace(b"\nSET transaction_timeout = 0;\n", b"\n", 1)
+        )
         while block := restore.output.read(BLOCK_BYTES):
-            to.write(block)
+            output.write(block)
         restore.finish()
 
 

@@ -17,18 +17,21 @@ _MAX_ERROR_BYTES = 600
 
 
 def require(name: str, server_version: int) -> None:
-    """Takes the server's major version. An older program refuses a newer server or its dumps."""
+    """Raises unless the program is installed and has at least the server's major version.
+
+    An older program refuses a newer server and its dumps.
+    """
     remedy = f"install PostgreSQL's client programs (postgresql-client-{server_version} on Debian)"
     path = shutil.which(name)
     if path is None:
         raise CommandError(f"{name} is not on PATH: {remedy}")
-    printed = subprocess.run(  # noqa: S603 our arguments
+    result = subprocess.run(  # noqa: S603 our arguments
         [path, "--version"], capture_output=True, text=True, check=False
     )
-    found = re.search(r"\(PostgreSQL\) (\d+)", printed.stdout)
-    if found and int(found[1]) < server_version:
+    match = re.search(r"\(PostgreSQL\) (\d+)", result.stdout)
+    if match and int(match[1]) < server_version:
         raise CommandError(
-            f"{name} has version {found[1]}, but the server has {server_version}: {remedy}"
+            f"{name} has version {match[1]}, but the server has {server_version}: {remedy}"
         )
 
 
@@ -39,7 +42,7 @@ class Running:
         self.output = cast(IO[bytes], process.stdout)
 
     def finish(self) -> None:
-        """Waits for the end. Raises `CommandError` with the program's own words."""
+        """Waits for the exit. On failure, raises `CommandError` with the program's error output."""
         with suppress(BrokenPipeError):
             self.input.close()
         if code := self._process.wait():
@@ -50,7 +53,9 @@ class Running:
 
 @contextmanager
 def start(name: str, *arguments: str, variables: Mapping[str, str]) -> Iterator[Running]:
-    """Kills the program at the end of the block. If this process dies, its pipes end it."""
+    """Starts a program and kills it at the end of the block. If this process dies, its pipes end
+    it.
+    """
     with tempfile.TemporaryFile() as errors:
         process = subprocess.Popen(  # noqa: S603 our arguments
             [name, *arguments],
@@ -59,12 +64,12 @@ def start(name: str, *arguments: str, variables: Mapping[str, str]) -> Iterator[
             stderr=errors,
             env={**os.environ, **variables},  # noqa: TID251 the child inherits it
         )
-        running = Running(name, process, errors)
+        program = Running(name, process, errors)
         try:
-            yield running
+            yield program
         finally:
             process.kill()
             process.wait()
-            running.output.close()
+            program.output.close()
             with suppress(BrokenPipeError):
-                running.input.close()
+                program.input.close()

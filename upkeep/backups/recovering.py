@@ -68,7 +68,7 @@ def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
 
 
 def _analyze(report: Report) -> None:
-    """pg_restore brings no statistics, and without them PostgreSQL chooses slow plans."""
+    """Runs ANALYZE, because PostgreSQL chooses slow plans without statistics, which dumps lack."""
     for connection in connections.all():
         if connection.vendor == "postgresql":
             with report.step("Analyzing the tables"), connection.cursor() as cursor:
@@ -76,7 +76,7 @@ def _analyze(report: Report) -> None:
 
 
 def _delete_embedded_index() -> None:
-    """It may be damaged."""
+    """Deletes the SQLite search index, because it may be damaged."""
     if path := settings.SEARCH_INDEX.get("path"):
         for file in (path, restricted_path(path)):
             for suffix in ("-wal", "-shm", ""):
@@ -84,13 +84,16 @@ def _delete_embedded_index() -> None:
 
 
 def _publish_again(since: datetime) -> None:
-    """Handlers are idempotent. No audit could tell that a block has not yet revoked a URL."""
+    """Marks recent events as pending again, which is safe because handlers are idempotent.
+
+    An audit is not enough: it cannot tell that a block has not yet revoked a URL.
+    """
     for using in connections:
         OutboxEvent.objects.using(using).filter(published_at__gte=since).update(published_at=None)
 
 
 def _repair(*, with_files: bool) -> None:
-    """As `audit --repair`, without its waits and limits: nothing else runs."""
+    """Works like `audit --repair` without its waits and limits, because nothing else runs."""
     _handle_events()
     for check in runner.CHECKS:
         if with_files or check.paired_with != "storage":
@@ -102,17 +105,21 @@ def _repair(*, with_files: bool) -> None:
 
 def _handle_events() -> None:
     """Empties the outbox and the queues. Their events are as old as the rows, so they are valid."""
-    embedded = InProcessBroker() if settings.RABBITMQ_URL else broker()
+    embedded_broker = InProcessBroker() if settings.RABBITMQ_URL else broker()
     # A repair publishes to the configured broker.
-    queues = [(one, worker) for one in {embedded, broker()} for worker in workers().values()]
-    while relay_all(embedded) + sum(one.run_once(worker) for one, worker in queues):
+    queues = [
+        (backend, worker)
+        for backend in {embedded_broker, broker()}
+        for worker in workers().values()
+    ]
+    while relay_all(embedded_broker) + sum(backend.run_once(worker) for backend, worker in queues):
         pass
     for worker in workers().values():
-        embedded.purge(dead_queue(worker.queue))
+        embedded_broker.purge(dead_queue(worker.queue))
 
 
 def _collect_static_files(report: Report) -> None:
-    """A container's image has them already, in a folder that the site can't write to."""
+    """Runs collectstatic. It only warns of errors, as a container's image has read-only copies."""
     try:
         with report.step("Collecting the static files"):
             call_command("collectstatic", interactive=False, verbosity=0, skip_checks=True)

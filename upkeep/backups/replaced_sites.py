@@ -1,7 +1,7 @@
 """The sites that `restore --replace` has replaced in this installation.
 
-A folder of backups belongs to one site, and `backup` refuses that of another. This record lets it
-tell the backups of a replaced site, which it moves into a subfolder, from a wrong folder.
+A folder of backups belongs to one site, and `backup` refuses another site's folder. This record
+lets it tell the backups of a replaced site, which it moves into a subfolder, from a wrong folder.
 """
 
 import json
@@ -44,7 +44,10 @@ def select_backups(manifests: Mapping[Path, Manifest], current: Identity) -> lis
 
 
 def move_aside(backups: list[Path]) -> Path:
-    """Returns the subfolder. The newest backup names it and moves last, so a killed run resumes."""
+    """Moves the backups into a subfolder, and returns it.
+
+    The subfolder is named after the newest backup, which moves last, so a killed run can resume.
+    """
     newest = max(backups)
     subfolder = newest.with_name(f"replaced-site-{newest.name}")
     subfolder.mkdir(mode=0o700, exist_ok=True)

@@ -32,7 +32,9 @@ class Report:
 
     @contextmanager
     def step(self, text: str, total: int | None = None) -> Iterator[Advance]:
-        """Prints the step. A terminal also gets a bar, which the result advances by bytes."""
+        """Prints the step. A terminal also gets a bar, which the yielded function advances by
+        bytes.
+        """
         self.say(f"{text} …")
         if not (self.verbosity and self.stderr.isatty()):
             yield lambda _: None
@@ -58,19 +60,19 @@ def explaining(consequence: str) -> Iterator[None]:
     try:
         yield
     except OSError as error:
-        where = f"{error.filename}: " if error.filename else ""
+        prefix = f"{error.filename}: " if error.filename else ""
         remedy = ""
         if error.errno in (errno.ENOSPC, errno.EDQUOT):
             remedy = "; free some space or use another disk"
         elif isinstance(error, PermissionError):
             remedy = "; run this command as the site's user, and give that user access"
-        raise CommandError(f"{where}{error.strerror or error}{remedy}; {consequence}") from None
+        raise CommandError(f"{prefix}{error.strerror or error}{remedy}; {consequence}") from None
     except sqlite3.Error as error:
         raise CommandError(f"SQLite: {error}; {consequence}") from None
     except (DatabaseError, Unavailable, *OUTAGES) as error:
         raise CommandError(f"a server failed ({one_line(error)}); {consequence}") from None
     except Exception as error:
-        driver = sys.modules.get("psycopg2")  # SQLite needs none
+        driver = sys.modules.get("psycopg2")  # not imported on SQLite
         if driver and isinstance(error, driver.Error):
             raise CommandError(f"PostgreSQL: {one_line(error)}; {consequence}") from None
         raise

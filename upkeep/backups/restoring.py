@@ -43,14 +43,14 @@ class Request:
     keep_sessions: bool
     allow_proxy: bool
     allow_missing_files: bool
-    env: Path  # the installation's
+    env: Path  # the installation's `.env`
     new_env: str | None  # the text of that file, if the restore creates it
 
 
 @dataclass(frozen=True, kw_only=True)
 class _Marker:
     places: list[str]
-    old_name: str  # of the folders to which old files move, each beside its files
+    old_name: str  # the name of the folders to which old files move, each beside its files
     saved: str  # the backup of the replaced data, if one was possible
     keeps_old: bool  # there was old data, and no backup of it
 
@@ -79,7 +79,7 @@ def restore(request: Request, report: Report) -> None:
 
 
 def _find_marker(databases: Mapping[str, Database]) -> _Marker | None:
-    """That of an interrupted restore into the same databases."""
+    """Returns the marker of an interrupted restore into the same databases, if any."""
     try:
         marker = _Marker(**json.loads(data_lock.find_marker().read_text()))
     except (FileNotFoundError, ValueError, TypeError):
@@ -88,7 +88,10 @@ def _find_marker(databases: Mapping[str, Database]) -> _Marker | None:
 
 
 def _list_places(databases: Mapping[str, Database]) -> list[str]:
-    return [*(one.place for one in databases.values()), str(settings.MEDIA_ROOT.resolve())]
+    return [
+        *(database.place for database in databases.values()),
+        str(settings.MEDIA_ROOT.resolve()),
+    ]
 
 
 def _prepare(
@@ -104,29 +107,32 @@ def _prepare(
             "choose another with --list and --backup, or pass --allow-missing-files. The restore "
             "then keeps those that the site still has, and tweets and profiles lose the others"
         )
-    saved = _save_old_data(request, report) if existing.has_rows else ""
+    undo_backup = _save_old_data(request, report) if existing.has_rows else ""
     return _Marker(
         places=_list_places(databases),
         old_name=f"replaced-{datetime.now(UTC):%Y-%m-%dT%H%M%SZ}",
-        saved=saved,
-        keeps_old=bool(existing.data) and not saved,
+        saved=undo_backup,
+        keeps_old=bool(existing.data) and not undo_backup,
     )
 
 
 def _save_old_data(request: Request, report: Report) -> str:
-    """A backup that undoes the restore. It links the media files, so it needs little space.
+    """Makes a backup that undoes the restore. It links the media files, so it needs little space.
 
-    Damaged data is a reason for a restore. It stops none on SQLite, whose old files are kept.
+    Damaged data is a reason for a restore. It does not stop a restore on SQLite, whose old files
+    are kept.
     """
     folder = Path(settings.DATA_DIR, "replaced")
     folder.mkdir(mode=0o700, exist_ok=True)
     env = request.env if request.new_env is None and request.env.is_file() else None
     with report.step("Backing up the existing data"):
-        quiet = Report(report.stdout, report.stderr, verbosity=0)
+        quiet_report = Report(report.stdout, report.stderr, verbosity=0)
         try:
-            return str(creating.create(folder, env, settings.MEDIA_ROOT, quiet).path)
+            return str(creating.create(folder, env, settings.MEDIA_ROOT, quiet_report).path)
         except (Unreadable, CommandError) as error:
-            has_tables = any(one.vendor == "postgresql" for one in list_databases().values())
+            has_tables = any(
+                database.vendor == "postgresql" for database in list_databases().values()
+            )
             if has_tables and not request.no_undo:
                 raise CommandError(
                     f"the existing data can't be backed up ({error}), so nothing was changed: "
@@ -137,7 +143,7 @@ def _save_old_data(request: Request, report: Report) -> str:
 
 
 def _forget_unless_begun(marker: _Marker) -> None:
-    """The old data is still in place, so its backup would only take space."""
+    """Deletes the backup of the old data if that data is still in place."""
     if marker.saved and not data_lock.find_marker().exists():
         shutil.rmtree(marker.saved)
 
@@ -145,7 +151,7 @@ def _forget_unless_begun(marker: _Marker) -> None:
 def _load(
     request: Request, databases: Mapping[str, Database], stack: ExitStack, report: Report
 ) -> list[Commit]:
-    """Files come first, because a loaded database may hold a transaction open."""
+    """Loads the files first, because a loaded database may hold a transaction open."""
     manifest, commits = request.manifest, []
     if not manifest.bucket:
         with report.step("Copying the media files") as advance:
@@ -162,28 +168,29 @@ def _load(
 def _load_database(
     request: Request, database: Database, advance: Advance
 ) -> AbstractContextManager[Commit]:
-    stored = request.manifest.databases
+    backup_databases = request.manifest.databases
     alias = targets.find_source(database.alias, request.manifest)
-    file = request.backup / name_database(alias, stored[alias].vendor)
-    if stored[alias].vendor == database.vendor:
+    file = request.backup / name_database(alias, backup_databases[alias].vendor)
+    if backup_databases[alias].vendor == database.vendor:
         return database.load(file, advance)
     from upkeep.backups import converting  # SQLite needs no psycopg2
 
-    with_outbox = len(stored) > 1 or database.alias == "default"
-    migrations = stored[alias].migrations
+    with_outbox = len(backup_databases) > 1 or database.alias == "default"
+    migrations = backup_databases[alias].migrations
     return converting.load(database.alias, file, migrations, advance, with_outbox=with_outbox)
 
 
 def _restore_keys(request: Request, *, is_same_site: bool) -> bool:
     """Returns whether the site will have the backup's keys.
 
-    Keys that the operator has set stay, and so do the site's own: they may replace leaked ones.
+    Keys that the operator has set stay, and so do the site's own keys: they may have replaced
+    leaked keys.
     """
     text = (request.backup / KEYS).read_text()
-    stored, generated = json.loads(text), Path(settings.DATA_DIR, "keys.json")
-    if settings.IS_PRODUCTION or is_same_site or not stored["signing_key"]:
-        return bool(stored == creating.read_keys())
-    replace_text(generated, text)
+    backup_keys, keys_file = json.loads(text), Path(settings.DATA_DIR, "keys.json")
+    if settings.IS_PRODUCTION or is_same_site or not backup_keys["signing_key"]:
+        return bool(backup_keys == creating.read_keys())
+    replace_text(keys_file, text)
     return True
 
 
@@ -224,7 +231,7 @@ def _finish(request: Request, marker: _Marker, report: Report, *, has_keys: bool
 
 
 def _lacks_files(backup: Path) -> bool:
-    """The operator may have deleted the backup while the restore was interrupted."""
+    """Returns whether the backup lacks media files. The operator may have deleted it meanwhile."""
     return backup.is_dir() and Manifest.read(backup).lost_files > 0
 
 
@@ -234,22 +241,26 @@ def _retire_sqlite(marker: _Marker, manifest: Manifest, report: Report) -> None:
     It has the site's id. A command without the variables would use it, and delete all newer files.
     """
     file = Path(settings.DATA_DIR, "db.sqlite3")
-    old = Sqlite("default", file)
-    if old.place in marker.places or not file.exists():
+    old_database = Sqlite("default", file)
+    if old_database.place in marker.places or not file.exists():
         return
     try:
-        with old.snapshot() as snapshot:
+        with old_database.snapshot() as snapshot:
             is_same_site = read_identity(snapshot).is_same(manifest.identity)
     except Unreadable:
         return
     if is_same_site:
         folder = file.with_name(f"sqlite-{marker.old_name}")
         folder.mkdir(mode=0o700, exist_ok=True)
-        old.move_away(lambda _: folder)
+        old_database.move_away(lambda _: folder)
         report.say(f"The SQLite database is no longer used, and has moved to {folder}.")
 
 
 def _list_old_folders(marker: _Marker) -> list[Path]:
-    files = [one["NAME"] for one in settings.DATABASES.values() if "sqlite" in str(one["ENGINE"])]
+    files = [
+        database["NAME"]
+        for database in settings.DATABASES.values()
+        if "sqlite" in str(database["ENGINE"])
+    ]
     parents = {settings.MEDIA_ROOT.resolve(), *(Path(str(file)).resolve().parent for file in files)}
-    return sorted(old for parent in parents if (old := parent / marker.old_name).exists())
+    return sorted(folder for parent in parents if (folder := parent / marker.old_name).exists())

@@ -13,7 +13,7 @@ from upkeep.backups.databases import Commit, Row, Unreadable
 from upkeep.backups.reporting import Advance
 from upkeep.backups.writing import Writer
 
-_PAGES = 2048  # in one step of a copy
+_PAGES = 2048
 _TIMEOUT_SECONDS = 20
 # The database comes last: a log that stayed without it would corrupt the next database.
 _SUFFIXES = ("-wal", "-shm", "-journal", "")
@@ -37,7 +37,7 @@ class SqliteSnapshot:
         return self._connection.execute(statement.replace("%s", "?"), values).fetchall()
 
     def dump(self, writer: Writer, name: str, advance: Advance) -> None:
-        """SQLite's backup API reads in the open transaction, so writers do not restart it."""
+        """Copies by SQLite's backup API, in the open transaction, so writers do not restart it."""
         file = writer.folder / name
         file.parent.mkdir(exist_ok=True)
         [(pages,)], [(size,)] = self.query("PRAGMA page_count"), self.query("PRAGMA page_size")
@@ -83,7 +83,9 @@ class Sqlite:
             raise CommandError(f"another process uses {self.place}: stop the site first")
 
     def is_open(self) -> bool:
-        """With a write-ahead log, even an idle connection holds a shared lock."""
+        """Returns whether the database is in use. In WAL mode, even idle connections hold a
+        lock.
+        """
         if not self._file.exists():
             return False
         with closing(connect(self._file, "mode=rw", timeout=0)) as connection:
@@ -97,21 +99,21 @@ class Sqlite:
 
     @contextmanager
     def load(self, file: Path, advance: Advance) -> Iterator[Commit]:
-        aside = self._file.with_name(f"{self._file.name}.restoring")
+        staging_file = self._file.with_name(f"{self._file.name}.restoring")
 
         def commit(find_old_folder: Callable[[Path], Path]) -> None:
             self.move_away(find_old_folder)
-            aside.rename(self._file)
+            staging_file.rename(self._file)
             copying.sync_folder(self._file.parent)
 
-        aside.unlink(missing_ok=True)
+        staging_file.unlink(missing_ok=True)
         try:
             with file.open("rb") as source:
-                copying.write(source, aside)
+                copying.write(source, staging_file)
             advance(file.stat().st_size)
             yield commit
         finally:
-            aside.unlink(missing_ok=True)
+            staging_file.unlink(missing_ok=True)
 
     def move_away(self, find_old_folder: Callable[[Path], Path]) -> None:
         for suffix in _SUFFIXES:

@@ -29,35 +29,39 @@ _CONTENT = ("tweets_tweet", "media_media", "notifications_notification", "modera
 
 @dataclass
 class Existing:
-    data: list[str] = field(default_factory=list)  # a phrase for each part that has some
-    refusal: str = ""  # of a part that even `--replace` leaves alone
+    data: list[str] = field(default_factory=list)  # a phrase for each backend that has data
+    refusal: str = ""  # the error about a backend that even `--replace` must not touch
     has_rows: bool = False
     is_same_site: bool = False
-    identity: Identity | None = None  # unless the database of accounts is damaged
+    identity: Identity | None = None  # None if the database of accounts is damaged
 
 
 def check(databases: Mapping[str, Database], manifest: Manifest, *, allow_proxy: bool) -> None:
     """Raises `CommandError` if the backup does not fit, the site runs, or a server is down."""
-    applied = {name for stored in manifest.databases.values() for name in stored.migrations}
-    if newer := applied - list_known_migrations():
+    applied_migrations = {
+        name
+        for backup_database in manifest.databases.values()
+        for name in backup_database.migrations
+    }
+    if unknown_migrations := applied_migrations - list_known_migrations():
         raise CommandError(
-            f"the backup is of a newer version, which added {min(newer)}: "
+            f"the backup is of a newer version, which added {min(unknown_migrations)}: "
             "upgrade this installation first"
         )
     _check_layout(databases, manifest)
     for alias, database in databases.items():
-        stored = manifest.databases[find_source(alias, manifest)]
-        database.check_restore(stored.vendor, allow_proxy=allow_proxy)
-        if stored.vendor == "postgresql":
+        backup_database = manifest.databases[find_source(alias, manifest)]
+        database.check_restore(backup_database.vendor, allow_proxy=allow_proxy)
+        if backup_database.vendor == "postgresql":
             with database.snapshot() as snapshot:
-                if snapshot.schema != stored.schema:
+                if snapshot.schema != backup_database.schema:
                     raise CommandError(
-                        f"the backup's tables are in the schema {stored.schema}, but "
+                        f"the backup's tables are in the schema {backup_database.schema}, but "
                         f"{database.place} uses {snapshot.schema}: change its search_path"
                     )
-    embedded = Sqlite("default", settings.DATA_DIR / "db.sqlite3")
-    if embedded.is_open():  # by the site that moves to PostgreSQL
-        raise CommandError(f"another process uses {embedded.place}: stop the site first")
+    embedded_database = Sqlite("default", settings.DATA_DIR / "db.sqlite3")
+    if embedded_database.is_open():  # the site that moves to PostgreSQL is still running
+        raise CommandError(f"another process uses {embedded_database.place}: stop the site first")
     try:
         emptying.check_servers()
     except (Unavailable, *OUTAGES) as error:
@@ -65,25 +69,29 @@ def check(databases: Mapping[str, Database], manifest: Manifest, *, allow_proxy:
 
 
 def find_source(alias: str, manifest: Manifest) -> str:
-    """The database of the backup that has this one's tables."""
+    """Returns the alias of the backup's database that holds this database's tables."""
     return alias if len(manifest.databases) > 1 else "default"
 
 
 def _check_layout(databases: Mapping[str, Database], manifest: Manifest) -> None:
-    """One SQLite database can be split among several of PostgreSQL. Else they must correspond."""
-    is_converted = all(one.vendor not in manifest.vendors for one in databases.values())
+    """Raises unless the backup's databases correspond to the configured databases.
+
+    As an exception, one SQLite database can be split among several PostgreSQL databases.
+    """
+    is_converted = all(database.vendor not in manifest.vendors for database in databases.values())
     if manifest.vendors == {"sqlite"} and len(manifest.databases) == 1 and is_converted:
         return
-    configured = settings.SERVICE_DATABASES
+    configured_aliases = settings.SERVICE_DATABASES
     if databases.keys() == manifest.databases.keys() and all(
-        configured.get(service, alias) == alias for service, alias in manifest.services.items()
+        configured_aliases.get(service, alias) == alias
+        for service, alias in manifest.services.items()
     ):
         return
     groups = [
         " and ".join(
             f"{service.upper()}_DATABASE_URL"
-            for service, used in manifest.services.items()
-            if used == alias
+            for service, service_alias in manifest.services.items()
+            if service_alias == alias
             and manifest.services.get(settings.SERVICE_HOSTS.get(service, "")) != alias
         )
         for alias in manifest.databases.keys() - {"default"}
@@ -113,11 +121,11 @@ def find_existing(databases: Mapping[str, Database], manifest: Manifest) -> Exis
 def _examine(
     database: Database, snapshot: Snapshot, manifest: Manifest, existing: Existing
 ) -> None:
-    foreign = [name for name in snapshot.tables if not name.startswith(_FIRST_TABLES)]
-    if foreign and not _OUR_TABLES & snapshot.tables:
+    app_tables = [name for name in snapshot.tables if not name.startswith(_FIRST_TABLES)]
+    if app_tables and not _OUR_TABLES & snapshot.tables:
         existing.refusal = (
             f"{database.place} belongs to another application, which has the table "
-            f"{min(foreign)}: name an empty database"
+            f"{min(app_tables)}: name an empty database"
         )
     elif accounts := count_accounts(snapshot):
         existing.has_rows = True

@@ -25,7 +25,7 @@ class Writer:
         self._list(Entry(copying.write(source, self.folder / name), name))
 
     def link(self, name: str, earlier: Path, digest: str) -> bool:
-        """As `copying.link_if_equal`."""
+        """Works like `copying.link_if_equal`."""
         if not copying.link_if_equal(earlier, self.folder / name, digest):
             return False
         self.linked_bytes += self._list(Entry(digest, name))
@@ -36,11 +36,13 @@ class Writer:
         self._list(Entry(hash_file(self.folder / name), name))
 
     def remove(self, name: str) -> None:
-        """Rewrites the whole list, so it is for rare cases."""
-        aside = self.folder / f"{SUMS}.new"
-        with aside.open("w", encoding="utf-8") as stream:
-            stream.writelines(one.render() for one in iter_entries(self.folder) if one.name != name)
-        aside.replace(self.folder / SUMS)
+        """Deletes a file. It rewrites the whole list, so it is for rare cases."""
+        temporary_file = self.folder / f"{SUMS}.new"
+        with temporary_file.open("w", encoding="utf-8") as stream:
+            stream.writelines(
+                entry.render() for entry in iter_entries(self.folder) if entry.name != name
+            )
+        temporary_file.replace(self.folder / SUMS)
         self.files -= 1
         self.bytes -= self.find_size(name) or 0
         (self.folder / name).unlink()
@@ -52,7 +54,7 @@ class Writer:
         copying.sync_folders(self.folder)
 
     def _list(self, entry: Entry) -> int:
-        """Returns the file's size."""
+        """Adds the entry to the list of checksums. Returns the file's size."""
         with (self.folder / SUMS).open("a", encoding="utf-8") as stream:
             stream.write(entry.render())
         size = (self.folder / entry.name).stat().st_size

@@ -1,4 +1,4 @@
-"""Checks every part of the system: that it answers, has a supported version, and is in order.
+"""Checks that every component of the system responds, has a supported version, and is in order.
 
 A check yields findings of one line each. A finding with a remedy is a problem or a warning.
 """
@@ -57,8 +57,10 @@ def run_checks() -> Iterator[Finding]:
         yield from run_check(name, check)
 
 
-def run_check(part: str, check: Check) -> Iterator[Finding]:
-    """The check's findings. An exception becomes one more, so that the other checks still run."""
+def run_check(component: str, check: Check) -> Iterator[Finding]:
+    """Yields the check's findings. An exception becomes a finding, so that other checks still
+    run.
+    """
     try:
         yield from check()
     except Exception as error:
@@ -68,4 +70,4 @@ def run_check(part: str, check: Check) -> Iterator[Finding]:
         remedy = "start it, or correct its URL"
         if "certificate" in text.lower():
             remedy = "set TLS_CA_FILE to its certificate's authority, or correct its URL's host"
-        yield Finding(part, f"does not answer: {text[:200]}", remedy)
+        yield Finding(component, f"does not answer: {text[:200]}", remedy)

@@ -1,4 +1,4 @@
-"""The age of the newest backup. A nightly job that fails is otherwise seen by nobody."""
+"""Checks the age of the newest backup, because nobody notices a failing nightly job."""
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta

@@ -1,4 +1,6 @@
-"""The bucket: the key may do what the site needs, and deleted files don't stay in it."""
+"""Checks that the access key has the needed permissions, and that deleted files leave the
+bucket.
+"""
 
 import secrets
 from collections.abc import Callable, Iterator
@@ -16,7 +18,7 @@ _MANUAL = "docs/operations/data.md"
 
 
 def check_bucket(storage: Storage) -> Iterator[Finding]:
-    """The bucket takes and deletes files."""
+    """Checks a bucket that is already known to accept and delete files."""
     place, client = f"the bucket {storage.bucket_name}", storage.client
     key = f"{uploads.FOLDER}/{secrets.token_hex(16)}"
     in_bucket = {"Bucket": storage.bucket_name, "Prefix": key}
@@ -68,15 +70,15 @@ def _has_versioning(storage: Storage) -> bool:
 
 
 def _read_lifecycle(storage: Storage) -> list[Any]:
-    """The enabled rules. None are seen if the key may not read them."""
+    """Returns the enabled rules, or an empty list if the access key may not read them."""
     with suppress(ClientError):
-        answer = storage.client.get_bucket_lifecycle_configuration(Bucket=storage.bucket_name)
-        return [rule for rule in answer.get("Rules", ()) if rule.get("Status") == "Enabled"]
+        response = storage.client.get_bucket_lifecycle_configuration(Bucket=storage.bucket_name)
+        return [rule for rule in response.get("Rules", ()) if rule.get("Status") == "Enabled"]
     return []
 
 
 def _find_refusal(call: Callable[[], object]) -> str:
-    """The server's code for its refusal; "" if the call succeeds."""
+    """Returns the server's error code, or "" if the call succeeds."""
     try:
         call()
     except ClientError as error:

@@ -21,14 +21,17 @@ def check_secrets() -> Iterator[Finding]:
     text = "SECRET_KEY is " + ("long enough" if is_long else "short")
     yield Finding("secrets", text, "" if is_long else remedy)
 
-    signing, verifying = settings.SIMPLE_JWT["SIGNING_KEY"], settings.SIMPLE_JWT["VERIFYING_KEY"]
+    signing_key, verifying_key = (
+        settings.SIMPLE_JWT["SIGNING_KEY"],
+        settings.SIMPLE_JWT["VERIFYING_KEY"],
+    )
     algorithm = settings.SIMPLE_JWT["ALGORITHM"]
     try:
-        if signing:
-            token = jwt.encode({"sub": "doctor"}, signing, algorithm=algorithm)
-            jwt.decode(token, verifying, algorithms=[algorithm])
+        if signing_key:
+            token = jwt.encode({"sub": "doctor"}, signing_key, algorithm=algorithm)
+            jwt.decode(token, verifying_key, algorithms=[algorithm])
         else:
-            jwt.get_algorithm_by_name(algorithm).prepare_key(verifying)
+            jwt.get_algorithm_by_name(algorithm).prepare_key(verifying_key)
     except (jwt.PyJWTError, ValueError, TypeError):
         text = "JWT_SIGNING_KEY and JWT_VERIFYING_KEY are not a pair of Ed25519 keys"
         yield Finding("secrets", text, "generate them: see docs/operations/running.md")
@@ -42,13 +45,13 @@ def check_restore() -> Iterator[Finding]:
 
 
 def check_settings() -> Iterator[Finding]:
-    found = [
+    problems = [
         message
         for message in checks.run_checks(include_deployment_checks=settings.IS_PRODUCTION)
         if message.level >= checks.WARNING and not message.is_silenced()
     ]
-    for message in found:
+    for message in problems:
         text = f"{message.id}: {one_line(message.msg)}"
         yield Finding("settings", text, str(message.hint or "see Django's system checks"))
-    if not found:
+    if not problems:
         yield Finding("settings", "Django's checks pass")

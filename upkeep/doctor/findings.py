@@ -9,7 +9,7 @@ from django.conf import settings
 from messaging.worker import Worker
 from upkeep.program import PROGRAM
 
-TIMEOUT_SECONDS = 3.0  # of a server's answer
+TIMEOUT_SECONDS = 3.0  # for a server's response
 
 
 @dataclass(frozen=True)
@@ -24,18 +24,20 @@ class Finding:
         return bool(self.remedy) and not self.is_warning
 
 
-def compare_clock(part: str, read: Callable[[], float]) -> Finding:
+def compare_clock(component: str, read: Callable[[], float]) -> Finding:
     """Compares the server's clock with this machine's at the middle of the round trip.
 
     Tokens and the order of ids depend on clocks.
     """
-    before = time.time()
-    theirs = read()
-    skew = theirs - (before + time.time()) / 2
+    started_at = time.time()
+    server_time = read()
+    skew = server_time - (started_at + time.time()) / 2
     if abs(skew) <= settings.CLOCK_SKEW_SECONDS:
-        return Finding(part, f"clock {skew:+.3f} s")
+        return Finding(component, f"clock {skew:+.3f} s")
     return Finding(
-        part, f"its clock differs from this machine's by {skew:+.1f} s", "run NTP on both machines"
+        component,
+        f"its clock differs from this machine's by {skew:+.1f} s",
+        "run NTP on both machines",
     )
 
 
@@ -45,17 +47,17 @@ def parse_version(version: str) -> tuple[int, int]:
 
 
 def check_version(
-    part: str,
+    component: str,
     name: str,
     version: str,
     lowest: tuple[int, int],
     *,
     below: tuple[int, int] | None = None,
 ) -> Finding:
-    found = parse_version(version)
-    is_supported = lowest <= found and (below is None or found < below)
-    wanted = f"{lowest[0]}.{lowest[1]} or newer" + (f", below {below[0]}" if below else "")
-    return Finding(part, f"{name} {version}", "" if is_supported else f"install {wanted}")
+    parsed_version = parse_version(version)
+    is_supported = lowest <= parsed_version and (below is None or parsed_version < below)
+    requirement = f"{lowest[0]}.{lowest[1]} or newer" + (f", below {below[0]}" if below else "")
+    return Finding(component, f"{name} {version}", "" if is_supported else f"install {requirement}")
 
 
 def check_dead_letters(worker: Worker, count: int) -> Iterator[Finding]:

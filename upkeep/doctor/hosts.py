@@ -1,4 +1,4 @@
-"""Names what would not survive the loss of one host, on a site that has several.
+"""Names the components that would not survive the loss of one host, on a site that has several.
 
 These are warnings, because an operator may accept the risk.
 """
@@ -26,7 +26,7 @@ from upkeep.program import PROGRAM
 
 _MAX_KEEPALIVE_SECONDS = 60
 _QUORUM_NODES = 3  # the fewest that have a majority after a loss
-_HEALING_RABBITMQ = (4, 2)  # the first that keeps its metadata with Raft by default
+_HEALING_RABBITMQ = (4, 2)  # the first version that keeps its metadata with Raft by default
 _FAILOVER = """
 SELECT (SELECT count(*) FROM pg_stat_replication),
     current_setting('synchronous_standby_names') <> ''
@@ -38,7 +38,7 @@ SELECT (SELECT count(*) FROM pg_stat_replication),
 
 
 def has_several_hosts() -> bool:
-    """Whether the URL of a database, or a gRPC target, lists different hosts."""
+    """Returns whether the URL of a database, or a gRPC target, lists different hosts."""
     databases = (str(connections[using].settings_dict["HOST"]) for using in connections)
     targets = filter(None, settings.GRPC_TARGETS.values())
     return any(len(set(hosts.split(","))) > 1 for hosts in databases) or any(
@@ -58,26 +58,28 @@ def check_processes() -> Iterator[Finding]:
         yield _warn("grpc", text, "set GRPC_KEEPALIVE_SECONDS=2 when all servers are upgraded")
 
 
-def check_postgresql(part: str, using: str) -> Iterator[Finding]:
+def check_postgresql(component: str, using: str) -> Iterator[Finding]:
     with connections[using].cursor() as cursor:
         cursor.execute(_FAILOVER)
         standbys, is_synchronous, has_timeout, keepalive_seconds, sees_standbys = cursor.fetchone()
     if not (standbys or has_several_hosts()):
         return
     if standbys and is_synchronous:
-        yield Finding(part, f"commits wait for a standby ({standbys} connected)")
+        yield Finding(component, f"commits wait for a standby ({standbys} connected)")
     else:
         text = "has no synchronous standby, so a failover may lose acknowledged writes"
-        yield _warn(part, text, "turn on Patroni's synchronous_mode, or your provider's failover")
+        yield _warn(
+            component, text, "turn on Patroni's synchronous_mode, or your provider's failover"
+        )
     if not has_timeout:
         text = "a transaction of a vanished process keeps its locks"
-        yield _warn(part, text, "set idle_in_transaction_session_timeout = 20s")
+        yield _warn(component, text, "set idle_in_transaction_session_timeout = 20s")
     if keepalive_seconds > _MAX_KEEPALIVE_SECONDS:
         text = f"a connection of a vanished host stays open for over {keepalive_seconds} s"
-        yield _warn(part, text, "set tcp_keepalives_idle = 30")
+        yield _warn(component, text, "set tcp_keepalives_idle = 30")
     if "," in str(connections[using].settings_dict["HOST"]) and not sees_standbys:
         text = "a primary that was frozen and replaced could fill the cache with old rows"
-        yield _warn(part, text, "grant pg_read_all_stats to the site's role")
+        yield _warn(component, text, "grant pg_read_all_stats to the site's role")
 
 
 def check_index(client: Elasticsearch, name: str) -> Iterator[Finding]:
@@ -109,7 +111,7 @@ def check_redis_placement(state: ClusterState) -> Iterator[Finding]:
 
 
 def check_queue_members() -> Iterator[Finding]:
-    """A quorum queue does not grow when nodes join the cluster."""
+    """Checks the members of the quorum queues, which do not grow when nodes join the cluster."""
     if not settings.RABBITMQ_URL:
         return
     if not settings.RABBITMQ_MANAGEMENT_URL:
@@ -118,31 +120,39 @@ def check_queue_members() -> Iterator[Finding]:
             yield _warn("rabbitmq", text, "set RABBITMQ_MANAGEMENT_URL")
         return
     parameters = pika.URLParameters(settings.RABBITMQ_URL)
-    ask = partial(_ask_management, parameters)
-    nodes = len(ask("nodes?columns=name"))
+    fetch_json = partial(_ask_management, parameters)
+    nodes = len(fetch_json("nodes?columns=name"))
     if nodes >= _QUORUM_NODES:
-        yield from check_cluster(ask, parameters.virtual_host, nodes=nodes)
+        yield from check_cluster(fetch_json, parameters.virtual_host, nodes=nodes)
     elif nodes > 1 or has_several_hosts():
         text = f"a cluster of {nodes} has no majority after a loss"
         yield _warn("rabbitmq", text, f"run {_QUORUM_NODES} nodes")
 
 
-def check_cluster(ask: Ask, virtual_host: str, *, nodes: int) -> Iterator[Finding]:
-    version = ask("overview?columns=rabbitmq_version")["rabbitmq_version"]
+def check_cluster(fetch_json: Ask, virtual_host: str, *, nodes: int) -> Iterator[Finding]:
+    version = fetch_json("overview?columns=rabbitmq_version")["rabbitmq_version"]
     if not has_several_hosts():  # otherwise `check_rabbitmq` reports it
         yield from check_cluster_version(version)
     names = list_queues()
-    ours = [
-        one for one in list_quorum_queues(ask, virtual_host) if one.name in names and one.members
+    site_queues = [
+        queue
+        for queue in list_quorum_queues(fetch_json, virtual_host)
+        if queue.name in names and queue.members
     ]
-    if few := [queue.name for queue in ours if queue.members < _QUORUM_NODES]:
-        text = f"queues with fewer than {_QUORUM_NODES} members: {len(few)}, such as {few[0]}"
+    if undersized_queues := [queue.name for queue in site_queues if queue.members < _QUORUM_NODES]:
+        text = (
+            f"queues with fewer than {_QUORUM_NODES} members: "
+            f"{len(undersized_queues)}, such as {undersized_queues[0]}"
+        )
         yield _warn("rabbitmq", text, "run rabbitmq-queues grow NODE all for each new node")
     else:
         yield Finding("rabbitmq", f"a cluster of {nodes} nodes")
     has_status = parse_version(version) >= _HEALING_RABBITMQ
-    if behind := find_lagging_queues(ask, ours, has_status=has_status):
-        text = f"queues with a member that is offline or behind: {len(behind)}, such as {behind[0]}"
+    if lagging_queues := find_lagging_queues(fetch_json, site_queues, has_status=has_status):
+        text = (
+            "queues with a member that is offline or behind: "
+            f"{len(lagging_queues)}, such as {lagging_queues[0]}"
+        )
         yield _warn("rabbitmq", text, "start all nodes, and wait before you take one down")
 
 
@@ -153,7 +163,7 @@ def check_cluster_version(version: str) -> Iterator[Finding]:
 
 
 def _ask_management(parameters: Any, path: str) -> Any:
-    """As the user of RABBITMQ_URL, who needs the tag `monitoring`."""
+    """Calls the management API as the user of RABBITMQ_URL, who needs the tag `monitoring`."""
     login = f"{parameters.credentials.username}:{parameters.credentials.password}"
     url = f"{str(settings.RABBITMQ_MANAGEMENT_URL).rstrip('/')}/api/{path}"
     request = Request(url)  # noqa: S310 the settings allow only http and https
@@ -172,5 +182,5 @@ def _host_of(node: Node) -> str:
     return node.address.rpartition(":")[0]
 
 
-def _warn(part: str, text: str, remedy: str) -> Finding:
-    return Finding(part, text, remedy, is_warning=True)
+def _warn(component: str, text: str, remedy: str) -> Finding:
+    return Finding(component, text, remedy, is_warning=True)

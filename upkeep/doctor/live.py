@@ -19,12 +19,14 @@ def check_live() -> Iterator[Finding]:
         yield Finding(_PART, "embedded")
         return
     try:
-        users, last = presence.count_connected(), read_last_time()
+        user_count, last_record_at = presence.count_connected(), read_last_time()
     except OUTAGES:
         return
-    is_served = last is not None and time.time() - last < 3 * TICK_SECONDS
-    if users and not is_served:
+    is_served = last_record_at is not None and time.time() - last_record_at < 3 * TICK_SECONDS
+    if user_count and not is_served:
         remedy = "start run_live_server, and let the proxy send /live and /api/v1/streaming there"
-        yield Finding(_PART, f"{users} users have a page open, and no process serves them", remedy)
+        yield Finding(
+            _PART, f"{user_count} users have a page open, and no process serves them", remedy
+        )
     else:
-        yield Finding(_PART, f"{users} users connected in the last minutes")
+        yield Finding(_PART, f"{user_count} users connected in the last minutes")

@@ -1,4 +1,6 @@
-"""E-mail. Often only the relay knows the mail server. Elsewhere the queue shows if it works."""
+"""Checks e-mail. Often only the relay knows the mail server. Elsewhere the queue shows if it
+works.
+"""
 
 import smtplib
 from collections.abc import Iterator
@@ -64,8 +66,8 @@ def _check_server(sender: str) -> Iterator[Finding]:
         remedy = "add a user and password to EMAIL_URL, or choose an EMAIL_FROM that it allows"
         yield Finding("mail", f"{server} refuses this site's mail: {refusal}", remedy)
     elif backend.why_unencrypted and (backend.password or not is_loopback(server)):
-        exposed = "the password and the mails" if backend.password else "the mails"
-        text = f"{server} gets {exposed} unencrypted, because {backend.why_unencrypted}"
+        exposed_data = "the password and the mails" if backend.password else "the mails"
+        text = f"{server} gets {exposed_data} unencrypted, because {backend.why_unencrypted}"
         remedy = "use smtp+tls:// or smtps:// in EMAIL_URL, with TLS_CA_FILE if it needs one"
         yield Finding("mail", text, remedy, is_warning=True)
     else:
@@ -73,7 +75,7 @@ def _check_server(sender: str) -> Iterator[Finding]:
 
 
 def _offer_mail(backend: EmailBackend, sender: str) -> str:
-    """The server's refusal of the site, if any."""
+    """Returns the server's refusal of the site, if any."""
     assert backend.connection
     code, reason = backend.connection.mail(sender)
     recipient = _find_waiting_recipient() or sender
@@ -84,7 +86,7 @@ def _offer_mail(backend: EmailBackend, sender: str) -> str:
 
 
 def _find_waiting_recipient() -> str | None:
-    """A server may accept mail for its own domain, and refuse to relay it to others."""
+    """Returns a real recipient, as a server may accept its own domain and refuse to relay."""
     try:
         email = QueuedMail.objects.order_by("created_at").values_list("email", flat=True).first()
     except Error:
@@ -95,12 +97,12 @@ def _find_waiting_recipient() -> str | None:
 def _check_queue() -> Iterator[Finding]:
     since = timezone.now() - timedelta(minutes=_LATE_MINUTES)
     try:
-        late = QueuedMail.objects.filter(created_at__lt=since).count()
-        late += ResetRequest.objects.filter(asked_at__lt=since).count()
+        late_count = QueuedMail.objects.filter(created_at__lt=since).count()
+        late_count += ResetRequest.objects.filter(asked_at__lt=since).count()
     except Error:  # the database's own check reports it
         return
-    if late:
-        text = f"e-mails that have waited for over {_LATE_MINUTES} minutes: {late}"
+    if late_count:
+        text = f"e-mails that have waited for over {_LATE_MINUTES} minutes: {late_count}"
         yield Finding("mail", text, "check the relay's log and its EMAIL_URL", is_warning=True)
     else:
         yield Finding("mail", f"sent as {settings.DEFAULT_FROM_EMAIL}, none is late")

@@ -1,4 +1,4 @@
-"""Push notifications and link previews. It reads their tables, and requests nothing."""
+"""Checks push notifications and link previews. It reads their tables, and requests nothing."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -14,7 +14,7 @@ from upkeep.doctor.findings import Finding
 from upkeep.program import PROGRAM
 
 _LATE = timedelta(minutes=5)
-_SAMPLE = 20  # of the newest link previews
+_SAMPLE = 20  # this many of the newest link previews are checked
 
 
 def check_push() -> Iterator[Finding]:
@@ -37,15 +37,16 @@ def _check_pushes() -> Iterator[Finding]:
     if num_late := Push.objects.filter(due_at__lt=timezone.now() - _LATE).count():
         text = f"{num_late} pushes have been due for over five minutes"
         yield Finding("push", text, f"start the site, or {PROGRAM} run_notifications_worker")
-    # Only warnings, because any user can subscribe with a service that refuses or never responds.
+    # These are only warnings, because any user can subscribe with a service that refuses or never
+    # responds.
     if num_retried := Push.objects.filter(num_failures__gte=2).count():
         text = f"{num_retried} pushes have failed twice or more"
         remedy = "check that the notifications worker can reach the internet on port 443"
         yield Finding("push", text, remedy, is_warning=True)
-    refused = Subscription.objects.exclude(refusal=0)
-    if example := refused.order_by("-renewed_at").first():
+    refused_subscriptions = Subscription.objects.exclude(refusal=0)
+    if example := refused_subscriptions.order_by("-renewed_at").first():
         text = (
-            f"the last push to {refused.count()} devices was refused, "
+            f"the last push to {refused_subscriptions.count()} devices was refused, "
             f"for example by {example.host} with status {example.refusal}"
         )
         remedy = "check this machine's clock, and that SITE_URL is the site's public HTTPS URL"
@@ -53,11 +54,14 @@ def _check_pushes() -> Iterator[Finding]:
 
 
 def _check_fetches() -> Iterator[Finding]:
-    part = "link previews"
+    component = "link previews"
     if num_late := LinkPreview.objects.filter(due_at__lt=timezone.now() - _LATE).count():
         text = f"{num_late} have been due for over five minutes"
-        yield Finding(part, text, f"start the site, or {PROGRAM} run_media_worker")
-    newest = LinkPreview.objects.filter(due_at=None).order_by("-id")[:_SAMPLE]
-    if settings.LINK_PREVIEWS and list(newest.values_list("title", flat=True)) == [""] * _SAMPLE:
+        yield Finding(component, text, f"start the site, or {PROGRAM} run_media_worker")
+    newest_previews = LinkPreview.objects.filter(due_at=None).order_by("-id")[:_SAMPLE]
+    if (
+        settings.LINK_PREVIEWS
+        and list(newest_previews.values_list("title", flat=True)) == [""] * _SAMPLE
+    ):
         remedy = "check that the media worker can reach the internet on ports 80 and 443"
-        yield Finding(part, f"the last {_SAMPLE} links got none", remedy, is_warning=True)
+        yield Finding(component, f"the last {_SAMPLE} links got none", remedy, is_warning=True)

@@ -1,4 +1,4 @@
-"""The databases, the storage and the search index carry the same site id."""
+"""Checks that the databases, the storage and the search index carry the same site id."""
 
 from collections.abc import Callable, Iterator
 from contextlib import suppress
@@ -17,7 +17,7 @@ _PART = "site id"
 
 
 def check_pairing() -> Iterator[Finding]:
-    """A part that is down has a check of its own."""
+    """Compares the site ids. Skips a backend that is down, which its own check reports."""
     if len(connections.settings) > 1:
         yield from _compare("every database", _are_databases_paired)
     if "media" in settings.SERVICES:

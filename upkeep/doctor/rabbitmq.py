@@ -22,7 +22,7 @@ from upkeep.doctor.findings import (
 from upkeep.doctor.hosts import check_cluster_version, has_several_hosts
 
 MAX_QUEUED = 10_000
-MIN_RABBITMQ_VERSION = (3, 10)  # the first whose quorum queues dead-letter at least once
+MIN_RABBITMQ_VERSION = (3, 10)  # the first version whose quorum queues dead-letter at least once
 
 
 def check_rabbitmq() -> Iterator[Finding]:
@@ -41,8 +41,10 @@ def check_rabbitmq() -> Iterator[Finding]:
         yield from _check_publishing(parameters)
         for name, worker in workers().items():
             yield _check_queue(connection, worker, command=f"run_{name.partition('.')[0]}_worker")
-            dead = _declare_passively(connection, dead_queue(worker.queue))
-            yield from check_dead_letters(worker, dead.message_count if dead is not None else 0)
+            dead_queue_state = _declare_passively(connection, dead_queue(worker.queue))
+            yield from check_dead_letters(
+                worker, dead_queue_state.message_count if dead_queue_state is not None else 0
+            )
 
 
 def _check_publishing(parameters: pika.URLParameters) -> Iterator[Finding]:
@@ -61,10 +63,10 @@ def _check_publishing(parameters: pika.URLParameters) -> Iterator[Finding]:
 
 
 def _check_queue(connection: pika.BlockingConnection, worker: Worker, *, command: str) -> Finding:
-    declared = _declare_passively(connection, worker.queue)
-    if declared is None:
+    declaration = _declare_passively(connection, worker.queue)
+    if declaration is None:
         return Finding(worker.queue, "the queue is missing", f"start run_outbox_relay or {command}")
-    messages, consumers = declared.message_count, declared.consumer_count
+    messages, consumers = declaration.message_count, declaration.consumer_count
     text = f"{messages} messages, {consumers} consumers"
     if not consumers:
         return Finding(worker.queue, text, f"start {command}")
@@ -76,8 +78,8 @@ def _declare_passively(
 ) -> pika.spec.Queue.DeclareOk | None:
     channel = connection.channel()  # RabbitMQ closes it if the queue is missing
     try:
-        declared = channel.queue_declare(queue, passive=True)
+        declaration = channel.queue_declare(queue, passive=True)
     except ChannelClosedByBroker:
         return None
     channel.close()
-    return declared.method
+    return declaration.method

@@ -27,31 +27,35 @@ def check_redis() -> Iterator[Finding]:
         yield Finding("redis", "embedded")
 
 
-def check_redis_server(part: str, url: str) -> Iterator[Finding]:
+def check_redis_server(component: str, url: str) -> Iterator[Finding]:
     with single_use_client(url, timeout=TIMEOUT_SECONDS) as client:
         version = client.info("server")["redis_version"]
-        yield check_version(part, "Redis", version, MIN_REDIS_VERSION)
+        yield check_version(component, "Redis", version, MIN_REDIS_VERSION)
         memory = client.info("memory")
-        limit, used = memory["maxmemory"], memory["used_memory"]
-        if limit and used > MAX_MEMORY_SHARE * limit:
-            text = f"uses {used:,} of {limit:,} bytes"
-            yield Finding(part, text, "raise maxmemory, or use a Redis Cluster with more masters")
+        limit, used_bytes = memory["maxmemory"], memory["used_memory"]
+        if limit and used_bytes > MAX_MEMORY_SHARE * limit:
+            text = f"uses {used_bytes:,} of {limit:,} bytes"
+            yield Finding(
+                component, text, "raise maxmemory, or use a Redis Cluster with more masters"
+            )
         if limit and memory["maxmemory_policy"] != "noeviction":
             text = f"evicts keys when it is full ({memory['maxmemory_policy']})"
-            yield Finding(part, text, "set maxmemory-policy to noeviction")
+            yield Finding(component, text, "set maxmemory-policy to noeviction")
         persistence = client.info("persistence")
         if "err" in (persistence["rdb_last_bgsave_status"], persistence["aof_last_write_status"]):
             text = "can't write to its disk, and may refuse writes because of it"
-            yield Finding(part, text, 'free the disk, or start it with --save "" and no appendonly')
+            yield Finding(
+                component, text, 'free the disk, or start it with --save "" and no appendonly'
+            )
         elif settings.IS_PRODUCTION and _keeps_snapshots(client):
             text = "keeps snapshots, which would bring back outdated timelines after a crash"
-            yield Finding(part, text, 'add `save ""` to its configuration', is_warning=True)
+            yield Finding(component, text, 'add `save ""` to its configuration', is_warning=True)
 
         def read() -> float:
             seconds, microseconds = client.time()
             return float(seconds) + float(microseconds) / 1e6
 
-        yield compare_clock(part, read)
+        yield compare_clock(component, read)
 
 
 def _keeps_snapshots(client: redis.Redis) -> bool:
@@ -72,17 +76,19 @@ def check_redis_cluster(urls: Sequence[str]) -> Iterator[Finding]:
     for node in state.masters_without_replica:
         remedy = f"redis-cli --cluster add-node NEW {node.address} --cluster-slave"
         yield Finding("redis", f"{node.address} has no replica", remedy)
-    up = [node for node in state.nodes if node.is_up]
-    for node in up:
+    live_nodes = [node for node in state.nodes if node.is_up]
+    for node in live_nodes:
         yield from _check_node(node)
     for node in state.nodes:
         if node.is_up:
             continue
-        forget = f"redis-cli --cluster call {up[0].address} CLUSTER FORGET {node.id}"
-        yield Finding("redis", f"{node.address} is down", f"start it, or {forget}")
-    known = {node.address for node in state.nodes}
+        forget_command = (
+            f"redis-cli --cluster call {live_nodes[0].address} CLUSTER FORGET {node.id}"
+        )
+        yield Finding("redis", f"{node.address} is down", f"start it, or {forget_command}")
+    known_addresses = {node.address for node in state.nodes}
     for url in urls:
-        yield from _check_listed(url, known)
+        yield from _check_listed(url, known_addresses)
 
 
 def _check_slots(state: ClusterState) -> Iterator[Finding]:
@@ -95,51 +101,51 @@ def _check_slots(state: ClusterState) -> Iterator[Finding]:
 
 
 def _check_node(node: Node) -> Iterator[Finding]:
-    part = f"redis {node.address}"
+    component = f"redis {node.address}"
     try:
-        yield from check_redis_server(part, node.url)
-        yield from _check_membership(part, node)
-        yield from _check_replication(part, node)
+        yield from check_redis_server(component, node.url)
+        yield from _check_membership(component, node)
+        yield from _check_replication(component, node)
     except (redis.ConnectionError, redis.TimeoutError) as error:
         text = one_line(error)[:200]
-        yield Finding(part, f"does not answer: {text}", "open its port to this machine")
+        yield Finding(component, f"does not answer: {text}", "open its port to this machine")
 
 
-def _check_membership(part: str, node: Node) -> Iterator[Finding]:
+def _check_membership(component: str, node: Node) -> Iterator[Finding]:
     option = "cluster-require-full-coverage"
     with single_use_client(node.url, timeout=TIMEOUT_SECONDS) as client:
         # Only the two nodes know that a slot moves.
-        if any(known["migrations"] for known in client.cluster("NODES").values()):
+        if any(peer["migrations"] for peer in client.cluster("NODES").values()):
             remedy = "wait; if nobody moves them: redis-cli --cluster fix"
-            yield Finding(part, "slots are being moved from or to it", remedy)
+            yield Finding(component, "slots are being moved from or to it", remedy)
         try:
             is_required = client.config_get(option).get(option) == "yes"
         except redis.ResponseError:  # a hosted Redis hides CONFIG
             return
     if is_required:
         text = "refuses all keys while a slot is not served"
-        yield Finding(part, text, f"set {option} to no")
+        yield Finding(component, text, f"set {option} to no")
 
 
-def _check_replication(part: str, node: Node) -> Iterator[Finding]:
-    """A replica that takes over while it is behind brings back outdated timelines."""
+def _check_replication(component: str, node: Node) -> Iterator[Finding]:
+    """Warns of lagging replicas, which would bring back outdated timelines if they took over."""
     with single_use_client(node.url, timeout=TIMEOUT_SECONDS) as client:
-        found = client.info("replication")
+        info = client.info("replication")
     remedy = "wait until it has caught up before you stop another node"
-    if found.get("master_link_status") == "down":
-        yield Finding(part, "is not connected to its master", remedy, is_warning=True)
-    for number in range(found["connected_slaves"]):
-        replica = found.get(f"slave{number}")
+    if info.get("master_link_status") == "down":
+        yield Finding(component, "is not connected to its master", remedy, is_warning=True)
+    for number in range(info["connected_slaves"]):
+        replica = info.get(f"slave{number}")
         if replica and (replica["state"] != "online" or replica["lag"] > MAX_REPLICA_LAG_SECONDS):
             text = f"its replica {replica['ip']}:{replica['port']} is behind"
-            yield Finding(part, text, remedy, is_warning=True)
+            yield Finding(component, text, remedy, is_warning=True)
 
 
-def _check_listed(url: str, known: Collection[str]) -> Iterator[Finding]:
-    """A listed node that is gone is one fewer that a process can ask for the others."""
+def _check_listed(url: str, known_addresses: Collection[str]) -> Iterator[Finding]:
+    """Reports a node in REDIS_URL that is gone. Processes discover the cluster by these nodes."""
     parts = urlsplit(url)
     address = f"{parts.hostname}:{parts.port or 6379}"
-    if address in known:
+    if address in known_addresses:
         return
     try:
         with single_use_client(url, timeout=TIMEOUT_SECONDS) as client:

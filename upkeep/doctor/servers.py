@@ -36,13 +36,13 @@ def check_elasticsearch() -> Iterator[Finding]:
         if probes.is_index_red(client):
             yield Finding("elasticsearch", "the index is red", "see its log for lost shards")
         try:
-            found = client.indices.get_index_template(name=name)["index_templates"]
-            kept = found[0]["index_template"]["template"]["mappings"]["properties"]
+            templates = client.indices.get_index_template(name=name)["index_templates"]
+            template_fields = templates[0]["index_template"]["template"]["mappings"]["properties"]
         except NotFoundError:
             yield Finding(name, "the index template is missing", "start run_search_worker")
             return
         fields = set(template()["template"]["mappings"]["properties"])
-        if set(kept) != fields:
+        if set(template_fields) != fields:
             yield Finding(name, "the index template is outdated", "restart run_search_worker")
         if not client.indices.exists(index=name):
             yield Finding(name, "the index is missing", f"{PROGRAM} rebuild_search")
@@ -50,47 +50,51 @@ def check_elasticsearch() -> Iterator[Finding]:
         for index in client.indices.get_mapping(index=name).values():
             if not fields <= set(index["mappings"].get("properties", {})):
                 yield Finding(name, "the index lacks new fields", "start run_search_worker")
-        for existing in (one for one in (name, RESTRICTED) if client.indices.exists(index=one)):
-            yield from check_index(client, existing)
-            yield Finding(existing, f"{client.count(index=existing)['count']} documents")
+        for index_name in (
+            candidate for candidate in (name, RESTRICTED) if client.indices.exists(index=candidate)
+        ):
+            yield from check_index(client, index_name)
+            yield Finding(index_name, f"{client.count(index=index_name)['count']} documents")
 
 
 def check_grpc() -> Iterator[Finding]:
     for service, target in settings.GRPC_TARGETS.items():
-        part = f"{service} by gRPC"
+        component = f"{service} by gRPC"
         if not target:
-            yield Finding(part, "in this process")
+            yield Finding(component, "in this process")
             continue
         try:
             probes.grpc(target, service)
         except Exception:
             variable = settings.GRPC_VARIABLES[service]
             remedy = f"start run_grpc_server {service}, or correct {variable}"
-            yield Finding(part, f"{target} does not serve it", remedy)
+            yield Finding(component, f"{target} does not serve it", remedy)
         else:
-            yield Finding(part, f"{target} serves it")
+            yield Finding(component, f"{target} serves it")
 
 
 def check_server() -> Iterator[Finding]:
-    """Asks the process that serves the embedded database for the parts that are in its memory."""
-    address = embedded_database.last_address() if settings.EMBEDDED_DATABASE else None
-    if address is None:
+    """Asks the process that serves the embedded database about the backends in its memory."""
+    url = embedded_database.last_address() if settings.EMBEDDED_DATABASE else None
+    if url is None:
         return
     try:
-        parts = _ask_ready(address)
+        backends = _ask_ready(url)
     except (OSError, ValueError, KeyError):
-        yield Finding("server", f"not running; it last served {address}")
+        yield Finding("server", f"not running; it last served {url}")
         return
-    down = ", ".join(name for name, state in parts.items() if state != "ok")
-    text = f"{address} says that {down} is down" if down else f"{address} is ready"
-    yield Finding("server", text, "solve the problems above, then restart it" if down else "")
+    down_backends = ", ".join(name for name, state in backends.items() if state != "ok")
+    text = f"{url} says that {down_backends} is down" if down_backends else f"{url} is ready"
+    yield Finding(
+        "server", text, "solve the problems above, then restart it" if down_backends else ""
+    )
 
 
-def _ask_ready(address: str) -> dict[str, str]:
+def _ask_ready(url: str) -> dict[str, str]:
     try:
-        answer = urlopen(f"{address}/ready", timeout=TIMEOUT_SECONDS)  # noqa: S310 always http
+        response = urlopen(f"{url}/ready", timeout=TIMEOUT_SECONDS)  # noqa: S310 always http
     except HTTPError as error:  # 503
-        answer = error
-    with answer:
-        parts: dict[str, str] = json.load(answer)["parts"]
-    return parts
+        response = error
+    with response:
+        backends: dict[str, str] = json.load(response)["parts"]
+    return backends

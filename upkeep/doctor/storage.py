@@ -1,4 +1,4 @@
-"""The storage of pictures and videos: it takes files, and has those of the other processes."""
+"""Checks that the media storage accepts files, and has the files of the other processes."""
 
 import secrets
 import shutil
@@ -22,7 +22,7 @@ from upkeep.doctor.findings import Finding
 from upkeep.program import PROGRAM
 
 _PART = "storage"
-_NEWEST = 50  # enough to have come through every machine
+_NEWEST = 50  # enough recent uploads to have come through every machine
 _MIN_FREE_BYTES = 2 * MAX_VIDEO_BYTES  # an upload is copied once
 _LATE_MINUTES = 15
 
@@ -53,30 +53,30 @@ def check_storage() -> Iterator[Finding]:
 
 
 def _check_space() -> Finding:
-    free = shutil.disk_usage(settings.MEDIA_ROOT).free
-    text = f"{settings.MEDIA_ROOT} has {free // MEGABYTE:,} MB free"
-    return Finding(_PART, text, "" if free >= _MIN_FREE_BYTES else "give it more space")
+    free_bytes = shutil.disk_usage(settings.MEDIA_ROOT).free
+    text = f"{settings.MEDIA_ROOT} has {free_bytes // MEGABYTE:,} MB free"
+    return Finding(_PART, text, "" if free_bytes >= _MIN_FREE_BYTES else "give it more space")
 
 
 def _check_shared(place: str) -> Iterator[Finding]:
-    newest = Media.objects.filter(state=State.READY).order_by("-id")[:_NEWEST]
-    if missing := sum(not default_storage.exists(media.file_key) for media in newest):
+    newest_uploads = Media.objects.filter(state=State.READY).order_by("-id")[:_NEWEST]
+    if missing_count := sum(not default_storage.exists(media.file_key) for media in newest_uploads):
         remedy = (
             "give all machines the same S3_BUCKET or one shared MEDIA_DIR; "
             f"{PROGRAM} audit --only media lists the pictures"
         )
-        yield Finding(_PART, f"{place} lacks {missing} of the newest pictures", remedy)
+        yield Finding(_PART, f"{place} lacks {missing_count} of the newest pictures", remedy)
 
 
 def _check_videos() -> Iterator[Finding]:
-    late = timezone.now() - timedelta(minutes=_LATE_MINUTES)
-    if count := Media.objects.filter(state=State.PROCESSING, due_at__lt=late).count():
+    cutoff = timezone.now() - timedelta(minutes=_LATE_MINUTES)
+    if count := Media.objects.filter(state=State.PROCESSING, due_at__lt=cutoff).count():
         text = f"{count} have waited for over {_LATE_MINUTES} minutes"
         yield Finding("videos", text, f"start another {PROGRAM} run_media_worker")
 
 
 def _check_jobs() -> Iterator[Finding]:
-    late = timezone.now() - timedelta(minutes=_LATE_MINUTES)
-    if count := due_jobs().filter(due_at__lt=late).count():
+    cutoff = timezone.now() - timedelta(minutes=_LATE_MINUTES)
+    if count := due_jobs().filter(due_at__lt=cutoff).count():
         text = f"{count} exports or imports have waited for over {_LATE_MINUTES} minutes"
         yield Finding("jobs", text, f"start another {PROGRAM} run_media_worker")

@@ -49,7 +49,7 @@ _JOINED_AGO = timedelta(days=30)
 _FOLLOWED_AGO = timedelta(days=8)
 _WRITTEN_WITHIN = timedelta(days=7)
 
-# Notifications that each person finds.
+# Each person starts with this many unread notifications.
 _UNREAD = 3
 
 _PERSON = re.compile(r"@(\w+) \| ([^|]+) \| ([^|]+)(?: \| follows (.+))?")
@@ -71,14 +71,16 @@ class Thread:
 
     author: str
     content: str
-    answers: list["Answer"] = field(default_factory=list)
+    answers: list["FollowUp"] = field(default_factory=list)
 
 
-class Answer(NamedTuple):
+class FollowUp(NamedTuple):
+    """A reply or a quote."""
+
     author: str
     content: str
     is_quote: bool
-    level: int  # 1 answers the thread's tweet, 2 the last answer of level 1
+    level: int  # 1 responds to the thread's tweet, 2 to the last follow-up of level 1
 
 
 def read() -> tuple[list[Person], list[Thread]]:
@@ -88,17 +90,17 @@ def read() -> tuple[list[Person], list[Thread]]:
         if person := _PERSON.fullmatch(line):
             username, display_name, bio, follows = person.groups()
             people.append(Person(username, display_name, bio, (follows or "").split()))
-        elif written := _LINE.fullmatch(line):
-            indent, is_quote, author, content = written.groups()
+        elif tweet_match := _LINE.fullmatch(line):
+            indent, is_quote, author, content = tweet_match.groups()
             if level := len(indent) // 4:
-                threads[-1].answers.append(Answer(author, content, bool(is_quote), level))
+                threads[-1].answers.append(FollowUp(author, content, bool(is_quote), level))
             else:
                 threads.append(Thread(author, content))
     return people, threads
 
 
 def is_new_site() -> bool:
-    """Whether nobody has, had or applied for an account.
+    """Returns whether nobody has, had or applied for an account.
 
     An interrupted seeding leaves the site new, because accounts are committed last.
     """
@@ -127,25 +129,25 @@ def refuse_known_admin() -> None:
 
 
 def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
-    """One transaction for each database. It also removes what interrupted runs have left."""
+    """Writes the demo in one transaction per database, and cleans up after interrupted runs."""
     from upkeep.seeding import demo_links, demo_pictures  # they load Pillow; later starts do not
 
     people, threads = read()
     _refuse_taken(people)
-    draw = random.Random(_SEED)  # noqa: S311 not for security
-    users = _users(people, now - _JOINED_AGO, draw)
+    rng = random.Random(_SEED)  # noqa: S311 not for security
+    users = _users(people, now - _JOINED_AGO, rng)
     users["alice"].is_staff = users["alice"].is_superuser = with_admin
-    follows = _follows(people, users, now - _FOLLOWED_AGO, draw)
-    tweets = _tweets(threads, users, now, draw)
-    likes, reposts = _reactions(tweets, list(users.values()), follows, now, draw)
-    bookmarks = _bookmarks(likes, draw)
-    special = demo_polls.make_tweets(
-        lambda author, content, age: _tweet(users, author, content, id_at(now - age, draw))
+    follows = _follows(people, users, now - _FOLLOWED_AGO, rng)
+    tweets = _tweets(threads, users, now, rng)
+    likes, reposts = _reactions(tweets, list(users.values()), follows, now, rng)
+    bookmarks = _bookmarks(likes, rng)
+    poll_and_messages = demo_polls.make_tweets(
+        lambda author, content, age: _tweet(users, author, content, id_at(now - age, rng))
     )
-    tweets += special
+    tweets += poll_and_messages
 
     task = progress.add_task("demo data", total=6)
-    pictures, contents = demo_pictures.attach(users, tweets)
+    media_rows, contents = demo_pictures.attach(users, tweets)
     links = demo_links.attach(tweets)
     contents |= links.contents
     user_ids = [user.id for user in users.values()]
@@ -163,24 +165,24 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
             posts = add_tweets(tweets)
             progress.advance(task)
             add_likes(likes)
-            demo_polls.add_votes_and_chat(special, users)
+            demo_polls.add_votes_and_chat(poll_and_messages, users)
             Bookmark.objects.bulk_create(bookmarks)
             progress.advance(task)
             add_reposts(reposts)
             progress.advance(task)
             with atomic("media"), atomic("notifications"), atomic("moderation"):
-                Media.objects.bulk_create(pictures)
+                Media.objects.bulk_create(media_rows)
                 demo_links.save(links)
                 times = _notifications(follows, posts, likes, reposts)
-                add_notifications(times, tweets, draw, unread=_UNREAD)
-                add_reports(users, tweets, now, draw)
+                add_notifications(times, tweets, rng, unread=_UNREAD)
+                add_reports(users, tweets, now, rng)
                 progress.advance(task)
 
 
 def _remove_uncommitted(user_ids: set[int], now: datetime) -> None:
-    """Makes the workers delete what these users have in the databases of other services."""
-    existing = User.objects.filter(id__in=user_ids).values_list("id", flat=True)
-    events = [UserDeleted(id=id, at=now) for id in user_ids.difference(existing)]
+    """Makes the workers delete these users' rows in the databases of other services."""
+    existing_ids = User.objects.filter(id__in=user_ids).values_list("id", flat=True)
+    events = [UserDeleted(id=id, at=now) for id in user_ids.difference(existing_ids)]
     outbox.publish(*events, service="accounts")
 
 
@@ -191,15 +193,15 @@ def _refuse_taken(people: Iterable[Person]) -> None:
             raise CommandError(f"{person.username} or {email} is taken: the demo data needs both")
 
 
-def _users(people: Iterable[Person], since: datetime, draw: random.Random) -> dict[str, User]:
+def _users(people: Iterable[Person], since: datetime, rng: random.Random) -> dict[str, User]:
     password = make_password(PASSWORD)  # slow on purpose, so hashed once
     users: dict[str, User] = {}
     for person in people:
-        since += timedelta(minutes=draw.uniform(5, 600))
+        since += timedelta(minutes=rng.uniform(5, 600))
         # A drawn avatar has the hue `id % 360`. The golden angle keeps the demo's avatars apart.
         hue = len(users) * 137 % 360
         users[person.username] = User(
-            id=id_at(since, draw) // 360 * 360 + hue,
+            id=id_at(since, rng) // 360 * 360 + hue,
             username=person.username,
             email=email_of(person.username),
             email_state=EmailState.CONFIRMED,
@@ -212,15 +214,15 @@ def _users(people: Iterable[Person], since: datetime, draw: random.Random) -> di
 
 
 def _follows(
-    people: Iterable[Person], users: dict[str, User], since: datetime, draw: random.Random
+    people: Iterable[Person], users: dict[str, User], since: datetime, rng: random.Random
 ) -> list[Follow]:
     follows: list[Follow] = []
     for person in people:
         for name in person.follows:
-            since += timedelta(minutes=draw.uniform(1, 20))
+            since += timedelta(minutes=rng.uniform(1, 20))
             follows.append(
                 Follow(
-                    id=id_at(since, draw),
+                    id=id_at(since, rng),
                     follower=users[person.username],
                     following=users[name],
                     created_at=since,
@@ -230,28 +232,28 @@ def _follows(
 
 
 def _tweets(
-    threads: Iterable[Thread], users: dict[str, User], now: datetime, draw: random.Random
+    threads: Iterable[Thread], users: dict[str, User], now: datetime, rng: random.Random
 ) -> list[Tweet]:
-    """Each thread starts at a random time; its answers follow after minutes or hours."""
+    """Builds the threads. Each starts at a random time, and continues after minutes or hours."""
     tweets: list[Tweet] = []
     for thread in threads:
-        at = now - _WRITTEN_WITHIN * draw.uniform(0.01, 1)
-        root = _tweet(users, thread.author, thread.content, id_at(at, draw))
+        at = now - _WRITTEN_WITHIN * rng.uniform(0.01, 1)
+        root = _tweet(users, thread.author, thread.content, id_at(at, rng))
         tweets.append(root)
         last_of_level = {0: root}
         for author, content, is_quote, level in thread.answers:
             tweet = last_of_level[level - 1]
-            pause = (now - at) * draw.uniform(0.002, 0.1)
-            is_part = users[author].id == tweet.user_id
-            at += min(pause, timedelta(minutes=1)) if is_part else pause
-            answer = last_of_level[level] = _tweet(users, author, content, id_at(at, draw))
-            tweets.append(answer)
+            pause = (now - at) * rng.uniform(0.002, 0.1)
+            is_same_author = users[author].id == tweet.user_id
+            at += min(pause, timedelta(minutes=1)) if is_same_author else pause
+            follow_up = last_of_level[level] = _tweet(users, author, content, id_at(at, rng))
+            tweets.append(follow_up)
             if is_quote:
-                answer.quote_of, answer.quote_user_id = tweet.id, tweet.user_id
+                follow_up.quote_of, follow_up.quote_user_id = tweet.id, tweet.user_id
                 tweet.num_quotes += 1
             else:
-                answer.parent_id, answer.root_id = tweet.id, root.id
-                answer.parent_user_id = tweet.user_id
+                follow_up.parent_id, follow_up.root_id = tweet.id, root.id
+                follow_up.parent_user_id = tweet.user_id
                 tweet.num_replies += 1
     return tweets
 
@@ -276,9 +278,9 @@ def _reactions(
     users: Iterable[User],
     follows: Iterable[Follow],
     now: datetime,
-    draw: random.Random,
+    rng: random.Random,
 ) -> tuple[list[Like], list[Tweet]]:
-    """Followers like 30% of an author's tweets and repost 2%; others a tenth of that."""
+    """Builds likes and reposts: 30% and 2% of tweets by followers, a tenth of that by others."""
     pairs = {(follow.follower_id, follow.following_id) for follow in follows}
     likes: list[Like] = []
     reposts: list[Tweet] = []
@@ -287,12 +289,12 @@ def _reactions(
             if user.id == tweet.user_id:
                 continue
             is_follower = (user.id, tweet.user_id) in pairs
-            at = tweet.created_at + (now - tweet.created_at) * draw.uniform(0.01, 0.5)
-            if draw.random() < (0.3 if is_follower else 0.03):
+            at = tweet.created_at + (now - tweet.created_at) * rng.uniform(0.01, 0.5)
+            if rng.random() < (0.3 if is_follower else 0.03):
                 likes.append(Like(tweet=tweet, user_id=user.id, created_at=at))
                 tweet.num_likes += 1
-            if draw.random() < (0.02 if is_follower else 0.002):
-                id = id_at(at, draw)
+            if rng.random() < (0.02 if is_follower else 0.002):
+                id = id_at(at, rng)
                 reposts.append(
                     Tweet(id=id, user_id=user.id, repost_of=tweet, created_at=created_at(id))
                 )
@@ -300,17 +302,17 @@ def _reactions(
     return likes, reposts
 
 
-def _bookmarks(likes: Iterable[Like], draw: random.Random) -> list[Bookmark]:
-    """People keep a third of what they like, in folders named by the tweets' first hashtags."""
+def _bookmarks(likes: Iterable[Like], rng: random.Random) -> list[Bookmark]:
+    """Bookmarks a third of the liked tweets, in folders named after their first hashtags."""
     return [
         Bookmark(
-            id=id_at(like.created_at, draw),
+            id=id_at(like.created_at, rng),
             user_id=like.user_id,
             tweet_id=like.tweet.id,
             folder=tag[1].capitalize() if (tag := _HASHTAG.search(like.tweet.content)) else "",
         )
         for like in likes
-        if draw.random() < 0.3
+        if rng.random() < 0.3
     ]
 
 
@@ -320,7 +322,7 @@ def _notifications(
     likes: Iterable[Like],
     reposts: Iterable[Tweet],
 ) -> dict[Key, datetime]:
-    """The times of the notifications that these events lead to."""
+    """Returns the times of the notifications that these events lead to."""
     times: dict[Key, datetime] = {}
     for follow in follows:
         key = Key(follow.following_id, "follow", NO_SUBJECT, follow.follower_id)

@@ -23,7 +23,7 @@ class _Page(NamedTuple):
     draw: Callable[[], Image.Image] | None = None
 
 
-# By the first words of their tweet.
+# The keys are the first words of each link's tweet.
 _PAGES = {
     "Timetables are poetry": _Page(
         "https://rail.example.com/night-trains",
@@ -54,10 +54,10 @@ class Prepared(NamedTuple):
 
 
 def attach(tweets: Sequence[Tweet]) -> Prepared:
-    """Gives the unsaved tweets their links and copies."""
-    prepared = Prepared([], [], {})
+    """Gives the unsaved tweets their links and link previews."""
+    links = Prepared([], [], {})
     for words, page in _PAGES.items():
-        tweet = next(one for one in tweets if one.content.startswith(words))
+        tweet = next(tweet for tweet in tweets if tweet.content.startswith(words))
         host = urlsplit(page.url).netloc
         preview = LinkPreview(
             url=page.url,
@@ -68,26 +68,26 @@ def attach(tweets: Sequence[Tweet]) -> Prepared:
             title=page.title,
             description=page.description,
         )
-        picture = None
+        image = None
         if page.draw:
             row = Media(id=new_id(), user_id=NOBODY, purpose=LINK)
-            prepared.contents.update(encode(page.draw(), row))
-            prepared.pictures.append(row)
-            preview.picture_id, picture = row.id, attachment_of(row)
+            links.contents.update(encode(page.draw(), row))
+            links.pictures.append(row)
+            preview.picture_id, image = row.id, attachment_of(row)
         use = LinkUse(id=tweet.id, url=page.url, preview=preview, user_id=tweet.user_id)
-        prepared.uses.append(use)
+        links.uses.append(use)
         tweet.content += f" {page.url}"
-        tweet.link_preview = link_previews.dump(show_preview(use, picture))
-    return prepared
+        tweet.link_preview = link_previews.dump(show_preview(use, image))
+    return links
 
 
-def save(prepared: Prepared) -> None:
-    """Also deletes the rows of an interrupted run, whose files its journal has deleted."""
-    left = LinkPreview.objects.filter(url__in=[page.url for page in _PAGES.values()], key=None)
-    LinkUse.objects.filter(preview__in=left).delete()
-    Media.objects.filter(id__in=left.values("picture_id")).delete()
-    left.delete()
-    Media.objects.bulk_create(prepared.pictures)
-    for use in prepared.uses:
+def save(links: Prepared) -> None:
+    """Saves the rows. First deletes an interrupted run's rows, whose files the journal deletes."""
+    leftovers = LinkPreview.objects.filter(url__in=[page.url for page in _PAGES.values()], key=None)
+    LinkUse.objects.filter(preview__in=leftovers).delete()
+    Media.objects.filter(id__in=leftovers.values("picture_id")).delete()
+    leftovers.delete()
+    Media.objects.bulk_create(links.pictures)
+    for use in links.uses:
         use.preview.save()
         use.save(force_insert=True)

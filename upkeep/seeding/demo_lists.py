@@ -11,8 +11,8 @@ _NAME, _MEMBERS = "Outdoors", ("dave", "frank", "heidi", "mia")
 
 def add_list(users: Mapping[str, User]) -> None:
     alice = users["alice"]
-    made = PeopleList.objects.create(id=new_id(), user=alice, name=_NAME)
+    people_list = PeopleList.objects.create(id=new_id(), user=alice, name=_NAME)
     ListMember.objects.bulk_create(
-        ListMember(id=id, list_id=made.id, user=alice, target=users[name])
+        ListMember(id=id, list_id=people_list.id, user=alice, target=users[name])
         for id, name in zip(new_ids(len(_MEMBERS)), _MEMBERS, strict=True)
     )

@@ -1,4 +1,4 @@
-"""The pictures of the demo's people and tweets. They are ours, so they need no decoder."""
+"""The images of the demo's people and tweets. They are ours, so they need no decoder."""
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
@@ -15,7 +15,7 @@ from media.selectors import attachment_of
 from tweets.models import Tweet
 from upkeep.seeding.drawings import bowl, door, landscape, loaf, portrait, tomatoes
 
-# Skin, hair and its style. Carol, Ivan and Peter show how a profile without a picture looks.
+# Skin, hair and its style. Carol, Ivan and Peter show how a profile without an avatar looks.
 _PORTRAITS = {
     "alice": ("#f5cdb0", "#b5562b", "long"),
     "bob": ("#8a5a3c", "#1f1815", "beard"),
@@ -31,7 +31,7 @@ _PORTRAITS = {
 }
 _HEADERS = {"alice": ("dusk", "lake"), "bob": ("night", "train"), "heidi": ("day", "lake")}
 
-# By the first words of their tweet, then by alt text.
+# The keys are the first words of a tweet, and then each image's alt text.
 PICTURES: dict[str, dict[str, Callable[[], Image.Image]]] = {
     "Baked two loaves": {
         "A long golden loaf with five cuts, on a white plate": partial(loaf, "#c9853b", 34),
@@ -75,7 +75,7 @@ PICTURES: dict[str, dict[str, Callable[[], Image.Image]]] = {
 def attach(
     users: Mapping[str, User], tweets: Sequence[Tweet]
 ) -> tuple[list[Media], dict[str, bytes]]:
-    """Gives the unsaved users and tweets their copies. Returns unsaved rows, and files by key."""
+    """Attaches images to the unsaved users and tweets. Returns unsaved rows, and files by key."""
     rows: list[Media] = []
     contents: dict[str, bytes] = {}
 
@@ -93,9 +93,9 @@ def attach(
     for name, scene in _HEADERS.items():
         user = users[name]
         user.header = dump_one(add(landscape(*scene, size=(900, 300)), "header", user))
-    for words, pictures in PICTURES.items():
-        tweet = next(one for one in tweets if one.content.startswith(words))
-        tweet.media = dump([add(draw(), "tweet", tweet, alt) for alt, draw in pictures.items()])
+    for words, drawings in PICTURES.items():
+        tweet = next(tweet for tweet in tweets if tweet.content.startswith(words))
+        tweet.media = dump([add(draw(), "tweet", tweet, alt) for alt, draw in drawings.items()])
     return rows, contents
 
 

@@ -24,7 +24,7 @@ _MESSAGES = (
 
 
 def make_tweets(write: Callable[[str, str, timedelta], Tweet]) -> list[Tweet]:
-    """The poll, then the messages. `write` takes an author, a content and an age."""
+    """Returns the poll, then the messages. `write` takes an author, a content and an age."""
     question = write("bob", _QUESTION, timedelta(minutes=20))
     question.poll = polls.dump(start_poll({"options": list(_VOTERS), "expires_in": 7 * 24 * 3600}))
     messages = [
@@ -37,7 +37,7 @@ def make_tweets(write: Callable[[str, str, timedelta], Tweet]) -> list[Tweet]:
 
 
 def add_votes_and_chat(tweets: Sequence[Tweet], users: Mapping[str, User]) -> None:
-    """Takes the result of `make_tweets`, once it is saved."""
+    """Adds the votes and the chat for the saved result of `make_tweets`."""
     question, *messages = tweets
     Vote.objects.bulk_create(
         Vote(tweet_id=question.id, user_id=users[name].id, choices=str(option))

@@ -20,12 +20,12 @@ _TEXTS = {
 
 
 def add_reports(
-    users: Mapping[str, User], tweets: Iterable[Tweet], now: datetime, draw: random.Random
+    users: Mapping[str, User], tweets: Iterable[Tweet], now: datetime, rng: random.Random
 ) -> None:
-    tweet = next(one for one in tweets if one.content.startswith(_REPORTED))
+    tweet = next(tweet for tweet in tweets if tweet.content.startswith(_REPORTED))
     dave = users["dave"]
     for name, text in _TEXTS.items():
-        id = id_at(now - timedelta(minutes=draw.uniform(5, 60)), draw)
+        id = id_at(now - timedelta(minutes=rng.uniform(5, 60)), rng)
         report = Report(
             id=id, case_id=dave.id, reporter_id=users[name].id, reason=Reason.SPAM, text=text
         )

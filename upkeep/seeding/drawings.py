@@ -1,4 +1,4 @@
-"""Flat illustrations for the demo. Coordinates are hundredths of a picture's width."""
+"""Flat illustrations for the demo. Coordinates are hundredths of an image's width."""
 
 import math
 import random
@@ -51,17 +51,17 @@ class _Canvas:
 
 
 def landscape(light: str, *details: str, size: tuple[int, int] = (640, 400)) -> Image.Image:
-    """The details are any of: lake, boat, birds, train."""
-    draw = random.Random(f"{light} {details} {size}")  # noqa: S311 not for security
+    """Draws a landscape. The details are any of: lake, boat, birds, train."""
+    rng = random.Random(f"{light} {details} {size}")  # noqa: S311 not for security
     top, bottom, sun, *ridges = LIGHTS[light]
     canvas = _Canvas(size, top, bottom)
-    height, sun_x = canvas.height, draw.uniform(40, 70)
+    height, sun_x = canvas.height, rng.uniform(40, 70)
     for _ in range(50 if light == "night" else 0):
-        canvas.oval(sun, draw.uniform(0, 100), draw.uniform(0, height / 2), 0.15)
+        canvas.oval(sun, rng.uniform(0, 100), rng.uniform(0, height / 2), 0.15)
     canvas.oval(f"{sun}30", sun_x, 0.32 * height, 0.14 * height)
     canvas.oval(sun, sun_x, 0.32 * height, 0.09 * height)
     for level, colour in zip((0.5, 0.6, 0.7), ridges, strict=True):
-        shift = draw.uniform(0, 300)
+        shift = rng.uniform(0, 300)
         outline = [100, height, 0, height]
         for x in range(101):
             wave = 0.06 * math.sin((x + shift) / 13) + 0.02 * math.sin((x + shift) / 4.7)
@@ -72,7 +72,7 @@ def landscape(light: str, *details: str, size: tuple[int, int] = (640, 400)) -> 
     if "lake" in details:
         canvas.box(top, 0, 0.74 * height, 100, height)
         for row in range(6):
-            canvas.oval(sun, sun_x + draw.uniform(-2, 2), (0.77 + row / 27) * height, 8 - row, 0.2)
+            canvas.oval(sun, sun_x + rng.uniform(-2, 2), (0.77 + row / 27) * height, 8 - row, 0.2)
     if "boat" in details:
         canvas.box("#e8b23a", 29, ground - 9, 3, 4)
         canvas.box("#ffffff", 22, ground - 5, 17, 5)
@@ -141,7 +141,7 @@ def tomatoes() -> Image.Image:
 
 
 def portrait(hue: int, skin: str, hair: str, style: str) -> Image.Image:
-    """The style is short, long, bun or beard."""
+    """Draws a portrait. The style is short, long, bun or beard."""
     canvas = _Canvas((200, 200), f"hsl({hue}, 65%, 84%)", f"hsl({hue}, 55%, 72%)")
     if style == "long":
         canvas.oval(hair, 50, 54, 29, 37)

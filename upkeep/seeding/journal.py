@@ -29,21 +29,21 @@ class _Journal:
 
 @contextmanager
 def recorded(user_ids: Collection[int], file_keys: Collection[str]) -> Iterator[set[int]]:
-    """The block saves these files and commits these users. It gets the users of earlier tries."""
+    """Records the users and files that the block saves. Yields the user ids of earlier attempts."""
     keys = [] if storage.is_of_another_site() else files.iter_keys(FOLDER)
-    earlier = {key: _read(key) for key in keys}
-    own = _Journal(user_ids=list(user_ids), file_keys=list(file_keys))
-    own_key = files.save(f"{FOLDER}/{new_id()}.json", io.BytesIO(orjson.dumps(own)))
+    earlier_journals = {key: _read(key) for key in keys}
+    new_journal = _Journal(user_ids=list(user_ids), file_keys=list(file_keys))
+    new_key = files.save(f"{FOLDER}/{new_id()}.json", io.BytesIO(orjson.dumps(new_journal)))
 
-    yield {id for journal in earlier.values() for id in journal.user_ids}
+    yield {id for journal in earlier_journals.values() for id in journal.user_ids}
 
-    for journal in earlier.values():
+    for journal in earlier_journals.values():
         _delete_files_without_row(journal.file_keys)
-    files.delete([*earlier, own_key])
+    files.delete([*earlier_journals, new_key])
 
 
 def _read(key: str) -> _Journal:
-    """A journal that is cut off is empty: its seeding had written nothing else."""
+    """Reads a journal. A truncated journal counts as empty: its seeding wrote nothing else."""
     with reaching_storage(), default_storage.open(key) as file, suppress(orjson.JSONDecodeError):
         return _Journal(**orjson.loads(file.read()))
     return _Journal(user_ids=[], file_keys=[])

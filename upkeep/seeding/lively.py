@@ -1,4 +1,4 @@
-"""`make run LIVELY=1`: the demo's people keep posting, answering, liking, and welcoming newcomers.
+"""`make run LIVELY=1`: the demo's people keep posting, replying, liking, and welcoming newcomers.
 
 They log in and act through the services' clients, as the pages do for everybody.
 """
@@ -45,70 +45,72 @@ def start() -> None:
 
 
 def _run(stop: threading.Event) -> None:
-    draw = random.Random()  # noqa: S311 a demo
+    rng = random.Random()  # noqa: S311 a demo
     tokens: dict[str, str] = {}
     action: _Action | None = _post  # so that a visitor soon sees that the site is lively
-    while not stop.wait(draw.uniform(*_PAUSE)):
+    while not stop.wait(rng.uniform(*_PAUSE)):
         close_old_connections()
         try:
-            act_once(draw, tokens, action)
+            act_once(rng, tokens, action)
             action = None
         except (ServiceError, *OUTAGES) as error:
             log.debug("an action of the live demo failed: %s", error)
 
 
-def act_once(draw: random.Random, tokens: dict[str, str], action: _Action | None = None) -> None:
-    """Somebody does the action, or a random one. `tokens` keeps their access tokens by name.
+def act_once(rng: random.Random, tokens: dict[str, str], action: _Action | None = None) -> None:
+    """Makes a demo user do the action, or a random action. `tokens` caches access tokens by name.
 
     Only people whose log-in works act: failed log-ins would count against this machine's address.
     """
     names = demo.find_logins(name for name in _read() if name.isalpha())
     if not names:
         return
-    name = draw.choice(names)
+    name = rng.choice(names)
     if name not in tokens:
         with acting(token=None, address=_ADDRESS):
             session = accounts.log_in(email=email_of(name), password=PASSWORD)
         tokens[name] = session["token"]
     if action is None:
-        [action] = draw.choices([*_ACTIONS], weights=[*_ACTIONS.values()])
+        [action] = rng.choices([*_ACTIONS], weights=[*_ACTIONS.values()])
     try:
         with acting(token=tokens[name], address=_ADDRESS):
-            action(name, draw)
+            action(name, rng)
     except Unauthenticated:
-        del tokens[name]  # expired: the next time with a new one
+        del tokens[name]  # it has expired, so the next action logs in again
 
 
-def _post(name: str, draw: random.Random) -> None:
-    tweets.post(_write(name, draw))
+def _post(name: str, rng: random.Random) -> None:
+    tweets.post(_write(name, rng))
 
 
-def _answer(name: str, draw: random.Random) -> None:
-    if tweet := _find_tweet(name, draw):
+def _answer(name: str, rng: random.Random) -> None:
+    if tweet := _find_tweet(name, rng):
         is_known = tweet["author"]["username"] in _VISITORS | _read().keys()
-        text = _write(_ANSWER if is_known else draw.choice([_ANSWER, _WELCOME]), draw)
+        text = _write(_ANSWER if is_known else rng.choice([_ANSWER, _WELCOME]), rng)
         tweets.reply(tweet["id"], text)
 
 
-def _like(name: str, draw: random.Random) -> None:
-    if tweet := _find_tweet(name, draw):
+def _like(name: str, rng: random.Random) -> None:
+    if tweet := _find_tweet(name, rng):
         tweets.like(tweet["id"])
 
 
-def _repost(name: str, draw: random.Random) -> None:
-    if tweet := _find_tweet(name, draw):
+def _repost(name: str, rng: random.Random) -> None:
+    if tweet := _find_tweet(name, rng):
         tweets.repost(tweet["id"])
 
 
-def _welcome(name: str, draw: random.Random) -> None:
+def _welcome(name: str, rng: random.Random) -> None:
     """Follows somebody who is new here."""
-    known = _VISITORS | _read().keys()
-    newest = User.objects.active().order_by("-id").values_list("username", flat=True)[:_NEWEST]
-    if newcomers := [username for username in newest if username not in known]:
-        accounts.follow_user(draw.choice(newcomers))
+    demo_names = _VISITORS | _read().keys()
+    newest_names = (
+        User.objects.active().order_by("-id").values_list("username", flat=True)[:_NEWEST]
+    )
+    if newcomers := [username for username in newest_names if username not in demo_names]:
+        accounts.follow_user(rng.choice(newcomers))
 
 
-# How often each happens beside the others.
+# The relative frequency of each action.
 _ACTIONS: Mapping[_Action, int] = {
     _post: 5,
     _answer: 4,
@@ -118,25 +120,25 @@ _ACTIONS: Mapping[_Action, int] = {
 }
 
 
-def _find_tweet(name: str, draw: random.Random) -> Json | None:
-    """One of the newest by somebody else, more likely by somebody who is not part of the demo."""
-    others = [
+def _find_tweet(name: str, rng: random.Random) -> Json | None:
+    """Picks a recent tweet by somebody else, and prefers authors outside the demo."""
+    candidates = [
         tweet
         for tweet in tweets.list_public(limit=_NEWEST)["tweets"]
         if tweet["author"] and tweet["author"]["username"] != name
     ]
-    weights = [1 if tweet["author"]["username"] in _read() else 6 for tweet in others]
-    return draw.choices(others, weights)[0] if others else None
+    weights = [1 if tweet["author"]["username"] in _read() else 6 for tweet in candidates]
+    return rng.choices(candidates, weights)[0] if candidates else None
 
 
-def _write(author: str, draw: random.Random) -> str:
-    line = draw.choice(_read()[author])
-    return _CHOICE.sub(lambda found: draw.choice(found[1].split("|")), line)
+def _write(author: str, rng: random.Random) -> str:
+    line = rng.choice(_read()[author])
+    return _CHOICE.sub(lambda match: rng.choice(match[1].split("|")), line)
 
 
 @cache
 def _read() -> Mapping[str, Sequence[str]]:
-    """The lines of each author."""
+    """Returns the lines of each author."""
     lines: dict[str, list[str]] = {}
     for line in TEXT.read_text("utf-8").splitlines():
         if line and line[0] != "#":

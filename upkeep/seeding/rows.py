@@ -30,12 +30,12 @@ from tweets.events import tweet_created, tweet_reposted
 from tweets.models import Like, Tweet, TweetMedia, TweetTag
 from tweets.recipients import chat_of
 
-PASSWORD = demo_password.PASSWORD  # also of the users of a graph
+PASSWORD = demo_password.PASSWORD  # a graph's users have it, too
 
 
-def id_at(moment: datetime, draw: random.Random) -> int:
-    """An id of this time, its random bits from `draw`."""
-    return first_id_at(moment) | draw.getrandbits(RANDOM_BITS)
+def id_at(moment: datetime, rng: random.Random) -> int:
+    """Returns an id for this time, with random bits from `rng`."""
+    return first_id_at(moment) | rng.getrandbits(RANDOM_BITS)
 
 
 def add_users(users: Sequence[User]) -> None:
@@ -50,7 +50,7 @@ def add_users(users: Sequence[User]) -> None:
 
 
 def add_follows(follows: Sequence[Follow]) -> None:
-    """Updates `num_followers` and `num_following`, too."""
+    """Inserts the follows, and updates `num_followers` and `num_following`."""
     Follow.objects.bulk_create(follows)
     _count("num_followers", (follow.following_id for follow in follows))
     _count("num_following", (follow.follower_id for follow in follows))
@@ -58,7 +58,7 @@ def add_follows(follows: Sequence[Follow]) -> None:
 
 
 def add_tweets(tweets: Sequence[Tweet]) -> list[TweetCreated]:
-    """Returns the events."""
+    """Inserts the tweets, and returns their events."""
     Tweet.objects.bulk_create(tweets)
     TweetTag.objects.bulk_create(
         TweetTag(tag=tag, tweet_id=tweet.id)
@@ -66,9 +66,9 @@ def add_tweets(tweets: Sequence[Tweet]) -> list[TweetCreated]:
         for tag in find_tags(tweet.content, tweet.visibility)
     )
     TweetMedia.objects.bulk_create(
-        TweetMedia(media_id=picture.id, tweet_id=tweet.id)
+        TweetMedia(media_id=attachment.id, tweet_id=tweet.id)
         for tweet in tweets
-        for picture in media.load(tweet.media)
+        for attachment in media.load(tweet.media)
     )
     events = [tweet_created(tweet, load_mentions(tweet.mentions)) for tweet in tweets]
     outbox.publish(*events, service="tweets")
@@ -109,9 +109,9 @@ def add_reposts(reposts: Sequence[Tweet]) -> None:
 
 
 def add_notifications(
-    times: Mapping[Key, datetime], posts: Iterable[Tweet], draw: random.Random, *, unread: int
+    times: Mapping[Key, datetime], posts: Iterable[Tweet], rng: random.Random, *, unread: int
 ) -> None:
-    """Notifications of these times. Each recipient has read all but the newest `unread`."""
+    """Inserts notifications with these times. Each recipient's newest `unread` are unread."""
     groups = {
         key[:3]: Group(user_id=key.user_id, kind=key.kind, subject_id=key.subject_id)
         for key in times
@@ -120,7 +120,7 @@ def add_notifications(
     inboxes: dict[int, list[int]] = {}
     rows = []
     for key, at in sorted(times.items(), key=itemgetter(1)):
-        group, id = groups[key[:3]], id_at(at, draw)
+        group, id = groups[key[:3]], id_at(at, rng)
         group.num_shown, group.newest_id = group.num_shown + 1, id
         inboxes.setdefault(key.user_id, []).append(id)
         rows.append(

@@ -1,7 +1,7 @@
 """Seeds the nodes of a friendship graph as accounts that follow each other and post tweets.
 
-Restartable: a run finds the users of an earlier one by name, its follows by pair, and its tweets by
-ids that are computed from the first user's.
+A run can be restarted. It finds an earlier run's users by name, its follows by pair, and its tweets
+by ids that are computed from the first user's id.
 """
 
 import html
@@ -79,18 +79,18 @@ def write(graph: Graph, contents: Sequence[str], now: datetime, progress: Progre
 
 
 def _write_users(nodes: Sequence[str], since: datetime, progress: Progress) -> dict[str, int]:
-    """The users' ids, by node."""
+    """Creates the missing users. Returns all users' ids by node."""
     password = make_password(PASSWORD)  # slow on purpose, so hashed once
-    draw = random.Random(_SEED)  # noqa: S311 not for security
+    rng = random.Random(_SEED)  # noqa: S311 not for security
     users: dict[str, int] = {}
     for batch in _advancing(nodes, progress, "users"):
         names = {f"{GRAPH_PREFIX}{node}": node for node in batch}
         with atomic("accounts"):
-            known = User.objects.filter(username__in=names).values_list("username", "id")
-            users.update({names[name]: id for name, id in known})
-            missing = [
+            existing_users = User.objects.filter(username__in=names).values_list("username", "id")
+            users.update({names[name]: id for name, id in existing_users})
+            new_users = [
                 User(
-                    id=id_at(since, draw),
+                    id=id_at(since, rng),
                     username=name,
                     email=email_of(name),
                     password=password,
@@ -99,8 +99,8 @@ def _write_users(nodes: Sequence[str], since: datetime, progress: Progress) -> d
                 for name, node in names.items()
                 if node not in users
             ]
-            add_users(missing)
-        users.update({names[user.username]: user.id for user in missing})
+            add_users(new_users)
+        users.update({names[user.username]: user.id for user in new_users})
     return users
 
 
@@ -111,13 +111,13 @@ def _write_follows(
         pairs = {(users[a], users[b]) for edge in batch for a, b in (edge, edge[::-1])}
         with atomic("accounts"):
             rows = Follow.objects.filter(follower__in={follower for follower, _ in pairs})
-            known = set(
+            existing_pairs = set(
                 rows.filter(following__in={following for _, following in pairs}).values_list(
                     "follower_id", "following_id"
                 )
             )
-            missing = sorted(pairs - known)
-            add_follows(list(map(_follow, new_ids(len(missing)), missing)))
+            new_pairs = sorted(pairs - existing_pairs)
+            add_follows(list(map(_follow, new_ids(len(new_pairs)), new_pairs)))
 
 
 def _follow(id: int, pair: tuple[int, int]) -> Follow:
@@ -128,19 +128,23 @@ def _follow(id: int, pair: tuple[int, int]) -> Follow:
 
 
 def _write_tweets(contents: Sequence[str], authors: Sequence[int], progress: Progress) -> None:
-    """Times and authors are computed from the file and the first user, so reruns repeat them."""
-    first = User.objects.filter(id__in=authors).aggregate(Min("created_at"))["created_at__min"]
-    draw = random.Random(_SEED)  # noqa: S311 not for security
-    planned: list[Tweet] = []
+    """Creates the missing tweets. Times and authors follow from the file and the first user."""
+    first_joined_at = User.objects.filter(id__in=authors).aggregate(Min("created_at"))[
+        "created_at__min"
+    ]
+    rng = random.Random(_SEED)  # noqa: S311 not for security
+    planned_tweets: list[Tweet] = []
     for number, content in enumerate(contents, start=1):
-        id = id_at(first + _WRITTEN_WITHIN * (number / len(contents)), draw)
-        author = draw.choice(authors)
-        planned.append(Tweet(id=id, user_id=author, content=content, created_at=created_at(id)))
-    for batch in _advancing(planned, progress, "tweets"):
+        id = id_at(first_joined_at + _WRITTEN_WITHIN * (number / len(contents)), rng)
+        author = rng.choice(authors)
+        planned_tweets.append(
+            Tweet(id=id, user_id=author, content=content, created_at=created_at(id))
+        )
+    for batch in _advancing(planned_tweets, progress, "tweets"):
         with atomic("tweets"):
             ids = [tweet.id for tweet in batch]
-            known = set(Tweet.objects.filter(id__in=ids).values_list("id", flat=True))
-            add_tweets([tweet for tweet in batch if tweet.id not in known])
+            existing_ids = set(Tweet.objects.filter(id__in=ids).values_list("id", flat=True))
+            add_tweets([tweet for tweet in batch if tweet.id not in existing_ids])
 
 
 def _advancing(

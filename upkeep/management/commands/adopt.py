@@ -31,30 +31,30 @@ class Command(BaseCommand):
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        parts = options["parts"]
+        backends = options["parts"]
         if not options["force"]:
-            _refuse_unknown_content(parts)
-        if "databases" in parts:
+            _refuse_unknown_content(backends)
+        if "databases" in backends:
             databases.adopt()
             self.stdout.write(f"all databases have the id of {_database('accounts')}")
-        if "storage" in parts:
+        if "storage" in backends:
             storage.adopt()
             self.stdout.write(f"{storage.describe()} belongs to {_database('media')}")
-        if "index" in parts:
+        if "index" in backends:
             index.adopt()
             self.stdout.write(f"{index.describe()} belongs to the database of tweets")
 
 
-def _refuse_unknown_content(parts: list[str]) -> None:
-    """An operator who has the wrong database may follow the advice to adopt."""
+def _refuse_unknown_content(backends: list[str]) -> None:
+    """Protects an operator who follows the advice to adopt, but has the wrong database."""
     site = databases.get_site("accounts")
-    if "storage" in parts and not is_evident(site, sample := storage.take_sample()):
+    if "storage" in backends and not is_evident(site, sample := storage.take_sample()):
         problem = f"{_database('media')} has no row for {sample} sampled files"
         raise _refusal(f"{problem} in {storage.describe()}")
-    if "index" in parts and not is_evident(site, sample := index.take_sample()):
+    if "index" in backends and not is_evident(site, sample := index.take_sample()):
         problem = f"the database has no tweet for {sample} sampled documents"
         raise _refusal(f"{problem} in {index.describe()}")
-    if "databases" in parts and lacks_accounts():
+    if "databases" in backends and lacks_accounts():
         raise _refusal(f"{_database('accounts')} has no account, but other databases have content")
 
 

@@ -62,13 +62,17 @@ class Command(BaseCommand):
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        checks = [c for c in runner.CHECKS if not options["only"] or c.name in options["only"]]
+        checks = [
+            check for check in runner.CHECKS if not options["only"] or check.name in options["only"]
+        ]
         data_lock.require_whole()
         self.damage = self.remaining = self.uncertain = 0
         try:
             pairing.require({check.paired_with for check in checks} - {""})
             with progress() as bars:
-                tasks = {c.name: bars.add_task(c.name, total=c.count()) for c in checks}
+                tasks = {
+                    check.name: bars.add_task(check.name, total=check.count()) for check in checks
+                }
                 for check in checks:
                     self._check(check, options, bars, tasks[check.name])
         except Mismatch as mismatch:

@@ -27,6 +27,6 @@ class Command(BaseCommand):
             with file.open("wb") as stream:
                 rows = sum(Archive(user.id, stream).write())
         except BaseException:
-            file.unlink()  # a part of an archive would open like a whole one
+            file.unlink()  # a partial archive would look complete
             raise
         self.stdout.write(f"wrote {rows} rows of @{user.username} ({user.email}) to {file}")
